@@ -34,7 +34,7 @@ describe('the registry', () => {
   });
 });
 
-test('a command travels on the bus as itself', async () => {
+test('a command is sent on the bus as an instance of its own class', async () => {
   const commons = await Commons.found();
   try {
     const seen: unknown[] = [];

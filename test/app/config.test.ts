@@ -14,7 +14,7 @@ const problemsOf = (argv: readonly string[], env: Record<string, string> = {}): 
 };
 
 describe('the configuration', () => {
-  test('takes flags before variables before defaults', () => {
+  test('prefers flags to environment variables, and those to defaults', () => {
     expect(readConfig([], {}).port).toBe(2147);
     expect(readConfig([], { BIOLITHIC_PORT: '3000' }).port).toBe(3000);
     expect(readConfig(['--port', '4000'], { BIOLITHIC_PORT: '3000' }).port).toBe(4000);
@@ -24,7 +24,7 @@ describe('the configuration', () => {
     });
   });
 
-  test('derives what it is not told', () => {
+  test('derives the settings that are not given', () => {
     const { secrets, evidence, audience, mail } = readConfig(['--data', '/srv/commons', '--namespace', 'commons'], {});
     expect(mail.href).toBe('file:///srv/commons/mail');
     expect(readConfig(['--public-url', 'https://commons.example/town/'], {}).publicUrl).toBe(
@@ -37,7 +37,7 @@ describe('the configuration', () => {
     });
   });
 
-  test('tells everything that is wrong at once', () => {
+  test('reports all errors at once', () => {
     expect(
       problemsOf(['--port', 'many', '--prot', '--cache', '12 apples'], {
         BIOLITHIC_HOTS: 'x',
@@ -57,7 +57,7 @@ describe('the configuration', () => {
     ]);
   });
 
-  test('does not repeat what may hold a password', () => {
+  test('does not echo a value that may hold a password', () => {
     for (const name of ['BIOLITHIC_EVENT_LOG', 'BIOLITHIC_MAIL', 'BIOLITHIC_CLIENT_SECRET'])
       expect(problemsOf([], { [name]: 'mysql://admin:changeit@db' }).join()).not.toContain('changeit');
   });
@@ -164,7 +164,7 @@ describe('the configuration', () => {
     expect(problemsOf(['--example', ...argv])).toEqual([problem]);
   });
 
-  test('names the variable where it is one that stands in the way of the example', () => {
+  test('names the environment variable if one conflicts with the example', () => {
     expect(problemsOf(['--example'], { BIOLITHIC_HOST: '0.0.0.0', BIOLITHIC_ISSUER: 'https://id.example' })).toEqual([
       expect.stringContaining('leave out BIOLITHIC_HOST'),
       expect.stringContaining('BIOLITHIC_ISSUER does not go with --example'),

@@ -35,7 +35,7 @@ describe('a running service', () => {
   });
   afterAll(() => here.close());
 
-  test('is ready, and says what of it is', async () => {
+  test('is ready, and reports the state of its parts', async () => {
     const { status, body } = await request(here.url).get('/health/ready');
     expect({ status, ready: body.ready }).toEqual({ status: 200, ready: true });
     expect(Object.values(body.checks).map((check) => (check as { ok: boolean }).ok)).toEqual([
@@ -59,7 +59,7 @@ describe('a running service', () => {
     expect((await found(here, 'again')).status).toBe(409);
   });
 
-  test('shows on the feed what happened, with personal texts sealed', async () => {
+  test('shows events on the feed, with personal texts encrypted', async () => {
     const reader = await listen(`${here.url}/feed?after=0`, { authorization: `Bearer ${await here.founderToken()}` });
     while (!reader.events.some(({ event }) => event === 'community.person-linked.v1'))
       await new Promise((done) => setTimeout(done, 5));
@@ -69,7 +69,7 @@ describe('a running service', () => {
     expect(text).not.toContain('Zara');
   });
 
-  test('measures what it does', async () => {
+  test('reports metrics', async () => {
     await request(here.url).get(`/community?waitFor=${here.service.stores.log.head().position}`).expect(200);
     const { text } = await request(here.url).get('/metrics');
     for (const name of [
@@ -95,7 +95,7 @@ describe('a running service', () => {
     expect(routesOf(document).length).toBeGreaterThan(30);
   });
 
-  test('has no dial for its clock', async () => {
+  test('does not let anybody set its clock', async () => {
     expect(
       (
         await request(here.url)
@@ -108,7 +108,7 @@ describe('a running service', () => {
 });
 
 describe('stopping', () => {
-  test('answers what was sent, and keeps it', async () => {
+  test('answers pending commands, and keeps their effects', async () => {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-stop-'));
     try {
       const first = await startTestService({ data });
@@ -128,7 +128,7 @@ describe('stopping', () => {
     }
   });
 
-  test('lets another service have the data, which two cannot have at once', async () => {
+  test('releases the data to another service, since two cannot use it at once', async () => {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-two-'));
     const config = readConfig(['--data', data, '--port', '0'], {});
     const first = await startService(config, createLogger('silent'));
@@ -156,7 +156,7 @@ test('a directory that cannot be written is named, with what to do', async () =>
   rmSync(data, { recursive: true, force: true });
 });
 
-test('behind a proxy that is told of, each client has a rate of its own; without one, none says who it is', async () => {
+test('behind a configured proxy each client has its own rate limit; without one, clients cannot claim an address', async () => {
   const data = mkdtempSync(join(tmpdir(), 'biolithic-proxy-'));
   for (const [told, spared] of [
     [['--trust-proxy', '127.0.0.1'], 200],
@@ -187,7 +187,7 @@ test('two communities founded alike share no id', async () => {
   for (const [n, id] of (ids[0] as string[]).entries()) expect(ids[1]?.[n]).not.toBe(id);
 });
 
-test('secrets that are lost, or lie elsewhere, are missed at start, not made anew', async () => {
+test('lost or misplaced secrets are reported at startup, not recreated', async () => {
   const data = mkdtempSync(join(tmpdir(), 'biolithic-secrets-'));
   const first = await startTestService({ data });
   await found(first);
@@ -200,7 +200,7 @@ test('secrets that are lost, or lie elsewhere, are missed at start, not made ane
   rmSync(data, { recursive: true, force: true });
 });
 
-test('knows whom visitors can be, where it is the example', async () => {
+test('the example lists the people that visitors can sign in as', async () => {
   const data = mkdtempSync(join(tmpdir(), 'biolithic-cast-'));
   const example = { cast: [{ key: 'steward', person: '6b1dd2b8-d1a7-591b-a788-bbab3bbe9248', name: 'Zara' }] } as const;
   for (const given of [example, undefined]) {
@@ -234,7 +234,7 @@ describe('a simulated clock', () => {
     await here.close();
   });
 
-  test('needs a log of its own, and leaves one that no other clock goes on with', async () => {
+  test('needs a new log, which cannot be reopened with another clock', async () => {
     const data = mkdtempSync(join(tmpdir(), 'biolithic-clock-'));
     const simulated = readConfig(['--data', data, '--port', '0', '--clock', 'simulated'], {});
     await (await startService(simulated, createLogger('silent'))).close();

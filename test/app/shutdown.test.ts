@@ -58,7 +58,7 @@ describe.each(['SIGTERM', 'SIGINT'] as const)('at %s', (signal) => {
   });
 });
 
-test('a connection over which nothing was ever asked does not hold it up', async () => {
+test('a connection that never sent a request does not delay shutdown', async () => {
   const service = await spawnTestService({ data });
   const { hostname, port } = new URL(service.url);
   const silent = connect(Number(port), hostname);
@@ -79,7 +79,7 @@ test('a second signal does not wait', async () => {
   expect([0, 1]).toContain(await service.stop('SIGTERM'));
 });
 
-test('a service that cannot start says why and leaves with a code of its own', async () => {
+test('a service that cannot start says why and exits with a distinct code', async () => {
   await expect(spawnTestService({ data, argv: ['--port', 'many'] })).rejects.toThrow(/--port is given twice/);
   await expect(spawnTestService({ data, argv: ['--audience', ''] })).rejects.toThrow(/--audience: must not be empty/);
   const service = await startTestService({ data });

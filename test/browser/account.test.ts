@@ -10,7 +10,7 @@ interface Invitation {
   readonly code: string;
 }
 
-inBrowser('an account elsewhere', (browser) => {
+inBrowser('an external account', (browser) => {
   let issuer: TestIssuer;
   let here: ServiceHere;
   let invited: Invitation;
@@ -40,7 +40,7 @@ inBrowser('an account elsewhere', (browser) => {
     await issuer.close();
   });
 
-  test('is enough to join by an invitation, and to come back', async () => {
+  test('is enough to accept an invitation and to sign in again', async () => {
     const mara = await browser.page(PHONE);
     await mara.goto(`${here.url}/join/${invited.invitation}#${invited.code}`);
     await mara.getByRole('heading', { name: 'Zara invites you to Rivermouth.' }).waitFor();
@@ -69,7 +69,7 @@ inBrowser('an account elsewhere', (browser) => {
     await mara.getByRole('heading', { name: 'Mara, a steward still has to let you in.' }).waitFor();
   });
 
-  test('does not make one a member, which the page says', async () => {
+  test('does not make its owner a member, and the page says so', async () => {
     const stranger = await browser.page(PHONE, { scripts: false });
     await stranger.goto(`${here.url}/sign-in`);
     await stranger.getByRole('link', { name: 'Sign in with Rivermouth ID' }).click();

@@ -11,7 +11,7 @@ inBrowser('adopting a protocol', (browser) => {
   });
   afterAll(() => commons.close());
 
-  test('has no barriers on any of its pages', async () => {
+  test('passes the accessibility check on every page', async () => {
     const { service } = commons.place;
     await commons.enacts('ours', [{ kind: 'two-person', id: 'two', materials: 'all', second: 'member' }]);
     const page = await signIn(await browser.page(PHONE), service, commons.zara.id);

@@ -26,7 +26,7 @@ inBrowser('an attachment', (browser) => {
     return page;
   }
 
-  test('survives a slow upload and a refused form, and is shown upright without its position', async () => {
+  test('survives a slow upload and a refused form, and is shown upright without its GPS position', async () => {
     const page = await reporting('x'.repeat(10_001));
     await page.getByText('every member can fetch the unchanged original').waitFor();
     const photo = withPosition(

@@ -35,7 +35,7 @@ inBrowser('a page under a strict policy', (browser) => {
   });
   afterAll(() => new Promise((closed) => server.close(closed)));
 
-  test('has no barriers when it has none, and no complaints when a link leads nowhere', async () => {
+  test('passes the checks if it is accessible, even when a link leads to a missing page', async () => {
     const visitor = await browser.page(PHONE);
     await visitor.goto(`${url}/good`);
     expect(await barriers(visitor)).toEqual([]);
@@ -54,13 +54,13 @@ inBrowser('a page under a strict policy', (browser) => {
     expect(await visitor.title()).toBe('Ready');
   });
 
-  test('is told of a picture without words', async () => {
+  test('fails the check if a picture has no alt text', async () => {
     const visitor = await browser.page(PHONE);
     await visitor.goto(`${url}/unnamed`);
     expect(await barriers(visitor)).toEqual([expect.stringMatching(/^image-alt: .* \(img\)$/)]);
   });
 
-  test('is told of a script that the policy forbids', async () => {
+  test('fails the check if the policy blocks one of its scripts', async () => {
     const visitor = await browser.page(PHONE, { expects: /inline script violates .* Content Security Policy/ });
     await visitor.goto(`${url}/inline`);
     expect(await visitor.title()).toBe('A page');

@@ -52,7 +52,7 @@ inBrowser('correcting an entry', (browser) => {
     expect(await mara.getByText('A correction affects you.').count()).toBe(0);
   });
 
-  test('a refusal keeps what was typed, and leads to the entry in the way', async () => {
+  test('a refusal keeps what was typed, and links to the entry that blocks the correction', async () => {
     const lot = await yard.lot(await yard.material(), 100);
     await yard.does(yard.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(80) });
     const kim = await opens(yard.kim, `/lots/${lot}`);

@@ -18,7 +18,7 @@ inBrowser('a count of stock', (browser) => {
     expect(await barriers(page)).toEqual([]);
   }
 
-  test('is made without the books, and a large difference waits for another keeper', async () => {
+  test('is made without seeing the book amounts, and a large difference waits for another keeper', async () => {
     for (const [name, amount] of [
       ['Glass', 8437.5],
       ['Copper', 120],

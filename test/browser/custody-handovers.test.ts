@@ -31,7 +31,7 @@ inBrowser('handing over', (browser) => {
     return page;
   }
 
-  test('a part of a heap arrives short and wet, and the giver answers for it', async () => {
+  test('part of a heap arrives short and wet, and the giver responds to the difference', async () => {
     await yard.does(yard.mara, 'POST /places', { name: 'Workshop', party: yard.mara.id });
     const kim = await opens(yard.kim, `/lots/${await yard.lot(await yard.material('PET flakes'), 20_000)}`);
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });

@@ -258,7 +258,7 @@ inBrowser('the yard', (browser) => {
     expect(await yard.reads(yard.kim, `/transfers/${loads[0]}`)).toMatchObject({ passes: 'ownership-and-custody' });
   });
 
-  test('holds a handover back until the refused load that it counts on has been confirmed', async () => {
+  test('holds back a handover until the refused load it depends on has been confirmed', async () => {
     const brass = await yard.material('Brass');
     const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
     network.cut();
@@ -336,7 +336,7 @@ inBrowser('the yard', (browser) => {
     expect(await rows('/lots?material=pewter')).toMatchObject([{ amount: '80', names: { owner: 'Tinsmith' } }]);
   });
 
-  test('keeps a load that was entered before a count until its keeper says whether it was counted', async () => {
+  test('holds a load entered before a count until its keeper says whether it was counted', async () => {
     const material = await yard.material('Cork');
     const heap = await yard.lot(material, 1000);
     const page = await browser.page(PHONE, CUT);

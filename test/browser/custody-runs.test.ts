@@ -95,7 +95,7 @@ inBrowser('a Bioloom', (browser) => {
     await shows(kim, '130 kg');
   });
 
-  test('with many lots takes a usual run on about two screens, and more lines unfold without script', async () => {
+  test('with many lots fits a typical run on about two screens, and shows more lines without scripts', async () => {
     const { commons, zara } = yard;
     const mill = await commons.town.party('facility', 'Mill');
     const { body: seat } = await zara.posts(`/parties/${mill}/invitations`, {

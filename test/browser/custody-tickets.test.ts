@@ -20,7 +20,7 @@ inBrowser('a file of tickets', (browser) => {
   });
   afterAll(() => yard.close());
 
-  test('is corrected, asked about, and recorded once', async () => {
+  test('is corrected, clarified and recorded once', async () => {
     const {
       service: { url },
       kim,

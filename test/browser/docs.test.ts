@@ -14,7 +14,7 @@ function propertiesIn(json: string): string[] {
   return [...names];
 }
 
-inBrowser('the page of the API', (browser) => {
+inBrowser('the API reference page', (browser) => {
   let service: ServiceHere;
   beforeAll(async () => {
     service = await startTestService();

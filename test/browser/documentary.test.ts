@@ -17,7 +17,7 @@ inBrowser('a documentary', (browser) => {
     await town.close();
   });
 
-  test('opens from a stick with the network off, fits a phone, and has no barriers', async () => {
+  test('opens offline from a USB stick, fits a phone and is accessible', async () => {
     const contents = { title: 'Our first year', stories: [town.story], from: '2147-01-01', to: '2147-12-31' };
     const id = await town.makes(town.zara, 'POST /documentaries', contents);
     // The pages have no script. It is axe that tries to fetch the stylesheet again, which their policy forbids.

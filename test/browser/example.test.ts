@@ -81,7 +81,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('You said yes to: On Tuesdays and On Sundays').waitFor();
     });
 
-    test('downloads each list as a spreadsheet, narrowed as the page is', async () => {
+    test('downloads each list as a spreadsheet, with the page’s filters', async () => {
       const page = await as('Rosa Quispe', DESK);
       const rowsAt = async (path: string): Promise<Record<string, unknown>[]> => {
         await page.goto(url + path);
@@ -115,7 +115,7 @@ inBrowser('the example', (browser) => {
       expect(await page.getByRole('table').getByRole('link').count()).toBeGreaterThan(0);
     });
 
-    test('votes once by tapping twice', async () => {
+    test('casts only one ballot with a double tap', async () => {
       const page = await as('Emre Castellanos');
       await openProposal(page, 'Copper stays here');
       await page.getByRole('radio', { name: 'Abstain' }).check();
@@ -133,7 +133,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('You said no.').waitFor();
     });
 
-    test('ranks what there is to choose from', async () => {
+    test('ranks the options', async () => {
       const page = await as('Rosa Quispe');
       await openProposal(page, 'What becomes of the old ferry?');
       await page.getByLabel('A school on the water').selectOption('1');
@@ -142,7 +142,7 @@ inBrowser('the example', (browser) => {
       await page.getByRole('heading', { name: 'Your vote counts' }).waitFor();
     });
 
-    test('ticks all that they could live with', async () => {
+    test('ticks every option they approve of', async () => {
       const page = await as('Rosa Quispe');
       await openProposal(page, 'When is the workshop open for all?');
       await page.getByRole('checkbox', { name: 'On Tuesdays' }).check();
@@ -153,7 +153,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('On Tuesdays').waitFor();
     });
 
-    test('has a receipt checked, and the count of a vote that is over', async () => {
+    test('checks a receipt and the count of a finished vote', async () => {
       const page = await as('Emre Castellanos');
       await openProposal(page, 'When is the workshop open for all?');
       await page.getByRole('checkbox', { name: 'On Thursdays' }).check();
@@ -201,7 +201,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('Without them, vote from the command line').waitFor();
     });
 
-    test('lets somebody vote in their place, and takes it back', async () => {
+    test('delegates their vote, and revokes the delegation', async () => {
       const page = await as('Emre Castellanos');
       await openProposal(page, 'What becomes of the old ferry?');
       await page.getByRole('link', { name: 'Let somebody vote for you' }).click();
@@ -211,7 +211,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('Nobody. You vote yourself.').waitFor();
     });
 
-    test('proposes that a material stays, sees whom that would have refused, and is supported, by keyboard', async () => {
+    test('proposes keeping a material in town, previews who would have been refused, and gains support, by keyboard', async () => {
       const page = await as('Rosa Quispe');
       await page.goto(`${url}/proposals`);
       await press(page.getByRole('link', { name: 'Make a proposal' }));
@@ -234,7 +234,7 @@ inBrowser('the example', (browser) => {
       await other.getByText('Supported by Emre Castellanos.').waitFor();
     });
 
-    test('proposes several rules until a day, and takes over what another member suggests, without scripts', async () => {
+    test('proposes several rules with an end date, and accepts another member’s amendment, without scripts', async () => {
       const page = await as('Rosa Quispe', PHONE, { scripts: false });
       await page.goto(`${url}/proposals/new?kind=adopt-protocol`);
       await page.getByLabel('Title').fill('Timber is counted');
@@ -287,7 +287,7 @@ inBrowser('the example', (browser) => {
       await page.getByRole('heading', { name: 'Evidence' }).waitFor();
     });
 
-    test('says what they think, and it stays text', async () => {
+    test('writes a comment, which is shown as plain text', async () => {
       const page = await as('Rosa Quispe', DESK);
       await openProposal(page, 'A footbridge over the inlet');
       await page.getByLabel('Your comment').fill('<img src=x onerror=alert(1)> & “why not”?');
@@ -295,7 +295,7 @@ inBrowser('the example', (browser) => {
       await page.getByText('<img src=x onerror=alert(1)> & “why not”?').waitFor();
     });
 
-    test('is told of what is new, and nothing moves before they ask', async () => {
+    test('is notified of updates, and the page does not change until they ask', async () => {
       const [reader, writer] = [await as('Rosa Quispe', DESK), await as('Zara Telos', DESK)];
       await openProposal(reader, 'A footbridge over the inlet');
       await openProposal(writer, 'A footbridge over the inlet');
@@ -309,7 +309,7 @@ inBrowser('the example', (browser) => {
     });
   });
 
-  test('a steward lets a text be read by all, and brings another to its vote', async () => {
+  test('a steward admits one proposal and calls the vote on another', async () => {
     const page = await as('Zara Telos', DESK);
     await openProposal(page, 'Bicycles on the dyke');
     await page.getByRole('button', { name: 'Admit it' }).click();
@@ -317,7 +317,7 @@ inBrowser('the example', (browser) => {
     await page.getByText('The vote opens.').waitFor();
   });
 
-  test('a steward calls a session by phone; a member finds it, checks in, and reads what came of it', async () => {
+  test('a steward calls a session from a phone; a member finds it, checks in and reads the outcome', async () => {
     const [steward, member] = [await as('Zara Telos'), await as('Rosa Quispe')];
     await steward.goto(`${url}/proposals`);
     await steward.getByRole('link', { name: 'Sessions' }).click();
@@ -388,7 +388,7 @@ inBrowser('the example', (browser) => {
     expect(await page.evaluate('getComputedStyle(document.activeElement).outlineStyle')).not.toBe('none');
   });
 
-  test('data without a page of its own is shown in words, as of any moment', async () => {
+  test('data without its own page is shown in readable form, as of any moment', async () => {
     const page = await as('Rosa Quispe', DESK);
     await page.goto(`${url}/balances`);
     const text = await page.getByRole('main').innerText();
@@ -423,7 +423,7 @@ inBrowser('the example', (browser) => {
     expect((await weight('/proposals')).all).toBeLessThan(15_000);
   });
 
-  test('whoever is signed out while they write loses no word of it', async () => {
+  test('a person who is signed out while writing keeps all their text', async () => {
     const page = await as('Rosa Quispe', DESK);
     await openProposal(page, 'A footbridge over the inlet');
     const words = 'I have a long answer to this, and it took me an hour to write it down.';
@@ -440,7 +440,7 @@ inBrowser('the example', (browser) => {
     await page.getByText(words).waitFor();
   });
 
-  test('any page can be read as of another day, where nothing can be changed', async () => {
+  test('any page can be viewed read-only as of another day', async () => {
     const page = await as('Zara Telos', DESK);
     await page.goto(`${url}/proposals?at=2147-09-24T13:00`);
     await page.getByText('You are reading Sunday 24 September 2147, 13:00').waitFor();
@@ -456,7 +456,7 @@ inBrowser('the example', (browser) => {
     ['Rosa Quispe', PHONE],
     ['Lucan Vane', DESK],
     ['A visitor', PHONE],
-  ] as const)('%s meets no barriers', async (name, viewport) => {
+  ] as const)('%s finds no accessibility problems', async (name, viewport) => {
     const page = await browser.page(viewport);
     await page.goto(url);
     if (name !== 'A visitor') await page.getByRole('button', { name }).click();

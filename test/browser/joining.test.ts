@@ -76,7 +76,7 @@ inBrowser('founding and joining', (browser) => {
     expect(await barriers(desk)).toEqual([]);
   });
 
-  test('an invitation that was used, and the page to sign in, have no barriers either', async () => {
+  test('the pages for a used invitation and for signing in are accessible too', async () => {
     const late = await browser.page(PHONE);
     await late.goto(invitation);
     await late.getByRole('heading', { name: 'This invitation is not open any more' }).waitFor();

@@ -12,7 +12,7 @@ inBrowser('a live page', (browser) => {
   });
   afterAll(() => yard.close());
 
-  test('holds no connection, blanks a line that is taken down, and keeps new lines until a tap', async () => {
+  test('keeps no connection open, blanks a removed line, and holds back new lines until a tap', async () => {
     const { commons, zara, does, makes } = yard;
     const [startsAt, endsAt] = [commons.place.in({}), commons.place.in({ days: 1 })];
     const id = await makes(zara, 'POST /gatherings', { title: 'Fair', where: 'The hall', startsAt, endsAt });

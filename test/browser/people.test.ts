@@ -88,7 +88,7 @@ inBrowser('people', (browser) => {
     await isSound(fresh);
   });
 
-  test('a suspension that waits for a second steward has no barriers', async () => {
+  test('the page of a suspension awaiting a second steward is accessible', async () => {
     const nils = await town.member('Nils');
     const [zara, oren] = [await signedIn(town.zara), await signedIn(town.oren)];
     await zara.goto(`${here.url}/members/${nils.person}/suspension`);

@@ -20,7 +20,7 @@ inBrowser('a town’s register', (browser) => {
   };
   const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true }).waitFor();
 
-  test('is mended, looked at, confirmed by others, and brings people in by letters', async () => {
+  test('is corrected, previewed and confirmed by other stewards, and people then join by letter', async () => {
     const { zara, oren, iva } = commons;
     const desk = await signedIn(zara);
     await desk.goto(`${zara.url}/members`);
@@ -113,7 +113,7 @@ inBrowser('a town’s register', (browser) => {
     await pia.getByRole('link', { name: 'Sign in' }).first().waitFor();
   });
 
-  test('lets in who scans the code, with one tap', async () => {
+  test('lets a person who scans the code join with one tap', async () => {
     const desk = await signedIn(commons.zara);
     await desk.goto(`${commons.zara.url}/register/letters?since=0`);
     const code =

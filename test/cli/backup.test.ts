@@ -78,7 +78,7 @@ test('only stewards are warned of a missing or old backup, until the same comman
   expect(await page(service.url)).toContain('Last full backup: ');
 });
 
-test('a backup that would be incomplete, or contain itself, is refused and not recorded', async () => {
+test('a backup that would be incomplete or contain itself is refused and not recorded', async () => {
   const before = await lastBackup(service.data);
   expect(await backUp(at('never'), '--secrets', at('nowhere'))).toMatchObject(failure(3, 'SecretsMissing'));
   expect(await backUp(at('never'), '--evidence', at('nowhere'))).toMatchObject(failure(3, 'NoEvidence'));
@@ -117,7 +117,7 @@ test.each([
   expect(readdirSync(at(`saved-${how}`))).toEqual([expect.stringMatching(/Z$/)]);
 });
 
-test('a copy that fails leaves nothing in the way of the next restore', async () => {
+test('a failed copy leaves nothing that blocks the next restore', async () => {
   await expect(copyDurably(backup, at('interrupted/issuer.key'))).rejects.toMatchObject({ code: 'EISDIR' });
   expect(readdirSync(at('interrupted'))).toEqual([]);
 });

@@ -27,7 +27,7 @@ const types = async (who: Person, ...args: readonly string[]) => {
   return code === 0 ? (stdout || stderr).trim() : `${code} ${stderr.trim()}`;
 };
 
-test('a sealed vote from the trustees’ keys to the count', async () => {
+test('a sealed vote runs from the trustees’ keys to the count', async () => {
   const { zara, oren, iva, place } = commons;
   const { body } = await oren.posts('/proposals', {
     title: 'Quietly',
@@ -85,7 +85,7 @@ test('a sealed vote from the trustees’ keys to the count', async () => {
   expect(stdout).toContain('Spoiled     1: the keys on record open none of them\nThe certificate agrees.');
 });
 
-test('a secret vote is recounted by who can read the service’s secrets, and by nobody else', async () => {
+test('a secret vote can only be recounted with access to the service’s secrets', async () => {
   const { zara, oren, iva, place } = commons;
   const { body } = await oren.posts('/proposals', {
     title: 'Discreetly',

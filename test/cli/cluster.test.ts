@@ -35,13 +35,13 @@ afterAll(async () => {
 
 const verify = () => biolithic('verify', 'log', '--data', replica.data, '--event-log', server.connectionString);
 
-test('a copy that is what the cluster holds is said to be so, also beside the running service', async () => {
+test('a copy that matches the cluster is reported as matching, even while the service runs', async () => {
   const { code, stdout } = await verify();
   expect(stdout).toMatch(/The log is whole: .*\n.*The copy is what the cluster holds/s);
   expect(code).toBe(0);
 });
 
-test('a copy that differs is named with the first event that does, and what to do', async () => {
+test('a copy that differs is reported with the first differing event and what to do', async () => {
   const { records } = server.store;
   const index = records.findIndex((record) => record.stream === 'biolithic.charter-self' && record.revision === 1);
   const { wire: _, ...record } = records[index] as (typeof records)[number];
@@ -53,7 +53,7 @@ test('a copy that differs is named with the first event that does, and what to d
   expect(code).toBe(1);
 });
 
-test('a cluster that does not answer is said to be out of reach', async () => {
+test('a cluster that does not answer is reported as unreachable', async () => {
   const { code, stderr } = await biolithic(
     'verify',
     'log',
@@ -66,7 +66,7 @@ test('a cluster that does not answer is said to be out of reach', async () => {
   expect(code).toBe(3);
 });
 
-test('a cluster that loses its quorum is waited for: the service says that it cannot work, and then goes on by itself', async () => {
+test('when the cluster loses its quorum, the service reports that it cannot work, then recovers by itself', async () => {
   const store = new Store();
   const nodes = await Promise.all([1, 2, 3].map(() => TestServer.start({ store })));
   const hosts = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',');

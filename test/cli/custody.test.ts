@@ -39,7 +39,7 @@ async function verified(stream: string, past: readonly Event[]) {
   }
 }
 
-test('sound books pass', async () => {
+test('correct books pass the check', async () => {
   const stdout = 'It adds up at every position up to 3.\nEvents: 2. Lots: 1. Accounts: 1.\n';
   expect(await verified('lot-heap', history.events)).toMatchObject({ code: 0, stdout });
 });

@@ -58,14 +58,14 @@ test('a restore destroys the keys on the list, and the service then records the 
   }
 });
 
-test('keys that have survived stay destroyed, without a list', async () => {
+test('without a list, a restore does not bring back keys that the surviving secrets mark as destroyed', async () => {
   const survived = join(scratch, 'survived');
   cpSync(join(data, 'secrets'), join(survived, 'secrets'), { recursive: true });
   expect(await biolithic('restore', backup, '--data', survived)).toMatchObject({ code: 0 });
   expect(namesIn(survived)).toEqual([undefined, 'Zara']);
 });
 
-test('a key that a crash has spared is destroyed at the next start', async () => {
+test('a key left behind by a crash is destroyed at the next start', async () => {
   rmSync(join(data, 'secrets'), { recursive: true });
   cpSync(join(backup, 'secrets'), join(data, 'secrets'), { recursive: true });
   const here = await startTestService({ data });

@@ -49,7 +49,7 @@ const titled = async (title: string): Promise<string> =>
   (await rowsOf(people.steward, '/proposals')).find((row) => row['title'] === title)?.['key'] as string;
 
 describe('the example', () => {
-  test('leaves nothing behind but itself', () => {
+  test('leaves no stray files behind', () => {
     expect(existsSync(`${data}.making`)).toBe(false);
     expect(existsSync(join(data, 'half'))).toBe(false);
   });
@@ -72,7 +72,7 @@ describe('the example', () => {
     );
   });
 
-  test('has a vote that a single ballot turns', async () => {
+  test('has a vote that a single ballot decides', async () => {
     const market = await titled('Saturday market on the quay');
     const outlook = async (): Promise<string> =>
       (await people.member.reads(`/proposals/${market}/outlook`)).body.outcome;
@@ -82,7 +82,7 @@ describe('the example', () => {
     expect((await people.member.reads(`/proposals/${market}/outlook`, cast)).body.outcome).toBe('passed');
   });
 
-  test('has a text to talk about, which a steward brings to its vote', async () => {
+  test('has a proposal under discussion, which a steward puts to the vote', async () => {
     const bridge = await titled('A footbridge over the inlet');
     const said = await people.member.posts(`/proposals/${bridge}/comments`, { text: 'I would pull the rope, too.' });
     expect((await people.outsider.reads(`/proposals/${bridge}/comments`, said)).body.rows).toHaveLength(4);
@@ -91,7 +91,7 @@ describe('the example', () => {
     );
   });
 
-  test('has loads to take over', async () => {
+  test('has loads to accept', async () => {
     for (const key of ['steward', 'member', 'keeper', 'outsider'] as const) {
       const [offer] = (await people[key].awaits('offers')) as { readonly key: string; readonly lot: string }[];
       expect(told(await people[key].posts(`/lots/${offer?.lot}/offers/${offer?.key}/acceptance`))).toBe(
@@ -100,7 +100,7 @@ describe('the example', () => {
     }
   });
 
-  test('has a request to answer, and who made it takes the load', async () => {
+  test('has a request to answer, and the requester accepts the load', async () => {
     const asked = (await people.keeper.awaits('requests')) as {
       readonly key: string;
       readonly lot: string;
@@ -126,7 +126,7 @@ describe('the example', () => {
     expect(await corroborate('keeper')).toBe('200 SabotageCorroborated, SabotageConfirmed');
   });
 
-  test('closes its votes by itself, and goes on where it was when it is started again', async () => {
+  test('closes its votes by itself, and resumes after a restart', async () => {
     const copper = await titled('Copper stays here');
     await operator.moveClock('2148-01-21T19:59:59Z');
     const state = async (): Promise<string> => (await people.steward.reads(`/proposals/${copper}`)).body.state;
@@ -156,7 +156,7 @@ describe('a directory', () => {
     expect(readFileSync(join(other, 'log.sqlite'), 'utf8')).toBe('');
   });
 
-  test('with the example of another story is made anew', () => {
+  test('that holds the example of another story is recreated', () => {
     const older = join(files.path, 'older');
     mkdirSync(older);
     writeFileSync(join(older, 'example.json'), JSON.stringify({ story: 'of another version', cast: [] }));

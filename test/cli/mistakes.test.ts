@@ -45,7 +45,7 @@ describe('help', () => {
     for (const command of COMMANDS) expect(stdout).toMatch(new RegExp(`^ +${command.split(' ')[0]}\\b`, 'm'));
   });
 
-  test.each(COMMANDS)('of %s says how it is used', async (command) => {
+  test.each(COMMANDS)('for %s shows its usage', async (command) => {
     const { code, stdout } = await biolithic(...command.split(' '), '--help');
     expect(code).toBe(0);
     expect(stdout).toContain(`Usage: biolithic ${command}`);
@@ -79,14 +79,14 @@ describe('a mistake', () => {
     ['no URL', ['play', '-', '--url', 'localhost:2147'], 2, '--url: must be an http or https URL'],
     ['a token without a name', ['play', '-', '--token', 'abc', ...NOBODY], 2, 'It must be NAME=TOKEN.'],
   ];
-  test.each(cases)('like %s is named', async (_, args, code, says) => {
+  test.each(cases)('such as %s is reported', async (_, args, code, says) => {
     const outcome = await biolithic(...args);
     expect({ code: outcome.code, stderr: outcome.stderr }).toEqual({ code, stderr: expect.stringContaining(says) });
     expect(outcome.stderr).not.toMatch(STACK);
     expect(outcome.stdout).toBe('');
   });
 
-  test('in a play file is named with file and line, before anything is sent', async () => {
+  test('in a play file is reported with file and line, before anything is sent', async () => {
     const file = join(directory.path, 'typo.jsonl');
     writeFileSync(file, '{"tell":"hello"}\n{"as":"zara","sned":"POST /lots"}\n');
     const { code, stdout, stderr } = await biolithic('play', file, ...NOBODY);
@@ -94,7 +94,7 @@ describe('a mistake', () => {
     expect(stderr).toContain('PlayFileInvalid: typo.jsonl:2: unknown property "sned"');
   });
 
-  test('like a port that is taken is named, with what to do', async () => {
+  test('such as a port in use is reported, with what to do', async () => {
     const other = createServer().listen(0, '127.0.0.1');
     await once(other, 'listening');
     const { code, stderr } = await begin([
@@ -108,7 +108,7 @@ describe('a mistake', () => {
     expect([code, stderr]).toEqual([1, expect.stringMatching(/address already in use.*take another port with --port/)]);
   });
 
-  test('like a service that is not there is named, with what to do', async () => {
+  test('such as an unreachable service is reported, with what to do', async () => {
     const { code, stderr } = await begin(['play', '-', ...NOBODY], { input: '{"send":"GET /community"}' }).ended;
     expect(code).toBe(3);
     expect(stderr).toContain('ServiceNotReached: stdin:1: no service answers at http://127.0.0.1:9');
@@ -116,7 +116,7 @@ describe('a mistake', () => {
     expect(stderr).not.toMatch(STACK);
   });
 
-  test('like a file that is no log is named', async () => {
+  test('such as a file that is not a log is reported', async () => {
     writeFileSync(join(directory.path, 'log.sqlite'), 'Once upon a time');
     for (const args of [['log'], ['verify', 'log'], ['status']]) {
       const { code, stderr } = await biolithic(...args, '--data', directory.path);
@@ -127,7 +127,7 @@ describe('a mistake', () => {
   });
 });
 
-test('options of other commands in the environment do no harm, and unknown ones are named', async () => {
+test('environment options for other commands are ignored, and unknown ones are reported', async () => {
   const env = { BIOLITHIC_HOST: '0.0.0.0', BIOLITHIC_EVENT_LOG: 'esdb://somewhere:2113', BIOLITHIC_PORT: '1' };
   const { stderr } = await begin(['log', '--data', '/nonexistent/data'], { env }).ended;
   expect(stderr).toContain('NoLog');

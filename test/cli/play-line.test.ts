@@ -13,7 +13,7 @@ const mistake = (text: string): string => {
 };
 
 describe('a play file', () => {
-  test('says nothing in empty lines and comments, and keeps its line numbers', () => {
+  test('skips empty lines and comments, and keeps its line numbers', () => {
     const lines = parsePlay('# a day\n\n{"tell":"morning"}\r\n  {"tell":"evening"}\n', 'market.jsonl');
     expect(lines.map(({ place, tell }) => [place, tell])).toEqual([
       ['market.jsonl:3', 'morning'],
@@ -39,7 +39,7 @@ describe('a play file', () => {
     expect(mistake(text)).toContain(reason);
   });
 
-  test('gives a line its key by what it says and which of its likes it is, wherever it stands', () => {
+  test('derives a line’s key from its content and occurrence, not from its line number', () => {
     const keys = (text: string) => parsePlay(text, 'market.jsonl').map(({ key }) => key);
     const [a, b, again] = keys('{"send":"POST /a"}\n{"send":"POST /b"}\n{"send":"POST /a"}');
     expect(new Set([a, b, again]).size).toBe(3);
@@ -54,7 +54,7 @@ describe('names', () => {
   names.set('rows', [1, 2]);
   names.set('founded', '2147-01-05T08:00:00.000Z');
 
-  test('stand for what was saved, as it was where a text is nothing else', () => {
+  test('resolve to the saved value, which keeps its type when the name is the whole string', () => {
     expect(names.resolve({ lot: '{silk}', note: 'lot {silk}, {{silk}', all: '{rows}', n: 1 })).toEqual({
       lot: 'b0a1',
       note: 'lot b0a1, {silk}',
@@ -63,12 +63,12 @@ describe('names', () => {
     });
   });
 
-  test('stand for a later instant with a duration', () => {
+  test('resolve to a later instant when given a duration', () => {
     expect(names.resolve('{founded+90d}')).toBe('2147-04-05T08:00:00.000Z');
     expect(() => names.resolve('{silk+90d}')).toThrow('not an instant');
   });
 
-  test('must be known; a slip of the pen is guessed at', () => {
+  test('must be known, and a typo gets a suggestion', () => {
     expect(() => names.resolve('{skil}')).toThrow('did you mean {silk}?');
     expect(() => names.resolve('{somebody-else}')).toThrow(/^nothing was saved as \{somebody-else\} before this line$/);
   });
@@ -81,7 +81,7 @@ describe('names', () => {
 });
 
 describe('an expected answer', () => {
-  test('may have more properties than expected, but not other elements', () => {
+  test('matches an answer with extra properties, but not one with different elements', () => {
     expect(difference({ rows: [{ a: 1 }] }, { rows: [{ a: 1, b: 2 }], next: 'x' })).toBeUndefined();
     expect(difference({ rows: [] }, { rows: [1] })).toBe('rows has 1 elements, not 0');
     expect(difference({ counts: { yes: 3 } }, { counts: { yes: 2 } })).toBe('counts.yes is 2, not 3');

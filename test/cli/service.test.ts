@@ -63,7 +63,7 @@ describe('play', () => {
     expect(await head()).toBe(before);
   });
 
-  test('goes on where an interrupted one stopped', async () => {
+  test('resumes where an interrupted run stopped', async () => {
     const [all] = [readFileSync(FIRST_DAY, 'utf8').split('\n')];
     const more = { as: 'zara', send: 'POST /parties', body: { kind: 'carrier', name: 'Tidal Carriers' } };
     const path = join(files.path, 'first-day.jsonl');
@@ -75,7 +75,7 @@ describe('play', () => {
     ]);
   });
 
-  test('stops at the first unexpected answer, with its place, its name and its rule', async () => {
+  test('stops at the first unexpected answer, and reports its line, name and rule', async () => {
     const path = file(
       'early.jsonl',
       { founder: 'zara' },
@@ -96,7 +96,7 @@ describe('play', () => {
     expect(stderr).not.toMatch(STACK);
   });
 
-  test('stops when something is not refused as expected, or answers otherwise', async () => {
+  test('stops when an expected refusal does not come, or the answer differs', async () => {
     const granted = await biolithic(
       'play',
       file('granted.jsonl', { send: 'GET /community', expect: 'DeniedByProtocol' }),
@@ -158,7 +158,7 @@ describe('play', () => {
     ]);
   });
 
-  test('takes tokens where it cannot read the secrets', async () => {
+  test('accepts tokens when it cannot read the secrets', async () => {
     const { stdout: token } = await biolithic('token', '--first-founder', ...there);
     const path = file('given.jsonl', { founder: 'zara' }, { as: 'zara', send: 'GET /my-page' });
     expect(
@@ -217,7 +217,7 @@ describe('sign-in', () => {
     ).toMatch(/^https:\/\/town\.example\/sign-in\//);
   });
 
-  test('says who is meant, and who is nobody', async () => {
+  test('explains the refusal when it cannot find the person to sign in', async () => {
     expect(await biolithic('sign-in', 'nobody', ...there)).toMatchObject({
       code: 1,
       stdout: '',
@@ -273,7 +273,7 @@ describe('log', () => {
 });
 
 describe('verify, backup and restore', () => {
-  test('check the log, copy it beside the running service, and put the copy in place', async () => {
+  test('check the log, copy it while the service runs, and restore the copy', async () => {
     const verified = await biolithic('verify', 'log', '--data', service.data);
     expect([verified.code, verified.stdout]).toEqual([
       0,
@@ -298,7 +298,7 @@ describe('verify, backup and restore', () => {
 });
 
 describe('recount', () => {
-  test('says what the ballots on record add up to, by the rule that decided and by another', async () => {
+  test('recounts the recorded ballots under the original rule and under another', async () => {
     const [certified] = await logged('--type', 'governance.proposal-certified');
     const proposal = certified?.data['proposal'] as string;
     const { code, stdout } = await biolithic('recount', proposal, '--data', service.data);
@@ -326,7 +326,7 @@ describe('recount', () => {
     );
   });
 
-  test('reads a backup as it is, and so do log and verify', async () => {
+  test('reads a backup directly, as do log and verify', async () => {
     const proposal = (await logged('--type', 'governance.proposal-certified'))[0]?.data['proposal'] as string;
     const backup = join(files.path, 'kept.sqlite');
     await biolithic('backup', backup, '--data', service.data);
@@ -344,7 +344,7 @@ describe('recount', () => {
     });
   });
 
-  test('says by name why there is nothing to recount', async () => {
+  test('gives a named reason when there is nothing to recount', async () => {
     const nothing = async (...args: readonly string[]) => {
       const { code, stderr } = await biolithic('recount', ...args, '--data', service.data);
       expect(stderr).not.toMatch(STACK);

@@ -79,15 +79,15 @@ const DIFFERS = {
 const differing = (): Row[] =>
   all('equal').map((row) => (row.view === 'material-custody' ? { ...row, told: 'DIFFERS' } : row));
 
-describe('beside a running service', () => {
-  test('status tells where it is, how far the log is, and each view', async () => {
+describe('while a service is running', () => {
+  test('status shows the service’s address, the log’s position and each view', async () => {
     const { code, stdout } = await there('status');
     expect([code, rowsOf(stdout)]).toEqual([0, all('live')]);
     expect(stdout).toContain(`Service  runs at ${service.url}\n`);
     expect(stdout).toMatch(new RegExp(`^Log {6}${head} events, the last of \\d{4}-\\S+Z; chain [0-9a-f]{16}…$`, 'm'));
   });
 
-  test('rebuild has the service build them and swap them in, all or one', async () => {
+  test('rebuild asks the service to rebuild and swap in one view or all of them', async () => {
     const lots = await call(service.url, 'GET', '/lots?limit=500', { token: town.zara.token });
     const before = VIEWS.map(filesOf);
     const { code, stdout } = await there('rebuild');
@@ -107,7 +107,7 @@ describe('beside a running service', () => {
     expect((lots.body['rows'] as object[]).length).toBe(LOTS);
   });
 
-  test('verify views compares every one, row by row, as far as its file has got', async () => {
+  test('verify views compares each view row by row, up to its file’s position', async () => {
     const { code, stdout } = await onData('verify', 'views');
     expect([code, rowsOf(stdout)]).toEqual([0, all('equal')]);
     expect(rowsOf((await onData('verify', 'views', 'acts')).stdout)).toEqual([
@@ -115,7 +115,7 @@ describe('beside a running service', () => {
     ]);
   });
 
-  test('a row that was altered is found, and mended by building the view anew', async () => {
+  test('an altered row is found, and fixed by rebuilding the view', async () => {
     alter();
     const { stdout, ...told } = await onData('verify', 'views');
     expect(told).toMatchObject(DIFFERS);
@@ -125,7 +125,7 @@ describe('beside a running service', () => {
     expect((await onData('verify', 'views')).code).toBe(0);
   });
 
-  test('who cannot reach the service does not build under its hands', async () => {
+  test('rebuild refuses to touch the views if it cannot reach the service', async () => {
     const nobody = createServer();
     await new Promise<void>((listening) => nobody.listen(0, '127.0.0.1', listening));
     const url = `http://127.0.0.1:${(nobody.address() as AddressInfo).port}`;
@@ -135,7 +135,7 @@ describe('beside a running service', () => {
     expect(rowsOf((await onData('status', '--url', url)).stdout)).toEqual(all('there'));
   });
 
-  test('a view that there is not is a mistake, and so is data without a log', async () => {
+  test('an unknown view is an error, and so is a data directory without a log', async () => {
     expect(await there('rebuild', 'lots')).toMatchObject({
       code: 2,
       stderr: expect.stringContaining('NoSuchView: there is no view lots; there are community'),
@@ -152,10 +152,10 @@ describe('beside a running service', () => {
   });
 });
 
-describe('where no service runs', () => {
+describe('while no service is running', () => {
   beforeAll(() => service.close());
 
-  test('status tells how far the files are', async () => {
+  test('status shows the position of each view file', async () => {
     const { code, stdout } = await there('status');
     expect([code, rowsOf(stdout)]).toEqual([0, all('there')]);
     expect(stdout).toContain('Service  none runs on this data\n');
@@ -166,7 +166,7 @@ describe('where no service runs', () => {
     expect([code, rowsOf(stdout)]).toEqual([0, all('equal')]);
   });
 
-  test('a row that was altered is found, and mended by building the view anew', async () => {
+  test('an altered row is found offline, and fixed by rebuilding the view', async () => {
     alter();
     const { stdout, ...told } = await onData('verify', 'views');
     expect(told).toMatchObject(DIFFERS);
@@ -181,7 +181,7 @@ describe('where no service runs', () => {
     expect((await onData('verify', 'views')).code).toBe(0);
   });
 
-  test('views that were thrown away are missed, and built from the log', async () => {
+  test('deleted views are reported missing, and rebuilt from the log', async () => {
     rmSync(join(place.path, 'views'), { recursive: true });
     const status = await there('status');
     expect([status.code, rowsOf(status.stdout)]).toEqual([0, all('missing', 0)]);
@@ -197,7 +197,7 @@ describe('where no service runs', () => {
     expect(rowsOf((await onData('verify', 'views')).stdout)).toEqual(all('equal'));
   });
 
-  test('the service goes on from what was built', async () => {
+  test('the service continues from the rebuilt views', async () => {
     service = await startTestService({ data: place.path });
     const { body } = await done(service.url, 'GET', '/lots?limit=500', { token: town.zara.token });
     expect((body['rows'] as { location: string }[]).map(({ location }) => location)).toEqual(

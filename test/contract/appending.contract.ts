@@ -72,7 +72,7 @@ export function appending(subject: Subject): void {
       expect(event?.metadata).toEqual(metadata);
     });
 
-    test('a stream expected to be new, or at another revision, is a conflict, and nothing is written', async () => {
+    test('a stream that is not at the expected revision, or not new, is a conflict, and nothing is written', async () => {
       const { log } = subject;
       await log.append(request({ stream: 'lot-3', events: notes(2) }));
       const head = log.head();
@@ -108,7 +108,7 @@ export function appending(subject: Subject): void {
       expect(streamOf(log, 'proposal-1').filter((event) => !event.void)).toHaveLength(rounds);
     });
 
-    test('a guard holds while the guarded stream stands where it was read', async () => {
+    test('a guard holds while the guarded stream is unchanged since it was read', async () => {
       const { log } = subject;
       await log.append(request({ stream: 'charter-self', events: notes(2) }));
       const guards = [
@@ -119,7 +119,7 @@ export function appending(subject: Subject): void {
       expect(appended.revision).toBe(0);
     });
 
-    test('a guard broken between decision and append is a conflict, and nothing is in effect', async () => {
+    test('a guard broken between decision and append is a conflict, and nothing takes effect', async () => {
       const { log } = subject;
       await log.append(request({ stream: 'charter-self' }));
       const read = log.streamHead('charter-self')?.inEffect ?? 'none';
@@ -136,7 +136,7 @@ export function appending(subject: Subject): void {
       expect(absent).toMatchObject({ kind: 'guard', expected: 'none', actual: 1 });
     });
 
-    test('racing writers: every append in effect found its guard unbroken at its own place', async () => {
+    test('with racing writers, every effective append had an unbroken guard at its own position', async () => {
       const { log } = subject;
       await log.append(request({ stream: 'phase-1' }));
       const guarded = new Map<string, number | 'none'>();
@@ -162,7 +162,7 @@ export function appending(subject: Subject): void {
       expect(phase).not.toBe('none');
     });
 
-    test('a resend gives the first result again, also when the stream has moved on', async () => {
+    test('a resend gives the first result again, even when the stream has moved on', async () => {
       const { log } = subject;
       const once: AppendRequest = request({ stream: 'lot-7', events: notes(3) });
       const first = await log.append(once);
@@ -182,7 +182,7 @@ export function appending(subject: Subject): void {
       expect(log.findCommand(once.commandId)?.events).toHaveLength(2);
     });
 
-    test('a command in effect cannot be appended under another attempt, stream or expectation', async () => {
+    test('a command that took effect cannot be appended under another attempt, stream or expectation', async () => {
       const { log } = subject;
       const once = request({ stream: 'lot-8' });
       await log.append(once);
@@ -250,7 +250,7 @@ export function appending(subject: Subject): void {
       expect(await settled(log.append(request({ stream })))).toMatchObject({ stream, actual: 1 });
     });
 
-    test('what no log could take is refused as a bug of the caller', async () => {
+    test('an append that no log could accept is refused as a caller’s bug', async () => {
       const { log } = subject;
       const head = log.head();
       const circular: { self?: unknown } = {};

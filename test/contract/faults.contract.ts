@@ -23,7 +23,7 @@ export function faults(subject: Subject, capabilities: readonly Capability[]): v
 
   describe('faults', () => {
     if (has('goAway')) {
-      test('a server gone for ten seconds: named errors, then every command is in effect once', async () => {
+      test('a ten-second server outage gives named errors, then every command takes effect once', async () => {
         const { log, under } = subject;
         const seen: StoredEvent[] = [];
         const subscription = log.subscribe(0, (events) => void seen.push(...events));
@@ -49,7 +49,7 @@ export function faults(subject: Subject, capabilities: readonly Capability[]): v
     }
 
     if (has('loseReplies')) {
-      test('replies lost after the commit: the resend gives the result, and nothing is in effect twice', async () => {
+      test('when replies are lost after the commit, the resend gives the result and nothing takes effect twice', async () => {
         const { log, under } = subject;
         const wanted = Array.from({ length: 20 }, () => request({ events: notes(2) }));
         await under.loseReplies?.(10);
@@ -85,7 +85,7 @@ export function faults(subject: Subject, capabilities: readonly Capability[]): v
     }
 
     if (has('backup')) {
-      test('a log restored from an older backup under newer views is told by its chain', async () => {
+      test('the chain hash reveals a log restored from a backup older than the views', async () => {
         const { log, under } = subject;
         await log.append(request({ events: notes(5) }));
         const backup = (await under.backup?.(log)) as string;
@@ -105,7 +105,7 @@ export function faults(subject: Subject, capabilities: readonly Capability[]): v
     }
 
     if (has('deleteCopy')) {
-      test('a copy deleted and taken again numbers, voids and chains alike', async () => {
+      test('a copy that is deleted and fetched again has the same numbers, void events and chain', async () => {
         const { log, under } = subject;
         for (let n = 0; n < 20; n++)
           await log.append(request({ stream: 'lot-1', expected: n === 0 ? 'none' : n * 3 - 1, events: notes(3) }));
@@ -121,7 +121,7 @@ export function faults(subject: Subject, capabilities: readonly Capability[]): v
     }
 
     if (has('openReplica')) {
-      test('a resend to another replica meets its own past', async () => {
+      test('a resend to another replica finds the original command', async () => {
         const { log, under } = subject;
         const other = (await under.openReplica?.()) as EventLog;
         const once = request({ events: notes(2) });

@@ -47,7 +47,7 @@ describe.each(['file', 'smtp'] as const)('mail by %s', (kind) => {
   });
   afterAll(() => mail.close());
 
-  test('takes a letter over, with its id, its language and who sends it, and says that no human wrote it', async () => {
+  test('accepts a letter with its id, language and sender, and marks it as automatic', async () => {
     expect(mail.kind).toBe(kind);
     expect(await mail.send(letter({ unsubscribe: 'https://quay.example/u/1' }))).toEqual({ outcome: 'sent' });
     const [message = ''] = letters();
@@ -64,7 +64,7 @@ describe.each(['file', 'smtp'] as const)('mail by %s', (kind) => {
     }
   });
 
-  test('takes nothing in a letter for a header, a file or another recipient', async () => {
+  test('never treats a letter’s content as a header, a file or another recipient', async () => {
     const secret = join(directory.path, 'secret');
     writeFileSync(secret, 'the key');
     await mail.send(letter({ id: 'odd', subject: 'Hello\r\nBcc: all@quay.example', text: `{"path":"${secret}"}` }));
@@ -81,8 +81,8 @@ test('the same letter is the same file, however often it is sent', async () => {
   expect(readdirSync(join(directory.path, 'twice'))).toEqual(['vote-opens-1.eml']);
 });
 
-describe('what a server says', () => {
-  test('about a mailbox is told by its status, without its words', async () => {
+describe('a server’s reply', () => {
+  test('about a mailbox is reported by its status code, without its text', async () => {
     const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
     server.answers.set('gone@quay.example', '550 5.1.1 <gone@quay.example> is unknown');
     server.answers.set('full@quay.example', '452 4.2.2 full@quay.example is full');
@@ -91,7 +91,7 @@ describe('what a server says', () => {
     mail.close();
   });
 
-  test('of its own rules is no fault of the mailbox: it may be another answer later', async () => {
+  test('about its own policy is not blamed on the mailbox, since it may change later', async () => {
     const mail = openMail(new URL(`smtp://127.0.0.1:${server.port}?from=town@quay.example`));
     const answers = {
       '554 5.7.1 policy': 'deferred',
@@ -114,7 +114,7 @@ describe('what a server says', () => {
     mail.close();
   });
 
-  test('about itself, or not at all, is an outage, and nobody’s fault', async () => {
+  test('about its own state, or no reply at all, counts as an outage', async () => {
     const busy = await smtpServer();
     busy.busy = true;
     const mail = openMail(new URL(`smtp://someone:secret-word@127.0.0.1:${busy.port}?from=town@quay.example`));
@@ -155,7 +155,7 @@ test('a refusal after DATA never proves that a mailbox is gone', async () => {
   expect(await sendOne({ afterData: '550 5.1.1 spam' })).toEqual([{ outcome: 'deferred', cause: '550 5.1.1' }]);
 });
 
-test('an address beyond ASCII goes only to a server that offers SMTPUTF8, unless its domain alone is', async () => {
+test('a non-ASCII address needs a server with SMTPUTF8, unless only its domain is non-ASCII', async () => {
   const to = 'jürgen@quay.example';
   expect(await sendOne({}, { to })).toEqual([{ outcome: 'deferred', cause: 'SMTPUTF8NotOffered' }]);
   expect(await sendOne({ offersUtf8: true }, { to })).toEqual([{ outcome: 'sent' }, to]);

@@ -46,7 +46,7 @@ export function reading(subject: Subject): void {
       }
     });
 
-    test('an acknowledged append is read at once', async () => {
+    test('an acknowledged append can be read at once', async () => {
       const { log } = subject;
       for (let n = 0; n < 50; n++) {
         const appended = await log.append(request({ stream: 'lot-1', expected: n === 0 ? 'none' : n - 1 }));

@@ -17,7 +17,7 @@ export function replicas(subject: Subject, capabilities: readonly Capability[]):
   if (!capabilities.includes('openReplica')) return;
 
   describe('replicas', () => {
-    test('two followers number and void alike while both append under guards that the other breaks', async () => {
+    test('two followers number and void events identically while each breaks the other’s guards', async () => {
       const { log, under } = subject;
       const other = (await under.openReplica?.()) as EventLog;
       await log.append(request({ stream: 'phase-1' }));
@@ -59,7 +59,7 @@ export function replicas(subject: Subject, capabilities: readonly Capability[]):
       for (const [commandId, appended] of acknowledged) expect(inEffect.get(commandId)).toBe(appended.firstPosition);
     });
 
-    test('what one replica acknowledged is there to be read on the other when it has caught up', async () => {
+    test('an append acknowledged by one replica can be read on the other once it has caught up', async () => {
       const { log, under } = subject;
       const other = (await under.openReplica?.()) as EventLog;
       const changed = new Set<string | undefined>();
@@ -75,7 +75,7 @@ export function replicas(subject: Subject, capabilities: readonly Capability[]):
       }
     });
 
-    test('one command sent to both replicas at once is in effect once', async () => {
+    test('one command sent to both replicas at once takes effect once', async () => {
       const { log, under } = subject;
       const other = (await under.openReplica?.()) as EventLog;
       const wanted = Array.from({ length: 50 }, () => request({ events: notes(2) }));

@@ -10,7 +10,7 @@ const inOrder = (from: number, to: number): number[] => Array.from({ length: to 
 
 export function subscribing(subject: Subject): void {
   describe('subscribing', () => {
-    test('catch-up goes over into live without gap or repeat while writers run', async () => {
+    test('catch-up switches to live events without gap or repeat while writers run', async () => {
       const { log } = subject;
       await Promise.all(Array.from({ length: 100 }, () => log.append(request({ events: notes(15) }))));
       let writing = true;
@@ -41,7 +41,7 @@ export function subscribing(subject: Subject): void {
       }
     });
 
-    test('what is handed over is what is read', async () => {
+    test('a subscription delivers the same events as a read', async () => {
       const { log } = subject;
       const seen: StoredEvent[] = [];
       const subscription = log.subscribe(0, (events) => void seen.push(...events));
@@ -108,7 +108,7 @@ export function subscribing(subject: Subject): void {
       other.close();
     });
 
-    test('whoever keeps streams in memory is told of each that changes before its append settles', async () => {
+    test('stream caches are notified of each change before its append settles', async () => {
       const { log } = subject;
       const changed = new Set<string | undefined>();
       log.onChange((stream) => void changed.add(stream));
@@ -121,7 +121,7 @@ export function subscribing(subject: Subject): void {
       );
     });
 
-    test('a handler that throws ends its own subscription, by name, and no other', async () => {
+    test('a handler that throws ends only its own subscription, with a named error', async () => {
       const { log } = subject;
       const failing = log.subscribe(0, () => {
         throw new Error('the view is broken');

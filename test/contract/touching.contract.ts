@@ -15,7 +15,7 @@ const positionsIn = (log: EventLog, stream: string) =>
 
 export function touching(subject: Subject, capabilities: readonly Capability[]): void {
   describe('touches', () => {
-    test('are read among a stream’s own events in log order, also after a restart, and leave its revisions alone', async () => {
+    test('are read in log order among a stream’s own events, even after a restart, and do not change its revisions', async () => {
       const changed = new Set<string | undefined>();
       subject.log.onChange((stream) => changed.add(stream));
       await subject.log.append(request({ stream: 'heap' }));
@@ -34,7 +34,7 @@ export function touching(subject: Subject, capabilities: readonly Capability[]):
       });
     });
 
-    test('defeat every append that has not seen them, and such an append touches nothing', async () => {
+    test('make every append that has not seen them fail, and a failed append touches nothing', async () => {
       const { log } = subject;
       const stale = seen(log, 'heap');
       const { lastPosition } = await log.append(movement(stale));
@@ -59,7 +59,7 @@ export function touching(subject: Subject, capabilities: readonly Capability[]):
       );
     });
 
-    test('let exactly one of several racing appends have a stream', async () => {
+    test('let exactly one of several racing appends claim a stream', async () => {
       const { log, under } = subject;
       const other = capabilities.includes('openReplica') ? ((await under.openReplica?.()) as EventLog) : log;
       const guard = seen(log, 'heap');

@@ -67,7 +67,7 @@ beforeAll(async () => {
 });
 afterAll(() => yard.close());
 
-test('the history has acts of nearly every kind, refusals by the protocol, and no failure', () => {
+test('the generated history has nearly every kind of act, protocol refusals, and no errors', () => {
   expect(answers.filter(({ status, name }) => status >= 500 && name !== 'TooMuchContention')).toEqual([]);
   expect(answers.map(({ name }) => name)).toContain('DeniedByProtocol');
   expect(conflicts).toBeGreaterThan(10);
@@ -77,14 +77,14 @@ test('the history has acts of nearly every kind, refusals by the protocol, and n
   expect(yard.service.service.obligations.status().aside).toEqual([]);
 });
 
-test('at every position it adds up, no lot is below zero, and material passes only from whoever had it', () => {
+test('at every position the books add up, no lot is negative, and material passes only from its holder', () => {
   const { folds } = yard.service.service.executor;
   const checked = checkCustody(history, (lot) => folds.load(lotFold, lotStream(lot)).state);
   expect(checked.fault).toBeUndefined();
   expect(checked.lots).toBe(lots.size);
 });
 
-test('the holders together have each gram once', async () => {
+test('the holders’ balances count each gram once', async () => {
   const { kim, community, loom, mara, meridian, dealer, reads } = yard;
   const balance = async (query: string) =>
     (await reads<{ balanced: { quantity: Quantity }[] }>(kim, `/balances${query}`)).balanced;
@@ -97,7 +97,7 @@ test('the holders together have each gram once', async () => {
 });
 
 test.each(['owner', 'custodian'] as const)(
-  'no act leaves an outsider the %s of more silk, or of more that is made of it',
+  'no act makes an outsider the %s of more silk, or of more silk products',
   (role) => {
     const then = new Map<string, HeldLot>();
     const isOutsiders = (lot: HeldLot) => [yard.meridian, yard.dealer].includes(lot[role]);

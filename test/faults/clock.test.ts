@@ -32,7 +32,7 @@ describe('a wall clock that jumps', () => {
     expect(() => watch.assertTrusted()).toThrow(expect.objectContaining({ name: 'ClockUntrusted', status: 503 }));
   });
 
-  test('is trusted again when it has come back to what the monotonic clock says', () => {
+  test('is trusted again once it agrees with the monotonic clock', () => {
     const watch = new ClockWatch(clock);
     pass(1_000, HOUR);
     expect(() => watch.assertTrusted()).toThrow(expect.objectContaining({ name: 'ClockUntrusted' }));
@@ -59,7 +59,7 @@ describe('a wall clock that jumps', () => {
     expect(trustedAfter(0, 2 * jump)).toBe(false);
   });
 
-  test('a simulated clock that is moved is no jump', () => {
+  test('moving a simulated clock does not count as a jump', () => {
     const simulated = new SimulatedClock('2147-01-01T00:00:00.000Z');
     const watch = new ClockWatch(simulated);
     simulated.advanceTo('2147-12-31T00:00:00.000Z');
@@ -99,7 +99,7 @@ describe('a service whose clock jumps', () => {
   test.each([
     ['forward', HOUR],
     ['back', -HOUR],
-  ])('an hour %s, takes no command and lets no deadline pass until it has come back', async (way, jump) => {
+  ])('an hour %s accepts no commands and fires no deadlines until the clock is back', async (way, jump) => {
     const proposal = await town.proposal(`keep-${way}`, [], instantOf(clock.now() + 2_000));
     await town.until(`/proposals/${proposal}`, town.zara.token, ({ state }) => state === 'voting');
     const before = positionOf(

@@ -129,7 +129,7 @@ describe('a view file that is damaged under the running service', () => {
   test.each([
     ['other bytes', (size: number) => randomBytes(size)],
     ['zeroes', (size: number) => Buffer.alloc(size)],
-  ])('overwritten in its middle with %s, is answered right from or not at all, and built anew', async (_, bytes) => {
+  ])('in the middle with %s gives correct answers or none, and is rebuilt', async (_, bytes) => {
     const before = viewFile();
     const { at, size } = middleOf(before);
     overwrite(before, { at, bytes: bytes(size) });
@@ -139,7 +139,7 @@ describe('a view file that is damaged under the running service', () => {
     expect(await differingViews(service.data, [VIEW])).toEqual([]);
   });
 
-  test('and only written to, is built anew all the same', async () => {
+  test('is rebuilt even if it is only written to', async () => {
     const before = viewFile();
     const { at } = middleOf(before);
     overwrite(before, { at, bytes: randomBytes(statSync(before).size - at) });
@@ -151,7 +151,7 @@ describe('a view file that is damaged under the running service', () => {
     expect(await differingViews(service.data, [VIEW])).toEqual([]);
   });
 
-  test('and has no row any more for what happens next, is built anew', async () => {
+  test('is rebuilt if the row that the next event needs is gone', async () => {
     const file = viewFile();
     const [lot = ''] = lots;
     const bytes = readFileSync(file);
@@ -170,42 +170,39 @@ describe('a view file that is damaged under the running service', () => {
     expect(await differingViews(service.data, [VIEW])).toEqual([]);
   });
 
-  test.each([80, 640, 5_120])(
-    'in %i places of a few bytes, is no fault of the service to who reads',
-    async (places) => {
-      const file = viewFile();
-      const within = statSync(file).size - PAGE - 8;
-      overwrite(
-        file,
-        ...Array.from({ length: places }, (_, n) => ({
-          at: PAGE + Math.floor(Math.random() * within),
-          bytes: randomBytes(1 + (n % 8)),
-        })),
-      );
-      // A text that was altered looks like any other, so what is read may be wrong until the view is built anew.
-      const lists = ['/lots?limit=500', `/lots?limit=500&asOf=${last - 300}`, `/lots?custodian=${town.zara.person}`];
-      for (const path of [...lists, ...lots.slice(0, 60).map((lot) => `/lots/${lot}`)]) {
-        const { status, body } = await read(path);
-        if (status >= 500) expect([path, status, body['name']]).toEqual([path, 503, 'ViewLagging']);
+  test.each([80, 640, 5_120])('by a few bytes in %i places never gives readers a server error', async (places) => {
+    const file = viewFile();
+    const within = statSync(file).size - PAGE - 8;
+    overwrite(
+      file,
+      ...Array.from({ length: places }, (_, n) => ({
+        at: PAGE + Math.floor(Math.random() * within),
+        bytes: randomBytes(1 + (n % 8)),
+      })),
+    );
+    // A text that was altered looks like any other, so what is read may be wrong until the view is built anew.
+    const lists = ['/lots?limit=500', `/lots?limit=500&asOf=${last - 300}`, `/lots?custodian=${town.zara.person}`];
+    for (const path of [...lists, ...lots.slice(0, 60).map((lot) => `/lots/${lot}`)]) {
+      const { status, body } = await read(path);
+      if (status >= 500) expect([path, status, body['name']]).toEqual([path, 503, 'ViewLagging']);
+    }
+    // Compared, it is equal or differs, and nothing else.
+    for (const problem of await differingViews(service.data, [VIEW])) expect(problem).toMatch(/^material-custody: /);
+    const token = await service.operatorToken();
+    for (;;) {
+      const { rebuild } = (await call(service.url, 'GET', '/views', { token })).body as {
+        rebuild?: { running: boolean; failure?: string };
+      };
+      if (rebuild && !rebuild.running) {
+        expect(rebuild).not.toHaveProperty('failure');
+        break;
       }
-      // Compared, it is equal or differs, and nothing else.
-      for (const problem of await differingViews(service.data, [VIEW])) expect(problem).toMatch(/^material-custody: /);
-      const token = await service.operatorToken();
-      for (;;) {
-        const { rebuild } = (await call(service.url, 'GET', '/views', { token })).body as {
-          rebuild?: { running: boolean; failure?: string };
-        };
-        if (rebuild && !rebuild.running) {
-          expect(rebuild).not.toHaveProperty('failure');
-          break;
-        }
-        if (!rebuild) await done(service.url, 'POST', '/views/rebuild', { token, body: { views: [VIEW] } });
-        await sleep(50);
-      }
-      expect(await readAll()).toBe(0);
-      expect(await differingViews(service.data, [VIEW])).toEqual([]);
-    },
-  );
+      if (!rebuild) await done(service.url, 'POST', '/views/rebuild', { token, body: { views: [VIEW] } });
+      await sleep(50);
+    }
+    expect(await readAll()).toBe(0);
+    expect(await differingViews(service.data, [VIEW])).toEqual([]);
+  });
 });
 
 /** The service says itself that it is ready, and means it: twice in a row. */
@@ -239,7 +236,7 @@ describe('a log that is damaged under the running service', () => {
     ['by a letter of a text', () => ({ at: eventAt() + '"location":"pl'.length, bytes: Buffer.from('u') })],
     ['so that an event is no JSON', () => ({ at: eventAt(), bytes: Buffer.from('x') })],
     ['over many pages', () => ({ at: PAGE * Math.floor(eventAt() / PAGE), bytes: randomBytes(10 * PAGE) })],
-  ])('%s, shows no event that is not as it was written, and tells it', async (_, change) => {
+  ])('%s never shows an altered event, and the damage is reported', async (_, change) => {
     const whole = await events('asOf=20');
     // The check of the whole file after the start is over.
     await sleep(1_500);

@@ -96,7 +96,7 @@ async function rebuild(): Promise<Rebuild> {
   }
 }
 
-test('it refuses by name, serves what is there, and recovers by itself with every command done once', async () => {
+test('the service refuses writes with a named error, keeps serving reads, and recovers by itself with every command done once', async () => {
   const before = [];
   for (let n = 0; n < 10; n += 1) {
     const one = sent(`before ${n}`);
@@ -169,7 +169,7 @@ test('it refuses by name, serves what is there, and recovers by itself with ever
   expect(await differingViews(place.path)).toEqual([]);
 });
 
-test('evidence whose directory is gone is refused by name, and taken again when it is back', async () => {
+test('evidence is refused with a named error while its directory is missing, and accepted once it is back', async () => {
   service = await spawnTestService({ data: place.path });
   const [incoming, aside] = [join(place.path, 'evidence', 'incoming'), join(place.path, 'evidence', 'aside')];
   renameSync(incoming, aside);

@@ -75,7 +75,7 @@ test.each([
   ['in the middle of three votes', 181],
   ['while what has passed waits', 526],
   ['in the middle of a dispute', 587],
-])('%s, it comes to its end, counts as before, and takes new votes', async (_, upTo) => {
+])('an old log taken %s runs to its end, gives the same counts, and accepts new votes', async (_, upTo) => {
   const { url, service: running } = await opened(upTo);
   await pass({ days: 90 });
   expect(running.obligations.status()).toMatchObject({ aside: [], ready: true });
@@ -118,7 +118,7 @@ test.each([
   expect(await differingViews(place.path)).toEqual([]);
 });
 
-test('a log with movements is read whole, and its books add up to what they did', async () => {
+test('a log with movements is read in full, and its books add up as before', async () => {
   const { url, service: running } = await opened(157, 'log-format-2.json.br');
   const history = running.stores.log.readAll(1).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
   expect(history.slice(0, 156).at(-1)?.position).toBe(157);
@@ -133,7 +133,7 @@ test('a log with movements is read whole, and its books add up to what they did'
   expect(await read('/my-page/notices')).toMatchObject({ language: 'pt' });
 });
 
-test('a count that a late ticket explained, and a request that is partly met, read as they did', async () => {
+test('a count explained by a late ticket, and a partly met request, read as before', async () => {
   const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'late-entries.json.br');
   const { log, clock } = running.stores;
   const counted = log.readAll(0).find(({ type }) => type === 'custody.place-counted.v1');
@@ -146,7 +146,7 @@ test('a count that a late ticket explained, and a request that is partly met, re
   expect(await read('/requests')).toMatchObject({ rows: [{ state: 'open', loads: [expect.any(String)] }] });
 });
 
-test('an early close, a show of hands, sales without accounts and corrected names read as they did', async () => {
+test('an early close, a show of hands, sales without accounts and corrected names read as before', async () => {
   const { url, service: running } = await opened(Number.MAX_SAFE_INTEGER, 'meetings-and-sales.json.br');
   const { log, clock } = running.stores;
   const founded = log.readAll(0).find(({ type }) => type === 'community.founded.v2');
@@ -169,7 +169,7 @@ test('an early close, a show of hands, sales without accounts and corrected name
   expect((await rows('/members')).map(({ name }) => name)).toContain('Mara Lind');
 });
 
-test('cases, incidents, holds, calls for help and gatherings read as they did, under the same checkpoint', async () => {
+test('cases, incidents, holds, calls for help and gatherings read as before, under the same checkpoint', async () => {
   const { url, service: running } = await opened(157, 'cases-and-defence.json.br');
   const { log, clock } = running.stores;
   const founded = log.readAll(0).find(({ type }) => type === 'community.founded.v2');
@@ -187,7 +187,7 @@ test('cases, incidents, holds, calls for help and gatherings read as they did, u
   expect((await read('/record/checkpoint'))['text']).toContain('\nXplAjZ1BCle3Dl7mjBx27KqfFsE6zNgXC50i1oyVAVM=\n');
 });
 
-test('stories, media and live pages read as they did, and erased people stay erased', async () => {
+test('stories, media and live pages read as before, and erased people stay erased', async () => {
   const { url, service: running } = await opened(106, 'chronicle-and-erasure.json.br');
   const { log, secrets } = running.stores;
   const read = async (path: string) => (await done(url, 'GET', `${path}?asOf=106`)).body;

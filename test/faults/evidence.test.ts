@@ -48,7 +48,7 @@ const fetched = (hash: string) =>
   fetch(`${service.url}/evidence/${hash}`, { headers: { authorization: `Bearer ${zara.token}` } });
 const blobOf = (hash: string): string => join(service.data, 'evidence', hash.slice(0, 2), hash);
 
-test('uploads that break off at any moment leave the service up, and nothing behind', async () => {
+test('uploads that break off at any moment leave the service running and no files behind', async () => {
   for (let n = 0; n < 40; n += 1) await breakOff(`${head('content-length: 100000')}${'x'.repeat(5_000)}`, n % 6);
   for (let n = 0; n < 20; n += 1) await breakOff(`${head('transfer-encoding: chunked')}5\r\nhello\r\nZZ\r\n`, n % 6);
   const hash = await file('whole');
@@ -56,7 +56,7 @@ test('uploads that break off at any moment leave the service up, and nothing beh
   while (readdirSync(join(service.data, 'evidence', 'incoming')).length > 0) await sleep(20);
 });
 
-test('a file that was altered on disk is refused by name, however small, and never passes for the original', async () => {
+test('a file altered on disk, however small, is refused with a named error and never passes for the original', async () => {
   const small = await file('the valves were open');
   writeFileSync(blobOf(small), 'the valves were shut');
   expect(await call(service.url, 'GET', `/evidence/${small}`, { token: zara.token })).toMatchObject({

@@ -49,7 +49,7 @@ function expectWhole(byCommand: ReadonlyMap<string, readonly StoredEvent[]>): vo
   }
 }
 
-describe('a service killed in the middle', () => {
+describe('a service killed in the middle of its work', () => {
   let place: TemporaryDirectory;
   let service: ServiceThere;
   let town: Town;
@@ -175,7 +175,7 @@ describe('a service killed in the middle', () => {
     expect([...places.values()].every((times) => times === 1)).toBe(true);
   });
 
-  test('has every acknowledged command in its log once, and no half of any', async () => {
+  test('has every acknowledged command in its log once, and no partial commands', async () => {
     expect(await service.stop('SIGTERM')).toBe(0);
     const byCommand = Map.groupBy(eventsIn(place.path), ({ commandId }) => commandId);
     for (const { by, key, reply } of all.filter(isAcknowledged)) {
@@ -188,7 +188,7 @@ describe('a service killed in the middle', () => {
   test('has views that equal a rebuild', async () => expect(await differingViews(place.path)).toEqual([]));
 });
 
-describe('a service killed while its community begins', () => {
+describe('a service killed while its community is being founded', () => {
   let place: TemporaryDirectory;
   let service: ServiceThere;
 
@@ -237,7 +237,7 @@ describe('a service killed while its community begins', () => {
     return play(data, here.url).finally(() => here.close());
   }
 
-  test(`begins as if nothing had been, after ${BEGINNINGS} kills`, async () => {
+  test(`completes the founding normally after ${BEGINNINGS} kills`, async () => {
     const [killed, whole] = [join(place.path, 'killed'), join(place.path, 'whole')];
     for (let round = 0; round < BEGINNINGS; round += 1) expect(await killedAt(killed, 2 + round * 20)).not.toBe(0);
     expect(await playedOut(killed)).toBe(0);

@@ -82,9 +82,9 @@ function* worthTrying(all: Iterable<Mutated>): Generator<Mutated> {
 }
 
 describe('a body that is wrong in one place', () => {
-  test('is tried on every route that takes one', () => expect(routes.length).toBeGreaterThan(25));
+  test('is tried on every route that takes a body', () => expect(routes.length).toBeGreaterThan(25));
 
-  test('is refused as malformed where the document forbids it, and never a fault', async () => {
+  test('is refused as malformed where the API document forbids it, and never causes a server error', async () => {
     const ajv = newAjv({ allErrors: false });
     ajv.addSchema({ $id: 'api', components: document.components });
     const faults: string[] = [];

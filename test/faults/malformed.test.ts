@@ -117,7 +117,7 @@ async function send(
 describe('whatever a client sends', () => {
   test('there are routes to try', () => expect(tested().length).toBeGreaterThan(40));
 
-  test('in the path, it is no 5xx', async () => {
+  test('in the path, the answer is never a 5xx', async () => {
     for (const route of tested().filter(({ path }) => path.includes('{'))) {
       await fc.assert(
         fc.asyncProperty(
@@ -133,7 +133,7 @@ describe('whatever a client sends', () => {
     }
   });
 
-  test('in the query, it is no 5xx', async () => {
+  test('in the query, the answer is never a 5xx', async () => {
     for (const route of tested()) {
       const names = (route.operation.parameters ?? []).filter((one) => one.in === 'query').map(({ name }) => name);
       const query = fc
@@ -146,7 +146,7 @@ describe('whatever a client sends', () => {
     }
   });
 
-  test('in the body, it is no 5xx', async () => {
+  test('in the body, the answer is never a 5xx', async () => {
     for (const route of tested().filter(({ method }) => method !== 'GET')) {
       await fc.assert(
         fc.asyncProperty(wrongBody, async (body) => void (await send(route, { body: JSON.stringify(body) }))),
@@ -155,7 +155,7 @@ describe('whatever a client sends', () => {
     }
   });
 
-  test('as no JSON, nested without end, too large or of another kind, it is a 4xx', async () => {
+  test('as invalid JSON, too deeply nested, too large or of another media type, the answer is a 4xx', async () => {
     const withBody = tested().filter(({ operation }) => operation.requestBody?.content['application/json']);
     expect(withBody.length).toBeGreaterThan(5);
     for (const route of withBody) {
@@ -166,7 +166,7 @@ describe('whatever a client sends', () => {
     }
   });
 
-  test('as a key, it is no 5xx', async () => {
+  test('as an idempotency key, the answer is never a 5xx', async () => {
     const [route] = tested().filter(({ method, path }) => method === 'POST' && path === '/invitations');
     for (const key of ['', ' ', '"', 'a'.repeat(256), 'ä', '"quoted"', '1'.repeat(255)]) {
       await send(route as Route, { key }).catch((error: unknown) => {

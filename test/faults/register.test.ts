@@ -47,7 +47,7 @@ afterAll(async () => {
   place.remove();
 });
 
-test('a register is taken in whole, whenever the service is killed', async () => {
+test('a register is imported in full, no matter when the service is killed', async () => {
   await killedAfter(2, brings);
   expect(await numbered(0)).toBe(404);
   const brought = await brings();
@@ -72,7 +72,7 @@ test('a register is taken in whole, whenever the service is killed', async () =>
   expect(sealed).toBe(PERSONS + 3);
 });
 
-test('who was admitted before a register that was broken off is brought to its end is asked about', async () => {
+test('resuming an interrupted import asks about a namesake who was admitted meanwhile', async () => {
   await killedAfter(2, () => brings('Neighbour'));
   const { person } = await town.at(service.url).member('Neighbour 7');
   expect(await brings('Neighbour')).toMatchObject({

@@ -34,7 +34,7 @@ const isCertified = (proposal: string): boolean =>
     .some(({ type, data }) => type === 'ProposalCertified' && (data as { proposal: string }).proposal === proposal);
 
 describe('a vote that an outage of twenty minutes would extend', () => {
-  test('closes in time when one replica has heard nothing for all of it: the other one gave the signs', async () => {
+  test('closes on time if one replica was cut off throughout, because the other recorded the signs of life', async () => {
     const proposal = await town.proposal('one-away', []);
     await replicas.settle();
     await replicas.whileDeaf(1, async () => {
@@ -47,7 +47,7 @@ describe('a vote that an outage of twenty minutes would extend', () => {
     expect([extensions(proposal), isCertified(proposal)]).toEqual([[], true]);
   });
 
-  test('goes on, once, for as long as both were down', async () => {
+  test('is extended once, by the time that both replicas were down', async () => {
     const proposal = await town.proposal('both-away', []);
     await replicas.passes({ minutes: 10 });
     await replicas.areDown({ minutes: 30 });

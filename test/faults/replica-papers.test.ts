@@ -49,7 +49,7 @@ const acts = fc.array(
   { minLength: 8, maxLength: 20 },
 );
 
-test('marks, ballots and papers add up, whatever is sent at once and under the close', async () => {
+test('marks, ballots and papers add up, even when sent concurrently and during the close', async () => {
   let votes = 0;
   await fc.assert(
     fc.asyncProperty(acts, acts, fc.constantFrom(...BOTH, undefined), async (early, late, deaf) => {

@@ -141,7 +141,7 @@ describe('in a resend storm over two replicas', () => {
     expect(body['counts']).toEqual({ yes: voters.length, no: 0, abstain: 0 });
   });
 
-  test('a report whose words each replica seals anew is made once', async () => {
+  test('a report is made once, although each replica encrypts its text differently', async () => {
     const facility = await town.party('facility', 'Bioreactor');
     await inStorms(12, 2, async (storms) => {
       const all = await Promise.all(
@@ -183,7 +183,7 @@ describe('in a resend storm over two replicas', () => {
     });
   });
 
-  test('a lot is taken in once, also where the server loses replies after its commits', async () => {
+  test('a lot is taken in once, even when the server loses replies after committing', async () => {
     server.fault({ loseRepliesOften: 0.2 });
     try {
       await inStorms(20, 2, async (storms) => {
@@ -229,7 +229,7 @@ describe('in a resend storm over two replicas', () => {
     }
   });
 
-  test('both replicas tell the same history, in which every command is one append', async () => {
+  test('both replicas have the same history, in which every command is one append', async () => {
     const last = await call(urls[0] as string, 'POST', '/parties', {
       token: town.zara.token,
       body: { kind: 'carrier', name: 'Tidal' },

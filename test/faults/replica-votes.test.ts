@@ -91,7 +91,7 @@ describe('over two replicas', () => {
     { minLength: 8, maxLength: 24 },
   );
 
-  test('every ballot that either acknowledges counts, while the polls close and one of them hears nothing', async () => {
+  test('every acknowledged ballot counts, even when the polls close while one replica is cut off', async () => {
     let votes = 0;
     await fc.assert(
       fc.asyncProperty(casts, casts, fc.constantFrom(...BOTH, undefined), async (early, under, deaf) => {
@@ -127,7 +127,7 @@ describe('over two replicas', () => {
     );
   });
 
-  test('a dispute, a veto, the vote on it and a rebase come about once each, sent to both at the last moment', async () => {
+  test('a dispute, a veto, the override vote and a rebase each happen once when sent to both at the last moment', async () => {
     const [one, other] = [
       await town.proposal('tidal-gate', []),
       await town.proposal('tidal-gate', [], undefined, 'Another tidal gate'),
@@ -187,7 +187,7 @@ describe('over two replicas', () => {
     expectLawful(replicas.history());
   });
 
-  test('after hours in which both were down, what fell due is done in the order in which it was due, and once', async () => {
+  test('after both were down for hours, overdue work is done once, in deadline order', async () => {
     const closings = [50, 20, 40, 30];
     const proposals: string[] = [];
     for (const minutes of closings)
@@ -207,13 +207,13 @@ describe('over two replicas', () => {
     expectLawful(replicas.history());
   });
 
-  test('both tell the same history, and their views are what it makes of them', async () => {
+  test('both have the same history, and their views match it', async () => {
     expect(replicas.history(1)).toEqual(replicas.history(0));
     for (const replica of BOTH) expect(await differingViews(replicas.data(replica))).toEqual([]);
   });
 });
 
-test('a replica whose clock is minutes ahead closes nobody’s vote, and turns nobody away who is in time', async () => {
+test('a replica whose clock is minutes ahead closes no vote early, and refuses no ballot cast in time', async () => {
   const wrong = await Replicas.start(5 * 60_000);
   try {
     const place = await Town.found(wrong.services[0] as ServiceHere, RULES);

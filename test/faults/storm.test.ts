@@ -26,7 +26,7 @@ beforeAll(async () => {
 afterAll(() => service?.close());
 
 describe('in a resend storm', () => {
-  test('every lot is taken in once, and every resend is answered equal', async () => {
+  test('every lot is taken in once, and every resend gets the same answer', async () => {
     await inStorms(60, 1, async (storms) => {
       const all = await Promise.all(
         storms.map((copies, n) =>
@@ -78,7 +78,7 @@ describe('in a resend storm', () => {
     });
   });
 
-  test('a refused request is recorded once, and every resend is refused equal', async () => {
+  test('a refused request is recorded once, and every resend gets the same refusal', async () => {
     const party = await town.party('external', 'Helix Corporation');
     const agent = await town.representative(party, 'Agent');
     const lot = await town.lot('pet-flakes', town.zara);

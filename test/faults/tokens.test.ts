@@ -123,7 +123,7 @@ describe('a service with its own issuer refuses, on every route, a token', () =>
   };
   const { namespace, audience } = readConfig([], {});
 
-  test('that is none of these, nowhere', async () =>
+  test('only if it is faulty: a valid one is accepted everywhere', async () =>
     expectTakenEverywhere(service.url, await signedAs(namespace, audience)));
 
   test.each<[string, () => Promise<string> | string]>([
@@ -184,7 +184,7 @@ describe('a service with another issuer refuses, on every route, a token', () =>
     ...over,
   });
 
-  test('that is none of these, nowhere', async () =>
+  test('only if it is faulty: a valid external one is accepted everywhere', async () =>
     expectTakenEverywhere(service.url, await sign(claims(), 'ES256', keys.privateKey)));
 
   test.each<[string, () => Promise<string> | string]>([

@@ -32,7 +32,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given a command that somebody is not sure about', () => {
-  test('when Oren tries a proposal out, then he is told what would be on record, and nothing is', async () => {
+  test('when Oren dry-runs a proposal, then he sees what would be recorded, and nothing is recorded', async () => {
     const draft = { title: 'Lamps', prose: 'Out at ten.', measure: { kind: 'resolution' } };
     const before = await commons.place.head();
     const tried = await commons.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' });
@@ -67,7 +67,7 @@ describe('given a command that somebody is not sure about', () => {
     expect(foretold(await kim.posts('/invitations', {}, DRY))).toBe('would not: StewardRequired');
   });
 
-  test('when it would make a token or a code, then there is none', async () => {
+  test('when it would create a token or a code, then the dry run returns none', async () => {
     const token = await kim.posts('/tokens', { person: kim.id }, DRY);
     expect([foretold(token), token.body.token]).toEqual(['would: TokenMinted', undefined]);
     const invited = await commons.zara.posts('/invitations', {}, DRY);
@@ -84,7 +84,7 @@ describe('given a command that somebody is not sure about', () => {
     expect(told(await accept({}))).toBe('200 InvitationAccepted');
   });
 
-  test('when the question itself is amiss, then it is refused like any other, and never taken for the command', async () => {
+  test('when the dry run itself is malformed, then it is refused as usual, and never run as the real command', async () => {
     const before = await commons.place.head();
     const asks = (said: string, path = '/invitations', body = {}) =>
       commons.zara.posts(path, body, { headers: { 'Biolithic-Dry-Run': said } });
@@ -105,14 +105,14 @@ describe('given silk that no outside party may have', () => {
   });
   const ask = (sending: object = {}) => rana.posts('/requests', { party: meridian, lot, purpose: 'To ship.' }, sending);
 
-  test('when Rana tries out a request, then she learns that it would be refused, and on record; it is not yet', async () => {
+  test('when Rana dry-runs a request, then she learns that it would be refused and recorded, and nothing is recorded yet', async () => {
     expect(foretold(await ask(DRY))).toBe('would not: DeniedByProtocol, with SiphonAttempted');
     expect((await commons.oren.reads('/refused-requests', await commons.place.head())).body.rows).toEqual([]);
     refused = await ask();
     expect(told(refused)).toBe('422 DeniedByProtocol');
   });
 
-  test('when she asks why, by its id or its position, then she reads the rule, the clause as it was, and what was missing', async () => {
+  test('when she looks up the refusal by id or position, then she reads the rule, the clause as it was, and what was missing', async () => {
     const { attempt } = refused.body.details;
     const why = (await rana.reads(`/refusals/${attempt}`, refused)).body;
     expect(why).toMatchObject({
@@ -140,7 +140,7 @@ describe('given silk that no outside party may have', () => {
     expect((await rana.reads(`/refusals/${attempt}`, closed)).body).toEqual(why);
   });
 
-  test('when somebody asks who has no part in it, or of what is no refusal, then there is none', async () => {
+  test('when an uninvolved person asks, or the entry is not a refusal, then it is not found', async () => {
     const other = await commons.representative(await commons.town.party('external', 'Aurelia'), 'Aurel');
     for (const [who, path] of [
       [other, refused.body.position],

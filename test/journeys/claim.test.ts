@@ -34,7 +34,7 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-test('while the polls are open, the wrongly missing cast provisional ballots, which nobody reads', async () => {
+test('while the polls are open, people wrongly left off the roll cast provisional ballots, which nobody can read', async () => {
   expect(told(await (late as Person).puts(on('ballot'), { choice: 'yes' }))).toBe('403 NotOnRoll');
   expect(told(await claims(late, 'no'))).toBe('200 ProvisionalBallotCast');
   expect(told(await claims(late))).toBe('200 ProvisionalBallotCast');
@@ -56,7 +56,7 @@ test('while the polls are open, the wrongly missing cast provisional ballots, wh
 const standing = async (who: Person | undefined) =>
   (await (who as Person).reads(on('ballot'), await commons.place.head())).body.standing as string;
 
-test('a claim can be decided before anybody knows how close it is; the ballot is one like all others then', async () => {
+test('a claim can be decided before anybody knows how close the vote is, and its ballot then counts like any other', async () => {
   await claims(early, 'no');
   expect(await commons.iva.awaits('claims', await commons.place.head())).toContainEqual({
     proposal,
@@ -71,7 +71,7 @@ test('a claim can be decided before anybody knows how close it is; the ballot is
   );
 });
 
-test('after the close two stewards decide each claim, none of them in the own case', async () => {
+test('after the close two stewards decide each claim, never in their own case', async () => {
   expect(await standing(late)).toBe('provisional');
   expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({ state: 'canvass' });
   expect(told(await claims(late))).toBe('409 VotingNotOpen');
@@ -117,7 +117,7 @@ test('after the close two stewards decide each claim, none of them in the own ca
   expect((await commons.zara.reads('/events?types=governance.claim-judged.v1')).text).not.toContain('minutes');
 });
 
-test('what is upheld counts, its voter is on the roll, and the rest is in the certificate as what it is', async () => {
+test('an upheld ballot counts and its voter joins the roll, and the certificate lists the other claims by outcome', async () => {
   const certified = await shown(await commons.place.passes({ days: 2 }));
   expect(certified).toMatchObject({
     rollSize: 4,
@@ -152,7 +152,7 @@ test('what is upheld counts, its voter is on the roll, and the rest is in the ce
   expect(told(await finds(commons.zara, rex))).toBe('409 CanvassOver');
 });
 
-test('where every claim is decided by the close, nobody waits for a canvass', async () => {
+test('if every claim is decided by the close, there is no wait for a canvass', async () => {
   proposal = await commons.town.proposal('quay', []);
   const last = await commons.member('Last');
   await commons.place.passes({ days: 3 });

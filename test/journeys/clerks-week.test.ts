@@ -34,7 +34,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('on Monday, the board', () => {
-  test('finds by words, written in any way, and by what, whose and where it is', async () => {
+  test('finds proposals by words in any spelling, and by kind, proposer and state', async () => {
     expect(await titles(clerk, 'search=ferry')).toEqual(['Fährplan für den Winter', 'night-ferry']);
     expect(await titles(clerk, 'search=FAHRPLAN%20wint')).toEqual(['Fährplan für den Winter']);
     expect(await titles(clerk, 'search=ferry&kind=adopt-protocol')).toEqual(['night-ferry']);
@@ -45,7 +45,7 @@ describe('on Monday, the board', () => {
     expect(await titles(clerk, 'search=ferry%20OR%20bridge')).toEqual([]);
   });
 
-  test('goes on page by page', async () => {
+  test('can be read page by page', async () => {
     const { rows, next } = (await clerk.reads('/proposals?search=ferry&limit=1')).body as {
       rows: { title: string }[];
       next: string;
@@ -55,13 +55,13 @@ describe('on Monday, the board', () => {
     expect(told(await clerk.reads(`/proposals?search=bridge&limit=1&cursor=${next}`))).toBe('400 InvalidCursor');
   });
 
-  test('shows nobody else that there is a draft: not by its words, nor by a page that ends early', async () => {
+  test('hides a draft from outsiders, who cannot detect it by search or by a short page', async () => {
     const { body } = await commons.place.anybody.reads('/proposals?search=ferry&limit=1');
     expect(body).toEqual({ rows: [expect.objectContaining({ title: 'night-ferry' })], total: 1 });
     expect(await titles(commons.place.anybody, 'search=winter')).toEqual([]);
   });
 
-  test('finds the past by the words of then', async () => {
+  test('searches the past by the wording at that time', async () => {
     const before = await commons.place.head();
     const revised = await mara.posts(`/proposals/${hidden}/revisions`, {
       title: 'Boats in winter',
@@ -83,13 +83,13 @@ describe('on Monday, the board', () => {
     ['decisionClass=high'],
     ['proposer=mara'],
     ['protocol=Night%20Ferry'],
-  ])('does not take %s', async (query) =>
+  ])('refuses %s', async (query) =>
     expect(told(await clerk.reads(`/proposals?${query}`))).toBe('400 MalformedRequest'),
   );
 });
 
 describe('on Tuesday, the calendar', () => {
-  test('has for everybody when votes open and close, in the community’s time zone', async () => {
+  test('shows everybody when votes open and close, in the community’s time zone', async () => {
     const lines = await calendar(commons.place.anybody, '/calendar');
     expect(summaries(lines)).toEqual([
       'Reading ends\\, vote opens: night-ferry',
@@ -101,7 +101,7 @@ describe('on Tuesday, the calendar', () => {
     expect(lines).toContain(`UID:${ferry}.closes@${community.community}`);
   });
 
-  test('has for a member, once the vote is open, that the own ballot is awaited, until it is cast', async () => {
+  test('reminds a member to vote from when the vote opens until they have voted', async () => {
     expect(told(await commons.place.anybody.reads('/my-page/calendar'))).toBe('401 TokenRequired');
     const opened = await commons.place.passes({ days: 3 });
     expect(summaries(await calendar(mara, '/my-page/calendar', opened))).toContain(
@@ -137,7 +137,7 @@ describe('on Wednesday, the council’s session', () => {
     expect(summaries(await calendar(commons.place.anybody, '/calendar'))).toContain('Session: The harbour');
   });
 
-  test('leaves minutes: who had a part in it, and what happened meanwhile', async () => {
+  test('has minutes that say who took part and what happened during it', async () => {
     expect(told(await clerk.posts(`/sessions/${session}/opening`))).toBe('409 SessionNotBegun');
     await commons.place.passes({ hours: 5 });
     expect(told(await clerk.posts(`/sessions/${session}/opening`))).toBe('200 SessionOpened');
@@ -150,11 +150,11 @@ describe('on Wednesday, the council’s session', () => {
   });
 });
 
-describe('on Thursday, how the vote grew', () => {
+describe('on Thursday, the vote’s progress over time', () => {
   const grown = async (who: Person, query: string, ...known: number[]) =>
     (await who.reads(`/proposals/${ferry}/tally-over-time${query}`, ...known)).body;
 
-  test('is for members while it is open', async () => {
+  test('is shown to members while the vote is open', async () => {
     await commons.place.passes({ days: 2 });
     await commons.oren.puts(`/proposals/${ferry}/ballot`, { choice: 'no' });
     const known = await commons.place.passes({ days: 1 });
@@ -169,7 +169,7 @@ describe('on Thursday, how the vote grew', () => {
     ]);
   });
 
-  test('is for everybody once it is certified, and ends with the certificate’s counts', async () => {
+  test('is shown to everybody once the vote is certified, and ends with the certificate’s counts', async () => {
     await commons.iva.puts(`/proposals/${ferry}/ballot`, { choice: 'yes' });
     const closed = await commons.place.passes({ days: 4 });
     const { points } = await grown(commons.place.anybody, '?points=8', closed);

@@ -21,8 +21,8 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-describe('given a vote of seven days, in which the outcome stands until the last hours', () => {
-  test('when two change their minds in the last tenth of it, then it is not closed but goes on for that long', async () => {
+describe('given a seven-day vote whose outcome is stable until the last hours', () => {
+  test('when two voters change their minds in its last tenth, then it is extended by that long', async () => {
     for (const voter of [commons.zara, commons.oren, mara])
       expect(told(await vote(voter, 'no'))).toBe('200 BallotCast');
     await vote(commons.iva, 'yes');
@@ -41,13 +41,13 @@ describe('given a vote of seven days, in which the outcome stands until the last
     ]);
   });
 
-  test('when everybody has heard of it, then who had not voted can, and who had can think again', async () => {
+  test('when the extension is announced, then people can still vote or change their ballots', async () => {
     expect(told(await vote(nils, 'no'))).toBe('200 BallotCast');
     expect(told(await vote(commons.oren, 'no'))).toBe('200 BallotCast');
     expect(told(await vote(commons.iva, 'yes'))).toBe('409 SameChoice');
   });
 
-  test('when the second close comes, then it is closed for good, whatever has turned in the meantime', async () => {
+  test('when the second close comes, then it closes for good, even if the outcome flipped again', async () => {
     closed = await commons.place.passes({ hours: 16, minutes: 48 });
     expect(told(await vote(commons.iva, 'no'))).toBe('409 VotingNotOpen');
     expect(await shown(closed)).toMatchObject({
@@ -59,7 +59,7 @@ describe('given a vote of seven days, in which the outcome stands until the last
 });
 
 describe('given a result that some do not believe', () => {
-  test('then anybody can read that it turned late, and members which way, every ballot, and what the outcome was at any moment', async () => {
+  test('then anybody can see that it flipped late, and members can see which way, every ballot, and the outcome at any moment', async () => {
     const { text } = await commons.place.anybody.reads(`/events?types=governance.voting-extended.v1&asOf=${closed}`);
     const extension = JSON.parse(text) as { position: number; data: object };
     expect(extension.data).toMatchObject({ proposal, reason: 'LateSwing' });
@@ -73,7 +73,7 @@ describe('given a result that some do not believe', () => {
     expect(before).toMatchObject({ state: 'voting', counts: { yes: 1, no: 3, abstain: 0 } });
   });
 
-  test('when they have it recounted, then the log alone says what the certificate says; and what it would have been under another rule', async () => {
+  test('when they ask for a recount, then the log confirms the certificate, and gives the result under another rule', async () => {
     const recount = (query = '') => (nils as Person).reads(`/proposals/${proposal}/recount${query}`);
     const { body } = await recount();
     expect(body).toMatchObject({
@@ -94,7 +94,7 @@ describe('given a result that some do not believe', () => {
     expect(told(await commons.place.anybody.reads(`/proposals/${proposal}/recount`))).toBe('401 TokenRequired');
   });
 
-  test('when Mara asks what became of her ballot, then she is told; and who came too late is told that', async () => {
+  test('when Mara asks what happened to her ballot, then she is told, and a late voter is told they were too late', async () => {
     const { body: entry } = await (mara as Person).reads(`/proposals/${proposal}/roll-entry`);
     expect(entry).toMatchObject({ person: (mara as Person).id, size: 5, root: (await shown(closed)).rollRoot });
     expect(rootOf(entry)).toBe(entry.root);
@@ -141,7 +141,7 @@ describe('given an open vote between options', () => {
   const garden = { option: 'garden', title: 'A garden', prose: 'Herbs.', measure: { kind: 'resolution' } };
   const berths = { option: 'berths', title: 'More berths', prose: 'For barges.', measure: { kind: 'resolution' } };
 
-  test('then members are told how the options stand, and once it is certified everybody how they came to it', async () => {
+  test('then members see how the options stand, and after certification everybody sees how the result was reached', async () => {
     const measure = { kind: 'choose-one', method: 'ranked', options: [garden, berths] };
     proposal = (await commons.oren.posts('/proposals', { title: 'The quay', prose: 'What becomes of it?', measure }))
       .body.id as string;

@@ -42,7 +42,7 @@ test('packed lots move with their container, and only with it', async () => {
   expect(await each(lots, 'location')).toEqual(['Quay', 'Quay']);
 });
 
-test('one lot that cannot be packed keeps the others out', async () => {
+test('if one lot cannot be packed, none of the lots are', async () => {
   const [{ path, lots }, other] = [await pallet(), await pallet()];
   const [loose, looms] = [await yard.lot(glass, 1), await yard.lot(glass, 1, { custodian: yard.loom })];
   expect(await refusal(yard.kim, `${path}/packings`, { lots: [loose, looms] })).toBe('ContainerHasOneHolder');
@@ -89,7 +89,7 @@ test('a container leaves the giver’s place when an outside party accepts it wi
   expect(await each(lots, 'place')).toEqual([null, null]);
 });
 
-test('a protocol that keeps one lot in keeps the container in, even after it was offered', async () => {
+test('a protocol that blocks one lot blocks its whole container, even after it was offered', async () => {
   const silk = await yard.material('Silk');
   const { path, lots } = await pallet(silk);
   const offer = await offers(path, yard.meridian);
@@ -125,14 +125,14 @@ test('a lot that would draw on a quota has to travel alone', async () => {
   );
 });
 
-test('a lot that a count finds gone leaves its container', async () => {
+test('a lot that a count finds missing is removed from its container', async () => {
   const { path, lots } = await pallet();
   await yard.does(yard.kim, 'POST /counts', { place: yard.place, lots: [{ lot: lots[0], quantity: kg(0) }] });
   await yard.does(yard.mara, `POST ${await offers(path, yard.mara.id)}/acceptance`);
   expect(await yard.reads(yard.kim, path)).toMatchObject({ custodian: yard.mara.id, lots: [lots[1]] });
 });
 
-test('packing and moving are no way to get lots to an outside party’s place', async () => {
+test('packing and moving cannot get lots to an outside party’s place', async () => {
   const { path } = await pallet();
   const place = await yard.makes(yard.rana, 'POST /places', { name: 'Barge', party: yard.meridian });
   expect(await refusal(yard.kim, `${path}/moves`, { place })).toBe('PlaceIsInOtherHands');

@@ -126,7 +126,7 @@ describe('in a town with two keepers', () => {
     ]);
   });
 
-  test('what makes no sense is refused by name', async () => {
+  test('a nonsensical correction is refused with a named reason', async () => {
     const lot = await yard.lot(glass, 20);
     expect(await refused(lot, to(2), yard.mara)).toBe('MayNotCorrect');
     expect(await refused(lot, to(20))).toBe('EntrySaysSoAlready');
@@ -151,7 +151,7 @@ describe('in a town with two keepers', () => {
     expect(await rows(`/lots/${small}/entries`)).toMatchObject([{ lot: load, amount: '19' }, { lot: small }]);
   });
 
-  test('a refusal names the acts in the way, and the correction works once they are corrected', async () => {
+  test('a refusal names the acts that block a correction, which succeeds once they are corrected', async () => {
     const lot = await yard.lot(glass, 100);
     const find = await books(lot, 'finds', { ...to(10), reason: 'Behind the shed' });
     await corrects(lot, { entry: find, ...to(1) });
@@ -164,7 +164,7 @@ describe('in a town with two keepers', () => {
     expect(await inTheWay(lot, to(11))).toMatchObject({ acts: [{ act: 'offered' }] });
   });
 
-  test('taken material cannot come back twice', async () => {
+  test('stolen material cannot be recovered twice', async () => {
     const lot = await yard.lot(glass, 50);
     const entry = await books(lot, 'write-offs', { cause: 'taken', reason: 'The gate was open' });
     const recovery = await books(lot, 'recoveries', to(30));
@@ -174,7 +174,7 @@ describe('in a town with two keepers', () => {
     expect(await amountOf(lot)).toBe('50');
   });
 
-  test('a lot that was weighed on arrival keeps that weight, and the supposed loss goes', async () => {
+  test('a lot that was weighed on arrival keeps that weight, and the supposed loss disappears', async () => {
     const lot = await handedOver(glass, 1000, { arrived: kg(102), reason: 'Far less' });
     const { position } = yard.service.service.stores.log.head();
     await confirms(await corrects(lot, to(100)));
@@ -237,7 +237,7 @@ describe('in a town with two keepers', () => {
     expect(await accountOf(mara.id)).toMatchObject([{ intake: '0', received: '22.5', held: '22.5', difference: '0' }]);
   });
 
-  test('a receiver who typed 100 for 1,000 has it corrected, and the giver’s loss goes', async () => {
+  test('a receiver who typed 100 for 1,000 has it corrected, and the giver’s loss disappears', async () => {
     const { kim, rana, meridian, community, does, makes } = yard;
     const material = await yard.material();
     const lot = await yard.lot(material, 1000);
@@ -376,7 +376,7 @@ describe('in a town with one keeper', () => {
   beforeAll(open);
   afterAll(() => yard.close());
 
-  test('a steward confirms what is above the town’s threshold, and waits for nobody once the other officers have gone', async () => {
+  test('a steward confirms corrections above the town’s threshold, and needs no second person once the other officers have gone', async () => {
     await yard.does(yard.lee, 'POST /roles/keeper/resignation');
     await votesFor({ largeDifference: 5 });
     const id = await corrects(await yard.lot(glass, 20), to(14));

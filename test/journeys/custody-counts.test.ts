@@ -136,7 +136,7 @@ test('a difference that can no longer be booked stays on record, and does not ho
   ]);
 });
 
-test('an outside party cannot count material into its hands, or read the counts of others', async () => {
+test('an outside party cannot gain material by counting, or read the counts of others', async () => {
   const lot = await yard.lot(glass, 100, { custodian: yard.meridian });
   const own = await yard.makes(yard.rana, 'POST /counts', sheet({ [lot]: 150 }));
   const ours = await counts({ [await yard.lot(glass, 1)]: 1 });
@@ -162,7 +162,7 @@ test('a count that cannot be right is refused whole', async () => {
   expect(await amount(lot)).toBe(100);
 });
 
-test('a slip that is mended after the counting is not also booked as a difference', async () => {
+test('a slip that is corrected after the counting is not also booked as a difference', async () => {
   const lot = await yard.lot(glass, 210);
   const counted = await anHourAgo();
   await yard.does(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
@@ -312,7 +312,7 @@ test('a late write-off that was entered twice counts once, too', async () => {
 });
 
 test.each([30, 50, 70])(
-  'a theft of %i kg in 100 that a count revealed gets its own lot, which the material can come back to',
+  'a theft of %i kg in 100 that a count revealed gets its own lot, to which recovered material can return',
   async (taken) => {
     const heap = await yard.lot(glass, 100);
     const theft = { cause: 'taken', quantity: kg(taken), reason: 'Fence cut', occurredAt: await anHourAgo() };

@@ -61,7 +61,7 @@ describe('a heap', () => {
 });
 
 describe('a load', () => {
-  test('arrives short and partly wet, and the giver answers for it once', async () => {
+  test('arrives short and partly wet, and the giver responds to the difference once', async () => {
     const { kim, rana, community, meridian } = yard;
     const { lot, transfer, path } = await offer(await yard.lot(glass, 12_300), { passes: 'ownership-and-custody' });
     const { body } = await yard.does(rana, `POST ${path}/acceptance`, {
@@ -137,7 +137,7 @@ describe('a load', () => {
   });
 });
 
-test('what is sold leaves our yard, and the stock says who has it', async () => {
+test('sold material leaves our yard, and the stock says who has it', async () => {
   const bricks = await yard.material('Bricks');
   const heap = await yard.lot(bricks, 100);
   await yard.does(yard.kim, `POST /lots/${heap}/moves`, { place: yard.place });

@@ -91,7 +91,7 @@ describe('splitting, merging and moving', () => {
     expect(await listed(`/lots?material=${material}`)).toMatchObject([kg(3)]);
   });
 
-  test('an old label leads through every merge, and tells strangers only whose the material is now', async () => {
+  test('an old label leads through every merge, and tells strangers only who owns the material now', async () => {
     const [load, bay, heap] = [await lotOf(1), await lotOf(2), await lotOf(3)];
     await post(bay, 'merges', { lots: [load] });
     await post(heap, 'merges', { lots: [bay] });
@@ -104,7 +104,7 @@ describe('splitting, merging and moving', () => {
     expect(told).not.toMatch(new RegExp(`${heap}|${bay}|glass|merged|East yard`));
   });
 
-  test('a lot’s past says what has become of it since', async () => {
+  test('a lot’s past page says what has happened to it since', async () => {
     const [load, heap] = [await lotOf(1), await lotOf(2)];
     const before = await passes(0);
     await post(heap, 'merges', { lots: [load] });
@@ -132,7 +132,7 @@ describe('splitting, merging and moving', () => {
     });
   });
 
-  test('a lot’s page tells a handover once, with who signed and a link to its record', async () => {
+  test('a lot’s page shows a handover once, with who signed and a link to its record', async () => {
     const lot = await lotOf(5);
     const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, {
       to: yard.mara.id,
@@ -190,7 +190,7 @@ describe('writing off', () => {
     expect(await refusal(lot, 'write-offs', { cause: 'lost' })).toBe('LossNeedsReason');
   });
 
-  test('what is taken stays its owner’s when the rest is given away, and can be recovered bit by bit', async () => {
+  test('stolen material stays its owner’s when the rest is given away, and can be recovered bit by bit', async () => {
     const heap = await lotOf(100);
     const taken = await post(heap, 'write-offs', { cause: 'taken', quantity: kg(30), reason: 'The fence was cut' });
     await give(heap, yard.meridian, yard.rana);

@@ -83,7 +83,7 @@ test('a vehicle that is weighed again has one tare, which only the yard can chan
   expect(await answerTo(yard.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');
 });
 
-test('without script the form asks about the improbable, keeps what was typed, and adds the place', async () => {
+test('without scripts the form queries an improbable load, keeps what was typed, and adds the place', async () => {
   const [material, kim] = [await yard.material(), await browserOf(yard.service, yard.kim.id)];
   expect((await kim.open(`/lots/new?material=${material}`)).location).toBe(`/yard/take-in?material=${material}`);
   const typed = {
@@ -149,7 +149,7 @@ describe('an entry from a phone', () => {
       body: JSON.stringify({ keeper: yard.kim.id, ...entry }),
     });
 
-  test('is not taken from the next person to sign in', async () => {
+  test('is not accepted from the next person to sign in', async () => {
     const material = await yard.material();
     const [key, entry] = [randomUUID(), { kind: 'intake', material, quantity: kg(5), body: load(material, 5) }];
     const statuses = [];

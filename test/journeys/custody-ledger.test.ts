@@ -81,7 +81,7 @@ test('the accounts are those that the log alone gives, at every position', async
   expect(await yard.reads(yard.mara, `/ledger?material=${fibre}`)).toMatchObject({ rows: [account] });
 });
 
-test('the buyer learns nothing of what went before, by route or by page', async () => {
+test('the buyer learns nothing of the lot’s earlier history, from the API or the pages', async () => {
   const { rana, meridian, community, reads, tries } = yard;
   expect(await reads(rana, '/ledger')).toMatchObject({ rows: [{ owner: meridian, received: '10', held: '10' }] });
   expect(await reads(rana, '/movements')).toMatchObject({ rows: [{ kind: 'handed-over' }] });
@@ -110,7 +110,7 @@ test('spreadsheets have signed numbers in the reader’s notation, and no formul
   ]);
 });
 
-test('EPCIS tells a product’s run, its correction and its handover', async () => {
+test('EPCIS reports a product’s run, its correction and its handover', async () => {
   const transformation = { type: 'TransformationEvent', transformationID: `urn:uuid:${run}` };
   const events = await eventsOf(yard.mara, `/lots/${boards}/epcis`);
   const destination = `urn:uuid:${yard.meridian}`;

@@ -62,7 +62,7 @@ async function workshop(ofLot = {}) {
 }
 
 describe('a facility', () => {
-  test('runs only while in use, on what it takes and what fits, and stays closed', async () => {
+  test('runs only while in use, on accepted materials within its capacity, and stays closed once closed', async () => {
     const { describes, tries, silk } = await workshop();
     expect(await describes({}, yard.mara)).toBe('MayNotManageFacility');
     for (const [description, expected] of [
@@ -96,7 +96,7 @@ describe('a facility', () => {
     expect((await yard.reads<RunShown>(yard.kim, location ?? '')).at).toMatch(/^2020-03-04/);
   });
 
-  test('receives only what it takes, and nothing while it rests', async () => {
+  test('receives only the materials it accepts, and nothing while it is paused', async () => {
     const { describes, facility, pellets, silk } = await workshop();
     await describes({ takes: [pellets] });
     expect(await outcome(...offer(await yard.lot(silk, 1), facility))).toBe('FacilityDoesNotTake');
@@ -224,7 +224,7 @@ describe('a run', () => {
     await does(rana, `POST /corrections/${rows[0]?.key}/acknowledgement`);
   });
 
-  test('cannot be struck out once its product is used, and says which lot is in the way', async () => {
+  test('cannot be struck out once its product is used, and the refusal names the blocking lot', async () => {
     const { run, product } = await (await workshop()).runs();
     await yard.does(yard.kim, `POST /lots/${product}/write-offs`, { cause: 'used', quantity: kg(1) });
     const { body } = await yard.tries(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
@@ -249,7 +249,7 @@ describe('restrictions on an input', () => {
     expect(await outcome(...offer(lot, yard.meridian))).toBe('CustodyOffered');
   });
 
-  test('end at a product that the clause frees, but a barrier still holds it', async () => {
+  test('end at a product that the clause exempts, though a barrier still covers it', async () => {
     const { runs, pellets } = await workshop();
     await yard.commons.enacts(pellets, [keptHere(pellets, { freesProducts: true })]);
     expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('CustodyOffered');
@@ -294,7 +294,7 @@ describe('restrictions on an input', () => {
   });
 });
 
-test('a share follows what is made and corrected, and is claimed, delivered or back', async () => {
+test('a share follows runs and corrections, and shows what is claimed, delivered or returned', async () => {
   const { kim, mara, rana, does, makes, reads } = yard;
   const { runs, making, silk } = await workshop();
   const shares = [{ to: 'clinic', share: { n: 1, d: 2 } }];

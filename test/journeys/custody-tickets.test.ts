@@ -139,7 +139,7 @@ test('a load without a number is asked about when only its source differs', asyn
   expect(await upload([';7.3.24 08:10;Mill Lane;Flax;5'])).toMatchObject(asks('lookalikes', 2));
 });
 
-test('loads go into a heap that is there or a new one, and each can still be corrected', async () => {
+test('loads go into an existing or a new heap, and each can still be corrected', async () => {
   const [grit, bark] = [await yard.material('Grit'), await yard.material('Bark')];
   await upload([';8.3.24;Ott;Grit;100']);
   const heap = (await lotsOf(grit))[0]?.key;
@@ -214,7 +214,7 @@ test('one load that a protocol forbids holds back the whole file', async () => {
   expect(await lotsOf(reed)).toEqual([]);
 });
 
-test('a resent upload gets the same answer, and its key takes no other file', async () => {
+test('a resent upload gets the same answer, and its key cannot be used for another file', async () => {
   await yard.material('Hemp');
   const send = (ticket: number) => upload([`${ticket};4.3.24;Ott;Hemp;5`], '', { 'idempotency-key': 'hemp' });
   const [first, second] = await Promise.all([send(80), send(80)]);
@@ -242,7 +242,7 @@ test('a program is asked about unclear columns, and its answers are remembered o
   expect(await lotsOf(jute)).toMatchObject([{ ticket: '85' }, { ticket: '88' }]);
 });
 
-test('a program can ask to be asked whether a load was in a later count', async () => {
+test('a program can opt in to being asked whether a load was in a later count', async () => {
   const kapok = await yard.material('Kapok');
   await upload([';1.2.24;Ott;Kapok;1000']);
   const heap = (await lotsOf(kapok))[0]?.key ?? '';

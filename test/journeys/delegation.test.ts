@@ -11,7 +11,7 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-test('given a delegate who may carry one vote, when two have given it theirs, then they are told what for, and that one is lost', async () => {
+test('given a delegate who may carry one vote, when two people delegate to them, then they see how the delegate voted, and that one vote is lost', async () => {
   const proposal = await commons.town.proposal('ferry', []);
   const [carrier, owner] = [nils as Person, mara as Person];
   const carried = async (...known: number[]) => (await owner.reads(`/proposals/${proposal}/delegation`, ...known)).body;
@@ -44,7 +44,7 @@ test('given a delegate who may carry one vote, when two have given it theirs, th
   });
 });
 
-test('given two who had delegated, when one votes and the other leaves, then no two moments tell to whom', async () => {
+test('given two people who had delegated, when one votes and the other leaves, then comparing moments does not reveal their delegate', async () => {
   const [carrier, votes, leaves] = [
     await commons.member('Carl'),
     await commons.member('Vera'),

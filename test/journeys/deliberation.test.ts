@@ -40,7 +40,7 @@ describe('given a proposal in deliberation', () => {
   let comment: string;
   let before: number;
 
-  test('when Nils says it before everybody, and edits it, then everybody reads it, and what it said before', async () => {
+  test('when Nils comments publicly and edits the comment, then everybody can read both versions', async () => {
     const { anybody } = commons.place;
     const made = await nils.posts(`${path}/comments`, { text: 'The baker does, and he is deaf.' });
     comment = `${path}/comments/${made.body.id}`;
@@ -61,7 +61,7 @@ describe('given a proposal in deliberation', () => {
     before = await commons.place.head();
   });
 
-  test('when Zara hides it, then that she did and why is seen by all, and what it said by nobody but Nils and stewards: not even as of before', async () => {
+  test('when Zara hides it, then everybody sees that she did and why, but only Nils and stewards see its text, even as of the past', async () => {
     const { zara, oren } = commons;
     const { anybody } = commons.place;
     expect(told(await mara.posts(`${comment}/hiding`, { reason: 'About me.' }))).toBe('403 StewardRequired');
@@ -85,7 +85,7 @@ describe('given a proposal in deliberation', () => {
     expect(told(await nils.puts(comment, { text: 'Somebody does.' }))).toBe('409 CommentIsHidden');
   });
 
-  test('when Nils appeals, then it waits for the other stewards, one of whom restores it: not to be hidden again as it is', async () => {
+  test('when Nils appeals, then another steward restores it, and it cannot be hidden again unless it changes', async () => {
     const { zara, oren, iva, place } = commons;
     expect(told(await mara.posts(`${comment}/appeal`, { statement: 'Let him.' }))).toBe('403 NotTheAuthor');
     const appealed = await nils.posts(`${comment}/appeal`, { statement: 'He told me to say so.' });
@@ -109,7 +109,7 @@ describe('given a proposal in deliberation', () => {
     expect(told(await zara.posts(`${comment}/hiding`, { reason: 'Still.' }))).toBe('409 RestoredOnAppeal');
   });
 
-  test('when Nils thinks better of it, then nobody reads it any more', async () => {
+  test('when Nils withdraws it, then nobody can read it any more', async () => {
     expect(told(await nils.deletes(comment))).toBe('200 CommentWithdrawn');
     expect((await comments(mara))[1]).toMatchObject({ state: 'withdrawn', text: null });
     expect((await mara.reads(`${comment}?asOf=${before}`)).body.text).toBeNull();
@@ -117,7 +117,7 @@ describe('given a proposal in deliberation', () => {
   });
 });
 
-describe('given a text that others would have otherwise', () => {
+describe('given a text that others want to change', () => {
   const amended = (title: string, against = 1) => ({ ...DRAFT, title, against });
   let [first, second]: [string, string] = ['', ''];
 
@@ -148,7 +148,7 @@ describe('given a text that others would have otherwise', () => {
     expect(await waits(nils)).toEqual([]);
   });
 
-  test('when Mara accepts the one of Nils, then it is the text, in his name, and the other one has lapsed', async () => {
+  test('when Mara accepts Nils’s amendment, then it becomes the text, credited to him, and the other one lapses', async () => {
     const { iva, place } = commons;
     expect(told(await nils.posts(`${first}/acceptance`))).toBe('403 NotTheProposer');
     const accepted = await mara.posts(`${first}/acceptance`);
@@ -173,7 +173,7 @@ describe('given a text that others would have otherwise', () => {
     expect((await mara.reads('/my-page', accepted)).body.waiting.amendments).toEqual([]);
   });
 
-  test('when Zara sends a dozen at once, then ten of them are taken, and everybody else still has their say', async () => {
+  test('when Zara sends a dozen at once, then ten are accepted, and everybody else can still amend', async () => {
     const { zara } = commons;
     const { id: needed } = (await nils.posts('/proposals', { ...DRAFT, title: 'Earplugs' })).body;
     const sent = await Promise.all(
@@ -193,7 +193,7 @@ describe('given a text that others would have otherwise', () => {
     expect(told(await zara.posts(`${path}/amendments`, amended('Once more', 2)))).toBe('409 TooManyAmendments');
   });
 
-  test('when another one is rejected, or withdrawn, or comes too late, then that is what it is', async () => {
+  test('when an amendment is rejected, withdrawn or too late, then it is shown that way', async () => {
     const { iva, zara, place } = commons;
     const amend = async (title: string) =>
       `${path}/amendments/${(await iva.posts(`${path}/amendments`, amended(title, 2))).body.id}`;
@@ -224,7 +224,7 @@ describe('given a text that others would have otherwise', () => {
 });
 
 describe('given a text that no steward freezes', () => {
-  test('when it has stood for 30 days, then Nils does it himself: his own page has told him from when on', async () => {
+  test('when it is 30 days old, then Nils freezes it himself, from the date that his page showed him', async () => {
     const [{ zara, place }, title] = [commons, 'Lamps'];
     const proposal = (await nils.posts('/proposals', { ...DRAFT, title })).body.id as string;
     await nils.posts(`/proposals/${proposal}/submission`);
@@ -240,7 +240,7 @@ describe('given a text that no steward freezes', () => {
 });
 
 describe('given a proposal whose proposer leaves', () => {
-  test('when Ada and Iva want to take it over, then one of them does and writes it anew, and nobody takes it back', async () => {
+  test('when Ada and Iva both want to take it over, then one succeeds and revises it, and nobody can withdraw it', async () => {
     const [ben, ada] = [await commons.member('Ben'), await commons.member('Ada')];
     const words = { title: 'Benches', prose: 'Along the quay.', measure: { kind: 'resolution' } };
     const path = `/proposals/${(await ben.posts('/proposals', words)).body.id as string}`;

@@ -18,7 +18,7 @@ const found = async (who: Person | undefined, query = ''): Promise<unknown> => {
   return (rows as Record<string, unknown>[]).map(({ reader, matter, person }) => ({ reader, matter, person }));
 };
 
-test('given a suspension that is moved, when Iva reads why, then Mara finds that she has: once for each day, and nobody else does', async () => {
+test('given a proposed suspension, when Iva reads the reasons, then only Mara sees that she did, once per day', async () => {
   const [of, { iva, zara }] = [mara as Person, commons];
   const path = `/members/${of.id}/suspension`;
   const moved = await zara.posts(path, { ground: 'disruption', reasons: 'She shouted the meeting down.' });
@@ -40,7 +40,7 @@ test('given a suspension that is moved, when Iva reads why, then Mara finds that
   ]);
 });
 
-test('given an auditor, when she reads the log and who has read what, then she finds it by person and by matter, and everybody finds that she has', async () => {
+test('given an auditor, when she reads the log and the disclosures, then she can filter by person and matter, and everybody sees that she looked', async () => {
   const [auditor, { iva }] = [anke as Person, commons];
   expect(told(await auditor.reads('/events'))).toBe('200');
   expect(await found(anke, `?person=${mara?.id}&matter=suspension`)).toMatchObject([
@@ -70,7 +70,7 @@ test('given an auditor, when she reads the log and who has read what, then she f
   ]);
 });
 
-test('given a member who follows the feed, when he is elected steward, then it ends before it shows him more, and he is on record as he comes back, on each day anew', async () => {
+test('given a member on the feed, when he is elected steward, then the feed ends before showing him more, and his access is recorded on each day he reconnects', async () => {
   const who = nils as Person;
   const follows = (after: number) =>
     listen(`${who.url}/feed`, { authorization: `Bearer ${who.token}`, 'last-event-id': String(after) });

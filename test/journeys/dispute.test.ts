@@ -61,7 +61,7 @@ const opened = async (claim: object = CLAIM): Promise<void> => {
 };
 
 describe('given a vote that was lost by one', () => {
-  test('when Mara disputes the count, then three arbiters are drawn, and everybody can draw them once more', async () => {
+  test('when Mara disputes the count, then three arbiters are drawn, and anybody can reproduce the draw', async () => {
     await decided('lamps-out');
     const late = await commons.member('Late');
     expect(told(await opens(late))).toBe('403 NoStanding');
@@ -97,7 +97,7 @@ describe('given a vote that was lost by one', () => {
     );
   });
 
-  test('when two of them want it recounted, then it is, and what passed waits until then, and no longer', async () => {
+  test('when two of them order a recount, then it happens, and a passed proposal waits only until then', async () => {
     const drawn = await panel();
     const waiting = async (who: Person | undefined, ...known: number[]) =>
       ((await (who as Person).reads('/my-page', ...known)).body.waiting.disputes as { dispute: string }[]).map(
@@ -147,7 +147,7 @@ describe('given a vote that was lost by one', () => {
     expect(told(await opens(nils))).toBe('409 NotContestable');
   });
 
-  test('when so many ballots were touched that it could have been otherwise, then it can be annulled, and is not enacted', async () => {
+  test('when enough ballots were affected to change the outcome, then the vote can be annulled, and is not enacted', async () => {
     await decided('lamps-dimmed');
     await opened({ ...CLAIM, irregularity: 'undue-influence', remedy: 'annul' });
     const [first, second] = await panel();
@@ -158,7 +158,7 @@ describe('given a vote that was lost by one', () => {
     expect((await commons.place.anybody.reads('/protocols/lamps-dimmed', annulled)).status).toBe(404);
   });
 
-  test('when it was not that close, then nobody can ask for that', async () => {
+  test('when the vote was not that close, then nobody can ask for annulment', async () => {
     proposal = await commons.town.proposal('lamps-green', []);
     await commons.place.passes({ days: 3 });
     for (const voter of [commons.zara, commons.oren, commons.iva, nils, ...arbiters])
@@ -170,7 +170,7 @@ describe('given a vote that was lost by one', () => {
     expect(told(await opens(mara, { ...CLAIM, affected: 4, remedy: 'annul' }))).toBe('200 DisputeOpened');
   });
 
-  test('when an arbiter resigns before the ruling, then the next of the lot rules', async () => {
+  test('when an arbiter resigns before the ruling, then the next person in the draw rules', async () => {
     await decided('lamps-red');
     await opened();
     const [first, second, third] = await panel();
@@ -183,7 +183,7 @@ describe('given a vote that was lost by one', () => {
   });
 });
 
-test('given a young community that has no arbiters yet, when a vote is lost by one, then it waits, and a steward who is no party rules; what is clear waits for nobody', async () => {
+test('given a young community without arbiters, when a vote is lost by one, then it waits and an uninvolved steward rules; a clear result does not wait', async () => {
   const young = await Commons.found({ rules: { contest: FOUNDING_RULES.contest } });
   const { place, town, zara, oren, iva } = young;
   const votes = async (protocol: string, last: string): Promise<string> => {
@@ -221,7 +221,7 @@ test('given a young community that has no arbiters yet, when a vote is lost by o
   await young.close();
 });
 
-test('given two officers who mark all who are against as having voted on paper, when it clearly passes by that, then it waits, and is annulled by somebody who had no part in it', async () => {
+test('given two officers who falsely mark all opponents as paper voters, when the vote passes clearly as a result, then it waits, and an uninvolved person annuls it', async () => {
   const young = await Commons.found({ rules: { contest: FOUNDING_RULES.contest, canvass: { days: 2 } } });
   const { place, town, zara, oren, iva } = young;
   const [asta, bela, ...others] = await Promise.all(

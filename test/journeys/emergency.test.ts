@@ -99,7 +99,7 @@ describe('given a blockade at the gate', () => {
     ]);
   });
 
-  test('when too few are there, then nothing is decided; when enough are, those present are the roll', async () => {
+  test('when too few are present, then nothing is decided; when enough are, those present form the roll', async () => {
     await commons.place.passes({ minutes: 30 });
     expect(told(await votes(barrier))).toBe('409 SessionNotOpen');
     expect(told(await (goro as Person).posts(`/sessions/${session}/opening`))).toBe('200 SessionOpened');
@@ -128,7 +128,7 @@ describe('given a blockade at the gate', () => {
     await casts(commons.oren, barrier, 'no');
   });
 
-  test('when they have agreed, then the barrier stands within the hour, and Meridian gets nothing', async () => {
+  test('when they have agreed, then the barrier is in force within the hour, and Meridian gets nothing', async () => {
     const decided = await commons.place.passes({ minutes: 15 });
     expect(await shown(`/proposals/${barrier}`, decided)).toMatchObject({
       state: 'enacted',
@@ -155,7 +155,7 @@ describe('given a blockade at the gate', () => {
     ]);
   });
 
-  test('then the minutes say who was there and what was decided, to members by name', async () => {
+  test('then the minutes say who was there and what was decided, with names for members', async () => {
     const before = await commons.place.head();
     expect(told(await (goro as Person).posts(`/sessions/${session}/close`))).toBe('200 SessionClosed');
     const head = await commons.place.head();
@@ -175,7 +175,7 @@ describe('given a blockade at the gate', () => {
     );
   });
 
-  test('when they would go on without a vote of all, then the same is the same under whatever name', async () => {
+  test('when they try to continue without a full vote, then the same matter is recognised under any name', async () => {
     await commons.place.passes({ days: 2 });
     const clause = { kind: 'untouchable', id: 'gate', materials: ['silk'], parties: [meridian] };
     const renamed = await proposed('A new leaf', {
@@ -188,7 +188,7 @@ describe('given a blockade at the gate', () => {
     expect([told(refused), refused.body.details]).toEqual(['409 AwaitsRatification', { decision: barrier }]);
   });
 
-  test('when an ordinary vote ratifies it, then it stands as long as it says; and what is not ratified ends by itself', async () => {
+  test('when an ordinary vote ratifies it, then it lasts until its stated end, and an unratified decision expires', async () => {
     const unratified = async (known: number) =>
       (await shown('/emergency-decisions?ratified=false', known)).rows.map(({ key }: { readonly key: string }) => key);
     expect(await unratified(await commons.place.head())).toEqual([barrier]);
@@ -226,7 +226,7 @@ describe('given a blockade at the gate', () => {
     });
   });
 
-  test('when who was not there disputes the vote, then nothing waits for it; annulled, it has no effect from there on', async () => {
+  test('when an absent member disputes the vote, then nothing is delayed, and an annulment ends its effect from then on', async () => {
     await commons.elects({ arbiter: [(nils as Person).id] });
     const again = await proposed('Nothing leaves the gate again', sealed());
     session = (await calls([again])).body.id as string;
@@ -271,7 +271,7 @@ describe('given a blockade at the gate', () => {
   });
 });
 
-test('given no time for a session, when Goro orders a barrier, then it stands at once and for three days, and not a second time', async () => {
+test('given no time for a session, when Goro orders a barrier, then it applies at once for three days, and cannot be ordered again', async () => {
   const order = (who: Person | undefined) =>
     (who as Person).posts('/barriers', { title: 'The gate', ...sealed(), kind: undefined });
   expect(told(await order(nils))).toBe('403 GuardianRequired');

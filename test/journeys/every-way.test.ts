@@ -87,7 +87,7 @@ describe('given an open vote with paper, claims and delegation', () => {
     expect(await recounted(certified)).toMatchObject({ agrees: true, recounted: { yes: 5, roll: 12 } });
   });
 
-  test('when it is vetoed, then the vote on that is held in every way, too', async () => {
+  test('when it is vetoed, then the override vote is held in every way too', async () => {
     expect(
       told(await who('Hugo').posts(on('veto'), { ground: 'unlawful', reasons: 'There is a law against it.' })),
     ).toContain('OverrideVotingOpened');

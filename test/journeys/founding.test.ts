@@ -35,12 +35,12 @@ describe('given a new log', () => {
     expect(told(await zara.posts('/charter/acceptance'))).toBe('403 NotLinked');
   });
 
-  test('when a passer-by or the operator founds, then it is refused: people found', async () => {
+  test('when a passer-by or the operator tries to found the community, then it is refused, since only a person can', async () => {
     expect(told(await place.anybody.posts('/community', FOUNDING))).toBe('401 TokenRequired');
     expect(told(await (await place.operator()).posts('/community', FOUNDING))).toBe('403 PersonRequired');
   });
 
-  test('when the request is malformed, then it says of every property what is wrong with it', async () => {
+  test('when the request is malformed, then the answer says what is wrong with each property', async () => {
     const { language: _, ...missing } = FOUNDING;
     const malformed = await zara.posts('/community', {
       ...missing,
@@ -77,7 +77,7 @@ describe('given a new log', () => {
   });
 });
 
-describe('given a community that forms', () => {
+describe('given a community that is forming', () => {
   test('when the founding is sent again, then nothing new happens and the answer is the same', async () => {
     expect((await zara.posts('/community', FOUNDING, { key: 'founding' })).body).toEqual(founded.body);
     expect(told(await zara.posts('/community', { ...FOUNDING, name: 'Delta' }, { key: 'founding' }))).toBe(
@@ -115,7 +115,7 @@ describe('given a community that forms', () => {
     );
   });
 
-  test('when Zara and Oren accept the charter, then Iva is still waited for', async () => {
+  test('when Zara and Oren accept the charter, then it still waits for Iva', async () => {
     expect(told(await zara.posts('/charter/acceptance'))).toBe('200 CharterAccepted');
     const accepted = await oren.posts('/charter/acceptance');
     expect(told(accepted)).toBe('200 CharterAccepted');
@@ -126,7 +126,7 @@ describe('given a community that forms', () => {
     });
   });
 
-  test('when Iva’s invitation expires, then only Zara can offer the seat anew, and not before', async () => {
+  test('when Iva’s invitation expires, then only Zara can offer the seat again, and not before', async () => {
     const { invitation, code } = codeOf(1);
     const anew = `/community/founder-invitations/${invitation}/replacement`;
     expect(told(await zara.posts(anew))).toBe('409 SeatStillOffered');
@@ -157,7 +157,7 @@ describe('given a community that forms', () => {
 });
 
 describe('given a community in force', () => {
-  test('when its founding is reopened, then it is over', async () => {
+  test('when somebody tries to reopen its founding, then they are told that it is over', async () => {
     expect(told(await zara.posts(`/community/founder-invitations/${codeOf(0).invitation}/replacement`))).toBe(
       '409 CommunityInForceAlready',
     );

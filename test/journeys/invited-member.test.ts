@@ -32,7 +32,7 @@ describe('given a community in force', () => {
     expect(`${JSON.stringify(open.body)}${text}`).not.toContain(envelope.code);
   });
 
-  test('when the code is guessed, or the invitation is made up, then both are refused alike', async () => {
+  test('when the code is guessed or the invitation is made up, then both get the same refusal', async () => {
     expect(told(await accept({ ...envelope, code: 'open-sesame' }, 'Mara'))).toBe('403 InvitationNotValid');
     expect(told(await accept({ ...envelope, invitation: commons.zara.id }, 'Mara'))).toBe('403 InvitationNotValid');
     const nameless = await commons.place.anybody.posts(`/invitations/${envelope.invitation}/acceptance`, {
@@ -41,7 +41,7 @@ describe('given a community in force', () => {
     expect(told(nameless)).toBe('400 MalformedRequest');
   });
 
-  test('when a member who is there already accepts, then one identity stays one member', async () => {
+  test('when an existing member accepts, then they do not become a second member', async () => {
     const second = await commons.iva.posts(`/invitations/${envelope.invitation}/acceptance`, {
       code: envelope.code,
       name: 'Iva',
@@ -49,7 +49,7 @@ describe('given a community in force', () => {
     expect(told(second)).toBe('409 AlreadyLinked');
   });
 
-  test('when the operator tries it for her, then it is told that this is for persons', async () => {
+  test('when the operator tries to accept for her, then it is refused, since only a person can', async () => {
     const operator = await commons.place.operator();
     expect(
       told(
@@ -58,7 +58,7 @@ describe('given a community in force', () => {
     ).toBe('403 PersonRequired');
   });
 
-  test('when an invitation was revoked or has expired, then it opens nothing', async () => {
+  test('when an invitation was revoked or has expired, then it no longer works', async () => {
     const revoked = await invite();
     expect(told(await commons.iva.deletes(`/invitations/${revoked.invitation}`))).toBe('200 InvitationRevoked');
     expect(told(await commons.iva.deletes(`/invitations/${revoked.invitation}`))).toBe('409 InvitationNotOpen');
@@ -89,7 +89,7 @@ describe('given an application', () => {
     expect((await mara.reads('/lots', head)).body.rows).toEqual([]);
   });
 
-  test('when she acts as a member, then each door says why it is closed', async () => {
+  test('when she acts as a member, then each route says why she is refused', async () => {
     expect(
       told(
         await mara.posts('/proposals', {
@@ -104,12 +104,12 @@ describe('given an application', () => {
     expect(told(await mara.brings('a note', 'text/plain'))).toBe('403 MayNotFileEvidence');
   });
 
-  test('then she waits on the page of every steward', async () => {
+  test('then her application is a task on every steward’s page', async () => {
     const page = await commons.oren.reads('/my-page', await commons.place.head());
     expect(page.body.waiting.applications).toContain(mara.id);
   });
 
-  test('when Oren would make her a steward, then that is for all to decide; as a keeper he admits her', async () => {
+  test('when Oren tries to make her a steward, then that needs a vote, but he can admit her as a keeper', async () => {
     expect(told(await commons.oren.posts(`/members/${mara.id}/admission`, { roles: ['steward'] }))).toBe(
       '422 RoleNeedsDecision',
     );
@@ -149,7 +149,7 @@ describe('given her membership', () => {
     ]);
   });
 
-  test('when her token has run out, then she is told that it has', async () => {
+  test('when her token has expired, then she is told so', async () => {
     await commons.place.passes({ days: 91 });
     const late = await mara.reads('/my-page');
     expect([told(late), late.body.details.why]).toEqual(['401 InvalidToken', 'expired']);

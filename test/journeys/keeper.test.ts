@@ -34,7 +34,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given an empty catalogue', () => {
-  test('when a material is named by who does not keep the catalogue, or with two classes or none, then it is not entered', async () => {
+  test('when a material is added without permission, or with two classes or none, then it is not entered', async () => {
     const silk = { material: 'silk', name: 'Silk scrap' };
     expect(told(await mara.posts('/materials', { ...silk, productClass: 'textile' }))).toBe('403 NotACataloguer');
     expect(told(await kim.posts('/materials', silk))).toBe('400 NotClassified');
@@ -57,7 +57,7 @@ describe('given an empty catalogue', () => {
 });
 
 describe('given material on the scale', () => {
-  test('when the entry says what cannot be, then each mistake has its name', async () => {
+  test('when the entry is impossible, then each mistake has its own named refusal', async () => {
     expect(told(await kim.posts('/lots', intake({ material: 'gold' })))).toBe('422 NotInTheCatalogue');
     expect(told(await kim.posts('/lots', intake({ quantity: { amount: '0', unit: 'KGM' } })))).toBe('422 NothingThere');
     expect(told(await kim.posts('/lots', intake({ quantity: { amount: '3', unit: 'LTR' } })))).toBe(
@@ -75,7 +75,7 @@ describe('given material on the scale', () => {
     );
   });
 
-  test('when a member who is no keeper registers a lot in other hands, then it is refused; in her own it is not', async () => {
+  test('when a member who is not a keeper registers a lot, then it is refused for another holder and accepted for herself', async () => {
     expect(told(await mara.posts('/lots', intake()))).toBe('403 MayNotTakeIn');
     const own = intake({
       custodian: mara.id,
@@ -86,7 +86,7 @@ describe('given material on the scale', () => {
     expect(told(await mara.posts('/lots', own))).toBe('200 LotRegistered');
   });
 
-  test('when Kim registers it, then owner, custodian and place are on the books, and so is what it adds up to', async () => {
+  test('when Kim registers it, then its owner, custodian and place are recorded, and the totals include it', async () => {
     const registered = await kim.posts('/lots', intake());
     expect(told(registered)).toBe('200 LotRegistered');
     lot = registered.body.id;
@@ -106,8 +106,8 @@ describe('given material on the scale', () => {
   });
 });
 
-describe('given a lot of the community’s', () => {
-  test('when it is offered by who does not hold it, to who has it, to nobody known or until yesterday, then it stays', async () => {
+describe('given a lot that the community owns', () => {
+  test('when it is offered by a non-holder, to its holder, to an unknown party or with a past deadline, then it stays', async () => {
     expect(told(await offer(mara))).toBe('403 NotTheCustodian');
     expect(told(await offer(kim, { to: commons.community }))).toBe('422 OfferedToItsHolder');
     expect(told(await offer(kim, { to: '6a497c74-4b20-55e9-8762-740011e3d3b8' }))).toBe('422 CannotHold');
@@ -136,12 +136,12 @@ describe('given a lot of the community’s', () => {
     expect(before.body).toMatchObject({ custodian: commons.community, location: 'east yard', offeredTo: mara.id });
   });
 
-  test('when Mara would give away what is not hers, then only custody is for her to pass on', async () => {
+  test('when Mara tries to give away a lot she does not own, then she can pass on only custody', async () => {
     expect(told(await offer(mara, { to: commons.oren.id, passes: 'ownership-and-custody' }))).toBe('403 NotTheOwner');
     expect(told(await offer(kim, { to: commons.oren.id }))).toBe('403 NotTheCustodian');
   });
 
-  test('when Kim acts in a name that the lot has nothing to do with, then it is not taken for an act of that party', async () => {
+  test('when Kim acts for a party unrelated to the lot, then it does not count as that party’s act', async () => {
     const headers = { 'Biolithic-On-Behalf-Of': commons.community };
     const back = await offer(mara, { to: commons.community });
     const meridian = await commons.town.party('external', 'Meridian');
@@ -165,7 +165,7 @@ describe('given a lot of the community’s', () => {
   });
 });
 
-describe('given offers that come to nothing', () => {
+describe('given offers that are not accepted', () => {
   test('when Mara declines, or Kim takes it back, then the lot is free to be offered again', async () => {
     const first = await offer(kim);
     expect(told(await answer(mara, first, 'withdrawal'))).toBe('403 NotTheCustodian');
@@ -188,7 +188,7 @@ describe('given offers that come to nothing', () => {
     expect(told(await answer(mara, offered, 'acceptance'))).toBe('409 NoSuchOffer');
   });
 
-  test('then everything that became of the lot is on record, newest first', async () => {
+  test('then the lot’s whole history is on record, newest first', async () => {
     const { body } = await mara.reads(`/transfers?lot=${lot}`, await commons.place.head());
     expect(body.rows.map(({ state }: { state: string }) => state)).toEqual([
       'lapsed',

@@ -27,8 +27,8 @@ async function claims(of: Person, by: string): Promise<Person> {
   return new Person(commons.place.service.url, { token: body.token as string, person: body.person as string });
 }
 
-describe('given a member without her token', () => {
-  test('when she comes to Zara, then Zara tells her a code, with which she has another identity that opens nothing yet', async () => {
+describe('given a member who has lost her token', () => {
+  test('when she comes to Zara, then Zara gives her a code for a new identity, which has no access yet', async () => {
     expect(told(await mara.posts(path(mara)))).toBe('403 StewardRequired');
     const moved = await commons.zara.posts(path(mara));
     code = moved.body.code as string;
@@ -41,7 +41,7 @@ describe('given a member without her token', () => {
     expect(told(await commons.place.anybody.posts(`${path(mara)}/claim`, { code }))).toBe('409 AlreadyLinked');
   });
 
-  test('when Oren knows her, too, then it is on record, and told to whoever has the old token', async () => {
+  test('when Oren also recognises her, then it is recorded, and whoever has the old token is told', async () => {
     expect(told(await commons.zara.posts(`${path(mara)}/confirmation`, { identity: again.id }))).toBe(
       '403 AnotherSteward',
     );
@@ -60,7 +60,7 @@ describe('given a member without her token', () => {
     expect(told(await again.reads('/my-page'))).toBe('403 NotLinked');
   });
 
-  test('then, after a week, she is Mara with all that is hers, and what is in the bag is worth nothing', async () => {
+  test('then after a week the new identity is Mara, with everything of hers, and the lost token is worthless', async () => {
     expect((await commons.place.anybody.reads(calendar)).status).toBe(200);
     const later = await commons.place.passes({ days: 7 });
     expect(told(await commons.place.anybody.reads(calendar))).toBe('404 NotFound');
@@ -80,7 +80,7 @@ describe('given a member without her token', () => {
     expect((await renewed.reads('/my-page')).body).toMatchObject({ person: mara.id });
   });
 
-  test('when she loses that one, too, then its token is worth as little as the first', async () => {
+  test('when she loses that identity too, then its token also stops working', async () => {
     const third = await claims(mara, (await commons.zara.posts(path(mara))).body.code as string);
     await commons.oren.posts(`${path(mara)}/confirmation`, { identity: third.id });
     const later = await commons.place.passes({ days: 7 });
@@ -90,7 +90,7 @@ describe('given a member without her token', () => {
   });
 });
 
-describe('given two who want to be somebody else', () => {
+describe('given two people who try to impersonate a member', () => {
   test('when it was not Nils who asked, then he stops it within the week', async () => {
     const nils = await commons.member('Nils');
     const { body } = await commons.zara.posts(path(nils));
@@ -105,8 +105,8 @@ describe('given two who want to be somebody else', () => {
   });
 });
 
-describe('given somebody who is on the town’s register and was never here', () => {
-  test('when Pia shows her passport to two stewards, then she is a member at once, and votes on a screen where the roll is fixed from then on', async () => {
+describe('given somebody on the town’s register who has never signed in', () => {
+  test('when Pia shows her passport to two stewards, then she is a member at once, and can vote online on rolls fixed from then on', async () => {
     const { zara, oren, iva } = commons;
     const brought = await request(zara.url)
       .post('/register/imports')

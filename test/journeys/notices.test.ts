@@ -52,7 +52,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given an address', () => {
-  test('when Mara enters it, then a code is sent there, and with it the address is hers; nobody else reads it, and no event has it', async () => {
+  test('when Mara enters it, then she confirms it with a code sent there; nobody else can read it, and no event contains it', async () => {
     expect(told(await mara.puts('/my-page/contact', { address: 'mara' }))).toBe('400 MalformedRequest');
     expect(told(await mara.posts('/my-page/contact/confirmation', { code: '000000000000' }))).toBe(
       '409 NothingToConfirm',
@@ -76,7 +76,7 @@ describe('given an address', () => {
     expect(told(await mara.reads('/notices'))).toBe('403 RoleRequired');
   });
 
-  test('when somebody enters one after the other, then it ends at five a day', async () => {
+  test('when somebody enters one address after another, then they are stopped at five a day', async () => {
     for (const n of [1, 2, 3, 4, 5]) await nils.puts('/my-page/contact', { address: `nils${n}@quay.example` });
     expect(told(await nils.puts('/my-page/contact', { address: 'nils6@quay.example' }))).toBe('409 TooManyAddresses');
     await commons.place.passes({ days: 1 });
@@ -85,7 +85,7 @@ describe('given an address', () => {
 });
 
 describe('given a vote', () => {
-  test('when it opens, then who is on its roll is told, in the own language and the community’s time; who switched it off is not', async () => {
+  test('when it opens, then people on its roll are notified in their language and the community’s time, unless they opted out', async () => {
     const chosen = await nils.puts('/my-page/notices', { off: ['vote-opens'], language: 'de' });
     expect(told(chosen)).toBe('200 NoticesChosen');
     expect(told(await nils.puts('/my-page/notices', { off: ['arbiter'] }))).toBe('400 MalformedRequest');
@@ -98,7 +98,7 @@ describe('given a vote', () => {
     expect(kinds('nils@quay.example')).toEqual(['confirmation']);
   });
 
-  test('when it closes soon, then only who has not voted is reminded, once', async () => {
+  test('when it closes soon, then only people who have not voted are reminded, once', async () => {
     for (const voter of [commons.zara, commons.oren, commons.iva, mara])
       await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
     await commons.place.passes({ days: 6, hours: 1 });
@@ -116,7 +116,7 @@ describe('given a vote', () => {
     expect(his).toMatch(/angenommen \(4 Ja, 0 Nein, 0 Enthaltungen\)\. .* anfechten\./);
   });
 
-  test('when it is disputed, then its proposer and the arbiters are told, and it is on record by name whom that did not reach', async () => {
+  test('when it is disputed, then its proposer and the arbiters are notified, and anybody not reached is recorded by name', async () => {
     const claim = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'As told.' };
     expect(told(await nils.posts(`/proposals/${proposal}/disputes`, claim))).toBe('200 DisputeOpened');
     const known = await commons.place.passes({ seconds: 1 });
@@ -131,13 +131,13 @@ describe('given a vote', () => {
     ]);
   });
 
-  test('when the dispute has come to its end, then who brought it up is told', async () => {
+  test('when the dispute ends, then the person who opened it is notified', async () => {
     await commons.place.passes({ days: 5 });
     expect(kinds('nils@quay.example')).toContain('ruling');
     expect(kinds('mara@quay.example')).not.toContain('ruling');
   });
 
-  test('when she withdraws her address, then she is told of nothing more', async () => {
+  test('when she withdraws her address, then she gets no more notices', async () => {
     expect(told(await mara.deletes('/my-page/contact'))).toBe('200 ContactWithdrawn');
     await commons.town.proposal('lamps-on', []);
     await commons.place.passes({ days: 10 });
@@ -148,7 +148,7 @@ describe('given a vote', () => {
 describe('given a calendar program, which can send no token', () => {
   const opens = async (url: string) => commons.place.anybody.reads(new URL(url).pathname);
 
-  test('when Nils makes a secret address, then it shows his calendar, and of him nothing else; nobody can guess one', async () => {
+  test('when Nils creates a secret link, then it shows his calendar and nothing else about him, and cannot be guessed', async () => {
     const given = await nils.posts('/my-page/calendar/addresses', { label: 'phone' });
     expect(told(given)).toBe('200 CalendarAddressGiven');
     const { url } = given.body as { url: string };
@@ -166,7 +166,7 @@ describe('given a calendar program, which can send no token', () => {
     expect((await mara.reads('/my-page/calendar/addresses', given)).body).toEqual([]);
   });
 
-  test('when he revokes it, then it opens nothing from that moment on, and his others still do', async () => {
+  test('when he revokes it, then it stops working at once, and his other links still work', async () => {
     const [first, second] = [
       await nils.posts('/my-page/calendar/addresses'),
       await nils.posts('/my-page/calendar/addresses'),
@@ -180,8 +180,8 @@ describe('given a calendar program, which can send no token', () => {
   });
 });
 
-describe('given a vote that somebody else carries', () => {
-  test('when the delegate leaves, then who had delegated is told, by letter and on the own page, and nobody else learns whose vote it was', async () => {
+describe('given a delegated vote', () => {
+  test('when the delegate leaves, then the delegator is told by letter and on their page, and nobody else learns whose vote it was', async () => {
     const [carrier, other] = [await commons.member('Carrier'), await commons.member('Another')];
     expect(told(await nils.puts('/delegations/all', { to: carrier.id, named: false }))).toBe('200 DelegationGiven');
     await carrier.posts('/membership/resignation', {});
@@ -201,7 +201,7 @@ describe('given a vote that somebody else carries', () => {
 });
 
 describe('given a protocol that ends by itself', () => {
-  test('when its end is near, then members are told, and who represents a party that its clauses bind', async () => {
+  test('when its end is near, then members are told, and so are representatives of the parties it binds', async () => {
     const yard = await commons.representative(await commons.town.party('external', 'Boatyard'), 'Yard');
     await enters(yard, 'yard@quay.example');
     const clause = { kind: 'untouchable', id: 'all', materials: 'all', parties: 'all-external', exceptions: [] };

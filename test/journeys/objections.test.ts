@@ -33,7 +33,7 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-test('a steward lays the roll open; members see who would have a vote, and object', async () => {
+test('a steward opens the roll for objections; members see who would have a vote, and object', async () => {
   expect(told(await freezes())).toBe('409 RollNotLaidOpen');
   expect(told(await (mara as Person).reads(on('provisional-roll'), await commons.place.head()))).toBe(
     '409 RollNotLaidOpen',
@@ -54,7 +54,7 @@ test('a steward lays the roll open; members see who would have a vote, and objec
   packed = await commons.member('Packed');
 });
 
-test('two stewards decide on each; the freeze waits for them, and not for ever', async () => {
+test('two stewards decide each objection, and the freeze waits for them for a limited time', async () => {
   const of = (who: Person | undefined): string | undefined => made[(who as Person).id];
   expect(told(await finds(commons.oren, of(newcomer)))).toBe('403 OwnCase');
   expect(told(await finds(commons.zara, of(newcomer)))).toBe('200 ObjectionJudged');
@@ -82,7 +82,7 @@ test('two stewards decide on each; the freeze waits for them, and not for ever',
   expect(told(await freezes())).toBe('200 RollCorrected, ProposalFrozen');
 });
 
-test('the roll is what they have found, and everybody can check the own place on it', async () => {
+test('the roll reflects their rulings, and everybody can check their own entry', async () => {
   await commons.place.passes({ days: 3 });
   const votes = async (who: Person | undefined): Promise<string> =>
     told(await (who as Person).puts(on('ballot'), { choice: 'yes' }));
@@ -117,7 +117,7 @@ test('the roll is what they have found, and everybody can check the own place on
   ]);
 });
 
-test('what was objected to a roll that nobody fixed in time stays undecided, and waits for no steward', async () => {
+test('objections to a roll that was not fixed in time stay undecided, and are no longer a task for stewards', async () => {
   proposal = (
     await commons.oren.posts('/proposals', { title: 'Bridge', prose: 'By day.', measure: { kind: 'resolution' } })
   ).body.id as string;

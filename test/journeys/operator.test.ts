@@ -52,7 +52,7 @@ afterAll(async () => {
 });
 
 describe('given a running service', () => {
-  test('when the operator looks, then log and views say where they stand', async () => {
+  test('when the operator checks the status, then the log and views report their positions', async () => {
     const { code, stdout } = await there('status');
     expect(code).toBe(0);
     expect(stdout).toContain(`Service  runs at ${service.url}`);
@@ -61,12 +61,12 @@ describe('given a running service', () => {
     }
   });
 
-  test('when a member looks behind the counter, then that is the operator’s', async () => {
+  test('when a member tries the operator’s routes, then they are refused', async () => {
     expect(told(await zara.reads('/views'))).toBe('403 OperatorOnly');
     expect(told(await zara.posts('/views/rebuild'))).toBe('403 OperatorOnly');
   });
 
-  test('when the log is backed up, then the copy is checked, nothing is overwritten, and the keys are named as not in it', async () => {
+  test('when the log is backed up, then the copy is checked, nothing is overwritten, and the report says that the keys are not included', async () => {
     saved = await head();
     const made = await onData('backup', at('monday.sqlite'));
     expect(said(made)).toMatch(/^0\n/);
@@ -79,7 +79,7 @@ describe('given a running service', () => {
     for (const kept of ['secrets', 'evidence']) cpSync(join(data, kept), at(`kept/${kept}`), { recursive: true });
   });
 
-  test('when log and views are verified beside it, then both are whole', async () => {
+  test('when the log and views are verified while it runs, then both are intact', async () => {
     expect((await onData('verify', 'log')).stdout).toContain('The log is whole');
     const views = await onData('verify', 'views');
     expect([views.code, verdicts(views)]).toEqual([0, EQUAL]);
@@ -99,7 +99,7 @@ describe('given a running service', () => {
     expect(said(await onData('restore', at('monday.sqlite')))).toMatch(/^3\n.*LogLocked/s);
   });
 
-  test('when the operator is asked for a token, then a linked person gets one, and no stranger', async () => {
+  test('when the operator is asked for a token, then a linked person gets one, and a stranger does not', async () => {
     const { code, stdout } = await there('token', zara.id);
     expect(code).toBe(0);
     expect((await new Person(service.url, { token: stdout.trim() }).reads('/my-page')).body.name).toBe('Zara');
@@ -119,7 +119,7 @@ describe('given a disaster after the backup', () => {
     expect(said(await onData('restore', at('monday.sqlite')))).toMatch(/^3\n.*TargetExists/s);
   });
 
-  test('when the backup itself is damaged or is none, then it is not put in place', async () => {
+  test('when the backup is damaged or is not a backup, then it is not restored', async () => {
     const bytes = readFileSync(at('monday.sqlite'));
     const found = bytes.indexOf('Meridian');
     bytes.write('Obsidian', found);
@@ -142,7 +142,7 @@ describe('given a disaster after the backup', () => {
     await service.close();
   });
 
-  test('when it is restored on another machine with the kept keys and evidence, then tokens, names and files are good there', async () => {
+  test('when it is restored on another machine with the saved keys and evidence, then tokens, names and files work there', async () => {
     data = at('elsewhere');
     expect((await onData('restore', at('monday.sqlite'))).code).toBe(0);
     // Without its keys nobody could read a name, and every token would be void: it does not pretend otherwise.
@@ -159,14 +159,14 @@ describe('given a disaster after the backup', () => {
     await service.close();
   });
 
-  test('when the views are thrown away while nothing runs, then they are built from the log and equal', async () => {
+  test('when the views are deleted while the service is stopped, then identical ones are built from the log', async () => {
     rmSync(join(data, 'views'), { recursive: true });
     expect((await onData('status')).stdout).toMatch(/^community .* missing$/m);
     expect((await onData('rebuild')).stdout).toMatch(/^Built community, acts, .*: \d+ events/);
     expect(verdicts(await onData('verify', 'views'))).toEqual(EQUAL);
   });
 
-  test('when a view was altered by hand, then verifying it says so, and rebuilding it mends it', async () => {
+  test('when a view was altered by hand, then verifying reports it, and rebuilding fixes it', async () => {
     const name =
       readdirSync(join(data, 'views')).find((one) => one.startsWith('community-v') && one.endsWith('.sqlite')) ?? '';
     const file = new DatabaseSync(join(data, 'views', name));
@@ -177,7 +177,7 @@ describe('given a disaster after the backup', () => {
     expect((await onData('verify', 'views', 'community')).code).toBe(0);
   });
 
-  test('when the configuration has mistakes, then all of them are told, and nothing starts', async () => {
+  test('when the configuration has mistakes, then all of them are reported, and nothing starts', async () => {
     const { code, stderr } = await begin(['start', '--prot', '1', '--host', '0.0.0.0'], {
       env: { BIOLITHIC_CLOCK: 'sundial' },
     }).ended;

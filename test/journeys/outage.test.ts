@@ -32,8 +32,8 @@ afterAll(async () => {
   files.remove();
 });
 
-describe('given a vote of two days, under a charter by which an outage of more than an hour counts', () => {
-  test('when the service is away for nine hours, then the vote goes on where it was', async () => {
+describe('given a two-day vote, under a charter that counts outages of more than an hour', () => {
+  test('when the service is down for nine hours, then the vote resumes where it was', async () => {
     proposal = await commons.town.proposal('night-bell', []);
     await commons.place.passes({ days: 3 });
     closing = commons.place.in({ days: 2 });
@@ -64,7 +64,7 @@ describe('given a vote of two days, under a charter by which an outage of more t
     expect(await shown()).toMatchObject({ state: 'enacted', certificate: { yes: 2, no: 1, extended: 'Outage' } });
   });
 
-  test('when no vote is open, then the log is left in peace', async () => {
+  test('when no vote is open, then no signs of life are written to the log', async () => {
     const head = async () => (await new Person(later.url).reads('/health/ready')).body.checks.log.position as number;
     await later.passTime('2147-04-01T00:00:00.000Z');
     const before = await head();
@@ -73,7 +73,7 @@ describe('given a vote of two days, under a charter by which an outage of more t
   });
 });
 
-test('given a vote on paper, when the service is away for the whole canvass, then the papers are counted once it is back', async () => {
+test('given a vote on paper, when the service is down for the whole canvass, then the papers are counted once it is back', async () => {
   const place = temporaryDirectory();
   const town = await Commons.found({ data: place.path, rules: { canvass: { days: 2 } } });
   const [asta, bela, mara] = [await town.member('Asta'), await town.member('Bela'), await town.member('Mara')];

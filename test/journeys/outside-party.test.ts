@@ -41,7 +41,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given a party that nobody has registered', () => {
-  test('when a steward registers it and invites its representative for too long, or a stranger invites, then nothing comes of it', async () => {
+  test('when a steward registers it and invites its representative for too long a term, or a stranger invites, then the invitation is refused', async () => {
     expect(told(await kim.posts('/parties', { kind: 'facility', name: 'Meridian' }))).toBe('403 StewardRequired');
     const registered = await commons.zara.posts('/parties', { kind: 'external', name: 'Meridian' });
     expect(told(registered)).toBe('200 PartyRegistered');
@@ -55,7 +55,7 @@ describe('given a party that nobody has registered', () => {
     rana = await commons.place.anybody.accepts(invited.body.invitation, invited.body.code, 'Rana');
   });
 
-  test('then Rana sees whom she acts for and until when, and of the community what is public', async () => {
+  test('then Rana sees whom she acts for and until when, and only public information about the community', async () => {
     const head = await commons.place.head();
     const page = await rana.reads('/my-page', head);
     const parties = [
@@ -91,7 +91,7 @@ describe('given no protocol in force', () => {
     expect((await rana.reads(`/requests/${asked.body.id}`, declined)).body.state).toBe('declined');
   });
 
-  test('when she asks for what is not there, or somebody asks in Meridian’s name who may not, then it is refused', async () => {
+  test('when she asks for a lot that does not exist, or an unauthorised person asks for Meridian, then it is refused', async () => {
     expect(told(await ask(meridian))).toBe('404 NoSuchLot');
     expect(told(await ask(before, kim))).toBe('403 MayNotRequest');
   });
@@ -131,7 +131,7 @@ describe('given a protocol that makes silk untouchable', () => {
     await kim.posts(`/lots/${after}/offers/${standing.body.id}/withdrawal`);
   });
 
-  test('when she asks for it, then she may not even ask: refused, with clause and revision, and on record', async () => {
+  test('when she asks for it, then the request itself is refused, with clause and revision, and recorded', async () => {
     refusedRequest = await ask(after);
     expect(told(refusedRequest)).toBe('422 DeniedByProtocol');
     expect(refusedRequest.body.details.clauses[0].words).toContain('No external party may acquire silk');
@@ -145,7 +145,7 @@ describe('given a protocol that makes silk untouchable', () => {
     expect(resent.body.details.attempt).toBe(again.body.details.attempt);
   });
 
-  test('when Kim offers it to Meridian, then his own offer is denied by the protocol, and that is no attempt of Meridian’s', async () => {
+  test('when Kim offers it to Meridian, then the protocol denies his offer, which does not count as Meridian’s attempt', async () => {
     deniedOffer = await offer(after);
     expect(told(deniedOffer)).toBe('422 DeniedByProtocol');
     const denied = await commons.oren.reads('/denied-offers', deniedOffer);
@@ -154,7 +154,7 @@ describe('given a protocol that makes silk untouchable', () => {
     ]);
   });
 
-  test('then the defence log has three refused requests of Meridian’s and, apart from them, one denied offer', async () => {
+  test('then the defence log has three refused requests from Meridian and, separately, one denied offer', async () => {
     const log = (await commons.oren.reads('/defence-log', deniedOffer)).body;
     const rows = log.refusedRequests.rows as readonly Record<string, unknown>[];
     expect(rows.map(({ act, party, called, charterRevision }) => ({ act, party, called, charterRevision }))).toEqual(
@@ -177,7 +177,7 @@ describe('given a protocol that makes silk untouchable', () => {
     expect(told(await commons.place.anybody.reads('/refused-requests'))).toBe('401 TokenRequired');
   });
 
-  test('when the lot is written into the books as hers, then that is denied too, and the books stay as they are', async () => {
+  test('when somebody registers the lot as hers, then that is denied too, and the books are unchanged', async () => {
     const denied = await kim.posts('/lots', {
       material: 'silk',
       quantity: { amount: '5', unit: 'KGM' },
@@ -207,7 +207,7 @@ describe('given a party that people vote on', () => {
   const ferryman = async (...known: number[]) =>
     (await commons.place.anybody.reads(`/parties/${ferry}`, ...known)).body;
 
-  test('when it is made an ally, then everybody can read that, and it is one once', async () => {
+  test('when it is made an ally, then everybody can see that, and it cannot be made one twice', async () => {
     const { closed, page } = await commons.decides({ kind: 'ally-party', party: ferry });
     expect(page.state).toBe('enacted');
     expect(await ferryman(closed)).toMatchObject({ name: 'Ferry', standing: 'allied' });
@@ -246,7 +246,7 @@ describe('given a party that people vote on', () => {
 });
 
 describe('given an appointment that ends', () => {
-  test('when it is taken back, then she acts for nobody, and what she held her party still holds', async () => {
+  test('when it is revoked, then she acts for nobody, and her party keeps the lots it held', async () => {
     const removed = await commons.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`);
     expect(told(removed)).toBe('200 RepresentativeRemoved');
     expect(told(await commons.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`))).toBe(

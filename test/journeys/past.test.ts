@@ -61,7 +61,7 @@ describe('given a lot that changed hands', () => {
     ]);
   });
 
-  test('when she asks for a time before it was there, for tomorrow, or for no time at all, then each has its answer', async () => {
+  test('when she asks for a time before the lot existed, a future time or an invalid time, then each gets its own answer', async () => {
     expect(told(await mara.reads(`/lots/${lot}?asOf=${registered.body.position - 1}`))).toBe('404 NotFound');
     expect(told(await mara.reads(`/lots?asOf=${commons.place.in({ days: 1 })}`))).toBe('422 InstantInFuture');
     expect(told(await mara.reads('/lots?asOf=yesterday'))).toBe('400 InvalidAsOf');
@@ -70,20 +70,20 @@ describe('given a lot that changed hands', () => {
     expect(told(await mara.reads('/lots?as-of=3'))).toBe('400 MalformedRequest');
   });
 
-  test('when she asks for the past of others, then what she may see is judged by her standing of now', async () => {
+  test('when she asks about other people’s past, then her current standing decides what she may see', async () => {
     const nils = await commons.member('Nils');
     expect((await nils.reads(`/lots/${lot}?asOf=${noon}`)).body.custodian).toBe(commons.oren.id);
     expect(told(await commons.place.anybody.reads(`/lots/${lot}?asOf=${noon}`))).toBe('401 TokenRequired');
   });
 
-  test('when nothing has happened since, then an ETag saves the answer', async () => {
+  test('when nothing has happened since, then the ETag saves resending the answer', async () => {
     const first = await mara.reads('/materials', await commons.place.head());
     const known = { Authorization: `Bearer ${mara.token}`, 'If-None-Match': String(first.headers['etag']) };
     const again = await request(mara.url).get('/materials').set(known);
     expect([again.status, again.text]).toEqual([304, '']);
   });
 
-  test('when a list is longer than a page, then its cursor leads on, and only on that list', async () => {
+  test('when a list is longer than a page, then its cursor continues that list and no other', async () => {
     const page = await mara.reads('/members?limit=2', await commons.place.head());
     const rest = await mara.reads(`/members?limit=500&cursor=${page.body.next}`);
     const ids = [...page.body.rows, ...rest.body.rows].map(({ person }: { person: string }) => person);
@@ -123,13 +123,13 @@ describe('given the log', () => {
     expect(new Set(tokens.map(({ data }) => data.person))).toEqual(new Set([mara.id]));
   });
 
-  test('when she names an event that is none, or one to come, then she is told', async () => {
+  test('when she resumes the feed from an invalid or future event id, then she is told', async () => {
     const after = (id: string | number) => request(mara.url).get('/feed').set('Last-Event-ID', String(id));
     expect(told(await after('the last one'))).toBe('400 InvalidLastEventId');
     expect(told(await after((await commons.place.head()) + 50))).toBe('422 PositionBeyondHead');
   });
 
-  test('when Mara listens and loses the connection, then the feed goes on after the last event she saw', async () => {
+  test('when Mara follows the feed and loses the connection, then it resumes after the last event she saw', async () => {
     const authorization = `Bearer ${mara.token}`;
     const first = await listen(`${mara.url}/feed`, { authorization });
     const one = await commons.zara.posts('/parties', { kind: 'external', name: 'Ferrum' });

@@ -53,7 +53,7 @@ describe('while the polls are open', () => {
     expect(await awaited(commons.oren)).toEqual([]);
   });
 
-  test('who comes is marked by both of them; a ballot that was cast before is withdrawn, and none is taken after it', async () => {
+  test('both officers mark a voter who comes; an earlier ballot is withdrawn, and no later one is accepted', async () => {
     await ballot(mara, 'yes');
     await marked(mara);
     expect(told(await ballot(mara, 'no'))).toBe('409 HasVotedOnPaper');
@@ -63,7 +63,7 @@ describe('while the polls are open', () => {
     expect((await (mara as Person).reads('/my-page')).body.waiting.ballots).toEqual([]);
   });
 
-  test('one officer is not enough, nor is somebody else', async () => {
+  test('one officer cannot mark a voter alone, and nor can anybody else', async () => {
     expect(told(await voted(asta, nils))).toBe('200 MarkStated');
     expect(told(await voted(asta, nils))).toBe('409 SecondOfficerNeeded');
     expect(told(await voted(pia, nils))).toBe('403 NotAnOfficer');
@@ -71,7 +71,7 @@ describe('while the polls are open', () => {
     expect(told(await ballot(nils, 'yes'))).toBe('200 BallotCast');
   });
 
-  test('of a ballot and a mark that come at once one is first, and the person has one vote', async () => {
+  test('when a ballot and a mark arrive at once, one comes first, and the person has one vote', async () => {
     await voted(asta, pia);
     const [cast, mark] = await Promise.all([ballot(pia, 'no'), voted(bela, pia)]);
     expect(told(mark)).toContain('VoterMarked');
@@ -82,7 +82,7 @@ describe('while the polls are open', () => {
     expect(rows.map(({ voter }) => voter)).toEqual([(nils as Person).id]);
   });
 
-  test('a mark that was a mistake is struck by both, and the person votes on a screen', async () => {
+  test('both officers strike a mistaken mark, and the person votes online', async () => {
     await marked(commons.iva);
     const strikes = (officer: Person | undefined) =>
       (officer as Person).deletes(on(`stations/hall/voters/${commons.iva.id}`));
@@ -92,7 +92,7 @@ describe('while the polls are open', () => {
     expect(told(await ballot(commons.iva, 'yes'))).toBe('200 BallotCast');
   });
 
-  test('no other steward has the papers counted by people of his own', async () => {
+  test('another steward cannot have the papers counted by his own people', async () => {
     const names = (...officers: (Person | undefined)[]) =>
       commons.oren.puts(on('stations/hall'), {
         name: 'Town hall',
@@ -110,7 +110,7 @@ describe('after the close', () => {
   const enters = (officer: Person | undefined, papers: object[], more: object = {}, batch = 'b1') =>
     (officer as Person).puts(on(`stations/hall/batches/${batch}`), { papers, scan, ...more });
 
-  test('the papers are counted by two, each on the own; neither can copy', async () => {
+  test('two officers count the papers independently, and neither can copy the other', async () => {
     expect(
       told(
         await (asta as Person).puts(on('stations/hall/batches/b1'), {
@@ -159,7 +159,7 @@ describe('after the close', () => {
     expect(told(await enters(asta, [{ choice: 'yes', papers: 1 }], {}, 'b2'))).toBe('409 BatchSettled');
   });
 
-  test('what both had wrong they correct, each with a reason for everybody to read', async () => {
+  test('they correct a count that both got wrong, each with a public reason', async () => {
     const corrects = (officer: Person | undefined, yes: number, no: number, reason = 'One no was with the yes.') =>
       (officer as Person).puts(on(`stations/hall/batches/b1/correction`), {
         papers: [
@@ -189,7 +189,7 @@ describe('after the close', () => {
     expect(await batches()).toMatchObject([{ papers: 2, corrections: [{}, {}] }]);
   });
 
-  test('with as many papers as marks the canvass ends, and the certificate has them', async () => {
+  test('the canvass ends when there are as many papers as marks, and the certificate includes them', async () => {
     expect(told(await (pia as Person).posts(on('canvass/closure')))).toBe('403 NotAnOfficer');
     expect(told(await (asta as Person).posts(on('canvass/closure')))).toBe('200 CanvassClosed');
     const certified = await shown(await commons.place.passes({ seconds: 1 }));
@@ -252,7 +252,7 @@ describe('after the close', () => {
     });
   });
 
-  test('whoever has the log counts the same', async () => {
+  test('anybody with the log gets the same count', async () => {
     const { stdout } = await begin(['recount', proposal, '--data', commons.place.service.data]).ended;
     expect(stdout).toContain(
       'On paper    1 of 3 who were marked as having voted so, and 1 invalid\n            hall: 3 marked, 2 papers, 0 more drawn by lot',
@@ -261,7 +261,7 @@ describe('after the close', () => {
   });
 });
 
-test('who votes on a person does so in secret, on paper and by claim as well', async () => {
+test('a vote on a person is secret, including paper and provisional ballots', async () => {
   const measure = { kind: 'grant-role', person: (pia as Person).id, role: 'keeper' };
   proposal = (await commons.oren.posts('/proposals', { title: 'Pia', prose: 'She knows the yard.', measure })).body
     .id as string;
@@ -328,7 +328,7 @@ describe('given a vote that is sealed until the close', () => {
     ['trustees', true],
     ['the service', false],
   ])(
-    'when it is opened by %s, then papers are counted beside what was sealed, and a mark takes the place of a sealed ballot',
+    'when it is opened by %s, then papers are counted with the sealed ballots, and a mark replaces a sealed ballot',
     async (who, hasTrustees) => {
       const kim = await commons.member(`Kim, before ${who}`);
       const drafted = await commons.oren.posts('/proposals', {

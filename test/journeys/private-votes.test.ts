@@ -60,7 +60,7 @@ describe('given a vote on a person', () => {
   let proposal: string;
   const vote = (who: Person, choice: string) => who.puts(`/proposals/${proposal}/ballot`, { choice });
 
-  test('when nobody asks for anything else, then the ballot is secret: who voted is shown, and nothing of what was said', async () => {
+  test('when nobody asks for anything else, then the vote is secret: it shows who voted, but not how', async () => {
     const { zara, oren, iva } = commons;
     proposal = await voting({ measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
     for (const [who, choice] of [
@@ -84,7 +84,7 @@ describe('given a vote on a person', () => {
     });
   });
 
-  test('when Nils thinks again, or says the same once more, then it looks the same to everybody', async () => {
+  test('when Nils changes his ballot or repeats it, then both look the same to everybody', async () => {
     const answers = [await vote(nils, 'no'), await vote(nils, 'no'), await vote(nils, 'abstain')];
     expect(answers.map(told)).toEqual(['200 BallotCast', '200 BallotCast', '200 BallotCast']);
     const said = answers.map(({ body }) => (body.events as { data: { choice: string } }[])[0]?.data.choice ?? '');
@@ -107,7 +107,7 @@ describe('given a vote on a person', () => {
     expect((body.rows as { choice: unknown }[]).every(({ choice }) => choice === null)).toBe(true);
   });
 
-  test('when the losers want it counted again, then the service does, from the log and with its key', async () => {
+  test('when the losers want a recount, then the service recounts from the log, using its key', async () => {
     expect((await commons.oren.reads(`/proposals/${proposal}/recount?threshold=3/4`)).body).toMatchObject({
       agrees: true,
       recounted: { yes: 2, no: 1 },
@@ -134,7 +134,7 @@ describe('given a vote that is sealed for trustees', () => {
     who.posts(`/proposals/${proposal}/trustee-keys/release`, { privateKey });
   const casts = (who: Person, choice: string) => who.puts(`/proposals/${proposal}/ballot`, { choice });
 
-  test('when trustees have brought keys for it, then the freeze fixes whose they are, and how many open it', async () => {
+  test('when trustees have submitted keys, then the freeze fixes whose keys are used, and how many are needed to open the vote', async () => {
     const { zara, oren, iva } = commons;
     proposal = await deliberated({ measure: RANKED, privacy: 'sealed' });
     for (const who of [oren, iva, mara]) {
@@ -159,7 +159,7 @@ describe('given a vote that is sealed for trustees', () => {
     });
   });
 
-  test('when people vote, then nobody can read it before the close: neither the trustees nor who runs the service', async () => {
+  test('when people vote, then nobody can read the ballots before the close, not even the trustees or the operator', async () => {
     const { zara, oren, iva } = commons;
     expect(told(await casts(zara, 'barn>mill'))).toBe('422 NotSealed');
     for (const [who, choice] of [
@@ -178,7 +178,7 @@ describe('given a vote that is sealed for trustees', () => {
     expect(told(await releases(oren, keys.get(oren) ?? ''))).toBe('409 WrongPhase');
   });
 
-  test('when as many trustees as it takes have released their keys, then ballots are opened, counted and named; what says nothing is spoiled', async () => {
+  test('when enough trustees have released their keys, then ballots are opened, counted and named, and unreadable ones are spoiled', async () => {
     const { zara, oren, iva } = commons;
     const polled = await commons.place.passes({ days: 7 });
     expect((await oren.reads(`/proposals/${proposal}`, polled)).body).toMatchObject({
@@ -221,7 +221,7 @@ describe('given a vote that is sealed for trustees', () => {
     });
   });
 
-  test('when too few of them do, then it is told as unopened, and not as if nobody had voted', async () => {
+  test('when too few release their keys, then the vote is reported as unopened, not as having no ballots', async () => {
     proposal = await deliberated({ measure: { kind: 'resolution' }, privacy: 'sealed' });
     const [one, other, third, gone] = [newPrivateKey(), newPrivateKey(), newPrivateKey(), newPrivateKey()];
     const late = await commons.member('Late');
@@ -259,7 +259,7 @@ describe('given a vote that is sealed for trustees', () => {
 });
 
 describe('given a sealed vote in which nobody has voted', () => {
-  test('when it closes, then no trustee is waited for: it had no quorum', async () => {
+  test('when it closes, then it fails for lack of a quorum, without waiting for trustees', async () => {
     const proposal = await deliberated({ measure: { kind: 'resolution' }, privacy: 'sealed' });
     const keys = [commons.oren, commons.iva, mara].map((who) => [who, newPrivateKey()] as const);
     for (const [who, key] of keys) await who.posts(`/proposals/${proposal}/trustee-keys`, { key: publicKeyOf(key) });
@@ -303,8 +303,8 @@ describe('given a vote that is sealed for the service', () => {
   });
 });
 
-describe('given a charter that keeps to open votes', () => {
-  test('when somebody asks for a secret one, then there is none; and no rule has everything secret and delegated', async () => {
+describe('given a charter that allows only open votes', () => {
+  test('when somebody asks for a secret vote, then it is refused, as is a rule that combines secrecy by default with delegation', async () => {
     const ruled = (rules: object) => nils.posts('/proposals', { ...WORDS, measure: { kind: 'change-rules', rules } });
     expect(told(await ruled({ privacy: { usual: 'secret' } }))).toBe('422 InvalidRules');
     expect(

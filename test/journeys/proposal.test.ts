@@ -33,7 +33,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given an idea', () => {
-  test('when the draft names nobody’s party, a clause twice or a material that is no code or of no catalogue, then it is not taken', async () => {
+  test('when the draft names an unknown party, a clause twice, or an invalid or uncatalogued material, then it is refused', async () => {
     const { oren } = commons;
     const draft = (clauses: readonly object[]) =>
       oren.posts('/proposals', { ...DRAFT, measure: adopt('sovereignty', ...clauses) });
@@ -55,7 +55,7 @@ describe('given an idea', () => {
     expect(told(await commons.place.anybody.reads(`/proposals/${proposal}`, drafted))).toBe('404 NotFound');
   });
 
-  test('when others move the draft, or Oren skips a step, then each is told why not', async () => {
+  test('when others try to advance the draft, or Oren skips a step, then each is told why they cannot', async () => {
     const { oren, zara } = commons;
     expect(told(await mara.posts(`/proposals/${proposal}/submission`))).toBe('403 NotTheProposer');
     expect(told(await zara.posts(`/proposals/${proposal}/admission`))).toBe('409 WrongPhase');
@@ -66,7 +66,7 @@ describe('given an idea', () => {
 });
 
 describe('given a draft', () => {
-  test('when Oren submits it, then another steward admits it: neither he himself nor a member who is no steward', async () => {
+  test('when Oren submits it, then another steward must admit it, not Oren or an ordinary member', async () => {
     const submitted = await commons.oren.posts(`/proposals/${proposal}/submission`);
     expect(told(submitted)).toBe('200 ProposalSubmitted');
     expect((await commons.zara.reads('/my-page', submitted)).body.waiting.proposals).toEqual([
@@ -82,7 +82,7 @@ describe('given a draft', () => {
     });
   });
 
-  test('when Oren writes it anew, then every text stays readable, and everybody can see what changed since it came before the public', async () => {
+  test('when Oren revises it, then every text stays readable, and everybody can see what changed since it became public', async () => {
     const [clearer, wider] = [
       { ...DRAFT, prose: 'What we reclaim stays with us.' },
       { ...DRAFT, measure: adopt('sovereignty', untouchable('silk', { materials: 'all' })) },
@@ -192,7 +192,7 @@ describe('given a protocol in force', () => {
     return drafted.body.id as string;
   };
 
-  test('when a new text does not say from which charter it was written, then it is not taken, and who wrote it is told where to read what is in force', async () => {
+  test('when a new text does not say which charter it was written against, then it is refused, and the author is pointed to the text in force', async () => {
     const blind = await mara.posts('/proposals', { ...DRAFT, title: 'Unread' });
     expect([told(blind), blind.body.details]).toEqual([
       '428 CharterRevisionRequired',
@@ -202,7 +202,7 @@ describe('given a protocol in force', () => {
     expect((await mara.reads('/community')).body).toMatchObject({ charterRevision: 2 });
   });
 
-  test('when two rewrite it at once and one is enacted, then the other needs a new text: nothing is overwritten in silence', async () => {
+  test('when two people rewrite it at once and one text is enacted, then the other needs a rebase, so nothing is silently overwritten', async () => {
     const [first, second, third] = [
       await drafts(commons.oren, 'First'),
       await drafts(mara, 'Second'),
@@ -239,7 +239,7 @@ describe('given a protocol in force', () => {
     expect((await commons.oren.reads('/my-page', closed)).body.waiting.rebases).toEqual([]);
   });
 
-  test('when Mara writes hers anew, then it is deliberated and voted on anew, and the first vote counts no more', async () => {
+  test('when Mara rebases hers, then it is deliberated and voted on again, and the first vote no longer counts', async () => {
     const anew = { ...DRAFT, title: 'Second, with the first in it', writtenAgainst: 3 };
     expect(told(await commons.oren.posts(`/proposals/${needing}/rebase`, anew))).toBe('403 NotTheProposer');
     const rebased = await mara.posts(`/proposals/${needing}/rebase`, anew);
@@ -287,7 +287,7 @@ describe('given a protocol in force', () => {
     expect(told(await anybody.reads('/protocols/sovereignty/diff?from=1&to=4'))).toBe('404 NotFound');
   });
 
-  test('when a steward finds a proposal inadmissible, then two who sponsor it have the last word: not its proposer, and not for another text', async () => {
+  test('when a steward rules a proposal inadmissible, then two sponsors other than the proposer can overrule that, for that text only', async () => {
     const [{ zara, oren, iva, place }, path] = [
       commons,
       `/proposals/${(await mara.posts('/proposals', { ...DRAFT, measure: adopt('night-rest') })).body.id}`,
@@ -359,7 +359,7 @@ describe('given other things to decide', () => {
     return (await commons.oren.reads(path, await commons.place.passes({ days: 7 }))).body;
   };
 
-  test('when the rules are to change, then two thirds decide it, and what is frozen afterwards goes by the new ones', async () => {
+  test('when the rules are to change, then two thirds decide it, and later freezes use the new rules', async () => {
     const { zara, oren, iva } = commons;
     const shorter = { kind: 'change-rules', rules: { voting: { days: 5 } } };
     expect(await decided(shorter, [zara, oren], [iva, mara])).toMatchObject({
@@ -409,7 +409,7 @@ describe('given other things to decide', () => {
     expect((await place.anybody.reads('/protocols/quiet-weeks', await place.head())).body.since).toBeGreaterThan(ended);
   });
 
-  test('when they adopt what another community had before, then the history of the protocol says whose it was', async () => {
+  test('when they adopt another community’s protocol, then its history names the origin', async () => {
     const [{ zara, oren, place }, origin] = [
       commons,
       { community: 'https://biolithic.mossgate.example', protocol: 'silk-at-home', textHash: 'a'.repeat(64) },
@@ -432,7 +432,7 @@ describe('given other things to decide', () => {
     ]);
   });
 
-  test('when nothing but words is agreed to, then they stay on record; and a measure that nobody knows is none', async () => {
+  test('when a resolution passes, then its text stays on record; an unknown kind of measure is refused', async () => {
     expect(await decided({ kind: 'resolution' }, [commons.zara, commons.oren])).toMatchObject({ state: 'enacted' });
     expect((await commons.place.anybody.reads('/resolutions', await commons.place.head())).body.rows).toMatchObject([
       { title: 'In short', prose: 'As told.' },

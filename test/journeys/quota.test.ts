@@ -67,7 +67,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given a museum that would show silk, and an annex that belongs to it', () => {
-  test('when a steward declares that, then everybody can read it; nobody else can, and nobody twice', async () => {
+  test('when a steward declares the affiliation, then everybody can read it; only a steward can declare it, and only once', async () => {
     const declares = (who: Person, affiliate: string) => who.posts(`/parties/${museum}/affiliates`, { affiliate });
     expect(told(await declares(kim, annex))).toBe('403 StewardRequired');
     expect(told(await declares(commons.zara, museum))).toBe('422 OwnAffiliate');
@@ -95,7 +95,7 @@ describe('given a museum that would show silk, and an annex that belongs to it',
     expect(told(await drafts([quota({ party: kim.id })]))).toBe('404 PartyNotRegistered');
   });
 
-  test('when he looks at what it would have refused of late, then it is what went beyond it', async () => {
+  test('when he previews what it would have refused recently, then he sees the transfers that exceeded it', async () => {
     expect([await takes('70'), await takes('40', annex, warden), await takes('30')]).toEqual([
       '200 OfferAccepted',
       '200 OfferAccepted',
@@ -114,7 +114,7 @@ describe('given a museum that would show silk, and an annex that belongs to it',
 describe('given a quota of 100 kg within 120 days', () => {
   beforeAll(() => commons.enacts('silk-stays', [clause([quota()])]));
 
-  test('when the two have taken as much, then the next is refused to either of them, and on record', async () => {
+  test('when the two have used it up, then the next transfer to either is refused and recorded', async () => {
     expect([await takes('60'), await takes('39.5', annex, warden)]).toEqual(['200 OfferAccepted', '200 OfferAccepted']);
     expect(await left()).toEqual([[amount('99.5'), amount('0.5')]]);
     expect(await takes('0.6')).toBe('422 DeniedByProtocol');
@@ -128,7 +128,7 @@ describe('given a quota of 100 kg within 120 days', () => {
     expect(await takes('0.5', annex, warden)).toBe('200 OfferAccepted');
   });
 
-  test('when Kim offered twice what is left, then one of the two is taken, however fast both are accepted', async () => {
+  test('when Kim offers the remainder twice, then only one offer succeeds, however fast both are accepted', async () => {
     await commons.place.passes({ days: 120 });
     const both = await Promise.all([offers('80', museum), offers('80', museum)]);
     const answers = await Promise.all(
@@ -138,12 +138,12 @@ describe('given a quota of 100 kg within 120 days', () => {
     expect(await left(warden)).toEqual([[amount('80'), amount('20')]]);
   });
 
-  test('when the protocol is written anew, then what was taken still counts', async () => {
+  test('when the protocol is rewritten, then what was taken still counts', async () => {
     await commons.enacts('silk-stays', [{ ...clause([quota({ quantity: amount('90') })]), id: 'less' }]);
     expect([await takes('20'), await takes('10')]).toEqual(['422 DeniedByProtocol', '200 OfferAccepted']);
   });
 
-  test('when its time has come, then there is as much again; who has no part in it reads nothing of it', async () => {
+  test('when the window has passed, then the quota is available again; uninvolved parties cannot read it', async () => {
     await commons.place.passes({ days: 115 });
     expect(await takes('80')).toBe('200 OfferAccepted');
     const ferry = await commons.representative(await commons.town.party('carrier', 'Ferry'), 'Cato');

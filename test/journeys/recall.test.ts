@@ -44,7 +44,7 @@ afterAll(() => commons.close());
 describe('given a candidate', () => {
   let proposal: string;
 
-  test('when Mara stands for the yard until summer, then the vote decides: nobody else, and neither she nor who proposed it', async () => {
+  test('when Mara stands as keeper until summer, then only the vote can decide it, not she, the proposer or anybody else', async () => {
     const measure = { kind: 'grant-role', person: mara.id, role: 'keeper', until: term };
     expect(told(await mara.posts('/materials', { material: 'silk', name: 'Silk', productClass: 'fibre' }))).toBe(
       '403 NotACataloguer',
@@ -55,7 +55,7 @@ describe('given a candidate', () => {
     ).toMatchObject({ measure, decisionClass: 'ordinary' });
   });
 
-  test('when it passes, then she is a keeper from then on, by that vote and for that term; before, she was none', async () => {
+  test('when it passes, then she is a keeper from then on, by that vote and for that term, but not before', async () => {
     const { closed, page } = await decides(proposal);
     expect(page).toMatchObject({ state: 'enacted', outcome: 'passed', failure: null, certificate: { yes: 3, no: 0 } });
     const ballots = (await mara.reads(`/proposals/${proposal}/ballots`, closed)).body.rows as {
@@ -117,7 +117,7 @@ describe('given a keeper whom people want to be rid of', () => {
     );
   });
 
-  test('when two recalls of one have passed, then the second has nothing left to do, and says so', async () => {
+  test('when two recalls of the same person pass, then the second has nothing left to do, and says so', async () => {
     const elected = await decides(await proposes(nils, { kind: 'grant-role', person: mara.id, role: 'guardian' }));
     expect(elected.page.state).toBe('enacted');
     const recall = { kind: 'recall-role', person: mara.id, role: 'guardian' };
@@ -134,8 +134,8 @@ describe('given a keeper whom people want to be rid of', () => {
   });
 });
 
-describe('given a steward in the own case', () => {
-  test('when Oren is to be recalled, then he neither admits nor freezes it; his own ballot he has', async () => {
+describe('given a steward in their own case', () => {
+  test('when Oren is to be recalled, then he cannot admit or freeze the proposal, but he can vote', async () => {
     const { oren, zara } = commons;
     const { body } = await nils.posts('/proposals', {
       ...WORDS,
@@ -152,7 +152,7 @@ describe('given a steward in the own case', () => {
     expect((await holders('steward', closed)).toSorted()).toEqual([zara.id, commons.iva.id].toSorted());
   });
 
-  test('when all stewards stand anew, and who proposes it as well, then sponsors admit the election, and after 30 days Nils freezes it himself', async () => {
+  test('when all stewards and the proposer stand for election, then sponsors admit it, and after 30 days Nils freezes it himself', async () => {
     const stewards = [commons.zara, commons.iva];
     const until = commons.place.in({ days: 365 });
     const options = [...stewards, nils].map(({ id: person }, n) => ({
@@ -177,7 +177,7 @@ describe('given a steward in the own case', () => {
     expect(told(await nils.posts(`${path}/freeze`))).toBe('200 ProposalFrozen');
   });
 
-  test('when stewards go until one is left, then that one stays: by resignation as by vote', async () => {
+  test('when only one steward is left, then that steward can neither resign nor be recalled', async () => {
     const { zara, iva } = commons;
     const recall = await proposes(nils, { kind: 'recall-role', person: zara.id, role: 'steward' }, iva);
     const gone = await iva.posts('/roles/steward/resignation');
@@ -195,7 +195,7 @@ describe('given a steward in the own case', () => {
 });
 
 describe('given a minimum of two keepers', () => {
-  test('when a term is over and nobody can take her place, then Mara holds over, until there is somebody', async () => {
+  test('when Mara’s term ends and nobody can replace her, then she stays in office until somebody can', async () => {
     await decides(await proposes(nils, { kind: 'change-rules', rules: { roleMinimum: { keeper: 2 } } }), [
       commons.zara,
       commons.oren,

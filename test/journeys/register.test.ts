@@ -41,7 +41,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('a register with faults', () => {
-  test('is not taken, and they are all told by line', async () => {
+  test('is refused, with every fault listed by line', async () => {
     expect(await faults('number,name\n1,Ada\n,Bo\n3,\n1,Cy\n')).toEqual([
       { line: 3, fault: 'no-number' },
       { line: 4, fault: 'no-name' },
@@ -66,7 +66,7 @@ describe('a register with faults', () => {
     expect(await members(await commons.place.head())).toHaveLength(5);
   });
 
-  test('that would make a second member of somebody asks who is who', async () => {
+  test('that might duplicate a member asks the steward to match them', async () => {
     const unclear = [
       { line: 2, fault: 'namesake', persons: [commons.zara.id], text: 'ZARA' },
       { line: 3, fault: 'namesake', persons: [(asta as Person).id], text: 'Asta' },
@@ -83,11 +83,11 @@ describe('a register with faults', () => {
   });
 });
 
-describe('a register without', () => {
+describe('a register without faults', () => {
   let id: string;
   const key = randomUUID();
 
-  test('is brought by one steward, and once, however often it is sent', async () => {
+  test('is uploaded by one steward, and imported once however often it is sent', async () => {
     expect(told(await brings(asta as Person, TOWN))).toBe('403 StewardRequired');
     const first = await brings(commons.zara, TOWN, key);
     expect(first.body).toMatchObject({ persons: 3, known: 0 });
@@ -98,7 +98,7 @@ describe('a register without', () => {
     expect(await members(first.body.position as number)).toHaveLength(5);
   });
 
-  test('is confirmed by the others, as two alone bring in nobody; until its time has come it can be rejected', async () => {
+  test('is confirmed by the other stewards, since two are not enough, and can be rejected until it is due', async () => {
     expect(told(await decide(commons.zara, id))).toBe('403 OwnImport');
     expect(told(await decide(asta as Person, id))).toBe('403 StewardRequired');
     expect(await Promise.all([commons.zara, asta as Person, commons.oren].map((who) => who.awaits('imports')))).toEqual(
@@ -137,7 +137,7 @@ describe('a register without', () => {
     );
   });
 
-  test('brings only who is new the next time', async () => {
+  test('adds only new people the next time', async () => {
     const known = await brings(commons.zara, TOWN);
     expect([told(known), known.body.details]).toEqual(['409 NobodyNew', { known: 3 }]);
     const more = await brings(commons.zara, `${TOWN}4714;Quay 3;Ola Berg\n`);
@@ -153,7 +153,7 @@ describe('a register without', () => {
     expect(told(await brings(commons.zara, 'number,name\n04711,Pia Lind\n04712,Nils Lind\n'))).toBe('409 NobodyNew');
   });
 
-  test('makes nobody a member twice, whose number is another one than before', async () => {
+  test('does not duplicate a member whose number has changed', async () => {
     const [pia, nils, other] = await Promise.all(
       ['4711', '4712', '4713'].map(async (number) => (await numbered(number)).body.person as string),
     );
@@ -178,7 +178,7 @@ describe('a register without', () => {
     await decide(commons.oren, more.body.import as string, 'rejection', { reason: 'She is to come next year.' });
   });
 
-  test('has whoever was invited before, or had another number: found by the one on the card', async () => {
+  test('links people who were invited earlier or had another number, so they are found by their card number', async () => {
     const [ash, nils] = [asta as Person, (await numbered('4712')).body.person as string];
     expect(told(await numbered('0100'))).toBe('404 NotFound');
     const known = await brings(
@@ -205,7 +205,7 @@ describe('a register without', () => {
     expect([told(again), again.body.details]).toEqual(['409 NobodyNew', { known: 2 }]);
   });
 
-  test('makes nobody a member twice: an applicant of the same name is somebody else, or is on it already', async () => {
+  test('does not duplicate an applicant with the same name, who is either somebody else or already on it', async () => {
     const { body } = await commons.zara.posts('/invitations');
     const ola = await commons.place.anybody.accepts(body.invitation as string, body.code as string, 'Berg Ola');
     await commons.place.passes({ minutes: 1 });
@@ -220,7 +220,7 @@ describe('a register without', () => {
     expect(told(await ola.posts('/membership/resignation'))).toBe('200 MemberLeft');
   });
 
-  test('makes nobody a member twice who applies while it waits for stewards, or lies open', async () => {
+  test('does not duplicate somebody who applies while it awaits stewards or objections', async () => {
     const { body } = await commons.zara.posts('/invitations');
     const ulf = await commons.place.anybody.accepts(body.invitation as string, body.code as string, 'Ulf Ek');
     await commons.place.passes({ minutes: 1 });
@@ -241,7 +241,7 @@ describe('a register without', () => {
     expect(told(await ulf.posts('/membership/resignation'))).toBe('200 MemberLeft');
   });
 
-  test('has who votes on paper: found by number at the polling station', async () => {
+  test('includes paper voters, who are found by number at the polling station', async () => {
     expect(told(await (asta as Person).reads('/register/person?number=1'))).toBe('404 NotFound');
     const { person, name } = (await numbered('4712')).body as { person: string; name: string };
     expect(name).toBe('Lind, Nils');
@@ -279,7 +279,7 @@ describe('a register without', () => {
     );
   });
 
-  test('has who was struck off by mistake, and is put back on the roll by an objection', async () => {
+  test('lets somebody struck off by mistake get back on the roll by an objection', async () => {
     const { person } = (await numbered('4711')).body as { person: string };
     const proposal = (
       await commons.oren.posts('/proposals', {
@@ -313,7 +313,7 @@ describe('a register without', () => {
   });
 });
 
-describe('the register of the year after', () => {
+describe('the next year’s register', () => {
   const [before, next] = [
     'Nr.;Nachname;Vorname\n1-01;Lind;Pia\n1-02;Berg;Nils\n1-03;Ode;Kim\n',
     'Nr.;Nachname;Vorname\n101;Berg;Pia\n102;Berg;Nils\n104;Ito;Mara\n',
@@ -336,7 +336,7 @@ describe('the register of the year after', () => {
   });
   afterAll(() => town.close());
 
-  test('is tried first: it tells who is new, goes by another name or is missing, and how many a vote needs then', async () => {
+  test('is previewed first, showing who is new, renamed or missing, and how many people a vote will then need', async () => {
     const head = await town.place.head();
     const tried = await bring(next, { 'Biolithic-Dry-Run': 'true' });
     expect(tried.body).toMatchObject({
@@ -359,7 +359,7 @@ describe('the register of the year after', () => {
     expect(await town.place.head()).toBe(head);
   });
 
-  test('does all of it in one act that three stewards want; who is missing can still stop it', async () => {
+  test('makes all its changes in one act approved by three stewards, and a missing member can still stop their removal', async () => {
     const { body } = await bring(next);
     expect(body).toMatchObject({ persons: 1, renamed: 1, missing: 1, names: null });
     expect((await town.oren.reads(`/register/imports/${body.import}`, body.position)).body).toMatchObject({

@@ -34,7 +34,7 @@ afterAll(() => commons.close());
 describe('given a bridge that needs a toll house', () => {
   let [house, bridge]: string[] = [];
 
-  test('when Mara proposes the bridge, then it can require the house, and the house not the bridge', async () => {
+  test('when Mara proposes the bridge, then it can require the house, but the house cannot also require the bridge', async () => {
     house = await drafts('A toll house', { measure: { kind: 'resolution' } });
     bridge = await drafts('A bridge', { measure: { kind: 'resolution' }, requires: [house] });
     const words = { title: 'A toll house', prose: 'As told.', measure: { kind: 'resolution' } };
@@ -47,7 +47,7 @@ describe('given a bridge that needs a toll house', () => {
     expect(told(await mara.posts('/proposals', { ...words, requires: [house, house] }))).toBe('400 MalformedRequest');
   });
 
-  test('when the bridge passes first, then it waits, and is built on the day on which the house is', async () => {
+  test('when the bridge passes first, then it waits, and is enacted on the same day as the house', async () => {
     await freezes(bridge as string);
     expect(await shown(bridge as string, await carries(bridge as string))).toMatchObject({
       state: 'passed',
@@ -62,7 +62,7 @@ describe('given a bridge that needs a toll house', () => {
     ]);
   });
 
-  test('when what is required is withdrawn, then what waits for it ends, with the cause', async () => {
+  test('when the required proposal is withdrawn, then the one waiting for it ends, with the cause', async () => {
     const gate = await drafts('A gate', { measure: { kind: 'resolution' } });
     const fence = await drafts('A fence', { measure: { kind: 'resolution' }, requires: [gate] });
     await freezes(fence);
@@ -94,7 +94,7 @@ describe('given a protocol for a hundred days', () => {
   let renewed: string;
   const waiting = async (...known: number[]) => (await mara.reads('/my-page', ...known)).body.waiting.sunsets;
 
-  test('when its end comes near, then everybody is told, and any member can propose it anew', async () => {
+  test('when its end comes near, then everybody is told, and any member can propose to renew it', async () => {
     const ends = commons.place.in({ days: 110 });
     const proposal = await drafts('Lanterns', { measure: measure('lanterns', { until: ends }) });
     await freezes(proposal);

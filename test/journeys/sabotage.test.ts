@@ -27,7 +27,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 describe('given something that was seen', () => {
-  test('when the file is empty, too large, or sent as a form, then it is not taken', async () => {
+  test('when the file is empty, too large, or sent as a form, then it is refused', async () => {
     expect(told(await mara.brings('', 'text/plain'))).toBe('422 EvidenceEmpty');
     expect(told(await mara.brings('x'.repeat(1025), 'text/plain'))).toBe('413 TooLarge');
     expect(told(await mara.brings('seen=true', 'application/x-www-form-urlencoded'))).toBe('415 MediaTypeNotTaken');
@@ -35,7 +35,7 @@ describe('given something that was seen', () => {
     expect(told(await warden.brings(NOTE, 'text/plain'))).toBe('403 MayNotFileEvidence');
   });
 
-  test('when Mara files her note, then it is named by its content, once, whoever brings it again', async () => {
+  test('when Mara files her note, then it is stored once under its content hash, whoever files it again', async () => {
     const filed = await mara.brings(NOTE, 'text/plain');
     expect(filed.body).toEqual({
       hash: hashOf(NOTE),
@@ -58,7 +58,7 @@ describe('given something that was seen', () => {
 });
 
 describe('given evidence on file', () => {
-  test('when the report names no facility, evidence that nobody filed or a time to come, then it is not taken', async () => {
+  test('when the report names an unknown facility, unfiled evidence or a future time, then it is refused', async () => {
     expect(told(await reports(mara, { facility: commons.community }))).toBe('422 NotAFacility');
     expect(told(await reports(mara, { facility: await commons.town.party('external', 'Meridian') }))).toBe(
       '422 NotAFacility',
@@ -70,7 +70,7 @@ describe('given evidence on file', () => {
     expect(told(await reports(warden))).toBe('403 MayNotReport');
   });
 
-  test('when Mara reports, then her words are sealed in the log and open to members and to who runs the facility', async () => {
+  test('when Mara reports, then her statement is encrypted in the log, and readable by members and the facility’s representative', async () => {
     report = await reports(mara, { occurredAt: commons.place.ago(3_600_000) });
     expect(told(report)).toBe('200 SabotageReported');
     expect(JSON.stringify(report.body.events)).not.toContain('cut the lock');
@@ -87,7 +87,7 @@ describe('given evidence on file', () => {
     expect(told(await commons.place.anybody.reads(`/sabotage/${report.body.id}`))).toBe('401 TokenRequired');
   });
 
-  test('then it waits for everybody who could corroborate it, and not for Mara', async () => {
+  test('then it is a task for everybody who could corroborate it, but not for Mara', async () => {
     const waiting = async (who: Person): Promise<string[]> =>
       ((await who.reads('/my-page', report)).body.waiting.sabotage as { sabotage: string }[]).map(
         ({ sabotage }) => sabotage,
@@ -136,7 +136,7 @@ describe('given two members at the same moment', () => {
     });
   });
 
-  test('when the connection breaks in the middle of a file, then nothing is on record of it', async () => {
+  test('when the connection breaks in the middle of a file, then nothing is recorded', async () => {
     const head = {
       Authorization: `Bearer ${mara.token}`,
       'Idempotency-Key': 'cut',

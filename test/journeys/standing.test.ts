@@ -54,11 +54,11 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-describe('given a member who is loud against a proposal', () => {
+describe('given a member who loudly opposes a proposal', () => {
   const charge = { ground: 'disruption', reasons: 'She shouted the meeting down.' };
   const suspension = () => `/members/${mara.id}/suspension`;
 
-  test('when Zara wants her out for what she thinks, or alone, or at once for a season, then she cannot', async () => {
+  test('when Zara tries to suspend her for her opinions, alone, or for a whole season, then she cannot', async () => {
     const { zara, oren } = commons;
     expect(told(await zara.posts(suspension(), { ...charge, ground: 'against-the-proposal' }))).toBe(
       '400 MalformedRequest',
@@ -75,7 +75,7 @@ describe('given a member who is loud against a proposal', () => {
     );
   });
 
-  test('when a friend moves another one, for a minute, then Oren still confirms what he has read: she does what strangers may, and what she held is held for her', async () => {
+  test('when a friend proposes a one-minute suspension, then Oren still confirms the one he read: she has a stranger’s rights, and her lots are held in trust', async () => {
     const { iva, oren } = commons;
     const [read] = (await oren.awaits('suspensions', await commons.place.head())) as { motion: number }[];
     expect(told(await iva.posts(suspension(), { ...charge, until: commons.place.in({ minutes: 1 }) }))).toBe(
@@ -111,7 +111,7 @@ describe('given a member who is loud against a proposal', () => {
     expect((await mara.reads(`/proposals/${proposal}/roll-entry`)).body).toMatchObject({ person: mara.id, size: 6 });
   });
 
-  test('when she appeals, then somebody drawn by lot judges, neither Zara nor Oren, and her reasons are theirs alone', async () => {
+  test('when she appeals, then a drawn judge other than Zara or Oren rules, and her statement stays confidential', async () => {
     expect(told(await nils.posts('/membership/appeal', { statement: 'Let her speak.' }))).toBe('409 NothingToAppeal');
     expect(told(await mara.posts('/membership/appeal', { statement: 'I asked who pays.' }))).toBe(
       '200 SuspensionAppealed',
@@ -134,7 +134,7 @@ describe('given a member who is loud against a proposal', () => {
     expect(told(await arno.posts(`${suspension()}/opinions`, finding))).toBe('200 SuspensionJudged, MemberReinstated');
   });
 
-  test('then she is who she was, with her role and her lot; and the week can be looked at again', async () => {
+  test('then she is reinstated with her role and her lot, and that week can still be reviewed', async () => {
     const after = await commons.place.passes({ minutes: 1 });
     expect((await commons.iva.reads(`/members/${mara.id}`, after)).body).toMatchObject({
       status: 'member',
@@ -150,7 +150,7 @@ describe('given a member who is loud against a proposal', () => {
 });
 
 describe('given a member who has had enough', () => {
-  test('when Nils votes and leaves, then his ballot stays, and he has no other', async () => {
+  test('when Nils votes and leaves, then his ballot stays, and he cannot cast another', async () => {
     await commons.iva.puts('/delegations/all', { to: nils.id });
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'no' }))).toBe('200 BallotCast');
     const draft = await drafts(nils);
@@ -177,7 +177,7 @@ describe('given a member who has had enough', () => {
     });
   });
 
-  test('then his token opens what strangers see, and the reeds are his, in the hands of all, until he fetches them', async () => {
+  test('then his token shows only what strangers see, and the community holds his reeds until he fetches them', async () => {
     expect(told(await nils.reads(`/proposals/${proposal}/ballots`))).toBe('403 MembersOnly');
     expect((await nils.reads(`/lots/${his}`)).body).toMatchObject({
       owner: nils.id,
@@ -199,7 +199,7 @@ describe('given a member who has had enough', () => {
     expect(told(await iva.posts('/membership/resignation'))).toBe('409 RoleMinimum');
   });
 
-  test('when Nils thinks better of it, then he applies anew, and is on the next roll, not on this one', async () => {
+  test('when Nils changes his mind, then he applies again, and is on the next roll but not this one', async () => {
     expect(told(await nils.posts('/membership/application'))).toBe('200 MembershipApplied');
     expect(told(await commons.iva.posts(`/members/${nils.id}/admission`))).toBe('200 MemberAdmitted');
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' }))).toBe('403 NotOnRoll');

@@ -70,7 +70,7 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     expect((await commons.place.anybody.reads('/protocols/clean-slips', enacted)).body).toMatchObject({ proposal });
   });
 
-  test('when as many guardians as it takes stop it, then it is not enacted, and the same roll votes anew', async () => {
+  test('when enough guardians veto it, then it is not enacted, and the same roll votes again', async () => {
     await carried('dredge-the-bed');
     const late = await commons.member('Late');
     expect(told(await veto(gerda, 'flawed-procedure'))).toBe('422 GroundNotListed');

@@ -30,7 +30,7 @@ describe('given a frozen proposal', () => {
     ]);
   });
 
-  test('when Nils becomes a member after the freeze, then this vote is not his', async () => {
+  test('when Nils becomes a member after the freeze, then he cannot vote on it', async () => {
     const nils = await commons.member('Nils');
     const open = await commons.place.passes({ days: 3 });
     expect((await nils.reads('/my-page', open)).body.waiting.ballots).toEqual([]);
@@ -48,13 +48,13 @@ describe('given an open vote', () => {
     expect((await mara.reads('/my-page', cast)).body.waiting.ballots).toEqual([]);
   });
 
-  test('when she says the same again, or something that is no choice, then nothing changes', async () => {
+  test('when she repeats her ballot or sends an invalid choice, then nothing changes', async () => {
     expect(told(await vote(mara, 'no'))).toBe('409 SameChoice');
     expect(told(await vote(mara, 'maybe'))).toBe('422 InvalidChoice');
     expect(told(await vote(commons.place.anybody, 'yes'))).toBe('401 TokenRequired');
   });
 
-  test('when she votes as the community’s keeper, then it is not taken: one member, one vote', async () => {
+  test('when she votes as the community’s keeper, then it is refused: one member, one vote', async () => {
     expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': commons.community }))).toBe('403 VotesInOwnName');
     expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': commons.zara.id }))).toBe('403 NotRepresentative');
   });
@@ -65,13 +65,13 @@ describe('given an open vote', () => {
     expect((await shown(mara, changed)).counts).toEqual({ yes: 1, no: 0, abstain: 0 });
   });
 
-  test('when she acts on what she saw before somebody else changed it, then If-Match keeps her from it', async () => {
+  test('when she acts on data that somebody else has changed since, then If-Match stops her', async () => {
     const stale = await vote(mara, 'abstain', { 'If-Match': `"${cast.body.position}"` });
     expect(told(stale)).toBe('412 StreamChanged');
     expect(told(await vote(mara, 'abstain', { 'If-Match': 'the last one' }))).toBe('400 InvalidPrecondition');
   });
 
-  test('when she takes her ballot back, then it is off the count, and she may vote anew', async () => {
+  test('when she withdraws her ballot, then it no longer counts, and she may vote again', async () => {
     const withdrawn = await mara.deletes(`/proposals/${proposal}/ballot`);
     expect(told(withdrawn)).toBe('200 BallotWithdrawn');
     expect(told(await mara.deletes(`/proposals/${proposal}/ballot`))).toBe('409 NoBallot');
@@ -93,7 +93,7 @@ describe('given an open vote', () => {
     expect(await shown(commons.place.anybody, known)).toMatchObject({ state: 'voting', counts: null });
   });
 
-  test('when the last second has passed, then no ballot is taken any more', async () => {
+  test('when the last second has passed, then no more ballots are accepted', async () => {
     await commons.place.passes({ days: 6, hours: 23, minutes: 59, seconds: 59 });
     expect(told(await vote(commons.oren, 'yes'))).toBe('200 BallotCast');
     const closed = await commons.place.passes({ seconds: 1 });
@@ -112,7 +112,7 @@ describe('given the result', () => {
     expect(body).toMatchObject({ state: 'voting', counts: { yes: 0, no: 1, abstain: 0 } });
   });
 
-  test('when too few of the roll decide, then a vote fails for want of a quorum, whatever they said', async () => {
+  test('when too few of the roll vote yes or no, then the vote fails for lack of a quorum, however they voted', async () => {
     proposal = await commons.town.proposal('early-market', []);
     await commons.place.passes({ days: 3 });
     // Five are on the roll: one decisive ballot is less than a third of it, and an abstention decides nothing.

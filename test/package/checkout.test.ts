@@ -55,7 +55,7 @@ describe('setup', () => {
     write('tools/npm', '#!/bin/sh\ncat package.json; exit 1');
   });
 
-  test('does nothing when all that is needed is there, whatever else is', () => {
+  test('does nothing when everything needed is installed, whatever else is there', () => {
     write('node_modules/extra/package.json', '{}');
     expect(run('setup', '--lean')).toMatchObject({ status: 0, stderr: '' });
   });

@@ -12,7 +12,7 @@ test.each([
   ['variable', 200, 0],
   ['flag', 200, 0],
   ['variable', 503, 1],
-])('asks the port that a %s names, and on %i exits with %i', async (by, status, code) => {
+])('queries the port that a %s names, and on %i exits with %i', async (by, status, code) => {
   await using server = createServer(({ url }, response) =>
     response.writeHead(url === '/health/ready' ? status : 404).end(),
   );

@@ -11,7 +11,7 @@ interface Lock {
 const lock: Lock = JSON.parse(readFileSync(new URL('../../package-lock.json', import.meta.url), 'utf8'));
 const packages = Object.entries(lock.packages);
 
-test('the lock names no registry', () => {
+test('the lock file names no registry', () => {
   expect(packages.filter(([, { resolved }]) => resolved)).toEqual([]);
 });
 

@@ -18,11 +18,11 @@ const source = filesIn('src', '.ts').map(read).join('\n');
 /** The code spans of a text. */
 const codeIn = (text: string): string[] => [...text.matchAll(/`([^`\n]+)`/g)].map(([, code]) => code ?? '');
 
-test('operations lists every option', () => {
+test('the operations manual lists every option', () => {
   expect(read('docs/operations.md')).toContain(optionsTable());
 });
 
-test('operations names every command of the command line', () => {
+test('the operations manual names every command of the command line', () => {
   const commands = [...source.matchAll(/\.command\('([a-z]+)'\)/g)].map(([, name]) => name ?? '');
   expect(commands.length).toBeGreaterThan(5);
   const named = codeIn(read('docs/operations.md'))
@@ -31,7 +31,7 @@ test('operations names every command of the command line', () => {
   expect(commands.filter((name) => !named.some((words) => words.includes(name)))).toEqual([]);
 });
 
-test('operations explains every metric of the program, and no other', () => {
+test('the operations manual explains exactly the metrics that the program has', () => {
   const metrics = new Metrics();
   metrics.observe({
     logPosition: () => 0,
@@ -55,7 +55,7 @@ test('operations explains every metric of the program, and no other', () => {
 describe.each(documents)('%s', (document) => {
   const text = read(document);
 
-  test('names no rejection, event or command that is not there', () => {
+  test('names no rejection, event or command that does not exist', () => {
     const names = codeIn(text).flatMap((code) => /^[A-Z][a-z]+(?:[A-Z][a-z]+)+$/.exec(code)?.[0] ?? []);
     expect([...new Set(names)].filter((name) => !new RegExp(`\\b${name}\\b`).test(source))).toEqual([]);
   });

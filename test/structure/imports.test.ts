@@ -124,7 +124,7 @@ test('no import cycle spans more than three files, type-only imports included', 
   expect([...new Set(tooLarge)]).toEqual([]);
 });
 
-describe('from outside', () => {
+describe('third-party imports', () => {
   const only = (library: RegExp, allowed: (file: string) => boolean) =>
     describeAll(outside.filter(({ from, to }) => library.test(to) && !allowed(from)));
 

@@ -91,18 +91,18 @@ const BEFORE: readonly [wire: string, written: object, type: string, read: objec
   ],
 ];
 
-describe('what an earlier version wrote', () => {
-  test.each(BEFORE)('%s is read as today’s', (wire, written, type, read) => {
+describe('an event from an earlier version', () => {
+  test.each(BEFORE)('%s is read in the current format', (wire, written, type, read) => {
     expect(catalogue.decode(wire, written)).toEqual({ type, data: read });
   });
 
-  test('is listed here, every name of it', () => {
+  test('is listed here under every name it has had', () => {
     const names = catalogue.types().flatMap((type) => catalogue.wireNamesOf(type).slice(1));
     expect(BEFORE.map(([wire]) => wire).toSorted()).toEqual(names.toSorted());
   });
 });
 
-test('a register that renames and strikes off, and a letter to who is on it, are read as they were stored', () => {
+test('a register that renames and strikes off members, and a letter to somebody on it, are read as they were stored', () => {
   const stored: readonly [wire: string, written: object][] = [
     ['community.import-proposed.v1', { import: 'i', by: 's', persons: 2, parts: 1, digest: 'd' }],
     [

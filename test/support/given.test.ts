@@ -48,7 +48,7 @@ describe('given', () => {
       .leaving({ type: 'Knocked', data: { by: 'zara' } });
   });
 
-  test('what is told wrongly fails', () => {
+  test('a wrong expectation fails the test', () => {
     const locked = given(door, { house: { locked: true } });
     expect(() => locked.when(...opening('zara')).then(opened('zara'))).toThrow(/refused: TestDoorLocked/);
     expect(() =>
@@ -63,11 +63,11 @@ describe('given', () => {
     ).toThrow();
   });
 
-  test('events count on from the position told', () => {
+  test('event positions continue from the one given', () => {
     expect(folded(door, at(opened('a'), { position: 7 }), closed('b')).last).toBe(8);
   });
 
-  test('a view has rows, and a process owes', () => {
+  test('a view’s rows and a process’s obligations can be checked', () => {
     const entrance = view<DoorEvent>()({
       name: 'entrance',
       version: 1,

@@ -179,11 +179,11 @@ describe.each(NAMES)('%s', (name) => {
     );
   });
 
-  test('was told live what the table says, and nothing else', async () => {
+  test('received live what the table says, and nothing else', async () => {
     expect(await read(live.get(name) as Followed, ended)).toEqual(expected(name, began));
   });
 
-  test('is told the same when it resumes from the beginning', async () => {
+  test('receives the same when it resumes from the beginning', async () => {
     const feed = await listen(`${service.url}/feed`, { ...bearer(reader(name)), 'last-event-id': '0' });
     expect(await read(feed, ended)).toEqual(expected(name));
     feed.close();
@@ -196,7 +196,7 @@ describe.each(NAMES)('%s', (name) => {
   });
 });
 
-describe('of a party’s matters', () => {
+describe('for events about a party', () => {
   const offered = 'custody.custody-offered.v1';
   let lot: string;
   let carts: string;
@@ -235,7 +235,7 @@ describe('of a party’s matters', () => {
     lot = await history.lot(community, community);
   });
 
-  test('who represents it is told of it, live and later; who was removed is told no more, on an open feed either', async () => {
+  test('its representative sees them live and later, and a removed one no longer does, even on an open feed', async () => {
     const from = service.stores.log.head().position;
     const agent = await deputy(history.in({ days: 30 }));
     const feed = await feedOf(agent);
@@ -247,7 +247,7 @@ describe('of a party’s matters', () => {
     feed.close();
   });
 
-  test('whose term is over is told no more, neither of what comes nor of what was', async () => {
+  test('a representative whose term is over sees neither new nor past ones', async () => {
     const from = service.stores.log.head().position;
     const agent = await deputy(history.in({ days: 30 }));
     await offer();
@@ -294,14 +294,14 @@ describe('personal texts', () => {
     await call(url, 'GET', '/members', { token: PERSONAL.mira });
   };
 
-  test('are shown to who may see them, so that it is known that they are kept', async () => {
+  test('are shown to people who may see them, which proves that they are stored', async () => {
     const { body } = await call(service.url, 'GET', `/members?waitFor=${ended}`, { token: history.who('mira').token });
     expect((body['rows'] as { name: string }[]).map(({ name }) => name)).toContain(PERSONAL.goro);
     const reports = await call(service.url, 'GET', `/sabotage?waitFor=${ended}`, { token: history.who('wilma').token });
     expect(reports.body).toMatchObject({ rows: [{ statement: PERSONAL.reported }] });
   });
 
-  test('are in no file of the log, of views or of anything else that is kept, and nothing in the service’s own log says them', async () => {
+  test('appear in no log, view or other stored file, and never in the service’s own log', async () => {
     await malformed();
     for (const { close } of live.values()) close();
     await service.close();

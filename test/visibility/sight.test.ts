@@ -713,7 +713,7 @@ describe.each(EVENTS.map((event): [string, (typeof EVENTS)[number]] => [event.ty
     );
   });
 
-  test('is shown to who represents a party or is a person that it concerns, and to nobody else whom it names', () => {
+  test('is shown to the people and party representatives it concerns, and to nobody else it names', () => {
     const linked: Viewer = { person: 'somebody', linked: true, member: false, roles: [], parties: ['another party'] };
     const asReader = ({ person, parties }: Viewer): Reader => ({
       name: '',

@@ -275,7 +275,7 @@ beforeAll(async () => {
 });
 afterAll(() => service.close());
 
-test('the twins come to the same, and there is much to read', async () => {
+test('the twin votes have the same result, and there are many routes to read', async () => {
   expect(routes.length).toBeGreaterThan(10);
   for (const [vote, pair] of twins)
     for (const proposal of pair) {
@@ -287,8 +287,8 @@ test('the twins come to the same, and there is much to read', async () => {
     }
 });
 
-describe.each(Object.keys(VOTES) as Vote[])('of a vote that is %s', (vote) => {
-  test.each(PHASES)('nobody reads what others have said but as the table says, when it is %s', (phase) => {
+describe.each(Object.keys(VOTES) as Vote[])('in a vote that is %s', (vote) => {
+  test.each(PHASES)('other people’s choices can be read only as the table says, when it is %s', (phase) => {
     const types = TELLING[vote][phase];
     const events = Object.fromEntries(KINDS.map((kind) => [kind, told(vote, phase, READERS[kind]).events]));
     expect(events).toEqual(Object.fromEntries(KINDS.map((kind) => [kind, MEMBERS.includes(kind) ? types : []])));
@@ -301,7 +301,7 @@ describe.each(Object.keys(VOTES) as Vote[])('of a vote that is %s', (vote) => {
   });
 });
 
-test('nobody is told a released key, auditors neither: with them they would read what was replaced or withdrawn', async () => {
+test('nobody sees a released key, not even auditors, since it would reveal replaced or withdrawn ballots', async () => {
   const exported = await fetch(`${service.url}/events?after=${began}&limit=10000`, {
     headers: { authorization: `Bearer ${history.who(READERS.auditor).token}` },
   });
@@ -311,7 +311,7 @@ test('nobody is told a released key, auditors neither: with them they would read
   expect(text).not.toMatch(/"(privateKey|serviceKey)"/);
 });
 
-test('the log itself, with all that is kept beside events, tells no more of a secret vote; and no two bodies of requests look alike', () => {
+test('the log and its metadata reveal nothing more about a secret vote, and no two request bodies look alike', () => {
   const stored = service.service.stores.log.readAll(began);
   const [one, other] = (twins.get('secret') ?? []).map((proposal) =>
     stored

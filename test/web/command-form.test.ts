@@ -120,7 +120,7 @@ test('a refused form keeps the revision that its reader saw', async () => {
   expect(await refused({ 'hidden.textRevision:number': '1' })).toContain('name="hidden.textRevision:number" value="1"');
 });
 
-test('a list that was cut off can be searched, without losing who is ticked', async () => {
+test('a truncated list can be searched without losing the ticked people', async () => {
   const town = Array.from({ length: 300 }, (_, n) => ({ id: `${n}`, name: `Member ${n}` }));
   expect(shown()).not.toContain('driver-search');
   expect(shown(inBerlin, {}, town)).toContain('name="driver-search"');

@@ -61,7 +61,7 @@ const csv = async (path: string): Promise<Record<string, string>[]> =>
 const csvHeadings = async (path: string) => (await (await get(path)).text()).trim().split('\r\n', 1)[0];
 
 describe('a workbook', () => {
-  test('is what the page’s link gives, narrowed as the page is', async () => {
+  test('is downloaded from the page’s link, with the page’s filters', async () => {
     const page = await (await get('/lots?material=film', yard.mara, { accept: 'text/html' })).text();
     const [, link = ''] = /href="([^"]+)">Download as a spreadsheet/.exec(page) ?? [];
     expect((await get(link)).headers.get('content-disposition')).toMatch(/Stock%20\d{4}-\d\d-\d\d\.xlsx$/);
@@ -77,12 +77,12 @@ describe('a workbook', () => {
     ]);
   });
 
-  test('speaks the reader’s language', async () => {
+  test('is in the reader’s language', async () => {
     const [movement] = await workbook('/movements.xlsx?material=film', yard.mara, { 'accept-language': 'de' });
     expect(movement).toMatchObject({ Vorgang: 'Aufgenommen', Kilogramm: 30, 'Erfasst von': 'Kim' });
   });
 
-  test('shows the moment that is read, and every page of the list', async () => {
+  test('covers the moment being viewed, and every page of the list', async () => {
     expect(await workbook(`/lots.xlsx?asOf=${afterFirstLot}`)).toMatchObject([{ Kilograms: 500 }]);
     expect(await workbook('/lots.xlsx?material=film&limit=1')).toHaveLength(4);
   });
@@ -147,7 +147,7 @@ describe('CSV', () => {
     expect(await csv('/proposals.csv')).toMatchObject([{ Yes: '3', No: '0' }]);
   });
 
-  test('is made of balances and flows, too', async () => {
+  test('is available for balances and flows too', async () => {
     const film = async (path: string) => (await csv(path)).filter((row) => row['Material code'] === 'film');
     expect(await film('/balances.csv')).toMatchObject([{ Kilograms: '1780', Lots: '3' }, { Litres: '2000' }]);
     const flows = await film('/flows.csv');

@@ -73,7 +73,7 @@ const EDITS: Readonly<Record<string, () => Promise<Edited>>> = {
   },
 };
 
-test.each(Object.entries(EDITS))('%s that was changed meanwhile is shown beside the typed one', async (_, made) => {
+test.each(Object.entries(EDITS))('%s that was changed meanwhile is shown beside the typed version', async (_, made) => {
   const { by, page, action = page, field } = await made();
   const [first, second] = [await tab(by, page, action), await tab(by, page, action)];
   expect((await first({ [field]: 'From the first tab' })).status).toBe(303);
@@ -113,7 +113,7 @@ test('a check-in does not get in the way of a note', async () => {
 });
 
 describe('going back', () => {
-  test('and voting otherwise changes the vote each time, while a double tap counts once', async () => {
+  test('and voting differently changes the vote each time, while a double tap counts once', async () => {
     const at = await admitted();
     await commons.zara.posts(`${at}/freeze`, { textRevision: 1 });
     await commons.zara.reads(at, await commons.place.passes({ days: 3 }));
@@ -139,7 +139,7 @@ describe('going back', () => {
     expect((await oren.open(location ?? '')).text).toContain('60 kg');
   });
 
-  test('and writing another comment asks in everyday words', async () => {
+  test('and writing another comment asks for confirmation in everyday words', async () => {
     const at = await admitted();
     const comment = await tab(oren, at, `${at}/comments`);
     await comment({ text: 'Slate' });

@@ -12,7 +12,7 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-test('a form that meets an outage is kept, and can be sent again under its old key', async () => {
+test('a form submitted during an outage is kept, and can be resent under the same key', async () => {
   const { service } = commons.place;
   const mara = await commons.member('Mara');
   const browser = await browserOf(service, mara.id);

@@ -38,12 +38,12 @@ const marked = (situation: Partial<Situation>): Marked[] =>
     .filter((part) => typeof part !== 'string');
 
 describe('the situation', () => {
-  test('of an empty community is that nothing is up for a vote', () => {
+  test('of an empty community says that nothing is up for a vote', () => {
     expect(said({})).toBe('Nothing is up for a vote.');
     expect(said({}, { language: 'de' })).toBe('Gerade wird über nichts abgestimmt.');
   });
 
-  test('of one that is being founded is how far that has come', () => {
+  test('of a community being founded shows the founding’s progress', () => {
     expect(said({ forming: { accepted: 1, founders: 3 }, refused: 4 })).toBe(
       'The community is forming: one of three founders has accepted the charter.',
     );
@@ -61,11 +61,11 @@ describe('the situation', () => {
     ['Tied', 'The vote on “Copper stays here” is open, and it is tied.'],
     ['NoQuorum', 'The vote on “Copper stays here” is open, but too few have voted so far.'],
     ['unknown', 'The vote on “Copper stays here” is open until Friday 26 June.'],
-  ])('names the one vote that is open, and what would become of it: %s', (prospect, sentence) => {
+  ])('names the only open vote, and its outcome if it closed now: %s', (prospect, sentence) => {
     expect(said({ votes: [vote(prospect)] })).toBe(sentence);
   });
 
-  test('leaves out a title that would bury what is said of it', () => {
+  test('leaves out a title that is too long for the sentence', () => {
     expect(
       said({
         votes: [vote('passed', 'Whatever anybody brings ashore between the moles belongs to the quay until noon')],
@@ -89,7 +89,7 @@ describe('the situation', () => {
     );
   });
 
-  test('says what ends if the vote on it fails, and how often outsiders have asked since it began', () => {
+  test('says which emergency decision ends if its vote fails, and how often outsiders have asked since it began', () => {
     const situation = {
       votes: [vote('passed', 'The blockade stays until all is counted', { ratifies: 'd' })],
       emergencies: [blockade],
@@ -100,7 +100,7 @@ describe('the situation', () => {
     );
   });
 
-  test('begins with an emergency that nobody votes on', () => {
+  test('begins with an emergency decision that has no ratifying vote', () => {
     expect(said({ votes: [vote('passed')], emergencies: [blockade] })).toMatch(
       /^“Blockade” ends in 17 days unless a vote ratifies it\. The vote on “Copper/,
     );
@@ -109,7 +109,7 @@ describe('the situation', () => {
     );
   });
 
-  test('tells of sabotage that waits for witnesses', () => {
+  test('mentions sabotage that is waiting for witnesses', () => {
     const sabotage = [{ sabotage: 's', facility: 'Biovivarium', missing: 2 }];
     expect(said({ sabotage })).toBe('Two more witnesses are needed to confirm sabotage at Biovivarium.');
     expect(said({ sabotage: [{ ...sabotage[0], missing: 1 }] as Situation['sabotage'] })).toBe(
@@ -130,7 +130,7 @@ describe('the situation', () => {
     expect(situationInWords(reader(), { ...QUIET, ...all })).toHaveLength(3);
   });
 
-  test('links each phrase to what it speaks about, and stresses the figures', () => {
+  test('links each phrase to its subject, and emphasises the figures', () => {
     const situation = {
       votes: [vote('passed'), vote('passed')],
       sabotage: [{ sabotage: 's', facility: 'Biovivarium', missing: 2 }],

@@ -7,7 +7,7 @@ const english = new Speech('en', 'Atlantic/Azores', NOW);
 const german = new Speech('de', 'Europe/Berlin', NOW);
 
 describe('a moment', () => {
-  test('is the community’s, with the year where it is another one', () => {
+  test('is shown in the community’s time, with the year if it is not the current one', () => {
     expect(english.moment('2147-09-29T14:00:00.000Z')).toBe('Friday 29 September, 14:00');
     expect(english.date('2148-01-30T14:00:00.000Z')).toBe('Tuesday 30 January 2148');
     expect(german.moment('2147-09-29T14:00:00.000Z')).toBe('Freitag, 29. September, 16:00');
@@ -20,27 +20,27 @@ describe('a moment', () => {
   });
 });
 
-describe('what somebody picks', () => {
-  test('is read in the community’s time, summer and winter, and comes back the same', () => {
+describe('a picked date and time', () => {
+  test('is read in the community’s time zone, in summer and winter, and round-trips unchanged', () => {
     for (const local of ['2026-07-01T13:00', '2026-12-24T00:00', '2026-03-29T12:00']) {
       const at = instantOfLocal(local, 'Europe/Berlin') ?? 0;
       expect(new Speech('en', 'Europe/Berlin', at).local(at)).toBe(local);
     }
   });
 
-  test('is a day’s end where only the day is said, and nothing where it is no time', () => {
+  test('means the end of the day if only a date is given, and nothing if it is invalid', () => {
     expect(new Date(instantOfLocal('2026-07-01', 'UTC') ?? 0).toISOString()).toBe('2026-07-01T23:59:00.000Z');
     expect(instantOfLocal('yesterday', 'UTC')).toBeUndefined();
   });
 });
 
-test('amounts keep the figures that matter', () => {
+test('amounts keep their significant figures', () => {
   expect(english.decimal('4312.5')).toBe('4,313');
   expect(english.decimal('4.3125')).toBe('4.31');
   expect(german.decimal('4.3125')).toBe('4,31');
 });
 
-test('what is left never turns negative', () => {
+test('the time left is never negative', () => {
   expect(leftOf(-5)).toEqual({ days: 0, hours: 0, minutes: 0 });
   expect(leftOf(90_061_000)).toEqual({ days: 1, hours: 1, minutes: 1 });
 });

@@ -36,7 +36,7 @@ test('columns are named, empty ones left out, and text stays text', () => {
   );
 });
 
-test('where a comma is the decimal sign, semicolons part the columns', () => {
+test('semicolons separate the columns where the decimal sign is a comma', () => {
   expect(csv(reader({ language: 'de' }), rows).split('\r\n')[2]).toBe('b;3;170401;Glass, green;2026-06-21 12:00');
   expect(csv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
 });
@@ -75,14 +75,14 @@ test('a workbook keeps whatever people wrote', async () => {
   expect((await readBack('Source', 'text', texts)).flat()).toEqual(['Source', ...texts]);
 });
 
-test('a text that is too long for a cell goes on in the next', async () => {
+test('a text that is too long for a cell continues in the next', async () => {
   const prose = 'Glass♻🌱'.repeat(5_000);
   const [headings, cells = []] = await readBack('Text', 'text', [prose]);
   expect(headings).toEqual(['Text', 'Text (continued)', 'Text (continued)']);
   expect(cells.join('')).toBe(prose);
 });
 
-test('a list is whole up to 100,000 rows, and refused beyond', async () => {
+test('a list is complete up to 100,000 rows, and refused beyond that', async () => {
   const request = { url: '/lots', headers: {}, query: {} } as FastifyRequest;
   const listOf = (length: number) => {
     const server = { inject: async () => ({ json: () => ({ rows: [{}] }) }) } as unknown as FastifyInstance;

@@ -19,7 +19,7 @@ import { reader } from './reader.ts';
 const counted = (party: string, all: number, under: Record<string, number>): AttemptsCounted => ({ party, all, under });
 
 describe('refused requests', () => {
-  test('are told by party and day, the most frequent party first', () => {
+  test('are shown by party and day, the most frequent party first', () => {
     const monday: readonly AttemptsCounted[] = [counted('deepwell', 5, { blockade: 5 })];
     const tuesday = [counted('deepwell', 6, { blockade: 6 })];
     const now = [counted('deepwell', 6, { blockade: 6 }), counted('meridian', 4, { blockade: 3, silk: 2 })];
@@ -41,13 +41,13 @@ describe('refused requests', () => {
     });
   });
 
-  test('are none where nothing was refused since the first day began', () => {
+  test('are empty if nothing was refused since the start of the first day', () => {
     const then = [counted('deepwell', 5, { blockade: 5 })];
     expect(gateOf([{ begins: 1, before: then }], then)).toMatchObject({ parties: [], all: 0 });
   });
 });
 
-describe('the stock as a stream', () => {
+describe('the stock’s flow diagram', () => {
   const flow = (material: string, end: string | null, amount: string): Flow => ({
     material,
     end,
@@ -70,7 +70,7 @@ describe('the stock as a stream', () => {
   };
   const { kg, knots, bands } = streamOf(flows, (party) => ['meridian', 'aurelia'].includes(party));
 
-  test('has what came in, and puts together persons, and parties from outside', () => {
+  test('shows what came in, with individuals in one group and outside parties in another', () => {
     expect(kg).toBe(1000);
     const of = (side: string) => knots.filter((knot) => knot.side === side).map(({ id, kg: mass }) => [id, mass]);
     expect(of('source')).toEqual([
@@ -94,7 +94,7 @@ describe('the stock as a stream', () => {
     expect(bands.every(({ path }) => /^M[\d.]+,[\d.]+C/.test(path) && !/\d\.\d\d/.test(path))).toBe(true);
   });
 
-  test('of many sources names the largest', () => {
+  test('names the largest sources when there are many', () => {
     const many = Array.from({ length: 30 }, (_, n) => flow('glass', `source ${n}`, String(100 + n)));
     const sources = streamOf(
       { ...flows, sources: many, holders: [flow('glass', null, '3435')] },
@@ -104,7 +104,7 @@ describe('the stock as a stream', () => {
     expect(sources[0]).toMatchObject({ id: null, kg: 21 * 110 });
   });
 
-  test('of an empty store is nothing', () => {
+  test('is empty for an empty store', () => {
     expect(streamOf({ sources: [], holders: [], unweighed: [], since: 0 }, () => false)).toMatchObject({
       kg: 0,
       knots: [],
@@ -113,14 +113,14 @@ describe('the stock as a stream', () => {
   });
 });
 
-describe('what waits', () => {
+describe('the task list', () => {
   const nothing = Object.fromEntries(
     [...Object.keys(WORDS.en.today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
   const waits = (waiting: Partial<MyPage['waiting']>) => tasksOf(reader(), { ...nothing, ...waiting });
 
-  test('begins with the vote that closes first, and goes on by what presses', async () => {
+  test('begins with the vote that closes first, and continues by urgency', async () => {
     const proposals = [{ proposal: 'p', title: 'Bicycles' }];
     const sabotage = [{ sabotage: 's', facility: 'f', reportedAt: NOON, corroborations: 1, needed: 3 }];
     const tasks = await waits({ proposals, sabotage, ballots: [ballot('Later', 9), ballot('Soon', 2)] });
@@ -148,7 +148,7 @@ describe('what waits', () => {
     expect(mostPressingFirst([...votes, alarm])).toEqual([alarm, ...votes]);
   });
 
-  test('is told by name for the first few, and counted for the rest', async () => {
+  test('names the first few tasks, and counts the rest', async () => {
     const many = await waits({
       ballots: [ballot('Soon', 2)],
       freezes: Array.from({ length: 100 }, (_, n) => ({ proposal: `${n}`, title: `${n}` })),
@@ -158,7 +158,7 @@ describe('what waits', () => {
     expect(html).toContain(WORDS.en.today.more(94));
   });
 
-  test('is what a phone greets its reader with', async () => {
+  test('is summarised in the greeting on a phone', async () => {
     const said = async (waiting: Partial<MyPage['waiting']>) => plain(greeting(reader(), 'Rosa', await waits(waiting)));
     expect(
       await said({

@@ -16,6 +16,6 @@ test.each([
   expect([plainAmount(typed, 'en'), plainAmount(typed, 'de')]).toEqual([english, german]);
 });
 
-test.each(['', '-3', '1,2,3', '12 5', '1e3', 'ten', '1'.repeat(16)])('“%s” is no amount', (typed) => {
+test.each(['', '-3', '1,2,3', '12 5', '1e3', 'ten', '1'.repeat(16)])('“%s” is not an amount', (typed) => {
   expect(plainAmount(typed, 'en')).toBeUndefined();
 });

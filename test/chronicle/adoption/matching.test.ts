@@ -26,7 +26,7 @@ function adopting(clauses: readonly Clause[], materials: readonly Match[], parti
   return { clauses: draft.measure.clauses, leftOut };
 }
 
-test('our materials and parties take the place of theirs', () => {
+test('our materials and parties replace the other town’s', () => {
   const quota = { quantity: { amount: '5', unit: 'KGM' }, window: { days: 7 } } as const;
   const theirs = { ...keeping, quotas: [{ ...quota, party: smelter }] };
   expect(adopting([theirs], metals, [{ theirs: smelter, ours: ourSmelter }])).toEqual({
@@ -35,12 +35,12 @@ test('our materials and parties take the place of theirs', () => {
   });
 });
 
-test('two of their materials can be one of ours', () => {
+test('two of their materials can map to one of ours', () => {
   const both = metals.map(({ theirs }) => ({ theirs, ours: 'metal' }));
   expect(adopting([keeping], both).clauses).toEqual([{ ...keeping, materials: ['metal'] }]);
 });
 
-test('whatever a clause loses is listed, including a mandate that depends on another of their protocols', () => {
+test('everything dropped from a clause is listed, including a mandate that depends on another of their protocols', () => {
   const theirs = { ...keeping, carriers: [barge], mandates: [{ party: smelter, protocol: 'relief' }] };
   expect(adopting([theirs], [{ theirs: 'cobre', ours: 'copper' }, { theirs: 'latao' }], [{ theirs: barge }])).toEqual({
     clauses: [{ ...keeping, materials: ['copper'], carriers: [] }],
@@ -55,7 +55,7 @@ test('a ban on a party that we do not have is left out, and never becomes a ban 
   });
 });
 
-test('a share for a purpose stays when the share for their facility goes', () => {
+test('a share for a purpose is kept when the share for their facility is dropped', () => {
   const shares = [depot, 'repairs'].map((to) => ({ to, share: { n: 1, d: 3 } }));
   const sharing: Clause = { kind: 'allocation', id: 'shares', materials: 'all', days: 30, shares };
   expect(adopting([sharing], [], [{ theirs: depot }])).toEqual({
@@ -74,6 +74,6 @@ test.each<[string, Clause, readonly Match[], readonly Match[]]>([
     metals,
     [smelter, barge].map((theirs) => ({ theirs, ours: ourSmelter })),
   ],
-])('matches that leave doubt are refused: %s', (name, clause, materials, parties) => {
+])('unclear matches are refused: %s', (name, clause, materials, parties) => {
   expect(() => adopting([clause], materials, parties)).toThrow(expect.objectContaining({ name }));
 });

@@ -92,7 +92,7 @@ describe('the files', () => {
     expect(await ofFiles({ ...FILES, [SIGNATURE]: Buffer.from(note) })).toBe('other-key');
   });
 
-  test('what a Mac leaves on a stick is no alteration, but a page that hides among it is', async () => {
+  test('files that a Mac leaves on a USB stick are not an alteration, but a page hidden among them is', async () => {
     const litter = { '.DS_Store': TEXT, '._index.html': TEXT, '._proof': TEXT };
     expect(await ofFiles({ ...FILES, ...litter })).toBe('genuine');
     expect(await ofFiles({ ...FILES, ...litter, '._donate.html': TEXT })).toBe('added ._donate.html');
@@ -100,7 +100,7 @@ describe('the files', () => {
 });
 
 describe('a folder', () => {
-  test('is genuine, also from one level up, until a file is replaced by a link', async () => {
+  test('is genuine, even when checked from its parent folder, until a file is replaced by a link', async () => {
     const [outer, inner] = [join(scratch.path, 'stick'), join(scratch.path, 'stick', 'our-year')];
     mkdirSync(outer);
     unpack(ZIP, inner);
@@ -118,7 +118,7 @@ describe('a zip', () => {
     expect(await ofZip(zipSync(FILES, { level: 0 }))).toBe('genuine');
   });
 
-  test('with a second file of the same name has an added file', async () => {
+  test('with two files of the same name is reported as having an added file', async () => {
     const twice = Buffer.from(zipSync({ ...FILES, 'indey.html': TEXT })).toString('latin1');
     expect(await ofZip(Buffer.from(twice.replaceAll('indey.html', 'index.html'), 'latin1'))).toBe('added index.html');
   });

@@ -13,7 +13,7 @@ const published: DocumentaryEvent = { type: 'DocumentaryPublished', data: { docu
 const withdrawn: DocumentaryEvent = { type: 'DocumentaryWithdrawn', data: { documentary } };
 const WRITER = { mayWrite: true, areStoriesPublished: true };
 
-test('a chronicler publishes stories in an order of their own', () => {
+test('a chronicler publishes stories in an order they choose', () => {
   given(compiling, WRITER).when('PublishDocumentary', contents).then(published);
 });
 

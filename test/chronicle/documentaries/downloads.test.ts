@@ -30,7 +30,7 @@ function admitting() {
 
 const BUSY = { name: 'TooManyDownloads' };
 
-test('one address gets four downloads at once, and everybody together sixteen', async () => {
+test('one address gets four downloads at once, and the overall limit is sixteen', async () => {
   const admit = admitting();
   for (let n = 0; n < 4; n++) await admit('school');
   await expect(admit('school')).rejects.toMatchObject(BUSY);
@@ -46,7 +46,7 @@ test('a download that stalls gives up its place', async () => {
   expect(await admit('school')).toBe('files');
 });
 
-test('downloads are prepared one at a time, not for those who have left, and also after a failure', async () => {
+test('downloads are prepared one at a time, skipping clients that have left and continuing after a failure', async () => {
   const [admit, impatient, first] = [admitting(), new Response(), Promise.withResolvers<string>()];
   const prepared: string[] = [];
   const prepare = (name: string) => () => Promise.resolve(name).finally(() => prepared.push(name));
@@ -82,7 +82,7 @@ test('a film is read no faster than its zip, and is closed when the download bre
   await until(() => film.isClosed);
 });
 
-test('a file that has gone breaks off the zip before anything is signed', async () => {
+test('a missing file aborts the zip before anything is signed', async () => {
   const signed: string[] = [];
   async function* content() {
     yield await Promise.reject<Buffer>(new Error('withdrawn'));

@@ -12,7 +12,7 @@ const blank = (width: number, height: number) =>
   Transformer.fromRgbaPixels(Buffer.alloc(width * height * 4), width, height);
 
 describe('a picture', () => {
-  test('is scaled for phones, and keeps nothing of its position', async () => {
+  test('is scaled for phones, and loses its GPS position', async () => {
     const picture = await preparePicture(withPosition(blank(2000, 100).jpegSync()));
     expect(picture).toMatchObject({ kind: 'picture', mediaType: 'image/jpeg', width: 80, height: 1600 });
     expect([POSITION, 'Exif'].filter((text) => picture?.bytes.includes(text))).toEqual([]);
@@ -62,13 +62,13 @@ describe('a picture', () => {
     await expect(preparePicture(png)).rejects.toEqual(refusal('MediumNotSupported'));
   });
 
-  test('in HEIC is refused by name', () => {
+  test('in HEIC is refused with a specific reason', () => {
     expect(() => prepareRecording(box('ftyp', 'heic'))).toThrow(refusal('HeicNotSupported'));
   });
 });
 
 describe('a recording', () => {
-  test('from a phone loses its position, while its frames stay where they are', () => {
+  test('from a phone loses its GPS position, and its frames keep their offsets', () => {
     const original = newFilm();
     const film = prepareRecording(Buffer.from(original));
     expect(film).toMatchObject({ kind: 'film', mediaType: 'video/mp4' });
@@ -95,7 +95,7 @@ describe('a recording', () => {
   });
 });
 
-describe('of a file of 100 bytes', () => {
+describe('in a file of 100 bytes, the range', () => {
   test.each([
     ['bytes=0-1', { start: 0, end: 1 }],
     ['bytes=90-', { start: 90, end: 99 }],

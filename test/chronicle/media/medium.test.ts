@@ -44,7 +44,7 @@ describe('the view', () => {
     });
   });
 
-  test('forgets the description of what is withdrawn', () => {
+  test('forgets the description of a withdrawn medium', () => {
     given(mediaView, added, described, withdrawn).then('medium', {
       [medium]: { ...row, description: null, places: {}, isWithdrawn: true },
     });

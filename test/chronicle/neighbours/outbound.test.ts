@@ -39,7 +39,7 @@ describe('an address', () => {
   });
 
   test.each(['127.0.0.1', '10.1.2.3', '192.168.1.1', '::1', 'fd00::1', '::ffff:10.0.0.1'])(
-    'is refused if its name leads to %s',
+    'is refused if its name resolves to %s',
     async (address) => expect(await tried('https://quay.example', address)).toBe('AddressNotPublic'),
   );
 
@@ -48,7 +48,7 @@ describe('an address', () => {
     async (address) => expect(await tried(address, PUBLIC)).toBe('AddressNotPublic'),
   );
 
-  test('may be private if the operator has listed it, and no other', async () => {
+  test('may be private only if the operator has listed it', async () => {
     const { privateNeighbours: permitted = [] } = readConfig(['--private-neighbours', '10.1.2.3, fd00::1'], {});
     expect(await tried('https://quay.lan', '10.1.2.3', { permitted })).toBe('would connect');
     expect(await tried('http://[fd00::1]:2147', PUBLIC, { permitted })).toBe('would connect');
@@ -93,11 +93,11 @@ describe('a site', () => {
   test.each<[string, Manner]>([
     ['never answers', () => {}],
     ['never finishes', (response) => response.write('12')],
-  ])('that %s is given up on', async (_, manner) => {
+  ])('that %s times out', async (_, manner) => {
     expect(await asked(manner, new Outbound({ permitted: ['127.0.0.1'], patience: 50 }))).toBe('SiteNotReached');
   });
 
-  test('is not waited for at shutdown', async () => {
+  test('does not delay shutdown', async () => {
     const outbound = new Outbound({ permitted: ['127.0.0.1'], patience: 3_600_000 });
     expect(await asked(() => outbound.close(), outbound)).toBe('SiteNotReached');
   });

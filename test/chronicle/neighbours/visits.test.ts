@@ -62,7 +62,7 @@ describe('a visit', () => {
     past(missed).when(VISIT, found('unchanged')).then(back);
   });
 
-  test('misses a neighbour that comes and goes once a day', () => {
+  test('records a flapping neighbour as gone at most once a day', () => {
     past(missed, back).when(VISIT, silence).then();
     past(missed, back).when(VISIT, silence, TOMORROW).then(missed);
   });

@@ -35,7 +35,7 @@ describe('quoting', () => {
       .then(quoted(2));
   });
 
-  test('takes something that was on record, and room for it', () => {
+  test('needs something that is on record, and room in the story', () => {
     given(quoting, drafted, { ...writer, isOnRecord: false })
       .when('QuoteInStory', { story, ...vote })
       .thenRefused('NothingToQuote');
@@ -70,12 +70,12 @@ describe('publishing', () => {
     publishes(drafted, discarded).thenRefused('NoSuchStory');
   });
 
-  test('takes a text, and a quote to set beside a claim', () => {
+  test('needs a text, and a quote to set beside a claim', () => {
     publishes(drafted, saved({ text: '' })).thenRefused('StoryWithoutText');
     publishes(drafted, saved({ claim: { by: 'Meridian', text: 'No.' } })).thenRefused('ClaimWithoutQuote');
   });
 
-  test('is of the draft that the writer has read', () => {
+  test('applies only to the draft that the writer has read', () => {
     given(telling, drafted, saved({ text: 'Something else.' }), writer)
       .when('PublishStory', { story, since: 1 })
       .thenRefused('StoryChangedMeanwhile');
@@ -91,7 +91,7 @@ describe('a correction', () => {
     corrects(drafted, published, saved({ text })).then({ type: 'StoryCorrected', data: { ...content, text, note } });
   });
 
-  test('takes a published story that has really changed', () => {
+  test('needs a published story that has really changed', () => {
     corrects(drafted).thenRefused('StoryNotPublished');
     corrects(drafted, published, saved({})).thenRefused('StoryUnchanged');
     corrects(drafted, published, saved({ text: 'No.' }), discarded).thenRefused('StoryUnchanged');

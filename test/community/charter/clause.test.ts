@@ -40,7 +40,7 @@ const insider = (more: Partial<Movement> = {}): Movement =>
 const allowed = { allowed: true };
 
 describe('an untouchable clause', () => {
-  test('denies its materials to external parties, and says by which clause', () => {
+  test('denies its materials to external parties, and names the clause', () => {
     expect(evaluate([protocol('moss', untouchable())], outsider())).toEqual({
       allowed: false,
       denied: [
@@ -64,7 +64,7 @@ describe('an untouchable clause', () => {
     });
   });
 
-  test('of parties with a mandate frees them while that protocol is in force, whatever its clauses', () => {
+  test('exempts a party with a mandate while the mandating protocol is in force, whatever that protocol’s clauses', () => {
     const moss = protocol('moss', untouchable({ mandates: [{ party: 'acme', protocol: 'big-move' }] }));
     expect(evaluate([moss], outsider()).allowed).toBe(false);
     expect(evaluate([moss, protocol('big-move')], outsider())).toEqual(allowed);
@@ -213,7 +213,7 @@ const TABLE: readonly (readonly [rule: string, clause: Clause, judged: Judged, a
   ['reporting: another clause’s', reporting, { ...due, clause: 'other', at: after(NOON, { days: 8 }) }, true],
 ];
 
-test('a quota that does not suffice says what is left of it; what is reserved counts', () => {
+test('an insufficient quota reports what is left, counting reservations', () => {
   const verdict = evaluate(
     [protocol('p', quota)],
     outsider({ mass, takings: { acme: [taken('500.1', NOON), taken('100')] } }),
@@ -249,7 +249,7 @@ describe('each kind of clause', () => {
       'After 2 refused requests within 1 hour, any material is closed to a party for 1 day. While a barrier keeps any material in, only a keeper takes it over (“T”, clause b).',
     ],
     [reporting, 'Who holds or gets moss reports every 7 days: what is in store (“T”, clause r).'],
-  ] as const)('is a sentence: %#', (clause, words) => {
+  ] as const)('reads as a sentence: %#', (clause, words) => {
     expect(wordsOf(clause, 'T')).toBe(words);
   });
 
@@ -272,7 +272,7 @@ describe('each kind of clause', () => {
   });
 });
 
-describe('whatever the clauses', () => {
+describe('for any set of clauses', () => {
   const parties = fc.constantFrom('acme', 'other', 'zara');
   const some = fc.uniqueArray(parties);
   const of = fc.oneof(fc.constant('all' as const), fc.subarray(['mycelium', 'glass']));

@@ -61,7 +61,7 @@ test.each<readonly [string, Clause, Clause, unknown]>([
   expect(conflicts(draft, inForce)).toEqual(expected);
 });
 
-test('a text is not held against the one whose place it takes, and says which clause it is at odds with', () => {
+test('a text is not checked against the one it replaces, and a conflict names the other clause', () => {
   expect(conflicts(untouchable({ exceptions: ['museum'] }), untouchable(), 'new')).toEqual([]);
   expect(
     conflictsOf(

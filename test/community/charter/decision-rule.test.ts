@@ -17,13 +17,13 @@ const ordinary = FOUNDING_RULES.decision.ordinary;
 const counts = (yes: number, no: number, abstain: number, roll: number): Counts => ({ yes, no, abstain, roll });
 
 describe('the usual rule', () => {
-  test('passes with a third of the roll decisive and more yes than no', () => {
+  test('passes when a third of the roll votes yes or no, with more yes than no', () => {
     expect(outcomeOf(ordinary, counts(2, 1, 0, 9))).toBe('passed');
     expect(outcomeOf(ordinary, counts(2, 0, 0, 7))).toBe('NoQuorum');
     expect(outcomeOf(ordinary, counts(3, 3, 0, 6))).toBe('NotApproved');
   });
 
-  test('does not count abstentions to the quorum, nor against a proposal', () => {
+  test('counts abstentions neither towards the quorum nor against a proposal', () => {
     expect(outcomeOf(ordinary, counts(2, 0, 7, 9))).toBe('NoQuorum');
     expect(outcomeOf(ordinary, counts(2, 1, 6, 9))).toBe('passed');
   });
@@ -36,14 +36,14 @@ test('a vote without a yes or without a decisive ballot never passes, whatever t
   expect(outcomeOf(lax, counts(1, 0, 0, 9))).toBe('passed');
 });
 
-test('the floor is of the whole roll', () => {
+test('the floor is measured against the whole roll', () => {
   const rule: DecisionRule = { ...ordinary, floor: { n: 1, d: 2 } };
   expect(outcomeOf(rule, counts(4, 0, 0, 9))).toBe('NotApproved');
   expect(outcomeOf(rule, counts(5, 0, 0, 9))).toBe('passed');
   expect(outcomeOf(rule, counts(5, 0, 0, 10))).toBe('passed');
 });
 
-test('at least two thirds and more than two thirds differ by exactly two thirds', () => {
+test('“at least two thirds” and “more than two thirds” differ only at exactly two thirds', () => {
   const rule = (strict: boolean): DecisionRule => ({ ...ordinary, threshold: { n: 2, d: 3, strict } });
   expect(outcomeOf(rule(false), counts(2, 1, 0, 3))).toBe('passed');
   expect(outcomeOf(rule(true), counts(2, 1, 0, 3))).toBe('NotApproved');
@@ -59,18 +59,18 @@ test.each([
   ['more than one', { ...ordinary, quorum: { n: 2, d: 1 } }],
   ['no whole number', { ...ordinary, floor: { n: 0.5, d: 1 } }],
   ['a division by zero', { ...ordinary, quorum: { n: 0, d: 0 } }],
-] satisfies [string, DecisionRule][])('a rule with %s is at fault', (_, rule) => {
+] satisfies [string, DecisionRule][])('a rule with %s is invalid', (_, rule) => {
   expect(faultOf(rule)).toBeDefined();
 });
 
-test('the usual rule and a qualified majority are not at fault', () => {
+test('the usual rule and a qualified majority are valid', () => {
   expect(faultOf(ordinary)).toBeUndefined();
   expect(faultOf({ ...ordinary, threshold: { n: 2, d: 3, strict: false } })).toBeUndefined();
   for (const tie of TIE_RULES)
     expect(faultOf({ ...ordinary, threshold: { n: 2, d: 4, strict: false, tie } })).toBeUndefined();
 });
 
-test('as many yes as no is what the tie rule says, and told as a tie where nothing changes', () => {
+test('the tie rule decides an even vote, which is reported as a tie if the status quo wins', () => {
   const atLeastHalf = (tie: TieRule): DecisionRule => ({ ...ordinary, threshold: { n: 1, d: 2, strict: false, tie } });
   expect(outcomeOf(atLeastHalf('passes'), counts(3, 3, 0, 6))).toBe('passed');
   expect(outcomeOf(atLeastHalf('status-quo'), counts(3, 3, 0, 6))).toBe('Tied');
@@ -82,7 +82,7 @@ test('as many yes as no is what the tie rule says, and told as a tie where nothi
   }
 });
 
-test('a turnout counts abstentions, and does not take the place of the quorum', () => {
+test('turnout includes abstentions, and does not replace the quorum', () => {
   const rule: DecisionRule = { ...ordinary, turnout: { n: 1, d: 2 } };
   expect(outcomeOf(rule, counts(3, 1, 0, 9))).toBe('NoQuorum');
   expect(outcomeOf(rule, counts(3, 1, 1, 9))).toBe('passed');
@@ -145,8 +145,8 @@ const anyCounts = fc
     return counts(yes, no, abstain, Math.max(1, yes + no + abstain + absent));
   });
 
-describe('a rule that is not at fault', () => {
-  test('decides as exact rational numbers do', () => {
+describe('a valid rule', () => {
+  test('gives the same result as exact rational arithmetic', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) =>
         expect(outcomeOf(rule, counted)).toBe(outcomeByRationals(rule, counted)),
@@ -155,7 +155,7 @@ describe('a rule that is not at fault', () => {
     );
   });
 
-  test('is not lost by a voter who says yes instead of nothing', () => {
+  test('never turns a pass into a failure when a non-voter votes yes', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
         fc.pre(counted.yes + counted.no + counted.abstain < counted.roll);
@@ -165,7 +165,7 @@ describe('a rule that is not at fault', () => {
     );
   });
 
-  test('never passes what more decisive ballots reject than approve', () => {
+  test('never passes a proposal with more no than yes', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
         if (faultOf(rule) === undefined && counted.yes < counted.no)
@@ -175,7 +175,7 @@ describe('a rule that is not at fault', () => {
   });
 });
 
-test('under the stricter of two rules passes exactly what passes under both', () => {
+test('combined with another passes exactly what passes under both', () => {
   fc.assert(
     fc.property(anyRule, anyRule, anyCounts, (a, b, counted) => {
       const both = outcomeOf(a, counted) === 'passed' && outcomeOf(b, counted) === 'passed';

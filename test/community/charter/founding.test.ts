@@ -63,7 +63,7 @@ const linkedBy = (invitation: string, as = ILMARI): PersonEvent => ({
 const invited = (invitation: string) => ({ codeHashOf, person: folded(person, linkedBy(invitation)) });
 
 describe('founding a community', () => {
-  test('invites the other founders, each by a code of which only the hash is kept', () => {
+  test('invites each other founder with a code, and stores only its hash', () => {
     const commandId = '10000000-0000-5000-8000-000000000000';
     const newId = (label?: string) => derivedId(commandId, label);
     const seats = founderInvitations(3, newId);
@@ -92,12 +92,12 @@ describe('founding a community', () => {
       .thenRefused('CommunityAlreadyFounded');
   });
 
-  test('is done by a person, neither by the operator nor by nobody', () => {
+  test('must be done by a person, not by the operator or anonymously', () => {
     for (const actor of ['operator', 'nobody', 'system'])
       given(founding, nobody).when('FoundCommunity', founding3, { actor }).thenRefused('PersonRequired');
   });
 
-  test('keeps the usual rules where the founders say nothing else, and takes theirs where they do', () => {
+  test('uses the default rules unless the founders give their own', () => {
     const { state } = given(founding, nobody).when(
       'FoundCommunity',
       { ...founding3, rules: { reading: { hours: 1 }, corroborations: 3 } },
@@ -126,7 +126,7 @@ describe('founding a community', () => {
     }
   });
 
-  test('refuses times that abolish what they regulate', () => {
+  test('refuses time limits that would defeat their purpose', () => {
     for (const rules of [
       { voting: {} },
       { token: { days: 366 } },
@@ -141,7 +141,7 @@ describe('founding a community', () => {
 });
 
 describe('accepting the charter', () => {
-  test('is certificate no. 1 of a founder, and leaves the community forming while others are missing', () => {
+  test('is a founder’s certificate no. 1, and the community keeps forming until the others accept', () => {
     given(founding, founded(), nobody).when('AcceptCharter', {}, { actor: ZARA }).then(accepted(ZARA));
     given(founding, founded(), invited('second'))
       .when('AcceptCharter', {}, { actor: ILMARI })
@@ -166,7 +166,7 @@ describe('accepting the charter', () => {
       });
   });
 
-  test('is refused to who was not invited as a founder', () => {
+  test('is refused for anybody not invited as a founder', () => {
     given(founding, founded(), nobody).when('AcceptCharter', {}, { actor: STRANGER }).thenRefused('NoFoundersSeat');
     given(founding, nobody).when('AcceptCharter', {}, { actor: STRANGER }).thenRefused('CommunityNotFounded');
   });
@@ -181,7 +181,7 @@ describe('accepting the charter', () => {
       .thenRefused('CharterAlreadyAccepted');
   });
 
-  test('never puts a community in force before each founder has accepted, whoever comes in whatever order', () => {
+  test('never puts a community in force until every founder has accepted, in any order', () => {
     const founders = [ZARA, ILMARI, NOOR];
     const links: Record<string, string> = { [ILMARI]: 'second', [NOOR]: 'third' };
     fc.assert(
@@ -210,7 +210,7 @@ describe('accepting the charter', () => {
 describe('a founder’s seat', () => {
   const later = after(NOON, { days: 14 });
 
-  test('is offered anew by the first founder when its invitation has expired', () => {
+  test('can be offered again by the first founder once its invitation has expired', () => {
     const commandId = '20000000-0000-5000-8000-000000000000';
     const invitation = derivedId(commandId);
     given(founding, founded(), nobody)
@@ -226,7 +226,7 @@ describe('a founder’s seat', () => {
       });
   });
 
-  test('stays offered until then, and is nobody else’s to give', () => {
+  test('cannot be offered again before the invitation expires, or by anybody else', () => {
     given(founding, founded(), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'third' }, { actor: ZARA })
       .thenRefused('SeatStillOffered');
@@ -235,7 +235,7 @@ describe('a founder’s seat', () => {
       .thenRefused('FirstFounderOnly');
   });
 
-  test('is offered anew at once when the code went astray, unless somebody has used it', () => {
+  test('can be offered again at once if the code was lost, unless somebody has used it', () => {
     const lost = { invitation: 'third', lost: true };
     expect(
       given(founding, founded(), nobody).when('ReplaceFounderInvitation', lost, { actor: ZARA }).decision.accepted,
@@ -251,7 +251,7 @@ describe('a founder’s seat', () => {
     ).toBe(true);
   });
 
-  test('once given anew can no longer be taken by who let it lapse', () => {
+  test('once offered again cannot be taken by the person who let it lapse', () => {
     const replaced: CharterEvent = {
       type: 'FounderInvitationReplaced',
       data: { ...seat('fourth'), replaces: 'second' },
@@ -264,7 +264,7 @@ describe('a founder’s seat', () => {
       .then(accepted(ILMARI, 'fourth'));
   });
 
-  test('cannot be offered anew once it is taken, or once the community is in force', () => {
+  test('cannot be offered again once it is taken, or once the community is in force', () => {
     given(founding, founded(), accepted(ILMARI, 'second'), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'second' }, { actor: ZARA, now: later })
       .thenRefused('SeatStillOffered');
@@ -274,7 +274,7 @@ describe('a founder’s seat', () => {
   });
 });
 
-test('a protocol in force replaces its older text and counts the charter’s revisions', () => {
+test('an enacted protocol replaces its older text and raises the charter’s revision', () => {
   const enacted = (proposal: string, charterRevision: number): CharterEvent => ({
     type: 'ProtocolEnacted',
     data: { proposal, protocol: 'moss', title: 'Moss stays', prose: '', clauses: [], charterRevision },

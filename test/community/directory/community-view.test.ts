@@ -113,7 +113,7 @@ describe('the community’s view', () => {
     given(communityView, issued, { type: 'InvitationRevoked', data: { invitation: 'i' } }).then('invitation', {});
   });
 
-  test('keeps a poster’s invitation open, whoever has answered it', () => {
+  test('keeps a poster’s invitation open after people have accepted it', () => {
     const poster: InvitationEvent = {
       type: 'InvitationIssued',
       data: { invitation: 'i', codeHash: 'h', expiresAt: IN_TWO_WEEKS, purpose: 'member', several: true },
@@ -125,7 +125,7 @@ describe('the community’s view', () => {
     given(communityView, poster, answered).thenRow('invitation', 'i', { several: true });
   });
 
-  test('shows a founder’s seat offered anew, also when the first invitation had been accepted in vain', () => {
+  test('shows a founder’s seat offered again, even if the first invitation was accepted but never completed', () => {
     const replaced: CharterEvent = {
       type: 'FounderInvitationReplaced',
       data: { replaces: 'second', invitation: 'other', codeHash: 'h', expiresAt: NEXT_MONTH },
@@ -144,7 +144,7 @@ describe('the community’s view', () => {
     });
   });
 
-  test('knows since which position who is a member', () => {
+  test('records the position at which each person became a member', () => {
     const member = {
       status: 'member',
       roles: ['member', 'keeper'],
@@ -170,7 +170,7 @@ describe('the community’s view', () => {
     });
   });
 
-  test('holds names only as they are sealed, the latest one', () => {
+  test('stores only the latest name, encrypted', () => {
     const renamed = {
       ...linked(RHEA, 'representative', 'q'),
       data: { ...linked(RHEA, 'representative', 'q').data, name: 'sealed anew' },
@@ -180,7 +180,7 @@ describe('the community’s view', () => {
     });
   });
 
-  test('an appointment renewed replaces the older one; a removed one is gone', () => {
+  test('replaces a renewed appointment, and drops a removed one', () => {
     const renewed = { ...appointed, data: { ...appointed.data, scope: ['transfers'] } } as PartyEvent;
     given(communityView, registered, appointed, renewed).then('representative', {
       [`acme.${RHEA}`]: { party: 'acme', person: RHEA, scope: ['transfers'], until: NEXT_MONTH },
@@ -192,7 +192,7 @@ describe('the community’s view', () => {
   });
 });
 
-describe('what is shown to whom', () => {
+describe('visibility', () => {
   const tables = tablesAfter(
     communityView,
     recorded<Event>([
@@ -220,7 +220,7 @@ describe('what is shown to whom', () => {
     expect(communityShown(tablesAfter(communityView, []))).toBeUndefined();
   });
 
-  test('members see members and applicants, and an erased name as none', () => {
+  test('members see members and applicants, with erased names left blank', () => {
     expect(
       membersShown(tables, member, open, {}).rows.map(({ person, name, status }) => [person, name, status]),
     ).toEqual([
@@ -232,7 +232,7 @@ describe('what is shown to whom', () => {
     ]);
   });
 
-  test('who is no member sees the own membership only', () => {
+  test('a non-member sees only their own membership', () => {
     expect(membersShown(tables, applicant, open, {}).rows.map(({ person }) => person)).toEqual([ILMARI]);
     expect(membersShown(tables, applicant, open, { status: 'member' }).rows).toEqual([]);
     expect(membersShown(tables, representative, open, {}).rows).toEqual([]);
@@ -241,7 +241,7 @@ describe('what is shown to whom', () => {
     expect(memberShown(tables, applicant, open, ZARA)).toBeUndefined();
   });
 
-  test('who represents a party is shown to members and to the party', () => {
+  test('a party’s representatives are shown to members and to the party', () => {
     expect(partyShown(tables, PUBLIC, open, 'acme')).toEqual({
       party: 'acme',
       formerNames: [],
@@ -262,7 +262,7 @@ describe('what is shown to whom', () => {
     expect(partyShown(tables, member, open, 'nobody')).toBeUndefined();
   });
 
-  test('open invitations are shown to officers, and to others those that they issued', () => {
+  test('officers see all open invitations, and others see the ones they issued', () => {
     const ids = (viewer: Viewer) => invitationsShown(tables, viewer, {}).rows.map(({ invitation }) => invitation);
     expect(ids({ ...applicant, roles: ['steward'] })).toEqual(['second', 'i']);
     expect(ids(member)).toEqual(['i']);
@@ -271,7 +271,7 @@ describe('what is shown to whom', () => {
   });
 });
 
-test('a person’s acts are what it did and the tokens that others had minted for it; what the service owes itself is nobody’s act', () => {
+test('a person’s acts include their own actions and tokens minted for them, but not the service’s automatic steps', () => {
   const minted = (by: string): PersonEvent => ({
     type: 'TokenMinted',
     data: { person: ZARA, tokenId: 't', expiresAt: NEXT_MONTH, by },
@@ -291,8 +291,8 @@ test('a person’s acts are what it did and the tokens that others had minted fo
   ]);
 });
 
-describe('what the community owes', () => {
-  test('a link to the first founder and to whoever accepted an invitation', () => {
+describe('the community’s obligations', () => {
+  test('link the first founder and anybody who accepted an invitation', () => {
     given(linkingPersons, founded).thenRuns('first-founder', { command: 'LinkPerson', body: { person: ZARA } }, NOON);
     given(linkingPersons, founded, linked(ZARA, 'founder')).thenOwed();
     given(linkingPersons, taken('i', ILMARI)).thenRuns('i', {
@@ -302,7 +302,7 @@ describe('what the community owes', () => {
     given(linkingPersons, taken('i', ILMARI), linked(ILMARI, 'member', 'i')).thenOwed();
   });
 
-  test('an application to an invited member, once', () => {
+  test('file an application for an invited member, once', () => {
     given(applications, linked(ILMARI, 'member', 'i')).thenRuns(ILMARI, {
       command: 'ApplyForMembership',
       body: { person: ILMARI, invitation: 'i' },
@@ -311,14 +311,14 @@ describe('what the community owes', () => {
     given(applications, linked(ZARA, 'founder', 'i'), linked(RHEA, 'representative', 'r')).thenOwed();
   });
 
-  test('an admission to every founder once the community is in force', () => {
+  test('admit every founder once the community is in force', () => {
     given(foundersAdmission, inForce)
       .thenOwed(ZARA, ILMARI)
       .thenRuns(ZARA, { command: 'AdmitFounder', body: { person: ZARA } });
     given(foundersAdmission, inForce, admitted(ZARA, 'founder')).thenOwed(ILMARI);
   });
 
-  test('an appointment to an invited representative', () => {
+  test('appoint an invited representative', () => {
     given(appointments, linked(RHEA, 'representative', 'r')).thenRuns('r', {
       command: 'AppointRepresentative',
       body: { party: 'acme', person: RHEA, invitation: 'r' },

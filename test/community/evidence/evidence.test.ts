@@ -23,7 +23,7 @@ describe('a filing', () => {
   const file = { hash: sha256(Buffer.from('a')), size: 1, mediaType: 'image/png' };
   const filed = { type: 'EvidenceFiled', data: { ...file, by: 'someone' } } as const;
 
-  test('is by a member, of something, of a type that is taken, once', () => {
+  test('needs a member, non-empty content and an accepted type, and happens once', () => {
     given(evidence, member).when('FileEvidence', file).then(filed);
     given(evidence, { membership: membership.initial }).when('FileEvidence', file).thenRefused('MayNotFileEvidence');
     const applicant = {
@@ -41,7 +41,7 @@ describe('a filing', () => {
       .thenRefused('EvidenceAlreadyFiled', { hash: file.hash });
   });
 
-  test('is shown as a picture only where every browser can show it, and runs nothing', () => {
+  test('is shown as a picture only if every browser can display it and it cannot run code', () => {
     expect(
       ['image/jpeg', 'image/heic', 'image/tiff', 'image/svg+xml', 'video/mp4'].filter((mediaType) =>
         isCleanable({ mediaType, size: 1 }),
@@ -129,7 +129,7 @@ describe('over HTTP', () => {
     });
   });
 
-  test('the same content again, by whoever and as whatever, is the first filing', async () => {
+  test('filing the same content again returns the first filing, whoever sends it and with any type', async () => {
     const bytes = content();
     const first = await file(bytes, { type: 'image/png' });
     for (const again of [await file(bytes), await file(bytes, { token: town.oren.token, type: 'video/mp4' })])
@@ -139,7 +139,7 @@ describe('over HTTP', () => {
     ]);
   });
 
-  test('the same content by many at once is filed once', async () => {
+  test('the same content sent by many people at once is filed once', async () => {
     const bytes = content();
     const answers = await Promise.all(
       [mira, town.zara, town.oren, town.iva, mira].map(({ token }) => file(bytes, { token })),
@@ -149,7 +149,7 @@ describe('over HTTP', () => {
     expect(kept().filter((name) => name === sha256(bytes))).toHaveLength(1);
   });
 
-  test('a resend is answered equal; another file under the same key is not taken for it', async () => {
+  test('a resend gets the same answer, and a different file under the same key is not mistaken for it', async () => {
     const [bytes, key] = [content(), randomUUID()];
     const first = await file(bytes, { key });
     expect(await file(bytes, { key })).toEqual(first);
@@ -205,7 +205,7 @@ describe('over HTTP', () => {
     expect(await file(Buffer.from('{"a":1}'), { type: 'application/json' })).toMatchObject({ status: 415 });
   });
 
-  test('an empty file shows nothing: it is refused, and not on record', async () => {
+  test('an empty file is refused and not recorded', async () => {
     expect(await file(Buffer.alloc(0))).toMatchObject({ status: 422, body: { name: 'EvidenceEmpty' } });
     expect(filings(sha256(Buffer.alloc(0)))).toEqual([]);
     expect((await read(sha256(Buffer.alloc(0)), mira.token)).status).toBe(404);
@@ -235,7 +235,7 @@ describe('over HTTP', () => {
     expect(kept()).toEqual(before);
   });
 
-  test('is filed by members only, before a byte is stored', async () => {
+  test('only members can file, which is checked before any byte is stored', async () => {
     const before = kept();
     for (const { token } of [apollo, agent, worksAgent])
       expect(await file(content(), { token })).toMatchObject({ status: 403, body: { name: 'MayNotFileEvidence' } });
@@ -247,7 +247,7 @@ describe('over HTTP', () => {
     expect(kept()).toEqual(before);
   });
 
-  test('is read by members only, from its filing on', async () => {
+  test('only members can read a file, from the moment it is filed', async () => {
     const { body } = await file(content());
     const at = `?waitFor=${body.position}`;
     expect((await read(body.hash, town.iva.token, at)).status).toBe(200);
@@ -258,7 +258,7 @@ describe('over HTTP', () => {
     expect((await read('..%2f..%2fsecrets', mira.token)).status).toBe(400);
   });
 
-  test('that was lost from its store is not there now; filed again, it is', async () => {
+  test('a file lost from the store is unavailable until it is filed again', async () => {
     const bytes = content();
     const { body } = await file(bytes);
     rmSync(join(here.service.config.evidence, body.hash.slice(0, 2), body.hash));
@@ -271,7 +271,7 @@ describe('over HTTP', () => {
     expect((await read(body.hash, mira.token)).status).toBe(200);
   });
 
-  test('a report rests on it: what is said is read by members and by who answers for the facility, and by nobody else', async () => {
+  test('a report cites the file, and only members and the facility’s representatives can read the statement', async () => {
     const { body } = await file(content());
     const said = 'The valve was sawn through.';
     const early = await call(here.url, 'POST', '/sabotage', {

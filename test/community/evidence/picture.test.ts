@@ -41,7 +41,7 @@ test('a JPEG keeps its scans, colours and orientation, and loses everything else
   expect(withoutMetadata(JPEG)).toEqual({ type: 'image/jpeg', bytes });
 });
 
-test('so do a PNG and a WebP', () => {
+test('a PNG and a WebP are cleaned in the same way', () => {
   expect(withoutMetadata(PNG)?.bytes).toEqual(
     png(['IHDR', 'size'], ['eXIf', TURNED], ['IDAT', 'pixels'], ['IEND', '']),
   );
@@ -50,7 +50,7 @@ test('so do a PNG and a WebP', () => {
   );
 });
 
-test('there is no copy of another format, or of a photo that breaks off', () => {
+test('no cleaned copy is made of another format, or of a truncated photo', () => {
   for (const file of [joined('\0\0\0\x18ftypheic'), JPEG.subarray(0, 60), PNG.subarray(0, 60), WEBP.subarray(0, 60)])
     expect(withoutMetadata(file)).toBeUndefined();
 });

@@ -75,7 +75,7 @@ const invited = (purpose: 'member' | 'representative', by = ILMARI): InvitationE
 describe('becoming a member', () => {
   const context = { charter: living, admitter: steward, invitation: folded(invitation, invited('member')) };
 
-  test('begins with the application that an accepted invitation is', () => {
+  test('begins with an accepted invitation, which counts as the application', () => {
     given(admission, context).when('ApplyForMembership', { person: ILMARI, invitation: 'i' }).then(applied);
     given(admission, { ...context, invitation: folded(invitation, invited('representative')) })
       .when('ApplyForMembership', { person: ILMARI, invitation: 'i' })
@@ -88,7 +88,7 @@ describe('becoming a member', () => {
       .thenRefused('AlreadyMember');
   });
 
-  test('ends with a steward’s admission, as a keeper too if the steward says so', () => {
+  test('ends with admission by a steward, who can also make the person a keeper', () => {
     given(admission, applied, context)
       .when('AdmitMember', { person: ILMARI, roles: ['keeper'] })
       .then(admitted(ILMARI, ['member', 'keeper']));
@@ -100,7 +100,7 @@ describe('becoming a member', () => {
       .then(admitted(ILMARI, ['member', 'keeper']));
   });
 
-  test('is refused without an application, twice, by others than stewards, and before the community is in force', () => {
+  test('is refused without an application, a second time, from a non-steward, or before the community is in force', () => {
     const command = { person: ILMARI };
     given(admission, context).when('AdmitMember', command).thenRefused('NotAnApplicant');
     given(admission, applied, admitted(ILMARI), context).when('AdmitMember', command).thenRefused('NotAnApplicant');
@@ -112,7 +112,7 @@ describe('becoming a member', () => {
       .thenRefused('CommunityNotInForce');
   });
 
-  test('takes as many stewards as the charter says, and gives what all of them agree to', () => {
+  test('needs as many stewards as the charter says, and grants only the roles they all agree on', () => {
     const two = {
       ...context,
       charter: folded(
@@ -149,7 +149,7 @@ describe('becoming a member', () => {
   });
 
   test.each(['steward', 'guardian', 'arbiter', 'auditor', 'chronicler'] as const)(
-    'no steward makes somebody a %s',
+    'a steward cannot make somebody a %s',
     (role) => {
       given(admission, applied, context)
         .when('AdmitMember', { person: ILMARI, roles: ['keeper', role] })
@@ -181,7 +181,7 @@ describe('becoming a member', () => {
 describe('the roll', () => {
   const freezeAt = (position: number, time = msOf(NOON)) => ({ position, time });
 
-  test('is membership at the freeze’s own position', () => {
+  test('is the membership at the exact position of the freeze', () => {
     fc.assert(
       fc.property(fc.nat(1_000), fc.nat(1_000), (admission, freeze) => {
         const state = folded(membership, at(admitted(ILMARI), { position: admission + 1 }));
@@ -195,7 +195,7 @@ describe('the roll', () => {
     expect(isOnRoll(membership.initial, freezeAt(99), {})).toBe(false);
   });
 
-  test('asks for the charter’s time of membership, to the millisecond, of all but founders', () => {
+  test('requires the charter’s minimum length of membership, to the millisecond, except for founders', () => {
     const wait = { days: 2 };
     const time = msOf(NOON);
     const since = (as: 'founder' | 'admitted') =>
@@ -240,7 +240,7 @@ describe('parties', () => {
       given(representation, byKeeper).when('RegisterParty', { kind, name: 'Kiln' }).thenRefused('StewardRequired');
   });
 
-  test('are represented by who accepted that invitation, with its scope and term', () => {
+  test('are represented by the person who accepted the invitation, with its scope and term', () => {
     const appoint = { party: 'p', person: ILMARI, invitation: 'i' };
     given(representation, registered, context).when('AppointRepresentative', appoint).then(appointed);
     given(representation, registered, context)
@@ -254,7 +254,7 @@ describe('parties', () => {
       .thenRefused('InvitationNotAccepted');
   });
 
-  test('a representative acts until the term is over or a steward removes it, and in its scope', () => {
+  test('a representative acts within their scope, until the term ends or a steward removes them', () => {
     const state = folded(party, registered, appointed);
     expect(appointmentOf(state, ILMARI, NOON)).toMatchObject({ until });
     expect(isRepresentedBy(state, ILMARI, NOON, 'transfers')).toBe(true);
@@ -274,7 +274,7 @@ describe('parties', () => {
   });
 });
 
-describe('who asks', () => {
+describe('the viewer', () => {
   const linked: PersonEvent = {
     type: 'PersonLinked',
     data: { person: ILMARI, purpose: 'representative', invitation: 'i', party: 'p', name: 'sealed', again: false },
@@ -289,12 +289,12 @@ describe('who asks', () => {
     (fold, stream) =>
       (recorded(streams[stream] ?? []) as Recorded<never>[]).reduce(fold.evolve, fold.initial);
 
-  test('a person without a link is the public with a name', () => {
+  test('an unlinked person is treated as the public, but keeps their id', () => {
     expect(viewerOf(ILMARI, world({}), NOON)).toEqual({ ...PUBLIC, person: ILMARI });
     expect(viewerOf(undefined, world({}), NOON)).toEqual(PUBLIC);
   });
 
-  test('a representative stands for its party while the term lasts', () => {
+  test('a representative acts for their party while the term lasts', () => {
     const load = world({ [`person-${ILMARI}`]: [linked], 'party-p': [registered, appointed] });
     expect(viewerOf(ILMARI, load, NOON)).toMatchObject({
       linked: true,
@@ -315,7 +315,7 @@ describe('who asks', () => {
     });
   });
 
-  test('sees what it is the audience of; auditors see everything', () => {
+  test('sees events whose audience includes them, and auditors see everything', () => {
     const viewer = (more: Partial<Viewer>): Viewer => ({ ...PUBLIC, ...more });
     expect(maySee(PUBLIC, ['public'])).toBe(true);
     expect(maySee(PUBLIC, ['community', { role: 'steward' }, { person: ILMARI }, { party: 'p' }])).toBe(false);
@@ -330,7 +330,7 @@ describe('who asks', () => {
   });
 });
 
-test('the folds of persons know every link, in order', () => {
+test('the person folds hold every link, in order', () => {
   const link = (invitationId: string): PersonEvent => ({
     type: 'PersonLinked',
     data: { person: ILMARI, purpose: 'member', invitation: invitationId, name: invitationId, again: false },

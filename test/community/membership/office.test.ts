@@ -59,7 +59,7 @@ const ended = (role: Office, until = SUMMER): MembershipEvent => ({
 const laidDown = (role: Office): MembershipEvent => ({ type: 'RoleLaidDown', data: { person: MARA, role } });
 
 describe('a role', () => {
-  test('is held from its grant until it is recalled, ended or laid down', () => {
+  test('is held from its grant until a recall, the end of its term or a resignation', () => {
     const held = (...events: readonly MembershipEvent[]) =>
       holdsRole(folded(membership, admitted(MARA), ...events), 'keeper');
     expect(held()).toBe(false);
@@ -79,7 +79,7 @@ describe('a role', () => {
     expect(folded(membership, admitted(MARA), granted('keeper', SUMMER), recalled('keeper')).terms).toEqual({});
   });
 
-  test('ends by itself when the term is over, not before, and once', () => {
+  test('ends automatically, once, when its term is over and no earlier', () => {
     const end = { person: MARA, role: 'keeper', until: SUMMER } as const;
     const keeper = given(officeholding, admitted(MARA), granted('keeper', SUMMER), { indispensable: [] });
     keeper.when('EndRole', end, { now: SUMMER }).then(ended('keeper'));
@@ -92,7 +92,7 @@ describe('a role', () => {
       .thenRefused('RoleNotHeld');
   });
 
-  test('is held over its term by who cannot be spared, and not laid down by them', () => {
+  test('stays with an indispensable holder past its term, and they cannot resign', () => {
     const needed = given(officeholding, admitted(MARA), granted('keeper', SUMMER), { indispensable: ['keeper'] });
     needed
       .when('EndRole', { person: MARA, role: 'keeper', until: SUMMER }, { now: SUMMER })
@@ -100,7 +100,7 @@ describe('a role', () => {
     needed.when('LayDownRole', { role: 'keeper' }, { actor: MARA }).thenRefused('RoleMinimum');
   });
 
-  test('is laid down by who holds it', () => {
+  test('can be resigned by its holder', () => {
     given(officeholding, admitted(MARA), granted('keeper'), { indispensable: [] })
       .when('LayDownRole', { role: 'keeper' }, { actor: MARA })
       .then(laidDown('keeper'));
@@ -110,8 +110,8 @@ describe('a role', () => {
   });
 });
 
-describe('what a role gives rise to', () => {
-  test('the end of its term is owed until the role is held no longer, or for another term', () => {
+describe('a role’s obligations', () => {
+  test('the end of the term stays scheduled until the role is lost or gets a new term', () => {
     const key = `keeper/${MARA}`;
     given(termEnding, granted('keeper', SUMMER))
       .thenOwed(key)
@@ -127,7 +127,7 @@ describe('what a role gives rise to', () => {
     );
   });
 
-  test('the register of its office is owed every change, and those from before there was one', () => {
+  test('every change is entered in the office’s register, including changes from before the register existed', () => {
     given(officeKeeping, admitted(MARA, ['member', 'steward', 'keeper'])).thenOwed(`keeper/${MARA}`, `steward/${MARA}`);
     given(officeKeeping, admitted(MARA)).thenOwed();
     const entered: OfficeEvent = { type: 'OfficeEntered', data: { role: 'keeper', person: MARA } };
@@ -136,7 +136,7 @@ describe('what a role gives rise to', () => {
       given(officeKeeping, granted('keeper'), entered, change).thenOwed(`keeper/${MARA}`);
   });
 
-  test('the register says who holds the role when it is written', () => {
+  test('the register records who holds the role at the time of writing', () => {
     const holder = folded(membership, admitted(MARA), granted('keeper'));
     const keep = { role: 'keeper', person: MARA } as const;
     given(office, { holder }).when('KeepOffice', keep).then({ type: 'OfficeEntered', data: keep });
@@ -153,8 +153,8 @@ describe('what a role gives rise to', () => {
   });
 });
 
-describe('the minimum of a role', () => {
-  test('is the charter’s, and one steward in any case', () => {
+describe('a role’s minimum number of holders', () => {
+  test('comes from the charter, and is always at least one steward', () => {
     expect(OFFICES.map((role) => minimumOf(FOUNDING_RULES, role))).toEqual([1, 0, 0, 0, 0, 0]);
     expect(minimumOf({ ...FOUNDING_RULES, roleMinimum: { steward: 0, keeper: 3 } }, 'steward')).toBe(1);
     expect(minimumOf({ ...FOUNDING_RULES, roleMinimum: { keeper: 3 } }, 'keeper')).toBe(3);
@@ -185,7 +185,7 @@ describe('the view of roles', () => {
       `${row.role} ${row.person} ${row.until ?? ''}`.trim(),
     );
 
-  test('shows members each holder with the term, and others their own roles only', () => {
+  test('shows members every holder and term, and shows others only their own roles', () => {
     expect(shown(member)).toEqual([
       'steward zara',
       `keeper ${MARA} ${SUMMER}`,

@@ -90,7 +90,7 @@ const context = { officer: steward, indispensable: [], candidates: [] };
 describe('an application', () => {
   const refusal = { person: MARA, reasons: 'sealed' };
 
-  test('is refused by a steward, with reasons, and on appeal by another one only', () => {
+  test('is refused by a steward with reasons, and only a different steward can refuse the appeal', () => {
     given(leaving, applied, context).when('RefuseApplication', refusal, { actor: ZARA }).then(refused(ZARA));
     given(leaving, applied, { ...context, officer: anybody })
       .when('RefuseApplication', refusal, { actor: IVA })
@@ -120,7 +120,7 @@ describe('an application', () => {
       .then(admitted(MARA));
   });
 
-  test('is made anew a month after a refusal, a year after an expulsion, and at once after having left', () => {
+  test('can be repeated a month after a refusal, a year after an expulsion, and at once after leaving', () => {
     const anew: MembershipEvent = { type: 'MembershipApplied', data: { person: MARA } };
     const applies = (now: string, ...past: readonly MembershipEvent[]) =>
       given(leaving, ...past, context).when('ApplyAnew', {}, { actor: MARA, now });
@@ -138,7 +138,7 @@ describe('an application', () => {
     applies(NOON).thenRefused('InvitationNotAccepted');
   });
 
-  test('of who was a member before leads to an admission that says so', () => {
+  test('from a former member leads to an admission marked as a readmission', () => {
     given(
       admission,
       admitted(MARA),
@@ -152,7 +152,7 @@ describe('an application', () => {
 });
 
 describe('leaving', () => {
-  test('is everybody’s own act, a founder’s too, and takes the roles along', () => {
+  test('is each person’s own choice, even a founder’s, and ends their roles', () => {
     given(leaving, admitted(MARA, ['member', 'keeper']), context)
       .when('LeaveCommunity', {}, { actor: MARA })
       .then(left(['member', 'keeper']));
@@ -169,7 +169,7 @@ describe('leaving', () => {
     });
   });
 
-  test('waits for a successor where the community cannot do without', () => {
+  test('waits for a successor if the person is indispensable', () => {
     const needed = { ...context, indispensable: ['steward'] as const };
     given(leaving, admitted(MARA, ['member', 'steward']), needed)
       .when('LeaveCommunity', {}, { actor: MARA })
@@ -181,7 +181,7 @@ describe('leaving', () => {
   });
 });
 
-describe('who has died or moved away', () => {
+describe('a member who has died or moved away', () => {
   const about = { officer: steward, entered: undefined, indispensable: [] };
   const says: MembershipEvent = { type: 'StrikingMoved', data: { person: MARA, by: ZARA, because: 'moved-away' } };
   const agreed: MembershipEvent = {
@@ -193,7 +193,7 @@ describe('who has died or moved away', () => {
     data: { person: MARA, roles: ['member'], because: 'moved-away' },
   };
 
-  test('is struck off when two stewards say so and nobody stops it for two weeks', () => {
+  test('is struck off when two stewards agree and nobody stops it within two weeks', () => {
     given(strikingOff, admitted(MARA), about)
       .when('MoveStriking', { person: MARA, because: 'moved-away' }, { actor: ZARA })
       .then(says);
@@ -224,7 +224,7 @@ describe('who has died or moved away', () => {
     given(membersStriking, agreed, gone).thenOwed();
   });
 
-  test('is not, once admitted: whom two stewards have recognised is here', () => {
+  test('is not struck off once two stewards have recognised and admitted them', () => {
     const entered = { position: 1, time: msOf(NOON) };
     const recognised: MembershipEvent = {
       type: 'MemberAdmitted',
@@ -237,7 +237,7 @@ describe('who has died or moved away', () => {
     given(communityView, says, recognised).then('striking', {});
   });
 
-  test('is on no new roll, and keeps the vote that a fixed one gives', () => {
+  test('is left off new rolls, but keeps their vote on a roll that is already fixed', () => {
     const state = folded(membership, admitted(MARA), says, agreed, gone);
     expect(state).toMatchObject({ status: 'left', roles: [] });
     expect(state.striking).toBeUndefined();
@@ -250,7 +250,7 @@ describe('a suspension', () => {
   /** `motion`: the position of the second event. */
   const confirm = { person: MARA, motion: 2 };
 
-  test('takes two stewards, within three days', () => {
+  test('needs two stewards, within three days', () => {
     given(suspending, admitted(MARA), context).when('MoveSuspension', move, { actor: ZARA }).then(moved());
     const waits = given(suspending, admitted(MARA), moved(), context);
     waits.when('ConfirmSuspension', confirm, { actor: OREN }).then(suspended());
@@ -270,7 +270,7 @@ describe('a suspension', () => {
     given(suspending, context).when('MoveSuspension', move, { actor: ZARA }).thenRefused('NotAMember');
   });
 
-  test('is confirmed as it was read, whatever others move beside it, or the same steward in its place', () => {
+  test('is confirmed as the second steward read it, even if other motions are added or replace it', () => {
     const brief = after(NOON, { seconds: 36 });
     const confirms = (motion: number, ...motions: readonly MembershipEvent[]) =>
       given(suspending, admitted(MARA), ...motions, context).when(
@@ -307,7 +307,7 @@ describe('a suspension', () => {
     ]);
   });
 
-  test('touches neither stewards nor who checks them, and nobody who cannot be spared', () => {
+  test('cannot apply to stewards, to those who oversee them, or to anybody indispensable', () => {
     for (const role of ['steward', 'guardian', 'arbiter', 'auditor'] as const) {
       given(suspending, admitted(MARA, ['member', role]), context)
         .when('MoveSuspension', move, { actor: ZARA })
@@ -321,7 +321,7 @@ describe('a suspension', () => {
       .thenRefused('RoleMinimum');
   });
 
-  test('lasts thirty days within a year at most, however it is cut up', () => {
+  test('lasts at most thirty days in a year, however it is split up', () => {
     const until = after(NOON, { days: 31 });
     given(suspending, admitted(MARA), context)
       .when('MoveSuspension', { ...move, until }, { actor: ZARA })
@@ -340,7 +340,7 @@ describe('a suspension', () => {
     expect(later(376).decision.accepted).toBe(true);
   });
 
-  test('is lifted by who decided it, and by no other steward', () => {
+  test('can be lifted only by a steward who decided it', () => {
     const inForce = given(
       suspending,
       admitted(MARA, ['member', 'keeper']),
@@ -354,7 +354,7 @@ describe('a suspension', () => {
       .thenRefused('NotSuspended');
   });
 
-  test('is appealed once, within a week, and judged by a majority of those drawn', () => {
+  test('can be appealed once, within a week, and is judged by a majority of the drawn judges', () => {
     const appeals = (now: string, ...past: readonly MembershipEvent[]) =>
       given(suspending, admitted(MARA), ...past, context).when(
         'AppealDecision',
@@ -389,7 +389,7 @@ describe('a suspension', () => {
     judges().when('JudgeSuspension', opinion('upheld'), { actor: 'a', now: WEEK }).thenRefused('NothingToAppeal');
   });
 
-  test('is judged by who is drawn by lot, an odd number; with nobody to judge it, it is over', () => {
+  test('is judged by an odd number of drawn judges, and ends if nobody can judge it', () => {
     const drawing = (...candidates: readonly string[]) =>
       given(suspending, admitted(MARA), suspended(), appealed, { ...context, candidates }).when('DrawJudges', {
         person: MARA,
@@ -406,7 +406,7 @@ describe('a suspension', () => {
     expect(drawing().state).toMatchObject({ status: 'member' });
   });
 
-  test('ends by itself: when its time is over, and when its judges do not rule in time', () => {
+  test('ends automatically when it expires, or when its judges do not rule in time', () => {
     const settles = (now: string, ...past: readonly MembershipEvent[]) =>
       given(suspending, admitted(MARA), ...past, context).when(
         'SettleSuspension',
@@ -424,7 +424,7 @@ describe('a suspension', () => {
       .thenRefused('NotSuspended');
   });
 
-  test('owes its ends, and its judges, until they are there', () => {
+  test('keeps its end and the draw of its judges scheduled until they happen', () => {
     given(suspensionTimes, suspended())
       .thenOwed('appeal mara', 'term mara')
       .thenRuns('term mara', { command: 'SettleSuspension', body: { person: MARA } }, MONTH);
@@ -436,7 +436,7 @@ describe('a suspension', () => {
     given(judgesDrawing, appealed, drawn('a')).thenOwed();
   });
 
-  test('lets roles rest: their terms run on, and registers follow', () => {
+  test('pauses the member’s roles: their terms keep running, and the registers are updated', () => {
     const keeper: Role[] = ['member', 'keeper'];
     const granted: MembershipEvent = {
       type: 'RoleGranted',
@@ -454,7 +454,7 @@ describe('a suspension', () => {
   });
 });
 
-describe('what is shown', () => {
+describe('visibility', () => {
   const viewer = (more: Partial<Viewer>): Viewer => ({
     person: 'another',
     linked: true,
@@ -472,7 +472,7 @@ describe('what is shown', () => {
   ];
   const tables = tablesAfter(communityView, recorded<MembershipEvent>(past));
 
-  test('reasons and statement are for the person, officers and judges', () => {
+  test('the reasons and the statement are shown to the person, officers and judges', () => {
     const seen = (who: Viewer) => suspensionShown(tables, who, () => 'in the clear', MARA)?.reasons;
     for (const who of [
       viewer({ person: MARA, member: false }),
@@ -491,7 +491,7 @@ describe('what is shown', () => {
     });
   });
 
-  test('roles rest while their holder is suspended, and end with the membership', () => {
+  test('roles are paused while their holder is suspended, and end with the membership', () => {
     const roles = (...more: readonly MembershipEvent[]) =>
       rolesShown(tablesAfter(communityView, recorded([...past, ...more])), viewer({}), () => undefined, {}).rows.map(
         ({ resting }) => resting,
@@ -501,7 +501,7 @@ describe('what is shown', () => {
     );
   });
 
-  test('who is suspended or has left sees what strangers see', () => {
+  test('a suspended or former member sees what strangers see', () => {
     const viewing = (...events: readonly MembershipEvent[]) =>
       viewerOf(
         MARA,
@@ -549,7 +549,7 @@ describe('the roll', () => {
   const on = (past: readonly Past<MembershipEvent>[], freeze = { position: past.length, time: msOf(NOON) }) =>
     isOnRoll(folded(membership, ...past), freeze, {});
 
-  test('is without who has left, was expelled, or whose suspension stands; not without who could still appeal', () => {
+  test('excludes people who left, were expelled or have a final suspension, but not those who can still appeal', () => {
     expect(on([admitted(MARA)])).toBe(true);
     expect(on([admitted(MARA), suspended()])).toBe(true);
     expect(on([admitted(MARA), suspended(), appealed])).toBe(true);
@@ -559,7 +559,7 @@ describe('the roll', () => {
     expect(on([admitted(MARA), expelled])).toBe(false);
   });
 
-  test('once fixed, gives a vote that nobody takes but the member, by leaving', () => {
+  test('once fixed, gives a vote that the member can lose only by leaving', () => {
     const freeze = { position: 1, time: msOf(NOON) };
     for (const over of [[suspended()], [suspended(), confirmed()], [expelled]])
       expect(on([admitted(MARA), ...over], freeze)).toBe(true);
@@ -567,7 +567,7 @@ describe('the roll', () => {
     expect(on([admitted(MARA), left(), admitted(MARA)], freeze)).toBe(false);
   });
 
-  test('counts the time before a suspension, and none from before leaving', () => {
+  test('counts membership from before a suspension, but not from before leaving', () => {
     const wait = { days: 10 };
     const days = (n: number) => msOf(NOON) + n * DAY;
     const back = [
@@ -582,7 +582,7 @@ describe('the roll', () => {
     expect(isOnRoll(folded(membership, ...anew), { position: 3, time: days(22) }, wait)).toBe(true);
   });
 
-  test('is the same by the view, by the log alone, and by the membership itself, wherever it is frozen', () => {
+  test('is the same from the view, the log and the membership fold, at any freeze position', () => {
     fc.assert(
       fc.property(histories, fc.nat(24), fc.nat(20), (past, cut, wait) => {
         const events = recorded<MembershipEvent>(past);

@@ -10,7 +10,7 @@ const read = (matter: DisclosedMatter, ...persons: readonly string[]): Disclosur
 const reading = (matter: DisclosedMatter, ...persons: readonly string[]) =>
   ['RecordDisclosure', read(matter, ...persons).data] as const;
 
-test('what is read once more on the same day is on record already', () => {
+test('a second read on the same day is not recorded again', () => {
   given(disclosure)
     .when(...reading('claim', 'mara', 'nils', 'mara'))
     .then(read('claim', 'mara', 'nils'));
@@ -35,7 +35,7 @@ test('each reader has a stream for each day', () => {
   expect(disclosureStream('iva', NOON)).toBe('disclosure-iva-2026-06-21');
 });
 
-test('each person whose it is finds it, and what was everybody’s is nobody’s alone', () => {
+test('each person concerned finds the read, and a read of everybody’s data is listed under no single person', () => {
   const row = (matter: DisclosedMatter, person: string | null) => ({ reader: 'iva', matter, person, at: NOON });
   given(disclosuresView, read('claim', 'mara', 'nils'), read('log')).then('disclosure', {
     '1 mara': row('claim', 'mara'),

@@ -93,7 +93,7 @@ const linked = (
 describe('inviting', () => {
   const context = { charter: living, membership: steward, party: party.initial, codeHashOf };
 
-  test('is a steward’s act; the invitation expires by the charter’s rule and holds no code', () => {
+  test('is done by a steward; the invitation expires as the charter says and stores no code', () => {
     const commandId = '30000000-0000-5000-8000-000000000000';
     const id = derivedId(commandId);
     given(inviting, context)
@@ -104,12 +104,12 @@ describe('inviting', () => {
       });
   });
 
-  test('for a poster lasts a year, whatever the charter says of others', () => {
+  test('by poster lasts a year, whatever the charter says about other invitations', () => {
     const { decision } = given(inviting, context).when('InviteMember', { several: true }, { actor: ZARA });
     expect(decision).toMatchObject({ events: [{ data: { several: true, expiresAt: NEXT_YEAR } }] });
   });
 
-  test('is refused to others, and while the community forms', () => {
+  test('is refused for non-stewards, and while the community is forming', () => {
     given(inviting, { ...context, membership: member })
       .when('InviteMember', {})
       .thenRefused('StewardRequired');
@@ -118,7 +118,7 @@ describe('inviting', () => {
       .thenRefused('CommunityNotInForce');
   });
 
-  test('a representative needs a registered party and a term with an end', () => {
+  test('a representative requires a registered party and a term with an end date', () => {
     const command = { party: 'p', scope: ['requests'] as const, until: NEXT_YEAR };
     const withParty = { ...context, party: folded(party, registered) };
     const { decision } = given(inviting, withParty).when('InviteRepresentative', {
@@ -139,7 +139,7 @@ describe('inviting', () => {
       .thenRefused('InvalidTerm');
   });
 
-  test('can be taken back until it is accepted', () => {
+  test('can be revoked until the invitation is accepted', () => {
     const revoke = { invitation: INVITATION };
     given(inviting, issued(MEMBER), context)
       .when('RevokeInvitation', revoke)
@@ -153,7 +153,7 @@ describe('inviting', () => {
       .thenRefused('StewardRequired');
   });
 
-  test('its code can be told again, and only with the key', () => {
+  test('the code can be recovered, but only with the key', () => {
     const key = Buffer.alloc(32, 1);
     expect(invitationCode(key, INVITATION)).toBe(invitationCode(key, INVITATION));
     expect(invitationCode(key, INVITATION)).toMatch(/^[\w-]{43}$/);
@@ -174,7 +174,7 @@ describe('accepting an invitation', () => {
     }
   });
 
-  test('takes a founder’s seat by the charter’s own invitation', () => {
+  test('takes a founder’s seat using the invitation recorded in the charter', () => {
     given(accepting, { ...context, charter: forming })
       .when('AcceptInvitation', accept, asIlmari)
       .then(acceptedBy(ILMARI, { purpose: 'founder' }));
@@ -192,7 +192,7 @@ describe('accepting an invitation', () => {
       .thenRefused('InvitationNotValid');
   });
 
-  test('is single-use, by whomever', () => {
+  test('works only once, whoever tries', () => {
     for (const actor of [ILMARI, NOOR]) {
       given(accepting, issued(MEMBER), acceptedBy(ILMARI, MEMBER), context)
         .when('AcceptInvitation', accept, { actor })
@@ -218,7 +218,7 @@ describe('accepting an invitation', () => {
       .thenRefused('InvitationRevoked');
   });
 
-  test('by a poster gives each who answers it an invitation of their own, and leaves it open for others', () => {
+  test('from a poster gives each person their own invitation, and leaves the poster open', () => {
     const hung = issuedForPoster();
     const poster = folded(invitation, hung);
     const answer = { ...accept, invitation: 'own', poster: INVITATION };
@@ -263,7 +263,7 @@ describe('accepting an invitation', () => {
       .thenRefused('AlreadyLinked');
   });
 
-  test('lets a person represent parties besides whatever it is already', () => {
+  test('lets a person represent parties in addition to their existing roles', () => {
     given(accepting, issued(REPRESENTATIVE), {
       ...context,
       membership: member,
@@ -288,7 +288,7 @@ describe('linking a person', () => {
   });
   const link = { person: ILMARI, invitation: INVITATION };
 
-  test('rests on the invitation that this person accepted', () => {
+  test('requires the invitation that this person accepted', () => {
     given(linking, context(MEMBER)).when('LinkPerson', link).then(linked('member', INVITATION));
     given(linking, context(REPRESENTATIVE)).when('LinkPerson', link).then(linked('representative', INVITATION));
     given(linking, context(MEMBER))
@@ -299,7 +299,7 @@ describe('linking a person', () => {
       .thenRefused('InvitationNotAccepted');
   });
 
-  test('needs none for the first founder', () => {
+  test('needs no invitation for the first founder', () => {
     const none = { charter: forming, invitation: invitation.initial };
     given(linking, none)
       .when('LinkPerson', { person: ZARA })
@@ -311,7 +311,7 @@ describe('linking a person', () => {
     given(linking, linked('member', INVITATION), context(MEMBER)).when('LinkPerson', link).thenRefused('AlreadyLinked');
   });
 
-  test('tells a second invitation as member, accepted in the same moment, from the first', () => {
+  test('marks a second member invitation, accepted at the same moment, as a repeat', () => {
     given(linking, linked('member', 'other'), context(MEMBER))
       .when('LinkPerson', link)
       .then(linked('member', INVITATION, true));
@@ -323,7 +323,7 @@ describe('a token', () => {
   const mint = { person: ILMARI };
   const known = linked('member', INVITATION);
 
-  test('is minted for a linked person, by itself or by the operator, and says by whom', () => {
+  test('is minted for a linked person by that person or the operator, and records who minted it', () => {
     for (const actor of [ILMARI, 'operator']) {
       const commandId = '40000000-0000-5000-8000-000000000000';
       given(minting, known, context)
@@ -335,7 +335,7 @@ describe('a token', () => {
     }
   });
 
-  test('is minted neither for another person nor for who is not linked', () => {
+  test('cannot be minted for another person, or for somebody who is not linked', () => {
     given(minting, known, context).when('MintToken', mint, { actor: NOOR }).thenRefused('NotOwnToken');
     given(minting, context).when('MintToken', mint, { actor: ILMARI }).thenRefused('PersonNotLinked');
     given(minting, context).when('MintToken', mint, { actor: 'operator' }).thenRefused('PersonNotLinked');

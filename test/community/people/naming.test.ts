@@ -73,7 +73,7 @@ describe('a party’s name', () => {
     given(partyRenaming, [buyer, proposed], named).when('RenameParty', command, { actor: OREN }).then(renamed);
   });
 
-  test('waits again if the second steward wants another name, and stays if they want the present one', () => {
+  test('waits again if the second steward wants another name, and is unchanged if they want the current one', () => {
     given(partyRenaming, [buyer, proposed], named)
       .when('RenameParty', { party: 'p', name: 'Apex' }, { actor: OREN })
       .then({ type: 'PartyNameProposed', data: { party: 'p', name: 'Apex', by: OREN } });
@@ -82,7 +82,7 @@ describe('a party’s name', () => {
       .then({ type: 'PartyNameKept', data: { party: 'p' } });
   });
 
-  test('waits for nobody if there is only one steward', () => {
+  test('is corrected at once if there is only one steward', () => {
     given(partyRenaming, [buyer], { ...named, hasOtherSteward: false })
       .when('RenameParty', command)
       .then(renamed);

@@ -75,7 +75,7 @@ const withOther = (...past: readonly PersonEvent[]): RelinkingContext => ({
 });
 
 describe('a relinking', () => {
-  test('is moved by a steward, for who is known here, not for oneself, and one at a time', () => {
+  test('is proposed by a steward, for a known person other than themselves, one at a time', () => {
     given(relinking, linked, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
     given(relinking, linked, moved, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
     given(relinking, linked, context)
@@ -90,7 +90,7 @@ describe('a relinking', () => {
       .thenRefused('RelinkingUnderWay');
   });
 
-  test('is claimed with its code, in time, by an identity that is nobody’s', () => {
+  test('is claimed with its code, in time, by an identity that belongs to nobody yet', () => {
     const claims = (past: readonly PersonEvent[], own: readonly PersonEvent[] = [], act: object = {}, code = CODE) =>
       given(relinking, ...own, withOther(...past)).when('ClaimPerson', { person: MARA, code }, { actor: NEW, ...act });
     claims([linked, moved]).then(claimed());
@@ -104,7 +104,7 @@ describe('a relinking', () => {
     claims([linked, moved], [], { actor: 'operator' }).thenRefused('PersonRequired');
   });
 
-  test('is claimed by nobody whom two stewards have said to be another person, unless that is stopped', () => {
+  test('cannot be claimed by an identity that two stewards have confirmed as somebody else, unless that is stopped', () => {
     const [nils, another] = [OTHER, 'another relinking'];
     const nilsMoved: PersonEvent = {
       type: 'RelinkingMoved',
@@ -136,7 +136,7 @@ describe('a relinking', () => {
     confirm([claimed()], OREN, WEEK).thenRefused('NoRelinking');
   });
 
-  test('is stopped by the person or a steward, and takes effect after a week in which nobody does', () => {
+  test('can be stopped by the person or a steward, and takes effect after a week if nobody stops it', () => {
     const pending = (more: object = {}) => given(relinking, linked, moved, confirmed, { ...context, ...more });
     const nobody = { officer: standing(['member']) };
     pending(nobody).when('StopRelinking', { person: MARA }, { actor: MARA }).then(stopped(MARA));
@@ -167,11 +167,11 @@ describe('a relinking', () => {
   });
 });
 
-describe('who is on a register and has no identity', () => {
+describe('a person on a register who has no identity', () => {
   const entered = { position: 4, time: 77 };
   const unlinked = (...past: readonly PersonEvent[]) => given(relinking, ...past, { ...withOther(claimed()), entered });
 
-  test('gets the first one in the same way, but at once: there is nobody to be told', () => {
+  test('gets their first identity the same way, but at once, since there is nobody to warn', () => {
     unlinked().when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
     const now: PersonEvent = {
       type: 'RelinkingConfirmed',
@@ -185,7 +185,7 @@ describe('who is on a register and has no identity', () => {
     given(registeredAdmission, replaced()).thenOwed();
   });
 
-  test('is a member since the register was entered, on every roll since then, and once; on a screen from the identity on', () => {
+  test('is a member once, from the register’s entry, on every roll since, and votes online once they have an identity', () => {
     const admitted: MembershipEvent = {
       type: 'MemberAdmitted',
       data: { person: MARA, roles: ['member'], as: 'admitted', entered, onPaper: true },
@@ -202,7 +202,7 @@ describe('who is on a register and has no identity', () => {
 });
 
 describe('an identity', () => {
-  test('that claims to be somebody becomes nobody else, and its token is told to that somebody', () => {
+  test('that claims to be one person cannot become another, and that person is told about its token', () => {
     const invited = { terms: { purpose: 'member' }, codeHash: codeHash(CODE), expiresAt: WEEK } as const;
     const accepts = given(
       accepting,
@@ -232,7 +232,7 @@ describe('an identity', () => {
     expect(minted([], NEW)).toBe('PersonNotLinked');
   });
 
-  test('proves one person at a time, and a person is proven by one identity', () => {
+  test('proves one person at a time, and each person has one identity', () => {
     const relinks = fc.array(fc.constantFrom(NEW, OTHER, OREN), { maxLength: 6 });
     fc.assert(
       fc.property(relinks, (identities) => {

@@ -63,14 +63,14 @@ const replaced: PersonEvent = {
 };
 
 describe('signing in', () => {
-  test('is for oneself', () => {
+  test('is only possible as yourself', () => {
     given(signIns, [], context)
       .when('SignIn', { person: ZARA }, { actor: ZARA })
       .then(signedIn(derivedId(COMMAND)));
     given(signIns, [], context).when('SignIn', { person: ZARA }, { actor: OREN }).thenRefused('NotOnesSignIn');
   });
 
-  test('proves the identity that the person has now', () => {
+  test('proves the person’s current identity', () => {
     given(signIns, [], { ...context, of: folded(person, replaced) })
       .when('SignIn', { person: ZARA }, { actor: ZARA })
       .then(signedIn(derivedId(COMMAND), { identity: STOLEN }));
@@ -88,7 +88,7 @@ describe('renewing a sign-in', () => {
     expect(state.devices.map((device) => device.expiresAt)).toEqual([expiresAt, MONTH]);
   });
 
-  test('brings back none that has expired or was signed out', () => {
+  test('does not revive one that has expired or was signed out', () => {
     given(signIns, [signedIn('a')], context)
       .when('RenewSignIn', command, { now: MONTH })
       .thenRefused('NotSignedIn');
@@ -112,7 +112,7 @@ describe('a link', () => {
       .thenRefused('SignInLinkUsed');
   });
 
-  test('holds until its time, and only as it was made', () => {
+  test('is valid until it expires, and only if unaltered', () => {
     given(signIns, [], context).when('SignInByLink', used, { now: LINK.until }).thenRefused('SignInLinkExpired');
     for (const altered of [{ person: OREN }, { until: MONTH }, { link: ZARA }, { code: `x${code.slice(1)}` }]) {
       given(signIns, [], context)
@@ -121,7 +121,7 @@ describe('a link', () => {
     }
   });
 
-  test('that founds opens nothing once there is a community, whether it was used or not', () => {
+  test('for founding stops working once there is a community, even if unused', () => {
     const link = foundingLink(ZARA, LINK.until);
     const command = { ...link, code: signInLinkCode(KEY, link) };
     expect(given(signIns, [], context).when('SignInByLink', command).decision.accepted).toBe(true);
@@ -130,14 +130,14 @@ describe('a link', () => {
       .thenRefused('SignInLinkUsed');
   });
 
-  test('gives nobody an identity who is on a register alone', () => {
+  test('gives no identity to a person who is only on a register', () => {
     expect(given(signIns, [], { ...context, ...inTown }).when('SignInByLink', used).decision.accepted).toBe(true);
     given(signIns, [], { ...context, ...inTown, of: person.initial })
       .when('SignInByLink', used)
       .thenRefused('SignInLinkNotValid');
   });
 
-  test('is an address whose code follows the #', () => {
+  test('is a URL with its code after the #', () => {
     const [path = '', told] = signInPath(KEY, LINK).split('#');
     expect(told).toBe(code);
     expect(readSignInPath(path.replace('/sign-in/', ''))).toEqual(LINK);
@@ -145,7 +145,7 @@ describe('a link', () => {
   });
 });
 
-test('signing out ends one browser and no other', () => {
+test('signing out affects only one browser', () => {
   const two = [signedIn('a'), signedIn('b')];
   const out = given(signIns, two, context)
     .when('SignOut', { signIn: 'a' }, { actor: ZARA })

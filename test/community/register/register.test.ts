@@ -55,7 +55,7 @@ const context = (more: object = {}) => ({
 describe('an import', () => {
   const on = (past: readonly RegisterEvent[], more: object = {}) => given(registering, past, context(more));
 
-  test('is proposed by the steward who has brought it, one at a time', () => {
+  test('is proposed by the steward who uploaded it, one at a time', () => {
     const propose = ['ProposeImport', { import: I, persons: 2, parts: 2 }] as const;
     on([])
       .when(...propose, { actor: ZARA })
@@ -75,7 +75,7 @@ describe('an import', () => {
       .then(proposed);
   });
 
-  test('is confirmed by more than half of the stewards, three at least, each of whom counts once', () => {
+  test('is confirmed by a majority of the stewards and at least three, each counted once', () => {
     const confirm = (wantedBy: number, stewards: number, past: readonly RegisterEvent[] = [proposed], actor = NOOR) =>
       on(past, { wantedBy, stewards }).when('ConfirmImport', { import: I }, { actor });
     for (const [wantedBy, stewards] of [
@@ -108,7 +108,7 @@ describe('an import', () => {
       .then(confirmed(after(NOON, { days: 7 })));
   });
 
-  test('is rejected until its time has come', () => {
+  test('can be rejected until it is due', () => {
     const reject = ['RejectImport', { import: I, reason: 'r' }, { actor: NOOR }] as const;
     for (const past of [[proposed], [proposed, supported(ILMARI)]])
       on(past)
@@ -122,7 +122,7 @@ describe('an import', () => {
       .thenRefused('NoSuchImport');
   });
 
-  test('is entered part by part, to its end', () => {
+  test('is entered in batches until it is complete', () => {
     const enter = ['EnterMembers', { import: I }, { actor: SYSTEM_ACTOR }] as const;
     on([proposed, confirmed()])
       .when(...enter)
@@ -161,7 +161,7 @@ describe('an import', () => {
     given(enteringMembers, proposed, confirmed(), entered(0, 1), entered(1, 0)).thenOwed();
   });
 
-  test('is not there by half when a roll is fixed', () => {
+  test('is never half entered when a roll is fixed', () => {
     const freeze = (past: readonly RegisterEvent[], now = NOON) =>
       given(deliberation, inDeliberation, {
         charter: living,
@@ -183,7 +183,7 @@ describe('an import', () => {
   });
 });
 
-test('whatever is decided in whatever order, an import that is neither whole nor nothing keeps rolls from being fixed', () => {
+test('a partly entered import stops rolls from being fixed, whatever is decided and in any order', () => {
   const deed = fc.tuple(
     fc.constantFrom('ProposeImport', 'ConfirmImport', 'RejectImport', 'EnterMembers'),
     fc.constantFrom(ZARA, NOOR),
@@ -207,7 +207,7 @@ test('whatever is decided in whatever order, an import that is neither whole nor
   );
 });
 
-test('an applicant is held against the names of all who came with a register, each of which is read once', async () => {
+test('an applicant is checked against every name from a register, and each name is read once', async () => {
   const applies = (person: string, name: string): Past[] => [
     { type: 'PersonLinked', data: { person, purpose: 'member', name, again: false } },
     { type: 'MembershipApplied', data: { person, invitation: 'i' } },
@@ -268,7 +268,7 @@ test.each([
   ['Dr. Tomás Luis Vega', 'Vega Tomas'],
   ['Jürgen Müller', 'Juergen Mueller'],
   ['Zara', 'ZARA'],
-])('%s can be who is on a register as %s', async (member, onRegister) => {
+])('%s may match the register entry %s', async (member, onRegister) => {
   const past = recorded([
     { type: 'PersonLinked', data: { person: 'm', purpose: 'member', name: member, again: false } },
     { type: 'MembershipApplied', data: { person: 'm', invitation: 'i' } },
@@ -294,7 +294,7 @@ test.each([
   ).toEqual([]);
 });
 
-test('who goes by a first name alone is asked about, unless half the town has it', async () => {
+test('an applicant with only a first name is queried, unless the name is very common', async () => {
   const past = recorded([
     { type: 'PersonLinked', data: { person: 'm', purpose: 'member', name: 'Zara', again: false } },
     { type: 'MembershipApplied', data: { person: 'm', invitation: 'i' } },
@@ -334,7 +334,7 @@ describe('the file', () => {
       KEY,
     );
 
-  test('is read the same in whatever pieces it comes, in any order of columns, with what spreadsheets add', async () => {
+  test('is read the same in any chunk size and column order, and with the extras that spreadsheets add', async () => {
     const expected = {
       rows: [
         { person: personNumbered(KEY, '7'), name: 'Zoë, of the Quay' },
@@ -349,7 +349,7 @@ describe('the file', () => {
     }
   });
 
-  test('keeps nobody waiting, however much of it has arrived, and whatever is wrong with it', async () => {
+  test('does not block other work, however large or faulty it is', async () => {
     for (const line of [(n: number) => `${n},Ada`, () => '1,Ada', () => ',']) {
       let [turns, isRead] = [0, false];
       const next = (): void => {
@@ -365,7 +365,7 @@ describe('the file', () => {
     }
   });
 
-  test('is taken whole, or refused with every line that has a fault', async () => {
+  test('is accepted whole, or refused with a list of the faulty lines', async () => {
     // A row without anything in it is what spreadsheets save below the last one.
     const row = fc
       .record({
@@ -390,7 +390,7 @@ describe('the file', () => {
     );
   });
 
-  test('has nobody’s name cut where it has a comma and no quotes', async () => {
+  test('never has a name cut off at an unquoted comma', async () => {
     await expect(read('number,name\n0100,Ash, Abe\n0101,"Birk, Bo"\n0102\n')).rejects.toMatchObject({
       details: {
         faults: [
@@ -427,11 +427,11 @@ describe('the file', () => {
     ['first names apart, and in the name, too', 'Number;Name;First name\n4711;Pia Lind;Pia\n4712;Nils Berg;Nils\n'],
     ['spaces from a web page', 'number;name\n4711;Pia\u00A0Lind\n4712;"Nils\nBerg"\n'],
     ['numbers kept from being reckoned with', 'number;name\n="04711";Pia Lind\n\'04712;Nils Berg\n'],
-  ])('is read as it is meant with %s', async (_, csv) => {
+  ])('is read correctly with %s', async (_, csv) => {
     expect(await names(csv)).toEqual(['Pia Lind', 'Nils Berg']);
   });
 
-  test('is read in whatever encoding it was saved, and not where letters are lost', async () => {
+  test('is read in any encoding, but refused if letters were lost', async () => {
     expect(await names(Buffer.from('Nr.;Name\n1;Zoë Müller\n', 'latin1'))).toEqual(['Zoë Müller']);
     expect(await names(Buffer.from('\uFEFFnumber\tname\n1\tZoë Müller\n', 'utf16le'))).toEqual(['Zoë Müller']);
     // One line was added in another encoding; all were saved twice; DOS.
@@ -442,7 +442,7 @@ describe('the file', () => {
     expect(await faults(Buffer.from('number,name\n1,K\x94nig\n', 'latin1'))).toEqual([{ line: 2, fault: 'not-utf-8' }]);
   });
 
-  test('has each person once, in whatever way the number is written', async () => {
+  test('may list each person only once, however the number is written', async () => {
     for (const [one, other] of [
       ['12345678Z', '12345678z'],
       ['0012', '12'],
@@ -456,24 +456,24 @@ describe('the file', () => {
     expect(await names('number;name\n12/3;Pia\n123;Nils\n')).toHaveLength(2);
   });
 
-  test('has no number that a spreadsheet has spoiled', async () => {
+  test('is refused if a spreadsheet has mangled a number', async () => {
     for (const text of ['1.23457E+11', '1,2E+11', '#N/A', '#NV', '#WERT!', '########', 'NaN', '12. Mrz', 'Mar-12']) {
       expect(await faults(`number;name\n1;Pia\n${text};Nils\n`)).toEqual([{ line: 3, fault: 'spoiled-number', text }]);
     }
     expect(await names('number;name\n1E10;Pia\n#12;Nils\nMAR-12-A;Kim')).toHaveLength(3);
   });
 
-  test('may have numbers with letters that name no month', async () => {
+  test('may have numbers with letters, unless the letters name a month', async () => {
     expect(await names('number;name\nRIV-01;Pia\n12-ABC-3;Nils\n7 WEST;Kim')).toEqual(['Pia', 'Nils', 'Kim']);
   });
 
-  test('loses nobody whose name begins like a sum', async () => {
+  test('does not mistake a name such as Sumner for a totals row', async () => {
     expect(await faults('name;number\nPia Lind;1\nSumner, Ann;\nSummer Lee;\nCount Basie;\n')).toEqual(
       [3, 4, 5].map((line) => ({ line, fault: 'no-number' })),
     );
   });
 
-  test('says which column is meant where several could be', async () => {
+  test('must say which column to use when several could match', async () => {
     expect(await faults('Nr.;Ausweisnummer;Name\n1;4711;Pia\n')).toEqual([
       { line: 1, fault: 'unclear-column', columns: ['Nr.', 'Ausweisnummer'] },
     ]);
@@ -483,7 +483,7 @@ describe('the file', () => {
     ]);
   });
 
-  test('without a line below its head has nobody on it, as when its line breaks were lost on the way', async () => {
+  test('with only a header line lists nobody, as when its line breaks were lost', async () => {
     for (const empty of [
       '',
       'number,name\n',
@@ -496,7 +496,7 @@ describe('the file', () => {
     await expect(read('number,name\r0100,Ash\r')).resolves.toMatchObject({ rows: [{ name: 'Ash' }] });
   });
 
-  test('is refused with what is wrong by itself and what is unclear beside the members at once, in the order of lines', async () => {
+  test('is refused with its own faults and unclear matches to members in one list, in line order', async () => {
     const unclear = (rows: readonly { line: number }[]) =>
       Promise.resolve(rows.map(({ line }) => ({ line, fault: 'namesake' as const })));
     const csv = async (text: string) =>
@@ -517,7 +517,7 @@ describe('the file', () => {
     });
   });
 
-  test('tells the first thousand faults, and how many there are', async () => {
+  test('reports the first thousand faults and the total', async () => {
     await expect(read(`number,name\n${'1,\n'.repeat(1_200)}`, 999)).rejects.toMatchObject({
       name: 'InvalidRegister',
       details: { total: 1_200, faults: { length: 1_000 } },

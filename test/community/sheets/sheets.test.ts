@@ -11,7 +11,7 @@ describe('a workbook', () => {
   const withPart = async (name: string, content: Uint8Array): Promise<Buffer> =>
     Buffer.from(zipSync({ ...unzipSync(await workbook({ March: [['a']] })), [name]: content }, { level: 1 }));
 
-  test('becomes CSV, row for line, with dates and numbers that can be read in only one way', async () => {
+  test('becomes CSV, one line per row, with unambiguous dates and numbers', async () => {
     const row = [new Date('2024-03-04T08:15:00Z'), 1.125, 0.1 + 0.2, 12_345_678_901_234_568, 'Two\n"lines"'];
     const table = await openTable(await workbook({ March: [['Title'], [], row] }));
     expect('csv' in table && table.csv.toString().split('\n')[2]).toBe(
@@ -26,7 +26,7 @@ describe('a workbook', () => {
     expect(await openTable(bytes, 'April')).toEqual({ sheet: 'April', csv: Buffer.from('"b"\n') });
   });
 
-  test('is refused if it unpacks to too much, or has a cell in a far corner', async () => {
+  test('is refused if it unpacks too large, or has a cell far outside the table', async () => {
     const corner = '<worksheet><sheetData><row r="900000"><c r="XFD900000"><v>1</v></c></row></sheetData></worksheet>';
     expect(await openTable(await withPart('xl/worksheets/sheet1.xml', strToU8(corner)))).toEqual({
       fault: 'too-large',
@@ -62,7 +62,7 @@ describe('the columns of a register', () => {
     ['Number;Name;Sterbedatum\n7;Pia Lind;\n8;Nils Berg;1.2.2024\n', ['Sterbedatum: filter']],
     ['Number;Name;Deceased since\n7;Pia Lind;\n8;Nils Berg;1.2.2024\n', ['Deceased since: filter']],
     ['Number;Name;Entitled to vote\n7;Pia Lind;yes\n8;Nils Berg;no\n', ['Entitled to vote: filter']],
-  ])('are asked about in %j', async (csv, questions) => expect(await asked(csv)).toEqual(questions));
+  ])('need clarifying in %j', async (csv, questions) => expect(await asked(csv)).toEqual(questions));
 
   test.each([
     'Number;Name;Status;Marital status;Phone number\n7;Pia Lind;active;single;123\n8;Nils Berg;active;married;456\n',
@@ -78,12 +78,12 @@ describe('the columns of a register', () => {
     expect(await names(await workbook({ People: rows }))).toEqual(['Pia Lind']);
   });
 
-  test('can keep people out, who then need no number', async () => {
+  test('can exclude people, who then need no number', async () => {
     const csv = 'Number;Name;Left on\n7;Pia Lind;\n;Nils Berg;1.2.2024\n';
     expect(await names(csv, { lines: ['Left on==take', 'Left on=(other)=skip'] })).toEqual(['Pia Lind']);
   });
 
-  test('tell dates that have come from those still to come, and ask about each that could be either', async () => {
+  test('separate past dates from future ones, and ask about each ambiguous date', async () => {
     const dates = ['31.12.2023', '2024-06-10', '31.12.26', '1 Jan 2025', '12/25/2024', '03/08/2024', ''];
     const csv = Buffer.from(`Number;Name;Left on\n${dates.map((date, n) => `${n};Person ${n};${date}`).join('\n')}`);
     const open = (...lines: string[]) => openRegister(csv, { lines }, { today: '2024-06-10' });
@@ -93,7 +93,7 @@ describe('the columns of a register', () => {
     expect([rows.map(({ line }) => line), skipped]).toEqual([[4, 5, 6, 7, 8], 2]);
   });
 
-  test('are remembered without a word from the file', async () => {
+  test('are remembered without storing any text from the file', async () => {
     const csv = Buffer.from('Number;Name;Carer\n7;Pia Lind;Uma\n');
     const { layout } = (await openRegister(csv, { lines: ['Carer=Uma=take'] })).step;
     expect(layout?.meanings).toEqual(['number', 'name', 'filter']);

@@ -7,7 +7,7 @@ import { instantOf } from '#kernel';
 const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as const });
 const on = { lot: 'heap', material: 'glass', owner: 'town', custodian: 'town' };
 
-test('a count is compared exactly as far back as the book reaches, and refused beyond that', () => {
+test('a count is compared as far back as the lot’s book goes, and refused if it is earlier', () => {
   let book: LotBook = {
     lot: {
       ...on,

@@ -36,7 +36,7 @@ const offer = (to: string, by = 'kaito') =>
 const seenBy = (viewer: Viewer) => refusedRequests(tables(), viewer).rows.map(({ party }) => party);
 
 describe('a party’s own act that a protocol denies', () => {
-  test('is an attempt of the party when it asks, with every clause that denied it and what it was about', async () => {
+  test('is recorded as the party’s attempt if it is a request, with its subject and every clause that denied it', async () => {
     await commons.enact('silk-stays', silkStays());
     await commons.enact('all-stays', silkStays({ id: 'all', materials: 'all' }));
     const refused = await ask();
@@ -73,7 +73,7 @@ describe('a party’s own act that a protocol denies', () => {
     });
   });
 
-  test('is an attempt when it would take over what was offered while that was allowed', async () => {
+  test('is recorded as an attempt if the party accepts an offer made while it was still allowed', async () => {
     const transfer = await offer(meridian);
     await commons.enact('silk-stays', silkStays());
     const refused = await refusal(commons.does('meridian-agent', AcceptOffer, { lot, transfer }));
@@ -89,7 +89,7 @@ describe('a party’s own act that a protocol denies', () => {
     expect(commons.events('OfferAccepted')).toEqual([]);
   });
 
-  test('is on record once, in a stream of its own, whatever is resent; the refusal says where', async () => {
+  test('is recorded once in its own stream, however often it is resent, and the refusal says where', async () => {
     await commons.enact('silk-stays', silkStays());
     const answers = await Promise.all([ask('meridian', 'same'), ask('meridian', 'same'), ask('meridian', 'same')]);
     expect(new Set(answers.map((one) => JSON.stringify([one, one.recordedAt]))).size).toBe(1);
@@ -105,7 +105,7 @@ describe('a party’s own act that a protocol denies', () => {
     expect(new Set(streams).size).toBe(2);
   });
 
-  test('is called a refused request as long as nobody has upheld it, and by no harder word', async () => {
+  test('is only called a refused request as long as nobody has upheld it', async () => {
     await commons.enact('silk-stays', silkStays());
     await ask();
     const shown = refusedRequests(tables(), commons.viewer('meridian-agent'));
@@ -116,7 +116,7 @@ describe('a party’s own act that a protocol denies', () => {
 });
 
 describe('a holder’s denied offer', () => {
-  test('is no attempt of the outsider, who is named as intended receiver only', async () => {
+  test('is not the outsider’s attempt, and names them only as the intended receiver', async () => {
     await commons.enact('silk-stays', silkStays());
     const refused = await refusal(offer(meridian));
     expect(deniedOffers(tables(), commons.viewer('zara')).rows).toEqual([
@@ -143,7 +143,7 @@ describe('a holder’s denied offer', () => {
     expect(refusedRequest(tables(), commons.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
   });
 
-  test('and a refused request stand apart, each in its own list', async () => {
+  test('is listed separately from refused requests', async () => {
     await commons.enact('silk-stays', silkStays());
     await ask();
     await refusal(offer(aurelia));
@@ -153,7 +153,7 @@ describe('a holder’s denied offer', () => {
     );
   });
 
-  test('is shown to members and auditors, not to whom it was meant for, nor to anybody else outside', async () => {
+  test('is shown to members and auditors, but not to its intended receiver or any other outsider', async () => {
     await commons.enact('silk-stays', silkStays());
     await refusal(offer(meridian));
     const sees = (viewer: Viewer) => deniedOffers(tables(), viewer).rows.length > 0;
@@ -179,7 +179,7 @@ describe('a refused request is shown', () => {
     for (const name of ['zara', 'kaito', 'anke']) expect(seenBy(commons.viewer(name))).toEqual([aurelia, meridian]);
   });
 
-  test('to the party concerned, its own only', () => {
+  test('to the party concerned, which sees only its own', () => {
     expect(seenBy(commons.viewer('meridian-agent'))).toEqual([meridian]);
     expect(seenBy(commons.viewer('aurelia-agent'))).toEqual([aurelia]);
     expect(refusedRequests(tables(), commons.viewer('meridian-agent'), { party: aurelia }).rows).toEqual([]);
@@ -206,7 +206,7 @@ describe('a refused request is shown', () => {
     expect(refusedRequest(tables(), commons.viewer('zara'), idOf('no attempt'))).toBeUndefined();
   });
 
-  test('no longer to who has ceased to represent the party', async () => {
+  test('no longer to a former representative of the party', async () => {
     await commons.remove('meridian-agent', 'meridian');
     expect(seenBy(commons.viewer('meridian-agent'))).toEqual([]);
   });

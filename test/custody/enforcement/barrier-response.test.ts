@@ -46,7 +46,7 @@ async function asks(material: string, party = 'meridian'): Promise<string> {
   return answer;
 }
 
-test('a party that is refused again and again is closed out of more than it asked for, for a time, and nobody else is', async () => {
+test('a repeatedly refused party is shut out of further materials for a time, and other parties are not', async () => {
   await commons.enact('defence', silkStays(), closing);
   expect(await asks('pet-flakes')).toBe('asked');
   for (const _ of [1, 2]) expect(await asks('biosilk')).toMatch(/^silk: [^:]*$/);
@@ -63,7 +63,7 @@ test('a party that is refused again and again is closed out of more than it aske
   expect(await asks('pet-flakes')).toBe('asked');
 });
 
-test('of however many attempts an account keeps what a clause can count still, and that counts as all of them do', () => {
+test('an account keeps only the attempts a clause can still count, with the same result as keeping them all', () => {
   const closures = [
     { attempts: 3, within: { minutes: 2 }, lasting: { days: 7 } },
     { attempts: 5, within: { hours: 1 }, lasting: { hours: 2 } },
@@ -106,13 +106,13 @@ test('of however many attempts an account keeps what a clause can count still, a
   );
 });
 
-test('attempts that no clause counts are noted on no account', async () => {
+test('attempts that no clause counts are not added to any account', async () => {
   await commons.enact('defence', silkStays());
   await asks('biosilk');
   expect([commons.events('SiphonAttempted').length, commons.events('AttemptNoted').length]).toEqual([1, 0]);
 });
 
-test('while a barrier keeps a material in, only those whom the clause says take it over, inside the community too', async () => {
+test('while a barrier covers a material, only people the clause names can accept it, even inside the community', async () => {
   await commons.enact('defence', { kind: 'barrier-response', id: 'hands', materials: ['biosilk'], hands: ['keeper'] });
   const [lot, other] = [await commons.lot(), await commons.lot()];
   const offers = (one: string) => commons.makes('kaito', OfferCustody, { lot: one, to: idOf('mo'), passes: 'custody' });

@@ -42,8 +42,8 @@ const ask = (lot: string, party = 'meridian') =>
   commons.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: 'Samples' });
 const accept = (lot: string, transfer: string, by: string) => commons.does(by, AcceptOffer, { lot, transfer });
 
-describe('while a barrier stands', () => {
-  test('outside parties get nothing, are offered nothing and ask in vain, by name, and it is on record', async () => {
+describe('while a barrier is in force', () => {
+  test('outside parties cannot receive, be offered or request material, and each refusal is named and recorded', async () => {
     const [lot, other] = [await commons.lot(), await commons.lot()];
     const transfer = await offer(other, MERIDIAN);
     await raise();
@@ -74,7 +74,7 @@ describe('while a barrier stands', () => {
     ]);
   });
 
-  test('whom it names passes, and so does what it is not about; inside, everything moves', async () => {
+  test('excepted parties and other materials pass, and everything moves inside the community', async () => {
     await raise({ materials: ['biosilk'], exceptions: [AURELIA] });
     const lot = await commons.lot();
     await offer(lot, AURELIA);
@@ -84,13 +84,13 @@ describe('while a barrier stands', () => {
     expect((await refusal(offer(await commons.lot(), MERIDIAN))).name).toBe('DeniedByBarrier');
   });
 
-  test('names parties, and stops no others', async () => {
+  test('a barrier against named parties stops no others', async () => {
     await raise({ parties: [MERIDIAN] });
     await offer(await commons.lot(), AURELIA);
     expect((await refusal(ask(await commons.lot()))).name).toBe('DeniedByBarrier');
   });
 
-  test('what outside parties own and hold among themselves is no matter of its', async () => {
+  test('it does not affect material that outside parties own and hold among themselves', async () => {
     const lot = await commons.lot({ owner: MERIDIAN, custodian: MERIDIAN });
     await raise();
     await accept(lot, await offer(lot, AURELIA, 'meridian-agent'), 'aurelia-agent');
@@ -99,7 +99,7 @@ describe('while a barrier stands', () => {
   test.each([
     ['finish', undefined],
     ['return', 'DeniedByBarrier'],
-  ] as const)('goods that a carrier has go on as the order says: %s', async (transit, name) => {
+  ] as const)('goods with a carrier are handled as the order says: %s', async (transit, name) => {
     const [before, since] = [await commons.lot(), await commons.lot()];
     await accept(before, await offer(before, BARGES), 'barges-agent');
     await raise({ exceptions: [BARGES] }, transit);
@@ -112,7 +112,7 @@ describe('while a barrier stands', () => {
     await offer(since, COMMUNITY, 'barges-agent');
   });
 
-  test('a clause that denies it too is the first reason, and the barrier is named beside it', async () => {
+  test('if a clause also denies the transfer, the clause is the first reason and the barrier is listed too', async () => {
     await commons.enact('silk-stays', silkStays());
     await raise();
     expect(await refusal(ask(await commons.lot()))).toMatchObject({
@@ -122,7 +122,7 @@ describe('while a barrier stands', () => {
   });
 });
 
-test('when its time is over, to the instant, or it was lifted, goods move again', async () => {
+test('goods move again the instant it expires or is lifted', async () => {
   const lot = await commons.lot();
   await raise();
   commons.clock.advanceTo(msOf(UNTIL) - 1);

@@ -27,7 +27,7 @@ const deniedBy = async (act: Promise<unknown>): Promise<unknown> => {
 };
 
 describe('an untouchable clause with a listed carrier', () => {
-  test('lets it carry what it does not own, and nobody else', async () => {
+  test('lets only that carrier carry material it does not own', async () => {
     const carts = await commons.party('carts', 'carrier');
     const others = await commons.party('others', 'carrier');
     await commons.enact('silk-stays', silkStays({ carriers: [carts] }));
@@ -38,7 +38,7 @@ describe('an untouchable clause with a listed carrier', () => {
     expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({ owner: zara, custodian: carts });
   });
 
-  test('does not let it write itself into the books as owner', async () => {
+  test('does not let the carrier register itself as owner', async () => {
     const carts = await commons.party('carts', 'carrier');
     await commons.enact('silk-stays', silkStays({ carriers: [carts] }));
     expect(await deniedBy(commons.lot({ owner: carts, custodian: carts }))).toEqual(['silk']);
@@ -47,7 +47,7 @@ describe('an untouchable clause with a listed carrier', () => {
   });
 });
 
-test('a party with a mandate acquires while the mandating protocol is in force', async () => {
+test('a party with a mandate can acquire material while the mandating protocol is in force', async () => {
   const museum = await commons.party('museum', 'external');
   await commons.enact('silk-stays', silkStays({ mandates: [{ party: museum, protocol: 'exhibition' }] }));
   expect(await deniedBy(offer(museum))).toEqual(['silk']);
@@ -56,10 +56,10 @@ test('a party with a mandate acquires while the mandating protocol is in force',
   expect(commons.events('OfferDenied')).toHaveLength(1);
 });
 
-describe('a clause of certified keepers', () => {
+describe('a certified-keepers clause', () => {
   const byKeepers: Clause = { kind: 'certified-keeper', id: 'hands', materials: ['biosilk'], roles: ['keeper'] };
 
-  test('lets nobody else take the material over', async () => {
+  test('lets nobody else accept the material', async () => {
     await commons.member('kira', 'keeper');
     await commons.enact('trained-hands', byKeepers);
     const transfer = await offer(mo);
@@ -71,7 +71,7 @@ describe('a clause of certified keepers', () => {
     await commons.lot({ owner: mo, custodian: mo });
   });
 
-  test('is no matter of keeping a party out: nothing is on record as an attempt', async () => {
+  test('records no siphon attempt, since it does not keep a party out', async () => {
     await commons.party('carts', 'carrier');
     await commons.enact('trained-hands', byKeepers);
     const transfer = await offer(idOf('carts'));
@@ -84,7 +84,7 @@ describe('a clause of certified keepers', () => {
     ]);
   });
 
-  test('leaves excepted parties their own hands', async () => {
+  test('lets excepted parties handle the material themselves', async () => {
     const works = await commons.party('works', 'facility');
     await commons.enact('trained-hands', { ...byKeepers, exceptions: [works] });
     await taking('works-agent', await offer(works));
@@ -101,12 +101,12 @@ describe('a clause of certified keepers', () => {
   });
 });
 
-describe('a clause of two persons', () => {
+describe('a two-person clause', () => {
   beforeEach(() =>
     commons.enact('never-alone', { kind: 'two-person', id: 'two', materials: ['biosilk'], second: 'keeper' }),
   );
 
-  test('lets nobody take the material over alone, whoever offered it', async () => {
+  test('lets nobody accept the material alone, whoever offered it', async () => {
     const transfer = await offer(mo);
     expect(await deniedBy(taking('mo', transfer))).toEqual(['two']);
     await confirming('kaito', transfer);
@@ -117,7 +117,7 @@ describe('a clause of two persons', () => {
     });
   });
 
-  test('wants another person than who takes it over and who offered it, and one of its role', async () => {
+  test('needs a second person who has the required role and neither offered nor accepts the lot', async () => {
     const transfer = await offer(mo);
     expect(await deniedBy(confirming('zara', transfer))).toBe('OwnOffer');
     await confirming('mo', transfer);
@@ -132,7 +132,7 @@ describe('a clause of two persons', () => {
     );
   });
 
-  test('a keeper who takes over needs another keeper', async () => {
+  test('a keeper who accepts needs another keeper to confirm', async () => {
     const kira = await commons.member('kira', 'keeper');
     const transfer = await offer(kira);
     await confirming('kira', transfer);
@@ -141,7 +141,7 @@ describe('a clause of two persons', () => {
     await taking('kira', transfer);
   });
 
-  test('a confirmation is of its offer: the next one needs its own', async () => {
+  test('a confirmation covers one offer, and the next offer needs its own', async () => {
     const first = await offer(mo);
     await confirming('kaito', first);
     await commons.does('zara', WithdrawOffer, { lot, transfer: first });

@@ -54,7 +54,7 @@ const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as const }
 const because = { protocol: 'silk-stays', charterRevision: 2, clauses: ['silk'] };
 
 describe('an enactment', () => {
-  test('lists what parties have that they could not acquire any more, and as what', async () => {
+  test('lists the lots that parties own or hold but could no longer acquire', async () => {
     const theirs = await commons.lot({ owner: museum, custodian: museum });
     const lent = await commons.lot({ custodian: museum });
     const owned = await commons.lot({ owner: museum });
@@ -86,7 +86,7 @@ describe('an enactment', () => {
     expect(rows('zara', { lot: lent, party: carts })).toEqual([]);
   });
 
-  test('of all materials looks at all; of none that keeps parties out at nothing', async () => {
+  test('checks every lot if it covers all materials, and none if no clause keeps parties out', async () => {
     await commons.lot({ custodian: museum, material: 'pet-flakes' });
     await enacts({ kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' });
     expect(found()).toEqual([]);
@@ -94,7 +94,7 @@ describe('an enactment', () => {
     expect(found()).toMatchObject([{ charterRevision: 3, holdings: [{ material: 'pet-flakes' }] }]);
   });
 
-  test('lets offers and requests lapse that stand against it, with the reason on record, and no others', async () => {
+  test('makes only the offers and requests that conflict with it lapse, and records why', async () => {
     const [lot, other, asked] = [await commons.lot(), await commons.lot(), await commons.lot()];
     const forbidden = await commons.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
     const allowed = await commons.makes('kaito', OfferCustody, { lot: other, to: zara, passes: 'custody' });
@@ -145,7 +145,7 @@ describe('an enactment', () => {
     ).toEqual(['OfferLapsed', 'RequestLapsed']);
   });
 
-  test('whose text is not in force any more when it is looked at lists nothing', async () => {
+  test('lists nothing if its text is no longer in force when it is reviewed', async () => {
     await commons.lot({ custodian: museum });
     await commons.enact('silk-stays', silkStays());
     await commons.enact('silk-stays', silkStays({ exceptions: [museum] }));
@@ -156,7 +156,7 @@ describe('an enactment', () => {
     ]);
   });
 
-  test('is looked at as of its own position, once, by the service alone', async () => {
+  test('is reviewed once, as of its own position, and only by the service', async () => {
     await commons.enact('silk-stays', silkStays());
     const body = { protocol: 'silk-stays', charterRevision: 2, enactedAt: commons.log.head().position };
     expect((await refusal(commons.does('kaito', ReviewEnactment, body))).name).toBe('ReviewedAlready');
@@ -164,7 +164,7 @@ describe('an enactment', () => {
     expect((await refusal(commons.does('system', ReviewEnactment, body))).name).toBe('ReviewedAlready');
   });
 
-  test('of a large stock is looked at in parts, each lot once', async () => {
+  test('reviews a large stock in batches, each lot once', async () => {
     const lots = [];
     for (let n = 0; n < 1_050; n += 1) lots.push(await commons.lot({ custodian: museum }));
     await enacts(silkStays());
@@ -178,7 +178,7 @@ describe('an enactment', () => {
   });
 });
 
-describe('an offer that lapsed by a protocol', () => {
+describe('an offer that lapsed because of a protocol', () => {
   let lot: string;
   let transfer: string;
   beforeEach(async () => {
@@ -187,7 +187,7 @@ describe('an offer that lapsed by a protocol', () => {
     await enacts(silkStays());
   });
 
-  test('who comes for it all the same is refused by that protocol, on record', async () => {
+  test('is refused under that protocol if somebody tries to accept it, and the attempt is recorded', async () => {
     expect((await refusal(commons.does('zara', AcceptOffer, { lot, transfer }))).name).toBe('NotTheRecipient');
     const { name, details } = await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }));
     expect([name, details['clauses']]).toMatchObject(['DeniedByProtocol', [{ clause: 'silk' }]]);
@@ -195,7 +195,7 @@ describe('an offer that lapsed by a protocol', () => {
     expect((await refusal(commons.does('kaito', WithdrawOffer, { lot, transfer }))).name).toBe('NoSuchOffer');
   });
 
-  test('is gone also when the protocol is', async () => {
+  test('stays lapsed after the protocol has ended', async () => {
     await commons.tell<CharterEvent>(CHARTER_STREAM, {
       type: 'ProtocolRepealed',
       data: { proposal: idOf('repeal'), protocol: 'silk-stays', charterRevision: 3 },
@@ -205,7 +205,7 @@ describe('an offer that lapsed by a protocol', () => {
 });
 
 describe('a grandfathered holding', () => {
-  test('may go back to the community’s own, and not on to anybody outside, excepted or not', async () => {
+  test('may return to the community, but not pass to any outsider, even an excepted one', async () => {
     const friends = await commons.party('friends', 'external');
     const lot = await commons.lot({ owner: museum, custodian: museum });
     await enacts(silkStays({ exceptions: [friends], carriers: [carts] }));
@@ -223,7 +223,7 @@ describe('a grandfathered holding', () => {
     await commons.makes('kaito', OfferCustody, { lot, to: friends, passes: 'ownership-and-custody' });
   });
 
-  test('whose offer onward is older is not accepted either, and that is no attempt of who would', async () => {
+  test('cannot pass on under an older offer either, and accepting that offer is not a siphon attempt', async () => {
     const friends = await commons.party('friends', 'external');
     const lot = await commons.lot({ owner: museum, custodian: museum });
     const onward = await commons.makes('museum-agent', OfferCustody, { lot, to: friends, passes: 'custody' });

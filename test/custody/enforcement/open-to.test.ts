@@ -6,7 +6,7 @@ import { mandatesView, protocolStatus } from '#governance';
 import { after } from '#kernel';
 import { Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
 
-test('what no protocol and no barrier keeps from it', async () => {
+test('a party can get the materials that no protocol or barrier keeps from it', async () => {
   const commons = await Commons.found();
   for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
   const open = (party: string, days = 0) =>

@@ -40,7 +40,7 @@ async function passes(lot: string, to: string, by: string, ...confirmed: readonl
 const zarasLot = (material = 'biosilk') => commons.lot({ owner: zara, custodian: zara, material }, 'zara');
 
 describe('a preview', () => {
-  test('counts by act what happened and what would not have, and shows the first cases by position', async () => {
+  test('counts, per kind of act, what happened and what would have been refused, and shows the earliest cases', async () => {
     const lot = await zarasLot();
     await commons.does('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     await passes(lot, museum, 'museum-agent');
@@ -67,7 +67,7 @@ describe('a preview', () => {
     );
   });
 
-  test('judges each movement as things stood then: who was a keeper, who had confirmed, which mandate was in force', async () => {
+  test('judges each movement by the keepers, confirmations and mandates at the time', async () => {
     const lot = await zarasLot();
     await commons.member('kira');
     await passes(lot, idOf('kira'), 'kira');
@@ -95,7 +95,7 @@ describe('a preview', () => {
     ]);
   });
 
-  test('leaves out what is longer ago, and what did not come about', async () => {
+  test('leaves out older movements and those that never completed', async () => {
     const lot = await zarasLot();
     await passes(lot, museum, 'museum-agent');
     commons.clock.advanceTo(after(MIDSUMMER, { days: 2 }));
@@ -109,7 +109,7 @@ describe('a preview', () => {
     });
   });
 
-  test('does not ask what else is in force, and shows at most 50 cases', async () => {
+  test('ignores other protocols in force, and shows at most 50 cases', async () => {
     for (let n = 0; n < 51; n += 1) await commons.lot({ custodian: museum });
     await commons.enact('other-silk', silkStays({ id: 'other' }));
     const found = asks(await proposed(adopting(silkStays())));
@@ -117,7 +117,7 @@ describe('a preview', () => {
     expect(found.cases).toHaveLength(50);
   });
 
-  test('is of a proposal that adopts clauses, or of an option that does', async () => {
+  test('is available for a proposal or an option that adopts clauses', async () => {
     await commons.lot({ custodian: museum });
     const refusedFor = (proposal: string, more = {}) => {
       try {

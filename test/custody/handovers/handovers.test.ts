@@ -50,7 +50,7 @@ test('a load heavier than the quota can be accepted by refusing the excess', asy
 });
 
 test.each([6, 10])(
-  'a reservation of 8 kg left by an earlier try gives way to the %d kg that arrive',
+  'a reservation of 8 kg left by an earlier try is replaced by the %d kg that arrive',
   async (amount) => {
     await quotaOfTen();
     const offer = await offered(8);
@@ -91,7 +91,7 @@ test('an owner who may acquire no more of a material does not gain a surplus', a
   await commons.does('mara', AcceptOffer, { lot, transfer, arrived: kg(9) });
 });
 
-test('the offer of a packed lot is not answered by itself', async () => {
+test('the offer of a packed lot cannot be answered separately from its container', async () => {
   const offer = await offered(5);
   const data = {
     lot: offer.lot,

@@ -107,7 +107,7 @@ function* changes() {
   }
 }
 
-test('the history has races, refusals of many kinds of act, and no failure', () => {
+test('the generated history has races and refusals of many kinds of act, and no errors', () => {
   const actsThat = (is: (answer: (typeof answers)[number]) => boolean) => answers.filter(is).map(({ act }) => act);
   expect(answers.filter(({ status, name }) => status >= 500 && name !== 'TooMuchContention')).toEqual([]);
   expect(actsThat(({ act, status }) => ['hold', 'barrier'].includes(act) && status === 200)).toHaveLength(2 * ROUNDS);
@@ -116,7 +116,7 @@ test('the history has races, refusals of many kinds of act, and no failure', () 
   expect(conflicts).toBeGreaterThan(10);
 });
 
-test('a lot on hold is only moved or counted, also after it was moved to safety', () => {
+test('a lot on hold can only be moved or counted, even after it was moved to safety', () => {
   const onHold = [...changes()].filter(({ isOnHold }) => isOnHold);
   const passed = onHold.filter(
     ({ before, after, isCount }) =>

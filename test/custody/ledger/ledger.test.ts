@@ -77,7 +77,7 @@ describe('the trace', () => {
     expect(endsOf((await traceOf(history, 'lot')).up)).toEqual(['found lot 2', 'intake lot 10']);
   });
 
-  test('shows an outsider only the stretch in which the lot was theirs', async () => {
+  test('shows an outsider only the period in which the lot was theirs', async () => {
     const history = halved();
     history.give('part', 'buyer');
     history.change('part', 'used', -10);
@@ -89,7 +89,7 @@ describe('the trace', () => {
     await expect(traceOf(history, 'heap', buyer)).rejects.toThrow('no trace');
   });
 
-  test('outlines a thousand ancestors as the five largest and a sum', async () => {
+  test('summarises a thousand ancestors as the five largest and a total', async () => {
     const history = new History();
     history.load('heap', 1);
     for (let n = 1; n <= 1000; n += 1) history.load(`load ${n}`, n, 'heap');
@@ -98,7 +98,7 @@ describe('the trace', () => {
     expect(summed(rest)).toMatchObject([{ share: kg((995 * 996) / 2) }]);
   });
 
-  test('accounts for as much going down as going up, whatever was split and merged', async () => {
+  test('gives the same amounts forwards and backwards, whatever was split and merged', async () => {
     const acts = fc.array(fc.tuple(fc.constantFrom('load', 'split', 'merge', 'lose'), fc.nat(), fc.nat()), {
       minLength: 15,
     });
@@ -163,7 +163,7 @@ describe('the check', () => {
     expect(checkCustody(altered(position, patch)).fault).toEqual({ position, problem });
   });
 
-  test('is matched by the accounts that people read', () => {
+  test('matches the accounts that people read', () => {
     const tables = tablesAfter(ledgerView, altered(4, { left: kg(47) }));
     expect(ledgerAccounts(tables, member, {}).rows).toMatchObject([{ intake: '100', held: '97', difference: '3' }]);
   });

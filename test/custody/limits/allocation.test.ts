@@ -57,8 +57,8 @@ const denial = async (act: Promise<unknown>): Promise<unknown> => {
     : name;
 };
 
-describe('what comes in is given away', () => {
-  test('up to each one’s share of it, to the gram, and to nobody who has none', async () => {
+describe('incoming material is shared out', () => {
+  test('up to each party’s share, to the gram, and never to a party without a share', async () => {
     await enacts(shared());
     const [third, tooMuch, rest, more] = await comesIn('33.333', '0.001', '66.665', '0.002');
     await gives(third, north);
@@ -70,7 +70,7 @@ describe('what comes in is given away', () => {
     await gives(more, south);
   });
 
-  test('for a purpose, whoever gets it', async () => {
+  test('by purpose, whoever receives it', async () => {
     await enacts(shared());
     const [ten, seven, eighty] = await comesIn('10', '7', '80');
     await gives(ten, mo, { purpose: 'repairs' });
@@ -82,7 +82,7 @@ describe('what comes in is given away', () => {
     expect(eighty).toBeDefined();
   });
 
-  test('out of what there is when the clause comes into force, and of what came in within its days', async () => {
+  test('from the stock when the clause comes into force, plus what comes in during its period', async () => {
     const [old] = await comesIn('30', '60');
     await passes({ days: 90 });
     await enacts(shared());
@@ -96,7 +96,7 @@ describe('what comes in is given away', () => {
     await gives(two, north);
   });
 
-  test('anew when the shares are others, and on as before when they are not', async () => {
+  test('from zero when a new text changes the shares, and without a reset when it does not', async () => {
     await enacts(shared());
     const [ten, five] = await comesIn('10', '5', '15');
     await gives(ten, north);
@@ -107,7 +107,7 @@ describe('what comes in is given away', () => {
     await gives(five, north);
   });
 
-  test('custody alone is no gift, nor is what somebody else owns', async () => {
+  test('passing only custody, or material that somebody else owns, uses up no share', async () => {
     await enacts(shared());
     const [lot] = await comesIn('10');
     await gives(lot, mo, { passes: 'custody' });
@@ -117,7 +117,7 @@ describe('what comes in is given away', () => {
   });
 });
 
-test('what is left of each share is told to members, and to whose it is', async () => {
+test('the remainder of each share is shown to members and to the share’s owner', async () => {
   await enacts(shared());
   const [ten] = await comesIn('10', '90');
   await gives(ten, north);
@@ -134,7 +134,7 @@ test('what is left of each share is told to members, and to whose it is', async 
   expect(left('south-agent')).toEqual([[south, '0', '33.333333333']]);
 });
 
-test('a preview tells what would have been more than a share, of what there was and of what came in', async () => {
+test('a preview shows what would have exceeded a share of the stock and the intake', async () => {
   const [ten, five, twenty] = await comesIn('10', '5', '20');
   await passes({ days: 50 });
   const since = instantOf(commons.clock.now());
@@ -156,7 +156,7 @@ test('a preview tells what would have been more than a share, of what there was 
   expect(found.cases.map(({ lot }) => lot)).toEqual([five, five, twenty, twenty]);
 });
 
-test('two acceptances at once, at two services, do not both have the last of a share', async () => {
+test('two simultaneous acceptances on two services cannot both take the last of a share', async () => {
   await enacts(shared({ shares: [{ to: 'repairs', share: { n: 1, d: 2 } }] }));
   const lots = await comesIn('10', '10', '10');
   const replica = commons.replica();

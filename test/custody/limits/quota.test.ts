@@ -42,7 +42,7 @@ const wordsOf = ({ details }: Rejection): string =>
   (details['clauses'] as { words: string }[]).map(({ words }) => words).join(' ');
 
 describe('a quota', () => {
-  test('lets its party take so much within its window, to the gram, and nobody else', async () => {
+  test('lets only its party take the amount within the window, to the gram', async () => {
     await commons.enact('silk-stays', quota());
     await takes('4.000');
     await takes('5.999');
@@ -54,7 +54,7 @@ describe('a quota', () => {
     expect((await refusal(takes('0.001', 'annex'))).name).toBe('DeniedByProtocol');
   });
 
-  test('is also for a facility of the community that the clause binds by name', async () => {
+  test('also applies to a community facility that the clause names', async () => {
     const works = await commons.party('works', 'facility');
     await commons.enact(
       'silk-stays',
@@ -66,7 +66,7 @@ describe('a quota', () => {
     );
   });
 
-  test('is given anew as time passes: what was taken counts for as long as the window', async () => {
+  test('frees up over time: an amount counts only for the length of the window', async () => {
     await commons.enact('silk-stays', quota());
     await takes('6');
     await commons.settle(settlingTakings);
@@ -79,7 +79,7 @@ describe('a quota', () => {
     expect((await refusal(takes('0.1'))).name).toBe('DeniedByProtocol');
   });
 
-  test('is used up by what was taken, whatever becomes of it', async () => {
+  test('is used up by what was taken, whatever happens to it later', async () => {
     await commons.enact('silk-stays', quota());
     const offer = await offered(await lotOf('10'));
     await commons.does('museum-agent', AcceptOffer, offer);
@@ -100,13 +100,13 @@ describe('a quota', () => {
     await commons.does('museum-agent', AcceptOffer, second);
   });
 
-  test('lets nobody write more into the books, and counts nothing that has no mass', async () => {
+  test('cannot be exceeded by registering lots, and does not count material without a mass', async () => {
     await commons.enact('silk-stays', quota());
     expect((await refusal(commons.lot({ custodian: museum, quantity: kg('1') }))).name).toBe('DeniedByProtocol');
     expect((await refusal(offered(await lotOf('1', 'LTR')))).name).toBe('DeniedByProtocol');
   });
 
-  test('puts on record who asks for more than is left, and who comes for it', async () => {
+  test('records an attempt when a party requests or accepts more than is left', async () => {
     await commons.enact('silk-stays', quota());
     const [waiting, another] = [await offered(await lotOf('7')), await lotOf('7')];
     await takes('7');
@@ -121,7 +121,7 @@ describe('a quota', () => {
     ]);
   });
 
-  test('is one for a party and its declared affiliates', async () => {
+  test('is shared by a party and its declared affiliates', async () => {
     await commons.tell<PartyEvent>(partyStream(museum), {
       type: 'AffiliateDeclared',
       data: { party: museum, affiliate: annex },
@@ -133,7 +133,7 @@ describe('a quota', () => {
     expect((await refusal(takes('1', 'annex'))).name).toBe('DeniedByProtocol');
   });
 
-  test('is not given anew by striking off an affiliate that has used it up', async () => {
+  test('is not reset by removing an affiliate that has used it up', async () => {
     const tells = (type: 'AffiliateDeclared' | 'AffiliateStruckOff') =>
       commons.tell<PartyEvent>(partyStream(museum), { type, data: { party: museum, affiliate: annex } });
     await tells('AffiliateDeclared');
@@ -165,7 +165,7 @@ describe('a quota', () => {
     await takes('10');
   });
 
-  test('does not begin anew with a new text, be it under another name', async () => {
+  test('is not reset by a new text, even under another name', async () => {
     await commons.enact('silk-stays', quota());
     await takes('9');
     await commons.enact('silk-stays', { ...quota('12'), id: 'less-silk' });
@@ -173,7 +173,7 @@ describe('a quota', () => {
     await takes('3');
   });
 
-  test('binds on while a guardian has suspended its clause: nothing gets out by that', async () => {
+  test('still applies while a guardian has suspended its clause', async () => {
     await commons.enact('silk-stays', quota());
     await takes('6');
     await commons.tell<CharterEvent>(CHARTER_STREAM, {
@@ -191,7 +191,7 @@ describe('a quota', () => {
     await takes('4');
   });
 
-  test('lets what was taken within it pass on to whom may have it, and to nobody else', async () => {
+  test('lets material taken under it pass on only to parties that may have it', async () => {
     const guild = await commons.party('guild', 'external');
     await commons.enact(
       'silk-stays',
@@ -208,7 +208,7 @@ describe('a quota', () => {
 });
 
 describe('an account', () => {
-  test('has a reservation, settled with the time at which the lot was taken over', async () => {
+  test('records a reservation, settled at the time the lot was accepted', async () => {
     await commons.enact('silk-stays', quota());
     await takes('4');
     expect(
@@ -225,7 +225,7 @@ describe('an account', () => {
     ]);
   });
 
-  test('gives back what was reserved and never taken over', async () => {
+  test('releases an amount that was reserved but never accepted', async () => {
     await commons.enact('silk-stays', quota());
     const { lot, transfer } = await offered(await lotOf('10'));
     const reserves = {
@@ -243,7 +243,7 @@ describe('an account', () => {
     expect((await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('DeniedByProtocol');
   });
 
-  test('has nothing of what is only tried out', async () => {
+  test('is unchanged by a dry run', async () => {
     await commons.enact('silk-stays', quota());
     const command = Object.assign(new AcceptOffer(), await offered(await lotOf('10')));
     const { events, rejection } = await commons.executor.rehearse({
@@ -255,7 +255,7 @@ describe('an account', () => {
     expect(commons.events('TakingReserved')).toEqual([]);
   });
 
-  test('is left alone by who may take what it likes', async () => {
+  test('is not used for a party that is excepted from the clause', async () => {
     await commons.enact(
       'silk-stays',
       silkStays({ exceptions: [museum], quotas: [{ party: museum, quantity: kg('1'), window: MONTH }] }),
@@ -265,7 +265,7 @@ describe('an account', () => {
   });
 });
 
-describe('whatever is tried at once, at two services', () => {
+describe('with concurrent commands on two services', () => {
   const AMOUNTS = ['1', '2.5', '4', '6'];
   const QUOTA = 10_000;
   const act = fc.oneof(

@@ -57,7 +57,7 @@ const reports = (by = 'carts-agent', party = carts) =>
   });
 const due = (name = 'mo') => dutiesShown(commons.tables(accounts), commons.viewer(name), 10);
 
-test('who owes a report finds it, however many others are due before it', async () => {
+test('a party finds its due report, however many others are due earlier', async () => {
   await enacts(weekly());
   await hands(await commons.lot(), idOf('mo'), 'mo');
   await passes({ days: 1 });
@@ -65,7 +65,7 @@ test('who owes a report finds it, however many others are due before it', async 
   expect(dutiesShown(commons.tables(accounts), commons.viewer('carts-agent'), 1)).toMatchObject([{ party: carts }]);
 });
 
-describe('who gets a material that a clause wants reported', () => {
+describe('a party that receives a material under a reporting clause', () => {
   test('owes a report by its deadline, and the next one after it', async () => {
     await enacts(weekly());
     await hands(await commons.lot(), carts, 'carts-agent');
@@ -80,7 +80,7 @@ describe('who gets a material that a clause wants reported', () => {
     ]);
   });
 
-  test('is on record when it does not come, and gets no more where the clause says so, until it has', async () => {
+  test('is recorded as overdue if it misses a report, and gets no more until it reports if the clause says so', async () => {
     await enacts(weekly({ closes: true }));
     const [lot, next] = [await commons.lot(), await commons.lot()];
     await hands(lot, carts, 'carts-agent');
@@ -98,14 +98,14 @@ describe('who gets a material that a clause wants reported', () => {
     expect(reportsShown(commons.tables(accounts), commons.viewer('mo'), {}).rows).toMatchObject([{ late: true }]);
   });
 
-  test('is left alone otherwise: without a consequence it is a matter of record', async () => {
+  test('is only recorded as overdue if the clause sets no consequence', async () => {
     await enacts(weekly());
     await hands(await commons.lot(), carts, 'carts-agent');
     await passes({ days: 7 });
     await hands(await commons.lot(), carts, 'carts-agent');
   });
 
-  test('owes a report on what it has passed on within the time, and none when it has had nothing since the last one', async () => {
+  test('must report material it passed on during the period, but not if it has held none since its last report', async () => {
     await enacts(weekly());
     const lot = await commons.lot();
     await hands(lot, carts, 'carts-agent');
@@ -123,7 +123,7 @@ describe('who gets a material that a clause wants reported', () => {
   });
 });
 
-test('who has it when the clause comes into force reports, but for the community and whom it excepts', async () => {
+test('anybody holding the material when the clause comes into force must report, except the community and excepted parties', async () => {
   const mo = idOf('mo');
   const works = await commons.party('works', 'facility');
   for (const custodian of [COMMUNITY, mo, carts, carts, works]) await commons.lot({ custodian });
@@ -145,7 +145,7 @@ test('who has it when the clause comes into force reports, but for the community
   expect([due(), commons.events('ReportMissed')]).toEqual([[], []]);
 });
 
-test('a new text that takes the clause over word for word forgives no report that was missed; another clause asks anew', async () => {
+test('a new text with the identical clause does not forgive a missed report, but a different clause starts afresh', async () => {
   const closing = weekly({ closes: true });
   await enacts(closing);
   const [lot, next] = [await commons.lot(), await commons.lot()];
@@ -160,7 +160,7 @@ test('a new text that takes the clause over word for word forgives no report tha
   await hands(next, carts, 'carts-agent');
 });
 
-test('a clause that asks for reports more often is not broken when it comes into force: its time runs from then on', async () => {
+test('a clause with a shorter reporting interval counts from when it comes into force', async () => {
   await enacts(weekly({ closes: true }));
   await hands(await commons.lot(), carts, 'carts-agent');
   await passes({ days: 5 });
@@ -172,7 +172,7 @@ test('a clause that asks for reports more often is not broken when it comes into
   expect(due()).toMatchObject([owes(carts, day(8), true)]);
 });
 
-test('nobody reports for another one', async () => {
+test('nobody can report for another party', async () => {
   await enacts(weekly());
   await hands(await commons.lot(), carts, 'carts-agent');
   expect((await refusal(reports('mo'))).name).toBe('NotTheParty');

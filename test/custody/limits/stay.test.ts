@@ -46,8 +46,8 @@ const judged = () => commons.events('StayJudged').map(({ data }) => data);
 const overdue = (name = 'kaito') =>
   overdueLots(commons.tables(materialCustody), commons.viewer(name), 10).map(({ key }) => key);
 
-describe('a lot that stays with somebody for as long as a clause allows', () => {
-  test('is overdue to the instant, on record with the clause, and on the list of those that should have left', async () => {
+describe('a lot held until a clause’s time limit', () => {
+  test('becomes overdue at that instant, is recorded with the clause, and is listed as overdue', async () => {
     await enacts(moving());
     const lot = await commons.lot();
     await hands(lot, carts, 'carts-agent');
@@ -74,7 +74,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     expect([overdue(), overdue('carts-agent'), overdue('mo')]).toEqual([[lot], [lot], [lot]]);
   });
 
-  test('closes the material to its holder until it is handed over; what others may have stays open to them', async () => {
+  test('blocks its holder from getting more of the material until it is handed over, without affecting others', async () => {
     await enacts(moving());
     const [lot, next] = [await commons.lot(), await commons.lot()];
     await hands(lot, carts, 'carts-agent');
@@ -95,7 +95,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     await hands(lot, carts, 'carts-agent');
   });
 
-  test('closes the material to its holder until the last one is handed over', async () => {
+  test('blocks its holder from getting more of the material until the last overdue lot is handed over', async () => {
     await enacts(moving());
     const [lot, other, next] = [await commons.lot(), await commons.lot(), await commons.lot()];
     for (const one of [lot, other]) await hands(one, carts, 'carts-agent');
@@ -110,7 +110,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     await hands(next, carts, 'carts-agent');
   });
 
-  test('keeps the material closed through a merge and a split, even before the new lots are judged', async () => {
+  test('keeps the holder blocked through a merge and a split, even before the new lots are checked', async () => {
     await enacts(moving());
     const old = await commons.lot({ custodian: carts });
     await passes({ days: 6 });
@@ -127,7 +127,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     await takeMore();
   });
 
-  test('is found by who has it, however many others are overdue before it', async () => {
+  test('is listed for its holder, however many other lots are overdue before it', async () => {
     await enacts(moving());
     for (let n = 0; n < 6; n += 1) await commons.lot();
     const lot = await commons.lot();
@@ -139,7 +139,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     expect([found('carts-agent'), found('kaito', [carts])]).toEqual([[lot], [lot]]);
   });
 
-  test('is a matter of record alone where the community itself has it', async () => {
+  test('is only recorded, with no block, if the community itself holds it', async () => {
     await enacts(moving());
     const lot = await commons.lot();
     await passes({ days: 10 });
@@ -147,7 +147,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
     await commons.lot();
   });
 
-  test('may stay with whom the clause excepts', async () => {
+  test('may stay with a holder that the clause excepts', async () => {
     await enacts(moving({ exceptions: [carts] }));
     const lot = await commons.lot();
     await hands(lot, carts, 'carts-agent');
@@ -157,7 +157,7 @@ describe('a lot that stays with somebody for as long as a clause allows', () => 
 });
 
 describe('a new text', () => {
-  test('gives what is there already its whole time, and what it takes over from the old text none anew', async () => {
+  test('gives existing lots the full time limit, but does not restart it for an unchanged clause', async () => {
     const lot = await commons.lot();
     await passes({ days: 50 });
     await enacts(moving());
@@ -167,7 +167,7 @@ describe('a new text', () => {
     expect(overdue()).toEqual([lot]);
   });
 
-  test('that allows less is asked as soon as its own time is over; one that allows more lets it stay', async () => {
+  test('with a shorter limit is checked when that limit ends, and one with a longer limit lets the lot stay', async () => {
     const lot = await commons.lot();
     await enacts(moving());
     await enacts(moving({ longest: { days: 2 } }));
@@ -178,7 +178,7 @@ describe('a new text', () => {
     expect(overdue()).toEqual([lot]);
   });
 
-  test('judges anew what was overdue before it', async () => {
+  test('reassesses lots that were already overdue', async () => {
     await enacts(moving());
     const [lot, next] = [await commons.lot(), await commons.lot()];
     await hands(lot, carts, 'carts-agent');
@@ -192,7 +192,7 @@ describe('a new text', () => {
     given(judgingStays, ...commons.events()).thenOwed();
   });
 
-  test('that says nothing of it any more lets it stay', async () => {
+  test('that drops the limit lets the lot stay', async () => {
     await enacts(moving());
     const lot = await commons.lot();
     await enacts();
@@ -202,7 +202,7 @@ describe('a new text', () => {
   });
 });
 
-test('while a guardian has suspended the clause nothing falls due by it; after that it does', async () => {
+test('no lot becomes overdue while a guardian has suspended the clause, only afterwards', async () => {
   await enacts(moving());
   const lot = await commons.lot();
   await passes({ days: 9 });
@@ -224,7 +224,7 @@ test('while a guardian has suspended the clause nothing falls due by it; after t
   expect(overdue()).toEqual([lot]);
 });
 
-test('a preview tells which lots would have stayed too long, over or not', async () => {
+test('a preview shows which lots would have stayed too long, whether or not they have since left', async () => {
   const [kept, passed, quick] = [await commons.lot(), await commons.lot(), await commons.lot()];
   await hands(quick, mo, 'mo');
   await passes({ days: 11 });

@@ -11,7 +11,7 @@ beforeEach(async () => {
 });
 
 describe('the catalogue', () => {
-  test('names a material once', async () => {
+  test('lists each material once', async () => {
     const again = commons.does('kaito', RegisterMaterial, { material: 'biosilk', name: 'Another', productClass: 'x' });
     expect((await refusal(again)).name).toBe('MaterialAlreadyRegistered');
   });
@@ -24,7 +24,7 @@ describe('the catalogue', () => {
     expect((await refusal(commons.does('kaito', RegisterMaterial, both))).name).toBe('NotClassified');
   });
 
-  test('is kept by keepers and stewards', async () => {
+  test('is maintained by keepers and stewards', async () => {
     await commons.member('zara');
     await commons.member('iva', 'steward');
     const oil = { material: 'waste-oil', name: 'Waste oil', wasteCode: '130205*' };
@@ -39,7 +39,7 @@ describe('the catalogue', () => {
 });
 
 describe('intake', () => {
-  test('records what, how much, whose, in whose hands, where and where from', async () => {
+  test('records the material, amount, owner, holder, place and source', async () => {
     const lot = await commons.lot({ quantity: { amount: '12.50', unit: 'KGM' }, ticket: 'W-17', location: 'Quay 4' });
     const [registered] = commons.events('LotRegistered');
     expect(registered).toMatchObject({ stream: lotStream(lot), actor: idOf('kaito') });
@@ -57,14 +57,14 @@ describe('intake', () => {
     });
   });
 
-  test('is by a keeper for anybody of the community', async () => {
+  test('can be recorded by a keeper for anybody in the community', async () => {
     const zara = await commons.member('zara');
     const works = await commons.party('works', 'facility');
     await commons.lot({ custodian: zara, owner: zara });
     await commons.lot({ custodian: works });
   });
 
-  test('is by the custodian’s own people for themselves, and for nobody else', async () => {
+  test('can be recorded by a custodian’s own people, but only for that custodian', async () => {
     const zara = await commons.member('zara');
     const mo = await commons.member('mo');
     const works = await commons.party('works', 'facility');
@@ -75,7 +75,7 @@ describe('intake', () => {
     expect((await refusal(commons.lot({ custodian: works }, 'zara'))).name).toBe('MayNotTakeIn');
   });
 
-  test('is not by outsiders, not even into their own hands', async () => {
+  test('cannot be recorded by outsiders, even for themselves', async () => {
     const meridian = await commons.party('meridian', 'external');
     const carts = await commons.party('carts', 'carrier');
     expect((await refusal(commons.lot({ custodian: meridian, owner: meridian }, 'meridian-agent'))).name).toBe(
@@ -84,7 +84,7 @@ describe('intake', () => {
     expect((await refusal(commons.lot({ custodian: carts }, 'carts-agent'))).name).toBe('MayNotTakeIn');
   });
 
-  test('cannot write into the books what a protocol lets nobody acquire', async () => {
+  test('cannot register a holding that a protocol forbids', async () => {
     const meridian = await commons.party('meridian', 'external');
     await commons.enact('silk-protocol', silkStays());
     for (const hands of [{ owner: meridian }, { custodian: meridian }]) {
@@ -98,24 +98,24 @@ describe('intake', () => {
     await commons.lot({ material: 'pet-flakes', custodian: meridian });
   });
 
-  test('is of a material of the catalogue, in hands that can hold it', async () => {
+  test('needs a catalogued material and a custodian who can hold it', async () => {
     expect((await refusal(commons.lot({ material: 'unobtainium' }))).name).toBe('NotInTheCatalogue');
     expect((await refusal(commons.lot({ owner: idOf('nobody') }))).name).toBe('CannotHold');
     expect((await refusal(commons.lot({ custodian: idOf('nobody') }))).name).toBe('CannotHold');
   });
 
-  test('is of something', async () => {
+  test('needs an amount above zero', async () => {
     expect((await refusal(commons.lot({ quantity: { amount: '0.000', unit: 'KGM' } }))).name).toBe('NothingThere');
   });
 
-  test('weighs mass, counts pieces, and says so where it estimates', async () => {
+  test('is weighed for mass, counted for pieces, and marked if estimated', async () => {
     expect((await refusal(commons.lot({ quantity: { amount: '3', unit: 'H87' } }))).name).toBe('MethodDoesNotFit');
     expect((await refusal(commons.lot({ method: 'counted' }))).name).toBe('MethodDoesNotFit');
     await commons.lot({ quantity: { amount: '3', unit: 'H87' }, method: 'counted' });
     await commons.lot({ quantity: { amount: '3.25', unit: 'MTQ' }, method: 'estimated' });
   });
 
-  test('in a party’s name is about that party', async () => {
+  test('in a party’s name must concern that party', async () => {
     const works = await commons.party('works', 'facility');
     await commons.party('mill', 'facility');
     const whole = {

@@ -19,7 +19,7 @@ const found = (name: string, asked: LotsAsked & { readonly after?: string; reado
 const keys = (...of: Parameters<typeof found>): string[] => found(...of).rows.map(({ key }) => key);
 
 describe('lots are found', () => {
-  test('by their number as it is on labels, by the whole id, and by words of material, source and place', async () => {
+  test('by label number, by full id, and by words from the material, source or place', async () => {
     const silk = await commons.lot({ provenance: 'Storm wrack', location: 'East yard' });
     const flakes = await commons.lot({ material: 'pet-flakes', provenance: 'The repair cafés' });
     const [first, second] = [silk.slice(0, 4), silk.slice(4, 8)];
@@ -37,7 +37,7 @@ describe('lots are found', () => {
     expect(keys('zara', { search: 'nowhere' })).toEqual([]);
   });
 
-  test('by their material’s name or waste code, which another material with a similar code does not share', async () => {
+  test('by their material’s name or waste code, without matching a similar code', async () => {
     await commons.does('kaito', RegisterMaterial, { material: 'glass', name: 'Altglas, grün', wasteCode: '150107' });
     await commons.does('kaito', RegisterMaterial, { material: 'glass-wool', name: 'Dämmwolle', wasteCode: '170603*' });
     const bottles = await commons.lot({ material: 'glass', location: 'Nordhalle' });
@@ -48,7 +48,7 @@ describe('lots are found', () => {
     expect(keys('zara', { search: '15 01 01' })).toEqual([]);
   });
 
-  test('by all parts of a filter at once, the last that came in first, and added up over all pages', async () => {
+  test('by all filters combined, newest first, with totals across all pages', async () => {
     const stored: string[] = [];
     for (let n = 0; n < 5; n += 1)
       stored.push(await commons.lot({ custodian: idOf('mo'), provenance: n === 2 ? 'Elsewhere' : 'Quay 4' }));
@@ -65,7 +65,7 @@ describe('lots are found', () => {
     });
   });
 
-  test('by others than members among what they own, hold or are offered, each once', async () => {
+  test('by non-members only among lots they own, hold or are offered, each listed once', async () => {
     const owned = await commons.lot({ owner: idOf('meridian'), custodian: idOf('meridian') });
     const offered = await commons.lot({ material: 'pet-flakes' });
     await commons.lot();
@@ -87,7 +87,7 @@ describe('lots are found', () => {
 describe('the chain of custody', () => {
   const chain = (lot: string, name: string) => chainOf(commons.tables(materialCustody), commons.viewer(name), lot);
 
-  test('has the intake and every handover, with who signed; no offer that came to nothing', async () => {
+  test('lists the intake and every handover with who signed, but no unaccepted offers', async () => {
     const lot = await commons.lot();
     const declined = await commons.makes('kaito', OfferCustody, { lot, to: idOf('mo'), passes: 'custody' });
     await commons.does('mo', DeclineOffer, { lot, transfer: declined });
@@ -125,7 +125,7 @@ describe('the chain of custody', () => {
     ]);
   });
 
-  test('shows others than members the links that they are an end of', async () => {
+  test('shows non-members only the handovers they took part in', async () => {
     const lot = await commons.lot();
     for (const [from, to] of [
       ['kaito', 'meridian'],
@@ -143,7 +143,7 @@ describe('the chain of custody', () => {
     ]);
   });
 
-  test('has an owner who gives a lot up', async () => {
+  test('includes an owner giving up a lot', async () => {
     const lot = await commons.lot({ owner: idOf('zara') });
     await commons.does('zara', GiveUpOwnership, { lot });
     expect(chain(lot, 'mo').at(-1)).toMatchObject({
@@ -156,7 +156,7 @@ describe('the chain of custody', () => {
   });
 });
 
-test('a label tells everybody whose a lot is and who answers for it', async () => {
+test('a label tells anybody who owns a lot and who is responsible for it', async () => {
   const lot = await commons.lot({ owner: idOf('zara'), custodian: idOf('works') });
   expect(lotTold(commons.tables(materialCustody), lot)).toEqual({ owner: idOf('zara'), custodian: idOf('works') });
   expect(lotTold(commons.tables(materialCustody), idOf('no lot'))).toBeUndefined();

@@ -66,7 +66,7 @@ describe('a lot', () => {
     lot = await commons.lot({ owner: idOf('zara'), custodian: COMMUNITY, instrument: 'Scale 3', ticket: 'T-17' });
   });
 
-  test('is shown with what it is, how that was found, whose it is, who answers for it, and where it is', () => {
+  test('is shown with its contents, how they were measured, its owner, its custodian and its place', () => {
     expect(built(commons).tables().lot.get(lot)).toEqual({
       key: lot,
       number: lot.slice(0, 8),
@@ -96,7 +96,7 @@ describe('a lot', () => {
     });
   });
 
-  test('was where it was, in whose hands it was, as of any past moment', async () => {
+  test('shows its place and holder as of any past moment', async () => {
     const heads = [commons.log.head().position];
     const mark = (): number => heads.push(commons.log.head().position);
     const transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
@@ -133,7 +133,7 @@ describe('a lot', () => {
     ]);
   });
 
-  test('is shown to members and auditors; to others while they own it, hold it or are offered it', async () => {
+  test('is shown to members and auditors, and to others while they own it, hold it or are offered it', async () => {
     const sees = (name: string): boolean =>
       lotById(commons.tables(materialCustody), commons.viewer(name), lot) !== undefined;
     const who = (): string[] =>
@@ -153,7 +153,7 @@ describe('a lot', () => {
     expect(lotById(commons.tables(materialCustody), commons.viewer('zara'), idOf('no lot'))).toBeUndefined();
   });
 
-  test('leaves its transfers and requests to be seen by members and by their ends, and by nobody else', async () => {
+  test('shows its transfers and requests only to members and the parties involved', async () => {
     const request = await commons.makes('meridian-agent', RequestMaterial, {
       party: idOf('meridian'),
       lot,
@@ -257,7 +257,7 @@ describe('lists of a full store', () => {
   ];
 
   test.each([1, 4, 7, 500])(
-    'by holder, owner and material in any combination: each lot once, in the order of intake, %i at a time',
+    'filter by holder, owner and material in any combination: each lot once, in intake order, %i at a time',
     (limit) => {
       for (const filter of filters) {
         expect(all((after) => lots(tables, commons.viewer('zara'), { ...filter, after, limit }))).toEqual(
@@ -267,14 +267,14 @@ describe('lists of a full store', () => {
     },
   );
 
-  test('by one of them are in full pages', () => {
+  test('with a single filter come in full pages', () => {
     for (const filter of filters.slice(0, 4)) {
       const page = lots(tables, commons.viewer('zara'), { ...filter, limit: 9 });
       expect([page.rows.length, page.next === undefined]).toEqual([9, false]);
     }
   });
 
-  test('are those of the past as of any past moment, and so are the totals', () => {
+  test('can be read as of any past moment, and so can the totals', () => {
     const intake = commons.events('LotRegistered').map(({ position }) => position);
     for (const upTo of [0, 1, 13, 59]) {
       const then = view.tables((intake[upTo] as number) - 1);
@@ -289,7 +289,7 @@ describe('lists of a full store', () => {
     }
   });
 
-  test('show who is no member what it holds or owns, whatever it asks for', () => {
+  test('show a non-member only what they hold or own, whatever the filter', () => {
     const agent = commons.viewer('works-agent');
     expect(all((after) => lots(tables, agent, { after, limit: 5 }))).toEqual(wanted({ custodian: idOf('works') }));
     expect(all((after) => lots(tables, agent, { owner: COMMUNITY, after, limit: 5 }))).toEqual(
@@ -326,7 +326,7 @@ describe('totals', () => {
     return balances(built(commons).tables(), commons.viewer('zara'));
   }
 
-  test('are exact, in kilograms, whatever unit of mass was weighed in', async () => {
+  test('are exact, in kilograms, whatever unit was used for weighing', async () => {
     const { balanced, unbalanced } = await stock(
       ['0.1', 'KGM'],
       ['0.2', 'KGM'],
@@ -342,7 +342,7 @@ describe('totals', () => {
     expect(unbalanced).toEqual([]);
   });
 
-  test('list what has no mass apart, by dimension, in litres and pieces: nothing is converted by assumption', async () => {
+  test('list litres and pieces separately, and never guess a conversion to mass', async () => {
     const { balanced, unbalanced } = await stock(
       ['5', 'LTR'],
       ['0.25', 'MTQ'],
@@ -358,16 +358,16 @@ describe('totals', () => {
     ]);
   });
 
-  test('of an empty store are none', async () => {
+  test('of an empty store are empty', async () => {
     expect(await stock()).toEqual({ balanced: [], unbalanced: [] });
   });
 });
 
-describe('whatever happens', () => {
+describe('for any history', () => {
   const quantities = (sums: Balances) =>
     [...sums.balanced, ...sums.unbalanced].map(({ material, quantity, lots: n }) => ({ material, quantity, lots: n }));
 
-  test('the view says what a simple model says, at every moment; nothing appears or disappears but by intake', async () => {
+  test('the view matches a simple model at every moment, and only intake changes the total', async () => {
     await fc.assert(
       fc.asyncProperty(History.acts, async (acts) => {
         const history = await History.play(acts);

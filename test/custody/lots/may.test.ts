@@ -40,7 +40,7 @@ const who = (act: keyof LotMay): string[] =>
   ['zara', 'kaito', 'works-agent', 'meridian-agent', 'aurelia-agent'].filter((name) => may(name)[act].may);
 
 describe('a lot that nobody has offered', () => {
-  test('is offered by who acts for its holder, and its ownership by who acts for the owner as well', async () => {
+  test('can be offered by somebody acting for its holder, and its ownership only if they also act for the owner', async () => {
     expect(who('offer')).toEqual(['kaito']);
     expect(may('kaito').offer).toEqual({ may: true, as: COMMUNITY, owned: true });
     expect(may('zara').offer).toEqual({ may: false, why: 'NotTheCustodian' });
@@ -48,7 +48,7 @@ describe('a lot that nobody has offered', () => {
     expect(may('works-agent', lent).offer).toEqual({ may: true, as: idOf('works'), owned: false });
   });
 
-  test('is asked for in the name of parties that the person is appointed to ask for', async () => {
+  test('can be requested for any party that the person is appointed to make requests for', async () => {
     expect(who('ask')).toEqual(['works-agent', 'meridian-agent']);
     expect(may('meridian-agent').ask).toEqual({ may: true, as: [idOf('meridian')] });
     expect(may('aurelia-agent').ask).toEqual({ may: false, why: 'MayNotRequest' });
@@ -56,13 +56,13 @@ describe('a lot that nobody has offered', () => {
     expect(may('works-agent', theirs).ask).toEqual({ may: false, why: 'HeldAlready' });
   });
 
-  test('is asked for once at a time, and whoever holds it replies', async () => {
+  test('has one open request per party at a time, which its holder answers', async () => {
     await commons.does('meridian-agent', RequestMaterial, { party: idOf('meridian'), lot, purpose: 'Samples' });
     expect(may('meridian-agent').ask).toEqual({ may: false, why: 'AskedAlready' });
     expect(who('reply')).toEqual(['kaito']);
   });
 
-  test('is asked for no more when whoever asked takes that back, which an offer prevents', async () => {
+  test('can have its request withdrawn by the requester, unless an offer answers it', async () => {
     const request = await commons.makes('meridian-agent', RequestMaterial, {
       party: idOf('meridian'),
       lot,
@@ -79,12 +79,12 @@ describe('a lot that nobody has offered', () => {
     expect(takesBack('meridian-agent')).toEqual({ may: false, why: 'RequestBeingAnswered' });
   });
 
-  test('has nothing to answer, to take back or to confirm', () => {
+  test('has no offer to answer, withdraw or confirm', () => {
     const { answer, withdraw, confirm } = may('kaito');
     expect([answer, withdraw, confirm]).toEqual([1, 2, 3].map(() => ({ may: false, why: 'NoSuchOffer' })));
   });
 
-  test('does not exist where there is none', () => {
+  test('an unknown lot is not found', () => {
     expect(may('kaito', idOf('no lot'))).toBeUndefined();
   });
 });
@@ -95,7 +95,7 @@ describe('a lot on offer', () => {
     transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
   });
 
-  test('is answered by who acts for the receiver, and taken back by who acts for the holder', () => {
+  test('is answered by somebody acting for the receiver, and withdrawn by somebody acting for the holder', () => {
     expect([who('answer'), who('withdraw'), who('offer')]).toEqual([['kaito', 'works-agent'], ['kaito'], []]);
     expect(may('works-agent').answer).toEqual({ may: true, as: idOf('works'), missing: [] });
     expect([may('kaito').offer, may('works-agent').ask]).toEqual(
@@ -107,7 +107,7 @@ describe('a lot on offer', () => {
     expect(may('ama').confirm).toEqual({ may: false, why: 'MayNotConfirm' });
   });
 
-  test('waits for another keeper where a clause asks for one: neither who offered it nor who accepts', async () => {
+  test('waits for another keeper, not the one who offers or accepts, if a clause requires it', async () => {
     await commons.enact('second-hands', SECOND);
     expect(may('works-agent').answer).toMatchObject({ missing: ['keeper'] });
     const confirms = () =>
@@ -132,7 +132,7 @@ describe('a lot on offer', () => {
     expect(may('works-agent').offer.may).toBe(true);
   });
 
-  test('says what the deciders say: who may accept is not refused for who they are', async () => {
+  test('agrees with the deciders: a person shown as able to accept is not refused for lack of authority', async () => {
     for (const name of ['zara', 'works-agent']) {
       const refused = await commons.does(name, AcceptOffer, { lot, transfer }).then(
         () => undefined,
@@ -144,7 +144,7 @@ describe('a lot on offer', () => {
   });
 });
 
-test('rules keep a material from parties outside, but from none that may have so much of it', async () => {
+test('rules keep a material from outside parties, except those with a quota for it', async () => {
   await commons.party('carts', 'carrier');
   await commons.party('deepwell', 'external');
   const closed = (material: string) =>

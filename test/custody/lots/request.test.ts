@@ -43,7 +43,7 @@ describe('before a protocol forbids it', () => {
     });
   });
 
-  test('a request whose offer came to nothing waits on', async () => {
+  test('a request stays open if its offer falls through', async () => {
     const request = await ask();
     const transfer = await offer(request);
     await commons.does('meridian-agent', DeclineOffer, { lot, transfer });
@@ -51,7 +51,7 @@ describe('before a protocol forbids it', () => {
     await offer(request);
   });
 
-  test('only who is appointed for requests asks, within the term', async () => {
+  test('only a representative appointed for requests can ask, within their term', async () => {
     expect((await refusal(ask('zara'))).name).toBe('MayNotRequest');
     expect((await refusal(ask('zara', { party: idOf('zara') }))).name).toBe('MayNotRequest');
     expect((await refusal(ask('kaito', { party: COMMUNITY }))).name).toBe('MayNotRequest');
@@ -66,19 +66,19 @@ describe('before a protocol forbids it', () => {
     expect((await refusal(ask())).name).toBe('MayNotRequest');
   });
 
-  test('a member who represents a party asks for it', async () => {
+  test('a member who represents a party can ask on its behalf', async () => {
     await commons.appoint('zara', 'meridian');
     await ask('zara');
   });
 
-  test('what is asked for is on the books, and with others', async () => {
+  test('the requested lot must be registered and held by somebody else', async () => {
     expect((await refusal(ask('meridian-agent', { lot: idOf('no lot') }))).name).toBe('NoSuchLot');
     const transfer = await offer(await ask());
     await commons.does('meridian-agent', AcceptOffer, { lot, transfer });
     expect((await refusal(ask())).name).toBe('HeldAlready');
   });
 
-  test('an offer answers only the request of who gets the lot, for this lot, and once', async () => {
+  test('an offer can answer only its receiver’s request for the same lot, and only once', async () => {
     const request = await ask();
     const aurelia = await commons.party('aurelia', 'external');
     expect((await refusal(offer(idOf('no request')))).name).toBe('NoSuchRequest');
@@ -96,7 +96,7 @@ describe('before a protocol forbids it', () => {
     expect((await refusal(offer(request))).name).toBe('RequestSettled');
   });
 
-  test('the holder declines, the party withdraws; a settled request waits for nothing', async () => {
+  test('the holder can decline and the party can withdraw, which settles the request', async () => {
     const declined = await ask();
     expect((await refusal(commons.does('zara', DeclineRequest, { request: declined }))).name).toBe('NotTheCustodian');
     await commons.does('kaito', DeclineRequest, { request: declined });
@@ -114,7 +114,7 @@ describe('before a protocol forbids it', () => {
     );
   });
 
-  test('while an offer that answers it is open, the offer is answered', async () => {
+  test('while an offer answers the request, the parties must respond to the offer instead', async () => {
     const request = await ask();
     await offer(request);
     expect((await refusal(commons.does('kaito', DeclineRequest, { request }))).name).toBe('RequestBeingAnswered');
@@ -135,7 +135,7 @@ describe('before a protocol forbids it', () => {
 });
 
 describe('once a protocol forbids it', () => {
-  test('asking is refused with the clauses that decided, in words, and recorded as an attempt of the party', async () => {
+  test('a request is refused with the deciding clauses in words, and recorded as the party’s attempt', async () => {
     await commons.enact('silk-protocol', silkStays());
     await commons.enact('nothing-out', silkStays({ id: 'all', materials: 'all' }));
     const refused = await refusal(
@@ -189,7 +189,7 @@ describe('once a protocol forbids it', () => {
     expect(commons.events('MaterialRequested')).toEqual([]);
   });
 
-  test('who is no representative attempts nothing: there is no record', async () => {
+  test('a request from somebody who is not a representative is not recorded as an attempt', async () => {
     await commons.enact('silk-protocol', silkStays());
     expect((await refusal(ask('zara'))).name).toBe('MayNotRequest');
     expect(commons.events('SiphonAttempted')).toEqual([]);
@@ -201,7 +201,7 @@ describe('once a protocol forbids it', () => {
     await ask();
   });
 
-  test('a request from before can be answered no more: the offer is the holder’s denied offer, with the request on record', async () => {
+  test('an earlier request can no longer be met: the holder’s offer is denied and recorded with the request', async () => {
     const request = await ask();
     await commons.enact('silk-protocol', silkStays());
     expect((await refusal(offer(request))).name).toBe('DeniedByProtocol');

@@ -37,13 +37,13 @@ describe('an accepted offer', () => {
     });
   });
 
-  test('of ownership and custody passes both; the place stays unless said', async () => {
+  test('of ownership and custody passes both, and the place stays unless a new one is given', async () => {
     const transfer = await offer(mo, { passes: whole });
     await commons.does('mo', AcceptOffer, { lot, transfer });
     expect(held()).toMatchObject({ owner: mo, custodian: mo, location: 'Common store' });
   });
 
-  test('by a facility, a carrier, an external party or the community is by who acts for it', async () => {
+  test('is accepted for a facility, carrier, external party or the community by somebody acting for it', async () => {
     for (const [name, kind] of [
       ['works', 'facility'],
       ['carts', 'carrier'],
@@ -63,14 +63,14 @@ describe('an accepted offer', () => {
     expect(held()).toMatchObject({ owner: COMMUNITY, custodian: COMMUNITY });
   });
 
-  test('is settled: it is neither accepted again, nor declined, nor withdrawn', async () => {
+  test('is settled, and cannot be accepted again, declined or withdrawn', async () => {
     const transfer = await offer(mo);
     await commons.does('mo', AcceptOffer, { lot, transfer });
     for (const command of [AcceptOffer, DeclineOffer, WithdrawOffer])
       expect((await refusal(commons.does('mo', command, { lot, transfer }))).name).toBe('NoSuchOffer');
   });
 
-  test('sent again is answered equal and done once', async () => {
+  test('is applied once if the acceptance is resent, with the same answer', async () => {
     const transfer = await offer(mo);
     const answers = await Promise.all(
       [1, 2, 3].map(() => commons.does('mo', AcceptOffer, { lot, transfer }, { key: 'mine' })),
@@ -80,15 +80,15 @@ describe('an accepted offer', () => {
   });
 });
 
-describe('who may offer', () => {
-  test('is the custodian for custody', async () => {
+describe('permission to offer', () => {
+  test('custody belongs to the custodian', async () => {
     expect((await refusal(offer(mo, {}, 'mo'))).name).toBe('NotTheCustodian');
     expect((await refusal(offer(mo, {}, 'kaito'))).name).toBe('NotTheCustodian');
     lot = await commons.lot();
     await offer(mo, {}, 'kaito');
   });
 
-  test('is who acts for both where ownership passes: else custody goes back to the owner first', async () => {
+  test('ownership requires acting for both owner and custodian; otherwise custody must return to the owner first', async () => {
     const works = await commons.party('works', 'facility');
     const lent = await offer(works);
     await commons.does('works-agent', AcceptOffer, { lot, transfer: lent });
@@ -101,7 +101,7 @@ describe('who may offer', () => {
     expect(held()).toMatchObject({ owner: mo, custodian: mo });
   });
 
-  test('is one person for both where it acts for both', async () => {
+  test('ownership can rest with one person who acts for both owner and custodian', async () => {
     const works = await commons.party('works', 'facility');
     await commons.appoint('kaito', 'works');
     lot = await commons.lot({ owner: COMMUNITY, custodian: works });
@@ -110,7 +110,7 @@ describe('who may offer', () => {
     expect(held()).toMatchObject({ owner: mo, custodian: mo });
   });
 
-  test('is a representative in scope and term only', async () => {
+  test('extends to a representative only within their scope and term', async () => {
     const works = await commons.party('works', 'facility', ['requests']);
     lot = await commons.lot({ custodian: works });
     expect((await refusal(offer(mo, {}, 'works-agent'))).name).toBe('NotTheCustodian');
@@ -121,7 +121,7 @@ describe('who may offer', () => {
     expect((await refusal(offer(mo, {}, 'works-agent'))).name).toBe('NotTheCustodian');
   });
 
-  test('acts in the name of a party in that party’s matters only', async () => {
+  test('in a party’s name covers only that party’s lots', async () => {
     await commons.party('works', 'facility');
     const sent = commons.does('zara', OfferCustody, { lot, to: mo, passes: 'custody' }, { onBehalfOf: idOf('works') });
     expect((await refusal(sent)).name).toBe('InAnotherName');
@@ -129,7 +129,7 @@ describe('who may offer', () => {
 });
 
 describe('an offer', () => {
-  test('is of a lot on the books, to somebody else who can hold it, one at a time', async () => {
+  test('needs a registered lot and another party that can hold it, and only one can be open at a time', async () => {
     const gone = lot;
     lot = idOf('no lot');
     expect((await refusal(offer(mo))).name).toBe('NoSuchLot');
@@ -140,7 +140,7 @@ describe('an offer', () => {
     expect((await refusal(offer(COMMUNITY))).details).toEqual({ transfer });
   });
 
-  test('is declined by its recipient, taken back by who holds the lot, and both leave the lot where it was', async () => {
+  test('can be declined by its recipient or withdrawn by the holder, and the lot stays where it was', async () => {
     const declined = await offer(mo);
     expect((await refusal(commons.does('zara', DeclineOffer, { lot, transfer: declined }))).name).toBe(
       'NotTheRecipient',
@@ -159,7 +159,7 @@ describe('an offer', () => {
     ]);
   });
 
-  test('ends before its deadline, which lies ahead and is kept in UTC', async () => {
+  test('must be settled before its deadline, which is in the future and stored in UTC', async () => {
     expect((await refusal(offer(mo, { expiresAt: MIDSUMMER }))).name).toBe('OfferEndsInThePast');
     const transfer = await offer(mo, { expiresAt: '2147-06-21T15:00:00+02:00' });
     expect(commons.tables(materialCustody).transfer.get(transfer)?.expiresAt).toBe('2147-06-21T13:00:00.000Z');
@@ -167,7 +167,7 @@ describe('an offer', () => {
     expect((await refusal(commons.does('mo', AcceptOffer, { lot, transfer }))).name).toBe('OfferExpired');
   });
 
-  test('lapses at its deadline, by the service alone, and the lot can be offered again', async () => {
+  test('is lapsed by the service at its deadline, and the lot can be offered again', async () => {
     const expiresAt = after(MIDSUMMER, { hours: 1 });
     const transfer = await offer(mo, { expiresAt });
     const made = commons.events('CustodyOffered');
@@ -182,7 +182,7 @@ describe('an offer', () => {
     await offer(mo);
   });
 
-  test('without a deadline owes nothing; a settled one no more', async () => {
+  test('schedules no lapse if it has no deadline or is already settled', async () => {
     const open = await offer(mo);
     given(lapsingOffers, ...commons.events('CustodyOffered')).thenOwed();
     await commons.does('mo', DeclineOffer, { lot, transfer: open });
@@ -198,7 +198,7 @@ describe('an offer', () => {
     expect((await refusal(commons.does('works-agent', AcceptOffer, { lot, transfer }))).name).toBe('NotTheRecipient');
   });
 
-  test('passes nothing that has moved since', () => {
+  test('cannot be accepted if the lot has moved since', () => {
     const ends = {
       lot,
       material: 'biosilk',
@@ -239,7 +239,7 @@ describe('an offer', () => {
 });
 
 describe('under a protocol', () => {
-  test('a member’s offer to an outsider is denied, and on record apart, with the outsider as intended receiver', async () => {
+  test('a member’s offer to an outsider is denied and recorded separately, with the outsider as intended receiver', async () => {
     const meridian = await commons.party('meridian', 'external');
     await commons.enact('silk-protocol', silkStays());
     const refused = await refusal(offer(meridian, { passes: whole }));
@@ -304,7 +304,7 @@ describe('under a protocol', () => {
     await commons.does('zara', WithdrawOffer, { lot, transfer });
   });
 
-  test('a refused acceptance sent again is refused alike and recorded once', async () => {
+  test('a resent refused acceptance gets the same refusal and is recorded once', async () => {
     const meridian = await commons.party('meridian', 'external');
     const transfer = await offer(meridian);
     await commons.enact('silk-protocol', silkStays());
@@ -314,7 +314,7 @@ describe('under a protocol', () => {
     expect(commons.events('SiphonAttempted')).toHaveLength(1);
   });
 
-  test('who may not act is told so, and leaves no record of an attempt', async () => {
+  test('a person without authority is told so, and no attempt is recorded', async () => {
     const meridian = await commons.party('meridian', 'external');
     const transfer = await offer(meridian);
     await commons.enact('silk-protocol', silkStays());
@@ -323,7 +323,7 @@ describe('under a protocol', () => {
     expect(commons.events().filter(({ stream }) => stream.startsWith('attempt-'))).toEqual([]);
   });
 
-  test('an exception by name lets a carrier carry', async () => {
+  test('a carrier excepted by name may carry the material', async () => {
     const carts = await commons.party('carts', 'carrier');
     const barges = await commons.party('barges', 'carrier');
     await commons.enact('silk-protocol', silkStays({ exceptions: [carts] }));
@@ -333,7 +333,7 @@ describe('under a protocol', () => {
     expect(held()).toMatchObject({ owner: zara, custodian: carts });
   });
 
-  test('an outsider’s holding from before may go back, and not on to another outsider', async () => {
+  test('an outsider’s earlier holding may come back, but not pass to another outsider', async () => {
     const meridian = await commons.party('meridian', 'external');
     const aurelia = await commons.party('aurelia', 'external');
     const lent = await offer(meridian);
@@ -345,7 +345,7 @@ describe('under a protocol', () => {
     expect(held()).toMatchObject({ owner: zara, custodian: zara });
   });
 
-  test('enacted between decision and append, no acceptance under the old charter takes effect', async () => {
+  test('enacted between decision and append, an acceptance decided under the old charter does not take effect', async () => {
     const meridian = await commons.party('meridian', 'external');
     const transfer = await offer(meridian);
     const accepting = refusal(commons.does('meridian-agent', AcceptOffer, { lot, transfer }));

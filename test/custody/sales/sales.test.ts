@@ -87,7 +87,7 @@ describe('a sale', () => {
     expect(lotRow()?.amount).toBe('50');
   });
 
-  test('cannot use the same rest of a quota as another one at the same moment', async () => {
+  test('cannot share the remainder of a quota with a simultaneous sale', async () => {
     await quotaOf(150);
     const other = await commons.lot({ quantity: kg(100) });
     const outcomes = await Promise.allSettled([record(), record({ lot: other }, 'lena')]);
@@ -133,7 +133,7 @@ describe('under a two-person clause', () => {
     expect(lotRow()?.custodian).toBe(COMMUNITY);
   });
 
-  test('a buyer that has got a representative meanwhile accepts for itself', async () => {
+  test('a buyer that has gained a representative meanwhile must accept for itself', async () => {
     await commons.appoint('dora', 'dealer');
     await confirms('lena');
     await commons.does('dora', AcceptOffer, { lot, transfer });
@@ -159,7 +159,7 @@ describe('under a two-person clause', () => {
 });
 
 describe('material that comes back', () => {
-  test('is taken over by the keeper, even once a protocol keeps it from outsiders', async () => {
+  test('is accepted by the keeper, even after a protocol keeps it from outsiders', async () => {
     await record();
     await commons.enact('rule', silkStays(), {
       kind: 'certified-keeper',
@@ -179,7 +179,7 @@ describe('material that comes back', () => {
   });
 });
 
-describe('whoever holds a lot', () => {
+describe('the holder of a lot', () => {
   test('can buy it, and has still held it since they first got it', async () => {
     await record({ passes: 'custody' });
     const heldFrom = lotRow()?.heldFrom;

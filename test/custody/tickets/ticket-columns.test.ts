@@ -112,11 +112,11 @@ test.each([
   ['a status that is always fine', `${HEAD};Ticket status`, '1;4.3.24;Ott;Reed;1500;Complete'],
   ['a weekday beside the date', 'Day;Date;Material;Net kg', 'Monday;4.3.24;Reed;1500'],
   ['headings on two lines', 'Date;Material;Gross;Tare\n;Name;kg;kg', '4.3.24;Reed;9000;7500'],
-])('nothing is asked about %s', async (_, head, line) => {
+])('the keeper is not asked about %s', async (_, head, line) => {
   expect((await read([head, line])).loads).toEqual(['Reed 1500 KGM']);
 });
 
-test('an answer for one column settles its rivals, and the rest is shown as left out', async () => {
+test('an answer for one column rules out the competing columns, and the rest are shown as left out', async () => {
   const { loads, columns } = await read(['Date;Qty;Unit;Price;Net', '4.3.24;300;kg;0.1;30'], { column: ['qty=net'] });
   expect(loads).toEqual(['300 KGM']);
   expect(columns?.columns.filter(({ meaning }) => meaning === '-')).toMatchObject([
@@ -186,7 +186,7 @@ describe('which lines count', () => {
     expect(loads).toEqual(['Reed 1 KGM']);
   });
 
-  test('is asked again if a value to skip cannot be told from the others', async () => {
+  test('is asked again if a value to skip cannot be told apart from the others', async () => {
     const { questions } = await read(file('1.3.24', '2.3.24'), { lines: ['Deal=(other)=take', 'Deal=2.3.24=skip'] });
     expect(questions).toMatchObject([{ unmatched: ['Deal=2.3.24=skip'] }]);
   });
@@ -212,7 +212,7 @@ test('a summary below the tickets is skipped', async () => {
   expect(await read(lines)).toMatchObject({ loads: ['Reed 5 KGM'], skipped: { sum: [4] } });
 });
 
-test('cells are read as programs write them', async () => {
+test('cells are read in the formats that programs write', async () => {
   const cells = [
     '45355;0.1',
     '45355.75;70.30000000000001',

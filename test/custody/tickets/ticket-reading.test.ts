@@ -52,7 +52,7 @@ test('times are local, summer time included, unless they have an offset', () => 
   expect(times).toEqual(['00:30', '01:30', '10:00', '13:00']);
 });
 
-test('day or month, a missing unit, and thousands or decimals are each asked once', async () => {
+test('an ambiguous date order, a missing unit and an ambiguous number format are each asked about once', async () => {
   const lines = ['Date;Net', '03/04/2024;4.500', '05/04/2024;7.100'];
   expect((await read(lines)).questions).toMatchObject([
     { about: 'dates', line: 2, readings: { 'day-first': '2024-04-03', 'month-first': '2024-03-04' } },
@@ -90,7 +90,7 @@ test('titles, sums, and outgoing, open and repeated tickets are listed by line',
   });
 });
 
-test('a cancellation takes its ticket along, and leaves the replacement', async () => {
+test('a cancellation removes its ticket and keeps the replacement', async () => {
   const lines = [
     'Ticket;Date;Net kg;Status',
     '1;4.3.24;90;',
@@ -104,7 +104,7 @@ test('a cancellation takes its ticket along, and leaves the replacement', async 
   expect((await read(lines)).amounts).toEqual(['60 KGM']);
 });
 
-test('a ticket number is the same however a spreadsheet formats it, and a placeholder is no number', async () => {
+test('a ticket number is the same however a spreadsheet formats it, and a placeholder is not a number', async () => {
   const lines = ['7204', '007204', '7 204', '7,204.00', 'n/a', 'n/a'].map((ticket) => `${ticket};4.3.24;5`);
   expect((await read(['Ticket;Date;Net kg', ...lines])).skipped).toEqual({ repeated: [3, 4, 5] });
 });

@@ -60,7 +60,7 @@ async function withMara(): Promise<{ commons: Commons; mara: string; lot: string
 }
 
 describe('when a holder leaves', () => {
-  test('the community has the lot in trust, and the owner is who it was; offers from and to the holder lapse', async () => {
+  test('the community holds the lot in trust, the owner is unchanged, and offers from and to the holder lapse', async () => {
     const { commons, mara, lot } = await withMara();
     const asked = await commons.lot();
     await commons.makes('mara', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
@@ -74,7 +74,7 @@ describe('when a holder leaves', () => {
     expect([...tables.transfer.scan()].map(({ state }) => state)).toEqual(['lapsed', 'lapsed']);
   });
 
-  test('the owner can take it home, unless a protocol keeps it in, or give it up', async () => {
+  test('the owner can give the lot up, or take it home unless a protocol keeps it in', async () => {
     const { commons, mara, lot } = await withMara();
     const kept = await commons.lot({ owner: mara, custodian: mara });
     await becomes(commons, 'mara', 'left');
@@ -101,7 +101,7 @@ describe('when a holder leaves', () => {
 });
 
 describe('when a holder is suspended', () => {
-  test('the lot waits, and comes back with the member', async () => {
+  test('the lot is held in trust, and returned when the member is reinstated', async () => {
     const { commons, mara, lot } = await withMara();
     await becomes(commons, 'mara', 'suspended');
     await commons.settle(...trustProcesses);
@@ -116,7 +116,7 @@ describe('when a holder is suspended', () => {
     expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
   });
 
-  test('and leaves then, it waits no longer', async () => {
+  test('and then leaves, the lot is no longer kept for their return', async () => {
     const { commons, lot } = await withMara();
     await becomes(commons, 'mara', 'suspended');
     await commons.settle(...trustProcesses);
@@ -127,7 +127,7 @@ describe('when a holder is suspended', () => {
   });
 });
 
-test('two services that owe the same at once do it once', async () => {
+test('two services with the same obligation carry it out once', async () => {
   const commons = await Commons.found({ voids: true });
   const mara = await commons.member('mara');
   const lots = [
@@ -147,7 +147,7 @@ test('two services that owe the same at once do it once', async () => {
   expect(commons.events('HoldingsListed')).toHaveLength(1);
 });
 
-test('holdings are listed in parts, each lot once', async () => {
+test('holdings are listed in batches, each lot once', async () => {
   const { commons, mara } = await withMara();
   for (let n = 0; n < 4; n += 1) await commons.lot({ owner: mara, custodian: mara });
   const tables = commons.tables(materialCustody);
@@ -156,7 +156,7 @@ test('holdings are listed in parts, each lot once', async () => {
   expect(holdingsOf(tables, mara, all[1]).lots).toEqual(all.slice(2));
 });
 
-test('a list that a later change of standing has overtaken comes to its end, and the later one has the rest', () => {
+test('a listing overtaken by a later change of standing stops, and the later listing covers the rest', () => {
   const part = (changedAt: number, lots: readonly string[], next?: string): HoldingsEvent => ({
     type: 'HoldingsListed',
     data: { person: 'mara', changedAt, lots, ...(next === undefined ? {} : { next }) },
@@ -187,7 +187,7 @@ const CAN: Readonly<Record<string, readonly string[]>> = {
   back: ['left'],
 };
 
-test('whoever leaves, is suspended and comes back in whatever order: nothing is lost, nobody who is away holds what is another’s, and only owners part with what is theirs', async () => {
+test('in any order of leaving, suspension and return: nothing is lost, no absent person holds another’s lot, and only owners give up ownership', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 14 }), async (steps) => {
       const { commons, mara, lot } = await withMara();

@@ -23,7 +23,7 @@ const pledged = (pledge: string, amount: number, dueAt = SOON): CallEvent => ({
 });
 const arrived: CallEvent = { type: 'PledgeArrived', data: { call, pledge: 'first', amount: 100, by: 'mara' } };
 
-test('a pledge is on its way until it is due, and then missing again', () => {
+test('a pledge counts as on its way until it is due, and then as missing', () => {
   const pledges: Pledge[] = [
     { need: 1, amount: 30, dueAt: NOON, state: 'here' },
     { need: 1, amount: 50, dueAt: SOON, state: 'on-its-way' },
@@ -57,7 +57,7 @@ describe('pledging', () => {
     full.when('PledgeHelp', late, { now: UNTIL }).thenRefused('CallEnded');
   });
 
-  test('cannot be taken back once it has arrived', () => {
+  test('cannot be undone once the help has arrived', () => {
     given(withdrawing, { hasLink: true, pledge: 'first' }, opened, pledged('first', 100), arrived)
       .when('WithdrawPledge', { call, code: 'code', receipt: 'receipt' })
       .thenRefused('PledgeArrivedAlready');
@@ -77,7 +77,7 @@ describe('organising', () => {
     given(organising, as('olu'), opened).when('EndCallForHelp', { call }).thenRefused('NotAnOrganiser');
   });
 
-  test('never gives a new need the number of a dropped one', () => {
+  test('never reuses the number of a dropped need', () => {
     const changed = (...needs: Need[]): CallEvent => ({
       type: 'CallForHelpChanged',
       data: { call, by: 'mara', ...appeal, needs },

@@ -143,7 +143,7 @@ describe('refused requests', () => {
     );
   });
 
-  test('are counted as far as the viewer can see them', () => {
+  test('are counted only if the viewer can see them', () => {
     const party = idOf('meridian');
     const outsider = { ...member, member: false, roles: [], parties: [party] };
     for (const viewer of [member, outsider]) {
@@ -155,7 +155,7 @@ describe('refused requests', () => {
     }
   });
 
-  test('of a party that never asked, or for a lot that nobody asked for, are none', () => {
+  test('give an empty list for a party that never asked, or a lot that nobody asked for', () => {
     for (const filter of [
       { party: idOf('nobody') },
       { lot: idOf('no lot') },
@@ -165,7 +165,7 @@ describe('refused requests', () => {
     }
   });
 
-  test('are those of the past as of any past moment', () => {
+  test('can be read as of any past moment', () => {
     for (const at of [0, 1, 35, 71]) {
       const then = view.tables((attempts[at] as { head: number }).head);
       expect(
@@ -205,7 +205,7 @@ describe('refused requests', () => {
     expect(attemptsCounted(tables, commons.viewer('nobody'))).toEqual([]);
   });
 
-  test('a cursor goes on with the list that gave it, and with no other', () => {
+  test('a cursor works only for the list that issued it', () => {
     const { next } = refusedRequests(tables, member, { party: idOf('meridian'), limit: 5 });
     expect(() => refusedRequests(tables, member, { party: idOf('aurelia'), after: next, limit: 5 })).toThrow(
       expect.objectContaining({ name: 'InvalidCursor' }),
@@ -215,7 +215,7 @@ describe('refused requests', () => {
     ).toThrow(expect.objectContaining({ name: 'InvalidCursor' }));
   });
 
-  test('a party pages through its own, whatever lies in between', () => {
+  test('a party pages through its own refused requests, skipping those of others', () => {
     const own = pages((after) =>
       refusedRequests(tables, commons.viewer('meridian-agent'), { after, limit: 10 }),
     ).flat();
@@ -223,7 +223,7 @@ describe('refused requests', () => {
   });
 });
 
-test('denied offers are paged newest first, and apart', () => {
+test('denied offers are paged separately, newest first', () => {
   const keys = commons.events('OfferDenied').map(({ data }) => (data as { attempt: string }).attempt);
   expectPaged(
     pages((after) => deniedOffers(tables, member, { after, limit: 2 })),
@@ -266,7 +266,7 @@ describe('reports of sabotage', () => {
     }
   });
 
-  test('are what they were as of any past moment', () => {
+  test('can be read as they were at any past moment', () => {
     const [before, reported, once, confirmed] = life;
     const first = reports[0]?.sabotage ?? '';
     const then = (at: number | undefined) => sabotageReport(view.tables(at), member, commons.secrets, first);
@@ -306,7 +306,7 @@ describe('reports of sabotage', () => {
   });
 });
 
-test('evidence is on file from its filing on, for members', () => {
+test('members can see evidence from the moment it is filed', () => {
   const filed = commons.events('EvidenceFiled')[0]?.position as number;
   expect(evidenceOnFile(tables, member, HASH)).toMatchObject({
     key: HASH,

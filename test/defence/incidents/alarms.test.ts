@@ -40,7 +40,7 @@ describe('an alarm', () => {
     expect(await raises('mara')).toMatchObject({ type: 'IncidentOpened', facility: works });
   });
 
-  test('alerts the contacts, or all keepers and stewards if nobody else is one, but never who raised it', async () => {
+  test('alerts the contacts, or all keepers and stewards if there is no other contact, but never the person who raised it', async () => {
     expect(alerted(await raises('mara'))).toEqual(people('kaito', 'zara'));
     await commons.does('kaito', SaveAlarmPlan, { site: works, contacts: people('kaito') });
     expect(alerted(await raises('mara'))).toEqual(people('kaito'));
@@ -72,7 +72,7 @@ describe('an alarm', () => {
     expect(incidents().map(({ kinds }) => kinds)).toEqual([['leak'], ['hurt']]);
   });
 
-  test('says when it was tapped if it comes late, and is taken even from a phone whose clock is wrong', async () => {
+  test('says when it was tapped if it arrives late, and is accepted even from a phone whose clock is wrong', async () => {
     const tappedAt = '2147-06-21T11:00:00.000Z';
     expect(await raises('mara', { tappedAt })).toMatchObject({ tappedAt });
     for (const wrong of ['1970-01-01T00:00:00Z', '2147-06-22T00:00:00Z'])
@@ -81,7 +81,7 @@ describe('an alarm', () => {
 });
 
 describe('an incident', () => {
-  test('is opened by a sabotage report, and not by one that is refused', async () => {
+  test('is opened by a sabotage report, but not by a refused one', async () => {
     const report = { facility: works, statement: 'The valve was sawn through.', evidence: [] };
     expect(await refused(commons.does('works-agent', ReportSabotage, report))).toBe('MayNotReport');
     expect(incidents()).toEqual([]);
@@ -90,7 +90,7 @@ describe('an incident', () => {
     expect(commons.tables(incidentsView).alarm.count({ sabotage })).toBe(1);
   });
 
-  test('takes notes from members, with words or with files that are on record', async () => {
+  test('accepts notes from members, with text or with files that are on record', async () => {
     const { incident } = await raises('mara');
     const notes = (by: string, note: object) => commons.does(by, AddIncidentNote, { incident, ...note });
     expect(await refused(notes('works-agent', { text: 'Hello' }))).toBe('NoSuchIncident');
@@ -111,7 +111,7 @@ describe('an incident', () => {
     expect(incidents()).toMatchObject([{ state: 'closed', cause: 'Rust', lost: '40 litres' }, { state: 'open' }]);
   });
 
-  test('can be taken back by who raised it, until somebody else raises it too', async () => {
+  test('can be taken back by the person who raised it, until somebody else raises it too', async () => {
     const takesBack = ({ incident }: Alarm) => commons.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
     await takesBack(await raises('mara'));
     await raises('mara');

@@ -50,7 +50,7 @@ describe('a hold', () => {
   });
 });
 
-describe('of several tasks', () => {
+describe('with several tasks', () => {
   const taken = (task: string, minutes: number) => ({
     type: 'IncidentTaskTaken' as const,
     data: { incident, task, title: task, by: 'mara', reportBy: after(NOON, { minutes }) },

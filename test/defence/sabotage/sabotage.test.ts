@@ -32,7 +32,7 @@ const tables = () => commons.tables(defenceLog);
 const row = (sabotage: string) => tables().sabotage.get(sabotage);
 
 describe('a report', () => {
-  test('names a facility, evidence on file and when it happened, and waits for as many others as the rules ask', async () => {
+  test('names a facility, filed evidence and a time, and waits for as many corroborations as the rules require', async () => {
     const sabotage = await report({ occurredAt: '2147-06-21T13:30:00+02:00' });
     expect(row(sabotage)).toMatchObject({
       facility: works,
@@ -58,7 +58,7 @@ describe('a report', () => {
       expect((await refusal(report({ facility }))).name).toBe('NotAFacility');
   });
 
-  test('rests on evidence that is on file: what is not is named', async () => {
+  test('must cite evidence that is on file, and any missing file is named', async () => {
     const missing = 'b'.repeat(64);
     expect(await refusal(report({ evidence: [HASH, missing] }))).toMatchObject({
       name: 'EvidenceNotFiled',
@@ -69,12 +69,12 @@ describe('a report', () => {
     expect(row(await report({ evidence: [] }))).toMatchObject({ evidence: [] });
   });
 
-  test('is about what has happened', async () => {
+  test('cannot be dated in the future', async () => {
     expect((await refusal(report({ occurredAt: after(MIDSUMMER, { seconds: 1 }) }))).name).toBe('NotYetHappened');
     await report({ occurredAt: MIDSUMMER });
   });
 
-  test('keeps what was said sealed under the key of who said it', async () => {
+  test('encrypts the statement under its author’s key', async () => {
     const sabotage = await report();
     await corroborate(sabotage, 'oren', 'I heard the saw.');
     const log = JSON.stringify(commons.log.readAll(0));
@@ -87,7 +87,7 @@ describe('a report', () => {
 });
 
 describe('corroboration', () => {
-  test('by enough members confirms the report, at the last one and not before', async () => {
+  test('by enough members confirms the report, exactly when the last one is added', async () => {
     const sabotage = await report();
     await corroborate(sabotage, 'oren');
     expect(row(sabotage)).toMatchObject({ corroborations: 1, state: 'reported' });
@@ -101,7 +101,7 @@ describe('corroboration', () => {
     });
   });
 
-  test('is not by the reporter, nor twice by one member, also under another key', async () => {
+  test('cannot come from the reporter, or twice from one member, even under another idempotency key', async () => {
     const sabotage = await report();
     expect((await refusal(corroborate(sabotage, 'zara'))).name).toBe('OwnReport');
     await corroborate(sabotage, 'oren');
@@ -109,13 +109,13 @@ describe('corroboration', () => {
     expect(row(sabotage)).toMatchObject({ corroborations: 1, state: 'reported' });
   });
 
-  test('is not by who is no member, the facility’s representative included', async () => {
+  test('cannot come from a non-member, including the facility’s representative', async () => {
     const sabotage = await report();
     for (const outsider of ['works-agent', 'meridian-agent', 'nobody'])
       expect((await refusal(corroborate(sabotage, outsider))).name).toBe('MayNotReport');
   });
 
-  test('is of a report that there is, and that still waits', async () => {
+  test('needs an existing report that is still unconfirmed', async () => {
     expect((await refusal(corroborate(idOf('no report'), 'oren'))).name).toBe('NoSuchReport');
     const sabotage = await report();
     for (const by of ['oren', 'iva']) await corroborate(sabotage, by);
@@ -124,7 +124,7 @@ describe('corroboration', () => {
     expect((await refusal(corroborate(sabotage, 'zara'))).name).toBe('OwnReport');
   });
 
-  test('at the same moment by more than enough confirms once', async () => {
+  test('by more than enough members at the same moment confirms the report once', async () => {
     const sabotage = await report();
     const answers = await Promise.allSettled(
       ['oren', 'iva', 'mo', 'kaito', 'anke'].map((by) => corroborate(sabotage, by)),
@@ -135,7 +135,7 @@ describe('corroboration', () => {
     expect(commons.events('SabotageConfirmed')).toMatchObject([{ data: { sabotage, k: 2 } }]);
   });
 
-  test('whoever tries in whatever order: a report is confirmed by exactly as many distinct members as it needs, none of them the reporter', () => {
+  test('in any order confirms a report with exactly the required number of distinct members, never the reporter', () => {
     const people = ['zara', 'oren', 'iva', 'mo', 'tess'];
     const standing = folded(membership, {
       type: 'MemberAdmitted',
@@ -169,7 +169,7 @@ describe('corroboration', () => {
     );
   });
 
-  test('takes as many as the rules asked for when the report was made', () => {
+  test('needs as many members as the rules required when the report was made', () => {
     const standing = folded(membership, {
       type: 'MemberAdmitted',
       data: { person: 'x', roles: ['member'], as: 'admitted' },
@@ -214,12 +214,12 @@ describe('reports are shown', () => {
   const said = (viewer: Viewer) =>
     sabotageReports(tables(), viewer, commons.secrets).rows.map(({ statement }) => statement);
 
-  test('to members and auditors with what was said, newest first', () => {
+  test('to members and auditors with their statements, newest first', () => {
     for (const name of ['mo', 'kaito', 'anke'])
       expect(said(commons.viewer(name))).toEqual(['The mill’s door was forced.', SAID]);
   });
 
-  test('to who answers for the facility, its own only', () => {
+  test('to a facility’s representative, for that facility only', () => {
     expect(said(commons.viewer('works-agent'))).toEqual([SAID]);
     expect(
       sabotageReports(tables(), commons.viewer('works-agent'), commons.secrets, { facility: idOf('mill') }).rows,
@@ -234,7 +234,7 @@ describe('reports are shown', () => {
     expect(sabotageReport(tables(), commons.viewer('mill-agent'), commons.secrets, mine)).toBeUndefined();
   });
 
-  test('with who corroborates it, in order, and a statement whose key was destroyed as none', async () => {
+  test('with their corroborators in order, and with a blank statement where the key was destroyed', async () => {
     await corroborate(mine, 'mo');
     const shown = sabotageReport(tables(), commons.viewer('kaito'), commons.secrets, mine);
     expect(shown?.corroborators.rows.map(({ by, statement }) => [by, statement])).toEqual([
@@ -250,7 +250,7 @@ describe('reports are shown', () => {
     });
   });
 
-  test('as waiting to members who could still corroborate them', async () => {
+  test('as pending to members who can still corroborate them', async () => {
     const waitsFor = (name: string) =>
       awaitingCorroborationBy(tables(), commons.viewer(name), 10).map(({ reporter }) => reporter);
     expect(waitsFor('mo')).toEqual([idOf('zara'), idOf('oren')]);

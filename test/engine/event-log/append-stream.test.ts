@@ -3,7 +3,7 @@ import { expect, test } from '@jest/globals';
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import { AppendStream } from '#engine/event-log/eventstoredb/append-stream.ts';
 
-test('an append gives up in time while the cluster has no leader to open the call to', async () => {
+test('an append times out while the cluster has no leader to connect to', async () => {
   const leaderless = { GRPCStreamCreator: () => () => new Promise(() => {}), callArguments: () => [] };
   const stream = new AppendStream(leaderless as object as EventStoreDBClient);
   const began = performance.now();

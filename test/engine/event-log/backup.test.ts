@@ -55,7 +55,7 @@ describe('a backup', () => {
     await verifyLog(logFileIn(other));
   });
 
-  test('goes into a directory under the position it was taken at', async () => {
+  test('goes into a directory named after its position', async () => {
     const backups = join(place.path, 'backups');
     mkdirSync(backups);
     await log.append(request({ events: notes(4) }));
@@ -66,7 +66,7 @@ describe('a backup', () => {
     expect(readdirSync(backups)).toEqual(['log-5.sqlite', 'log-6.sqlite']);
   });
 
-  test('overwrites nothing, neither taken nor put back', async () => {
+  test('overwrites nothing when it is taken or restored', async () => {
     const taken = join(place.path, 'diary');
     writeFileSync(taken, 'dear diary');
     expect(await settled(backupLog(log.location.file, taken))).toBeInstanceOf(TargetExists);
@@ -77,7 +77,7 @@ describe('a backup', () => {
     expect(await settled(restoreLog(file, directory))).toBeInstanceOf(TargetExists);
   });
 
-  test('is put back only whole and of this community', async () => {
+  test('is restored only if it is complete and belongs to this community', async () => {
     await log.append(request({ events: notes(500, 'x'.repeat(100)) }));
     const { file } = await backupLog(log.location.file, join(place.path, 'backup'));
     const other = join(place.path, 'other');

@@ -24,7 +24,7 @@ describe('a disk that cannot be written', () => {
     place.remove();
   });
 
-  test('is named, refuses appends, and is forgotten when it can be written again', async () => {
+  test('is reported, refuses appends, and recovers when it is writable again', async () => {
     const kept = request();
     const first = await child.append(kept);
     limitFiles(child.pid, 4096);
@@ -53,7 +53,7 @@ describe('a disk that cannot be written', () => {
     await verifyLog(logFileIn(place.path));
   });
 
-  test('leaves the outcome of the commit that met it unknown, and a kill after it loses nothing acknowledged', async () => {
+  test('leaves the failed commit’s outcome unknown, and a later kill loses nothing acknowledged', async () => {
     const kept = request();
     const first = await child.append(kept);
     limitFiles(child.pid, 4096);

@@ -28,7 +28,7 @@ const read = (): Promise<string> =>
   );
 
 // A rejection that nobody handles fails the test, as it would end the service.
-test('calls that fail while no node can be found fail alone, and the same client goes on with the next leader', async () => {
+test('when no node can be found only the pending calls fail, and the same client continues with the next leader', async () => {
   expect(await read()).toBe('read');
   for (const node of nodes) node.fault({ leaderless: true });
   const failing: Promise<string>[] = [];
@@ -41,7 +41,7 @@ test('calls that fail while no node can be found fail alone, and the same client
   expect(await read()).toBe('read');
 });
 
-test('a log with a simulated clock has that clock’s time, whatever the cluster stamps', async () => {
+test('a log with a simulated clock uses that clock’s time, not the cluster’s timestamps', async () => {
   const place = await Place.make();
   const clock = new SimulatedClock(Date.parse('2147-03-01T12:00:00Z'));
   const log = await place.open('ada', { clock });

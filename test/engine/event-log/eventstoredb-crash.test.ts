@@ -55,7 +55,7 @@ async function surely(replicas: readonly EventStoreDbLog[], wanted: AppendReques
 }
 
 describe('a server killed under load', () => {
-  it('SIGKILL and SIGSTOP, again and again: every acknowledged append is in effect once, at its place, on both replicas', async () => {
+  it('after repeated SIGKILL and SIGSTOP, every acknowledged append takes effect once, at its position, on both replicas', async () => {
     const running = await SpawnedServer.start({ file: join(place.path, 'records') });
     server = running;
     const [ada, ben] = [await open('ada', running.connectionString), await open('ben', running.connectionString)];

@@ -14,7 +14,7 @@ let place: Place;
 afterEach(() => place.dispose());
 
 describe('a cluster that other applications use', () => {
-  it('events, streams, deletions and namespaces of others are nothing to the log', async () => {
+  it('the log ignores other applications’ events, streams, deletions and namespaces', async () => {
     place = await Place.make();
     const other = place.other();
     for (const stream of ['grove', 'grovex.lot-1', 'orders-1', 'Grove.lot-1'])
@@ -30,7 +30,7 @@ describe('a cluster that other applications use', () => {
     expect(log.status().state).toBe('ok');
   });
 
-  it('the lag is known while only others write', async () => {
+  it('the lag is known even while only other applications write', async () => {
     place = await Place.make();
     const log = await place.open();
     const other = place.other();
@@ -43,7 +43,7 @@ describe('a cluster that other applications use', () => {
     expect(log.status().state).toBe('ok');
   });
 
-  it('another server’s death settles no append of this log, and hangs none', async () => {
+  it('another server’s death neither settles nor hangs an append to this log', async () => {
     place = await Place.make();
     const [log, dying] = [await place.open(), await Place.make()];
     const neighbour = await dying.open('ada', { patience: IMPATIENT });
@@ -63,7 +63,7 @@ describe('a cluster that other applications use', () => {
     await dying.dispose();
   });
 
-  it('access, not retention: a change of who may read a stream is none of the log’s business', async () => {
+  it('the log ignores a change to who may read a stream, since retention is unaffected', async () => {
     place = await Place.make();
     const log = await place.open();
     await log.append(request({ stream: 'lot-1' }));
@@ -86,14 +86,14 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(ben.head()).toEqual(ada.head());
   });
 
-  it('slow replies: the first append waits for the look at the cluster’s clock', async () => {
+  it('with slow replies, the first append waits for the check of the cluster’s clock', async () => {
     place = await Place.make({ faults: { delay: 500 } });
     const log = await place.openAtOnce('ada');
     expect(await log.append(request())).toMatchObject({ firstPosition: 2 });
     expect(log['clusterClock'].seen).toBe(true);
   });
 
-  it('a reply lost after the commit: the append is acknowledged once, with its own place', async () => {
+  it('a reply lost after the commit: the append is acknowledged once, with its own position', async () => {
     place = await Place.make();
     const log = await place.open();
     place.server.fault({ loseReplies: 1 });
@@ -103,7 +103,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(place.server.store.readable('grove.lot-1')).toEqual({ first: 0, last: 1 });
   });
 
-  it('a reply that never comes: the event itself is the answer', async () => {
+  it('a reply that never comes: seeing the event acknowledges the append', async () => {
     place = await Place.make();
     const log = await place.open();
     place.server.fault({ hangAfterCommit: true });
@@ -119,7 +119,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(place.server.store.readable('grove.lot-1')).toEqual({ first: 0, last: 0 });
   });
 
-  it('written, but not numbered in time: unknown to the caller, whose resend gets the result', async () => {
+  it('an append written but not numbered in time has an unknown outcome, and a resend gets the result', async () => {
     place = await Place.make();
     const log = await place.open('ada', { patience: IMPATIENT });
     place.server.fault({ muteSubscriptions: true });
@@ -134,7 +134,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(place.server.store.readable('grove.lot-1')).toEqual({ first: 0, last: 0 });
   });
 
-  it('a resend that meets the first half of its own append waits for the rest', async () => {
+  it('a resend that finds the first half of its own append waits for the rest', async () => {
     place = await Place.make();
     const log = await place.open();
     const copy = Reflect.get(log, 'copy');
@@ -155,7 +155,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(await again).toEqual(await first);
   });
 
-  it('a conflict is told only when this replica knows of the other event', async () => {
+  it('a conflict is reported only once this replica has seen the other event', async () => {
     place = await Place.make();
     const [ada, ben] = [await place.open('ada'), await place.open('ben')];
     await ada.append(request({ stream: 'lot-1', events: notes(3) }));
@@ -178,7 +178,7 @@ describe('a cluster that drops, hangs and stalls', () => {
     expect(outcome).toMatchObject({ outcome: 'none' });
   });
 
-  it('a subscription that delivers nothing is taken anew', async () => {
+  it('a subscription that delivers nothing is restarted', async () => {
     place = await Place.make();
     const [ada, ben] = [await place.open('ada', { patience: IMPATIENT }), await place.open('ben')];
     const before = place.server.counts.subscribe;
@@ -191,7 +191,7 @@ describe('a cluster that drops, hangs and stalls', () => {
   });
 });
 
-describe('a cluster that is not there', () => {
+describe('an unreachable cluster', () => {
   it('is waited for while it starts', async () => {
     place = await Place.make({ faults: { notReady: true } });
     const opening = place.open();
@@ -206,7 +206,7 @@ describe('a cluster that is not there', () => {
     expect(await settled(place.open('ada', { patience: IMPATIENT }))).toBeInstanceOf(LogUnavailable);
   });
 
-  it('with a copy it is read, and appended to again once the cluster is back', async () => {
+  it('with a local copy the log can be read, and appends resume once the cluster is back', async () => {
     place = await Place.make();
     const before = await place.open();
     await before.append(request({ stream: 'lot-1', events: notes(3) }));
@@ -221,7 +221,7 @@ describe('a cluster that is not there', () => {
     expect(await log.append(request({ stream: 'lot-1', expected: 2 }))).toMatchObject({ revision: 3 });
   });
 
-  it('a log closed while the cluster is away closes all the same', async () => {
+  it('the log can be closed while the cluster is down', async () => {
     place = await Place.make();
     const log = await place.open('ada', { patience: IMPATIENT });
     await place.server.goAway();
@@ -232,35 +232,35 @@ describe('a cluster that is not there', () => {
   });
 });
 
-describe('what a log is opened with', () => {
-  it('the kind of clock is the log’s for good', async () => {
+describe('the options for opening a log', () => {
+  it('a log’s kind of clock can never change', async () => {
     place = await Place.make();
     await place.open();
     const outcome = await settled(place.open('ben', { clock: new SimulatedClock('2026-01-01T00:00:00Z') }));
     expect(outcome).toBeInstanceOf(LogFileRejected);
   });
 
-  it('a namespace used by something else is no log', async () => {
+  it('a namespace used by something else is refused as a log', async () => {
     place = await Place.make();
     await place.other().appendToStream('grove.lot-1', foreignEvent());
     expect(await settled(place.open())).toBeInstanceOf(LogDiverged);
   });
 
-  it('a namespace holds no dot, so that none is the beginning of another', async () => {
+  it('a namespace cannot contain a dot, so none is a prefix of another', async () => {
     place = await Place.make();
     for (const namespace of ['', 'a.b', '$all', 'ü', 'x'.repeat(65)]) {
       expect(await settled(place.open('ada', { namespace }))).toBeInstanceOf(LogError);
     }
   });
 
-  it('a malformed connection string is an error that does not tell the password', async () => {
+  it('a malformed connection string gives an error that does not reveal the password', async () => {
     place = await Place.make();
     const outcome = await settled(place.open('ada', { connectionString: 'esdb://admin:changeit@host:port?tls=true' }));
     expect(outcome).toBeInstanceOf(LogError);
     expect(String((outcome as Error).stack)).not.toContain('changeit');
   });
 
-  it('credentials and TLS are the connection string’s', async () => {
+  it('credentials and TLS settings come from the connection string', async () => {
     place = await Place.make({ tls: testCertificate, credentials: { username: 'ada', password: 'p@ss:word' } });
     const authority = `${place.copyOf('..')}/authority.pem`;
     writeFileSync(authority, testCertificate.certificate);
@@ -273,7 +273,7 @@ describe('what a log is opened with', () => {
     expect(untrusting).toBeInstanceOf(LogUnavailable);
   });
 
-  it('several nodes may be named, of which the leader is found', async () => {
+  it('several nodes can be listed, and the leader is found among them', async () => {
     place = await Place.make();
     const node = `127.0.0.1:${place.server.port}`;
     const log = await place.open('ada', { connectionString: `esdb://${node},${node}?tls=false` });

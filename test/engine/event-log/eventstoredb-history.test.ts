@@ -45,7 +45,7 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     },
   );
 
-  it('while this replica was away, too', async () => {
+  it('a change made while this replica was down is noticed too', async () => {
     place = await Place.make();
     const before = await place.open();
     await before.append(request({ stream: 'lot-1', events: notes(2) }));
@@ -54,7 +54,7 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     await expectDiverged(await place.open(), /grove\.lot-1/);
   });
 
-  it('retention that was taken back in time has done nothing', async () => {
+  it('a retention setting that was reverted in time does no harm', async () => {
     place = await Place.make();
     const before = await place.open();
     await before.append(request({ stream: 'lot-1', events: notes(2) }));
@@ -67,7 +67,7 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     expect(log.status().state).toBe('ok');
   });
 
-  it('events that were scavenged are missed by a copy taken later', async () => {
+  it('a copy taken later notices events that were scavenged', async () => {
     place = await Place.make();
     const before = await place.open();
     await before.append(request({ stream: 'lot-1', events: notes(5) }));
@@ -80,7 +80,7 @@ describe('streams of the log that somebody else changes in the cluster', () => {
     await expectDiverged(log, /lot-1 goes on with revision 3 where 0 was due/);
   });
 
-  it('an event that somebody wrote into the log’s namespace is no event of the log', async () => {
+  it('a foreign event written into the log’s namespace is not treated as part of the log', async () => {
     place = await Place.make();
     const log = await place.open();
     await place.other().appendToStream('grove.lot-1', {
@@ -94,8 +94,8 @@ describe('streams of the log that somebody else changes in the cluster', () => {
   });
 });
 
-describe('a cluster that was put back', () => {
-  it('to before the copy’s head: noticed, and not followed', async () => {
+describe('a cluster that was rolled back', () => {
+  it('to before the copy’s head is noticed, and not followed', async () => {
     place = await Place.make();
     const log = await place.open();
     await log.append(request({ stream: 'lot-1', events: notes(2) }));
@@ -108,7 +108,7 @@ describe('a cluster that was put back', () => {
     expect(log.readStream('lot-2')).toHaveLength(1);
   });
 
-  it('and written on from there by another replica: noticed', async () => {
+  it('and then written to by another replica is noticed', async () => {
     place = await Place.make();
     const log = await place.open();
     await log.append(request({ stream: 'lot-1', events: notes(2) }));
@@ -121,7 +121,7 @@ describe('a cluster that was put back', () => {
     await expectDiverged(await place.open(), /another history.*grove\.lot-1 is another one/);
   });
 
-  it('a subscription that starts beyond the end delivers what is no news: noticed', async () => {
+  it('is noticed when a subscription past its new end delivers events at old positions', async () => {
     place = await Place.make({ version: '23.10' });
     const log = await place.open();
     await log.append(request({ stream: 'lot-1' }));
@@ -143,7 +143,7 @@ describe('comparing the copy with the cluster', () => {
     return log;
   }
 
-  it('finds them equal, and tells how far it is', async () => {
+  it('finds them equal, and reports its progress', async () => {
     const log = await withEvents();
     await place.other().appendToStream('orders-1', {
       id: crypto.randomUUID(),
@@ -172,7 +172,7 @@ describe('comparing the copy with the cluster', () => {
     });
   });
 
-  it('names the first event that the cluster has not', async () => {
+  it('names the first event that the cluster lacks', async () => {
     const log = await withEvents();
     const { records } = place.server.store;
     records.splice(records.findIndex((record) => record.stream === 'grove.lot-4' && record.revision === 290));

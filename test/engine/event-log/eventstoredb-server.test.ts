@@ -95,7 +95,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     });
   });
 
-  it('refuses another expected revision, naming both', async () => {
+  it('refuses a wrong expected revision, naming both revisions', async () => {
     await eachPath(async (append) => {
       const stream = fresh();
       await append(stream, [event()], NO_STREAM);
@@ -110,7 +110,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     });
   });
 
-  it('gives the first result again for the same ids and the same expected revision, also when the stream has moved on', async () => {
+  it('repeats the first result for the same ids and expected revision, even when the stream has moved on', async () => {
     await eachPath(async (append) => {
       const stream = fresh();
       const events = [event(), event(), event()];
@@ -121,7 +121,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     });
   });
 
-  it('takes a prefix of an append for that append, and the same ids with other data', async () => {
+  it('treats a prefix of an append, or the same ids with other data, as that same append', async () => {
     await eachPath(async (append) => {
       const stream = fresh();
       const ids = [randomUUID(), randomUUID()];
@@ -165,7 +165,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     });
   });
 
-  it('takes at most 1 MiB in one append, summed', async () => {
+  it('accepts at most 1 MiB in total in one append', async () => {
     await eachPath(async (append) => {
       const half = (): EventData => event(randomUUID(), { text: 'x'.repeat(600_000) });
       const error = await errorOf(append(fresh(), [half(), half()], NO_STREAM));
@@ -175,7 +175,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     });
   });
 
-  it('refuses 20 MB as exhausting it', async () => {
+  it('refuses 20 MB with a resource-exhausted error', async () => {
     const huge = event(randomUUID(), { text: 'x'.repeat(20_000_000) });
     const call = {
       expectedRevision: NO_STREAM,
@@ -186,7 +186,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     expect(error).toMatchObject({ code: 8 });
   });
 
-  it('does not find a missing stream, has nothing beyond the end, and reads no zero events', async () => {
+  it('does not find a missing stream, returns nothing past the end, and cannot read zero events', async () => {
     expect(await errorOf(idsOf(fresh()))).toBeInstanceOf(StreamNotFoundError);
     const stream = fresh();
     await client.appendToStream(stream, event(), { expectedRevision: NO_STREAM });
@@ -199,7 +199,7 @@ describe.each(places)('EventStoreDB (%s)', (place) => {
     expect(await errorOf(none())).toBeInstanceOf(UnknownError);
   });
 
-  it('reads a softly deleted stream as missing, takes it up again with NO_STREAM, and goes on counting', async () => {
+  it('reads a soft-deleted stream as missing, reopens it with NO_STREAM, and continues its revisions', async () => {
     await eachPath(async (append) => {
       const stream = fresh();
       await append(stream, [event(), event()], NO_STREAM);
@@ -280,7 +280,7 @@ describe('what only some servers do', () => {
 
   const burst = (): EventData[] => Array.from({ length: 100 }, () => event());
 
-  it('23.10 drops a live subscription at a burst; taken up from the last event, nothing is lost or repeated', () =>
+  it('23.10 drops a live subscription at a burst, and resuming from the last event loses and repeats nothing', () =>
     after('23.10', async (_, client) => {
       const seen: bigint[] = [];
       let drops = 0;
@@ -322,19 +322,21 @@ describe('what only some servers do', () => {
       await subscription.unsubscribe();
     }));
 
-  it.each(['23.10', '24.2'] as const)('%s, started beyond its end, delivers what comes or waits', (version) =>
-    after(version, async (_, client) => {
-      const beyond = { commit: 1_000_000_000n, prepare: 1_000_000_000n };
-      const subscription = client.subscribeToAll({ fromPosition: beyond });
-      const seen: bigint[] = [];
-      subscription.on('data', ({ event: read }) => seen.push(read!.position!.commit));
-      await new Promise((resolve) => subscription.on('confirmation', resolve));
-      const { position } = await client.appendToStream(fresh(), event());
-      const second = client.subscribeToAll({ fromPosition: START });
-      await new Promise((resolve) => second.on('caughtUp', resolve).resume());
-      expect(seen).toEqual(version === '23.10' ? [position!.commit] : []);
-      await Promise.all([subscription.unsubscribe(), second.unsubscribe()]);
-    }),
+  it.each(['23.10', '24.2'] as const)(
+    '%s either delivers new events or waits when a subscription starts past its end',
+    (version) =>
+      after(version, async (_, client) => {
+        const beyond = { commit: 1_000_000_000n, prepare: 1_000_000_000n };
+        const subscription = client.subscribeToAll({ fromPosition: beyond });
+        const seen: bigint[] = [];
+        subscription.on('data', ({ event: read }) => seen.push(read!.position!.commit));
+        await new Promise((resolve) => subscription.on('confirmation', resolve));
+        const { position } = await client.appendToStream(fresh(), event());
+        const second = client.subscribeToAll({ fromPosition: START });
+        await new Promise((resolve) => second.on('caughtUp', resolve).resume());
+        expect(seen).toEqual(version === '23.10' ? [position!.commit] : []);
+        await Promise.all([subscription.unsubscribe(), second.unsubscribe()]);
+      }),
   );
 
   it('a server that starts says that it is not ready', () =>

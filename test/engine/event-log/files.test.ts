@@ -84,7 +84,7 @@ async function expectRejected(why: LogFileRejected['why'], opening: () => Promis
 }
 
 describe('a log file', () => {
-  test('lies in a directory of its own, closed to others', async () => {
+  test('is in its own directory, closed to other users', async () => {
     const log = await open();
     expect((statSync(directory).mode & 0o777).toString(8)).toBe('700');
     for (const name of readdirSync(directory).filter((one) => one.startsWith('log.'))) {
@@ -94,7 +94,7 @@ describe('a log file', () => {
     expect(readdirSync(directory).filter((name) => name.startsWith('log.'))).toEqual(['log.sqlite']);
   });
 
-  test('is refused when it is something else', async () => {
+  test('is refused when it is not a log', async () => {
     mkdirSync(directory);
     writeFileSync(file, 'dear diary, '.repeat(1_000));
     await expectRejected('foreign');
@@ -120,7 +120,7 @@ describe('a log file', () => {
     await expectRejected('truncated');
   });
 
-  test('is refused when its header names more pages than there can be', async () => {
+  test('is refused when its header claims an impossible number of pages', async () => {
     await made();
     change(28, Buffer.from([0xff, 0xff, 0xff, 0xff]));
     await expectRejected('truncated');
@@ -136,7 +136,7 @@ describe('a log file', () => {
     await expectRejected('truncated');
   });
 
-  test('is refused when it is gone and its write-ahead log is not', async () => {
+  test('is refused when it is missing but its write-ahead log remains', async () => {
     await made();
     const child = await LogProcess.start(directory);
     await child.append(request());
@@ -147,7 +147,7 @@ describe('a log file', () => {
     expect(fingerprint()).toEqual(before);
   });
 
-  test('is refused when it is of another namespace, another kind of clock, or a copy', async () => {
+  test('is refused when it has another namespace or kind of clock, or is a replica’s copy', async () => {
     await made();
     await expectRejected('other-namespace', () => open('meadow'));
     const simulated = new SimulatedClock('2030-01-01T00:00:00.000Z');
@@ -163,7 +163,7 @@ describe('a log file', () => {
     await expectRejected('damaged');
   });
 
-  test('altered further back: the full check finds the byte, and the running service says so', async () => {
+  test('with an older row altered fails the full check, and the running service reports it', async () => {
     await made(2_000);
     alter(9);
     expect(await settled(verifyLog(file))).toMatchObject({
@@ -178,7 +178,7 @@ describe('a log file', () => {
     await log.shutdown();
   });
 
-  test('a lookup that leads nowhere is found by the full check', async () => {
+  test('the full check finds a lookup entry that points nowhere', async () => {
     await made();
     const db = new DatabaseSync(file);
     db.exec('DELETE FROM command WHERE position = 52');
@@ -189,7 +189,7 @@ describe('a log file', () => {
     });
   });
 
-  test('a whole log passes the full check, which tells how far it is', async () => {
+  test('an intact log passes the full check, which reports its progress', async () => {
     await made(2_000);
     const told: number[] = [];
     const log = await open();
@@ -200,7 +200,7 @@ describe('a log file', () => {
     await log.shutdown();
   });
 
-  test('a file left half-made by a crash is made anew', async () => {
+  test('a file left half-created by a crash is recreated', async () => {
     mkdirSync(directory);
     writeFileSync(`${file}.new`, 'half');
     const log = await open();
@@ -220,7 +220,7 @@ describe('the writer lock', () => {
     await (await open()).shutdown();
   });
 
-  test('holds against other processes, and dies with its own', async () => {
+  test('blocks other processes, and is released when its own process dies', async () => {
     const child = await LogProcess.start(directory);
     const locked = await settled(open());
     expect(locked).toBeInstanceOf(LogLocked);
@@ -229,7 +229,7 @@ describe('the writer lock', () => {
     await (await open()).shutdown();
   });
 
-  test('leaves readers alone, in this process and in others', async () => {
+  test('does not block readers, in this process or in others', async () => {
     const child = await LogProcess.start(directory);
     const reader = openLogReader(file, { namespace: 'grove' });
     await child.append(request({ events: notes(3) }));

@@ -18,7 +18,7 @@ afterEach(async () => {
   place.remove();
 });
 
-test('a handler that fails gets the same events again, after a pause, and everything after them once', async () => {
+test('a failing handler gets the same events again after a pause, and all later events once', async () => {
   const seen: number[] = [];
   const failures: string[] = [];
   let fails = 2;
@@ -47,7 +47,7 @@ test('a handler that fails gets the same events again, after a pause, and everyt
   expect(seen).toHaveLength(4);
 });
 
-test('closed while it rests from a failure, it is not taken up again', async () => {
+test('a subscription closed while waiting to retry is not resumed', async () => {
   let subscribed = 0;
   const counted = replaced(log, { subscribe: (after, handler) => ((subscribed += 1), log.subscribe(after, handler)) });
   const following = followSurely(counted, 0, () => {

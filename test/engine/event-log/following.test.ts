@@ -112,7 +112,7 @@ function voidByRule(events: readonly FollowedEvent[], ownIds: (event: FollowedEv
 }
 
 describe('numbering', () => {
-  test('copies fed the same events in other batches, again and across restarts, are equal row by row and in their chains', () => {
+  test('copies fed the same events in different batches, repeatedly and across restarts, have equal rows and chains', () => {
     fc.assert(
       fc.property(
         fc.array(append, { maxLength: 30 }),
@@ -140,7 +140,7 @@ describe('numbering', () => {
     );
   });
 
-  test('nothing is numbered while what was handed over before it is not: a batch that failed leaves no gap', () => {
+  test('events are not numbered until all earlier ones are, so a failed batch leaves no gap', () => {
     const { events } = sourceOf(
       Array.from({ length: 6 }, () => ({ stream: `ballot-${randomUUID()}`, commandId: randomUUID() })),
     );
@@ -180,7 +180,7 @@ describe('numbering', () => {
     ]);
   });
 
-  test('a command in effect once stays so: the same again, or by another attempt, is void', () => {
+  test('a command takes effect only once: a repeat or another attempt is void', () => {
     const [one] = COMMANDS as [string];
     const { events } = sourceOf([
       { stream: 'lot-a', commandId: one, count: 2 },
@@ -203,7 +203,7 @@ describe('a local copy', () => {
   afterEach(() => copy.shutdown());
   const [one, two] = COMMANDS as [string, string];
 
-  test('is empty at first, and keeps what it followed with the place it came from', async () => {
+  test('starts empty, and stores each followed event with its source position', async () => {
     expect([copy.reader.head().position, copy.sourcePosition()]).toEqual([0, undefined]);
     const { events } = sourceOf([{ stream: 'lot-a', commandId: one, count: 3 }]);
     expect(await copy.follow(events)).toEqual({ lastPosition: 4 });
@@ -215,7 +215,7 @@ describe('a local copy', () => {
     expect([copy.reader.head(), copy.sourcePosition()]).toEqual([head, events.at(-1)?.sourcePosition]);
   });
 
-  test('orders places in the followed log as numbers', async () => {
+  test('orders positions in the followed log numerically', async () => {
     const { events } = sourceOf(Array.from({ length: 20 }, () => ({ stream: 'lot-a', commandId: randomUUID() })));
     await Promise.all([
       copy.follow(events.slice(0, 7)),
@@ -225,7 +225,7 @@ describe('a local copy', () => {
     expect(everything(copy.reader).map((event) => event.data)).toEqual(events.map((event) => event.data));
   });
 
-  test('tells when an append was numbered, and its verdict', async () => {
+  test('reports when an append was numbered, and its verdict', async () => {
     const { events } = sourceOf([
       { stream: 'lot-a', commandId: one, count: 3 },
       { stream: 'lot-b', commandId: two, count: 2, guards: [{ stream: 'lot-a', revision: 0 }] },
@@ -263,7 +263,7 @@ describe('a local copy', () => {
     expect(seen).toEqual([false, true]);
   });
 
-  test('a stream that was cut or rewritten is divergence, kept to, with all before it numbered', async () => {
+  test('numbers everything before a truncated or rewritten stream, and then stays diverged', async () => {
     const { events } = sourceOf([{ stream: 'lot-a', commandId: one, count: 4 }]);
     const cut = events.filter((_, n) => n !== 2);
     const outcome = await settled(copy.follow(cut));
@@ -275,7 +275,7 @@ describe('a local copy', () => {
     expect(await copy.follow(events)).toEqual({ lastPosition: 5 });
   });
 
-  test('does not follow a log that begins otherwise', async () => {
+  test('does not follow a log with a different beginning', async () => {
     const { events } = sourceOf([{ stream: 'lot-a', commandId: one }]);
     expect(await settled(copy.follow(events.slice(1)))).toBeInstanceOf(LogDiverged);
     expect(copy.reader.head().position).toBe(0);

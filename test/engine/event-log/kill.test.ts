@@ -45,7 +45,7 @@ describe('a killed process', () => {
   });
   afterEach(() => place.remove());
 
-  test('loses nothing acknowledged on a log that lives on, ten times over', async () => {
+  test('loses nothing acknowledged when killed ten times on the same log', async () => {
     const acknowledged: LogProcess['acknowledged'] = [];
     for (let round = 0; round < 10; round++) {
       acknowledged.push(...(await killAfter(place.path, 20 + round * 40)));
@@ -58,7 +58,7 @@ describe('a killed process', () => {
     await reopened(place.path, (log) => expectComplete(log, acknowledged));
   });
 
-  test('killed while it makes its log, it leaves none or a whole one', async () => {
+  test('leaves either no log or a complete one if it was still creating the log', async () => {
     // Start-up takes some 200 ms; wherever the kill falls, the next process opens or makes the log.
     for (const ms of [80, 120, 140, 160, 180, 200, 240]) {
       const starting = LogProcess.launch(place.path);

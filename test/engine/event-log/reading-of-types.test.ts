@@ -24,7 +24,7 @@ const happens = (...types: string[]) =>
 const expected = (types: readonly string[], after: number, upTo: number): StoredEvent[] =>
   everything(log).filter(({ type, position }) => types.includes(type) && position > after && position <= upTo);
 
-test('gives what reading all gives of those types in that range, in order', async () => {
+test('gives the same events, in order, as a full read filtered by type and range', async () => {
   for (let n = 0; n < 40; n++) await happens('test.sown.v1', 'test.grown.v1', 'test.sown.v1', 'test.reaped.v1');
   const head = log.head().position;
   for (const types of [['test.sown.v1'], ['test.reaped.v1', 'test.grown.v1'], ['test.lost.v1'], []]) {
@@ -44,7 +44,7 @@ test('gives what reading all gives of those types in that range, in order', asyn
   expect(reader.readOf(['test.sown.v1'], 0, head)).toHaveLength(80);
 });
 
-test('sees events of a type that the log had none of before', async () => {
+test('sees events of a type that is new to the log', async () => {
   await happens('test.sown.v1');
   const types = ['test.sown.v1', 'test.pressed.v1'];
   expect(reader.readOf(types, 0, log.head().position).map(({ type }) => type)).toEqual(['test.sown.v1']);

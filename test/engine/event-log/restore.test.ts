@@ -105,7 +105,7 @@ test('lost replies and dropped connections write nothing twice', async () => {
   expect((await newReplica()).head()).toEqual(log.head());
 });
 
-test('no replica starts on a namespace that has every event but was not compared yet', async () => {
+test('no replica starts on a namespace that has every event but has not been compared yet', async () => {
   const backup = await backUp();
   await restoreUpTo(7, backup);
   expect(await settled(target.open())).toBeInstanceOf(RestoreUnfinished);
@@ -113,7 +113,7 @@ test('no replica starts on a namespace that has every event but was not compared
   await (await target.open()).append(request());
 });
 
-test('a restore that was given up is finished from a later backup, but not from an earlier one', async () => {
+test('an abandoned restore can be finished from a later backup, but not from an earlier one', async () => {
   const earlier = await backUp();
   await log.append(request());
   await restoreUpTo(8, await backUp());
@@ -166,7 +166,7 @@ test('a result that differs from the backup is never released', async () => {
   expect(await settled(target.open())).toBeInstanceOf(RestoreUnfinished);
 });
 
-test('an event as the first restores wrote it keeps its command, time and verdict', () => {
+test('an event written by an early version of restore keeps its command, time and verdict', () => {
   const command = '6a7e73b0-f1af-5f62-92bd-0fa25ffdaf2f';
   const stored = `{"actor":"system","restored":{"command":"${command}","recordedAt":1000,"void":true},"attempt":1,"index":0}`;
   const event = { isJson: true, revision: 0n, created: new Date(), metadata: JSON.parse(stored) };

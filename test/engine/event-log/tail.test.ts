@@ -38,7 +38,7 @@ class CountedLog {
 }
 
 describe('the tail', () => {
-  test('what is committed is read once, however many subscribers keep up', async () => {
+  test('committed events are read once, however many subscribers keep up', async () => {
     const log = new CountedLog();
     const subscriptions = Array.from({ length: 10 }, () => log.tail.subscribe(0, () => {}));
     for (let commit = 1; commit <= 20; commit++) {
@@ -49,7 +49,7 @@ describe('the tail', () => {
     log.tail.close();
   });
 
-  test('one that lags drives nobody else back to the file', async () => {
+  test('a lagging subscriber does not force the others to read from the file', async () => {
     const log = new CountedLog();
     let release = (): void => {};
     const slow = log.tail.subscribe(0, () => new Promise<void>((resolve) => (release = resolve)));
@@ -68,7 +68,7 @@ describe('the tail', () => {
     log.tail.close();
   });
 
-  test('the event loop gets its turns while a long past is handed over', async () => {
+  test('the event loop is not blocked while a long history is delivered', async () => {
     const log = new CountedLog();
     log.commit(20_000);
     let turns = 0;

@@ -13,7 +13,7 @@ beforeEach(() => {
 });
 afterEach(() => place.remove());
 
-test('log time stands still while the clock is behind it, and `as of` follows log time', async () => {
+test('log time stands still while the clock is behind it, and “as of” reads follow log time', async () => {
   let now = 10 * HOUR;
   const clock: Clock = { kind: 'system', now: () => now, monotonic: () => 0 };
   const log = await openSqliteLog({ directory: place.path, namespace: 'grove', clock });

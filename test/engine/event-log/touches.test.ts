@@ -47,7 +47,7 @@ test.each([
   await expect(verifyLog(file)).rejects.toMatchObject({ why: 'damaged' });
 });
 
-test('on a cluster no event of a touching append has the command that older replicas need to go on', () => {
+test('on a cluster, the events of a touching append omit the command field that older replicas need to continue', () => {
   const hasCommand = (append: AppendRequest) =>
     wireEvents(encodeAppend(append), systemClock).map(({ metadata }) => 'command' in JSON.parse(metadata));
   expect(hasCommand(request())).toEqual([true]);

@@ -118,11 +118,11 @@ const told = (): string[] => {
   return found;
 };
 
-describe('a community that forms', () => {
+describe('a community that is forming', () => {
   const at = (method: string, path: string, token?: string, body?: unknown) =>
     call(forming.url, method, path, { token, ...(body === undefined ? {} : { body }) });
 
-  test('offers a seat anew, and comes into force', async () => {
+  test('offers a seat again, and comes into force', async () => {
     await refused('NotFound', at('GET', '/community'));
     const token = await forming.founderToken();
     const founding = {
@@ -313,7 +313,7 @@ describe('a community in force', () => {
     expect(told()).toEqual([]);
   });
 
-  test('refuses, suspends and lets go, and hears who appeals', async () => {
+  test('refuses applicants, suspends members, lets them leave, and hears appeals', async () => {
     const { zara, oren, iva, url } = town;
     const applicant = await join(url, (await does(zara, 'POST', '/invitations')).body as never, 'Rudo');
     const [own, path] = ['/membership', `/members/${applicant.person}`];
@@ -383,7 +383,7 @@ describe('a community in force', () => {
     expect(told()).toEqual([]);
   });
 
-  test('knows people who have lost their identity', async () => {
+  test('relinks people who have lost their identity', async () => {
     const { zara, oren, iva, url } = town;
     const lost = await join(url, (await does(zara, 'POST', '/invitations')).body as never, 'Lost');
     const path = `/persons/${lost.person}/relinking`;
@@ -1017,7 +1017,7 @@ describe('a community in force', () => {
     expect(told()).toEqual([]);
   });
 
-  test('votes under seal', async () => {
+  test('holds a sealed vote', async () => {
     const { zara, oren, iva } = town;
     const proposal = `/proposals/${id(await does(oren, 'POST', '/proposals', { title: 'Quietly', prose: 'So.', measure: { kind: 'resolution' }, privacy: 'sealed' }))}`;
     await refused('WrongPhase', tries(iva, 'POST', `${proposal}/trustee-keys`, { key: publicKeyOf(newPrivateKey()) }));
@@ -1060,7 +1060,7 @@ describe('a community in force', () => {
     expect(told()).toEqual([]);
   });
 
-  test('is attacked, and says so', async () => {
+  test('reports sabotage', async () => {
     const { zara, oren, iva } = town;
     const facility = await town.party('facility', 'Sorting hall');
     const file = (who: Townsperson, text: string | Buffer, type = 'text/plain') => {
@@ -1121,7 +1121,7 @@ describe('a community in force', () => {
     expect(told()).toEqual([]);
   });
 
-  test('is watched', async () => {
+  test('is monitored', async () => {
     const { zara, url } = town;
     await everybodySees(
       '/health/live',
@@ -1191,7 +1191,7 @@ describe('a community in force', () => {
   });
 });
 
-test('a town that brings its register, and votes on paper as well', async () => {
+test('a town imports its register, and also votes on paper', async () => {
   const river = await Town.found(paper, {
     ...QUICK_RULES,
     voting: { minutes: 1 },
@@ -1335,12 +1335,12 @@ test('a yard does everything that custody can do', async () => {
   expect(told()).toEqual([]);
 });
 
-test('every route that is described has been called, and succeeded', () => {
+test('every documented route has been called successfully', () => {
   const all = contract.routes.map(({ method, path }) => `${method.toUpperCase()} ${path}`);
   expect(all.filter((route) => route !== 'GET /feed' && !contract.successes.has(route))).toEqual([]);
 });
 
-test('every property of an answer is described, but for what events hold and what other standards define', () => {
+test('every property of an answer is documented, except event data and what other standards define', () => {
   const answers = contract.routes.flatMap(({ method, path, operation }) =>
     Object.entries(operation.responses).flatMap(([status, { content }]) =>
       Object.values(content ?? {}).flatMap(({ schema }) => [
@@ -1369,7 +1369,7 @@ test('every property of an answer is described, but for what events hold and wha
   ]);
 });
 
-test('whoever asks amiss, the answer is one that is described', async () => {
+test('every bad request gets a documented answer', async () => {
   const stranger = await service.service.issuer?.mint(randomUUID(), randomUUID(), instantOf(now() + 86_400_000));
   const newcomer = await join(service.url, (await does(town.zara, 'POST', '/invitations')).body as never, 'New');
   await does(town.zara, 'POST', '/invitations', undefined, { key: 'used' });

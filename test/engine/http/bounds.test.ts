@@ -11,7 +11,7 @@ import { MemoryLog } from '../../support/memory-log.ts';
 import { catalogue } from './hamlet.ts';
 
 describe('a rate limit', () => {
-  test('lets through a burst of ten seconds, then as many as time brings back', () => {
+  test('allows a burst of ten seconds’ worth, then refills over time', () => {
     const limit = new RateLimit(2);
     const taken = (now: number): number =>
       Array.from({ length: 100 }, () => limit.take('ada', now)).filter(Boolean).length;
@@ -23,7 +23,7 @@ describe('a rate limit', () => {
     expect(taken(1_000_000)).toBe(20);
   });
 
-  test('counts each by itself, and 0 is none at all', () => {
+  test('counts each client separately, and 0 means no limit', () => {
     const limit = new RateLimit(1);
     for (let n = 0; n < 10; n += 1) limit.take('ada', 0);
     expect([limit.take('ada', 0), limit.take('kim', 0)]).toEqual([false, true]);
@@ -56,7 +56,7 @@ describe('a reader that does not read', () => {
     mock.timers.reset();
   });
 
-  test('is sent nothing more, and let go after half a minute', async () => {
+  test('is sent nothing more, and is disconnected after half a minute', async () => {
     const feed = new Feed(new MemoryLog(), catalogue, () => {});
     const stuck = new StuckResponse();
     let ended = false;
@@ -79,7 +79,7 @@ describe('a reader that does not read', () => {
     feed.close();
   });
 
-  test('is given time anew when it takes something', async () => {
+  test('gets more time whenever it reads something', async () => {
     const feed = new Feed(new MemoryLog(), catalogue, () => {});
     const stuck = new StuckResponse();
     const reader = new FeedReader(feed, stuck as unknown as ServerResponse, {
@@ -110,7 +110,7 @@ describe('readers of the feed', () => {
   };
   const refusal = expect.objectContaining({ name: 'TooManyListeners', status: 503 });
 
-  test('are bounded for each person and each address, and those without a token leave room for the others', () => {
+  test('are limited per person and per address, and those without a token leave room for the others', () => {
     const readers = new FeedReaders();
     const ends = Array.from({ length: 32 }, () => open(readers, 'ada', '192.0.2.1'));
     expect(() => open(readers, 'ada', '192.0.2.9')).toThrow(refusal);

@@ -57,11 +57,11 @@ describe('a calendar', () => {
     expect(text).toMatch(/\r\nEND:VCALENDAR\r\n$/);
   });
 
-  test('can be told in a language that is none', () => {
+  test('falls back to English for an unknown language', () => {
     expect(calendar([entry], { language: 'no_such' })).toContain('Wednesday');
   });
 
-  test('takes no text for syntax: however a title is written, there are as many events as deadlines', () => {
+  test('escapes every title, so there is always one event per deadline', () => {
     fc.assert(
       fc.property(fc.array(fc.string({ unit: 'binary' }), { minLength: 1, maxLength: 3 }), (titles) => {
         const text = calendar(

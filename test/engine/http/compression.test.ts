@@ -16,12 +16,15 @@ async function answered(page: string, type: string, encoding: string) {
   return { encoding: headers['content-encoding'], bytes: rawPayload };
 }
 
-test.each([2_000, 200_000])('a page of %i characters is sent compressed to who takes it, and whole', async (length) => {
-  const { encoding, bytes } = await answered(pageOf(length), 'text/html; charset=utf-8', 'gzip, br');
-  expect(encoding).toBe('br');
-  expect(bytes.length).toBeLessThan(length / 10);
-  expect(brotliDecompressSync(bytes).toString()).toBe(pageOf(length));
-});
+test.each([2_000, 200_000])(
+  'a page of %i characters is sent compressed and complete to clients that accept compression',
+  async (length) => {
+    const { encoding, bytes } = await answered(pageOf(length), 'text/html; charset=utf-8', 'gzip, br');
+    expect(encoding).toBe('br');
+    expect(bytes.length).toBeLessThan(length / 10);
+    expect(brotliDecompressSync(bytes).toString()).toBe(pageOf(length));
+  },
+);
 
 test.each([
   ['a short page', 1_000, 'text/html', 'br'],

@@ -9,7 +9,7 @@ import { replaced } from '../../support/faulty-log.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { until } from '../../support/until.ts';
 
-test('what is put on record while midnight passes is put there once more on the new day', async () => {
+test('a read being recorded as midnight passes is recorded again on the new day', async () => {
   const clock = new SteeredClock('2026-06-21T23:59:59.000Z');
   const log = new MemoryLog({ clock });
   let held = 0;

@@ -50,7 +50,7 @@ describe('a command', () => {
     expect(response.headers['biolithic-position']).toBe(String(position));
   });
 
-  test('sent again is answered equal and done once', async () => {
+  test('that is resent gets the same answer and runs once', async () => {
     const first = await pin({ text: 'once' }, 'the-same-key');
     const again = await pin({ text: 'once' }, '"the-same-key"');
     expect(again.body).toEqual(first.body);
@@ -67,7 +67,7 @@ describe('a command', () => {
     isProblem(await pin({ text: 'x' }, 'k'.repeat(256)), 400, 'InvalidIdempotencyKey');
   });
 
-  test('that a rule refuses is told by name and rule', async () => {
+  test('that a rule refuses is answered with the rejection’s name and rule', async () => {
     const response = await pin({ text: 'rude' });
     isProblem(response, 422, 'HamletRudeNote');
     expect(response.body).toMatchObject({
@@ -113,7 +113,7 @@ describe('a command', () => {
     isProblem(await hide(`"${hamlet.log.head().position}"`), 409, 'HamletNoteHidden');
   });
 
-  test('without properties takes an empty body, or none, and nothing else', async () => {
+  test('without properties accepts only an empty body or no body', async () => {
     const clear = () =>
       request(hamlet.url)
         .post('/notes/clear')
@@ -124,7 +124,7 @@ describe('a command', () => {
     isProblem(await clear().send({ all: true }), 400, 'MalformedRequest');
   });
 
-  test('that meets a bug is a 500 without its words', async () => {
+  test('that hits a bug is a 500 without the error message', async () => {
     const response = await pin({ text: 'break-it' });
     isProblem(response, 500, 'InternalError');
     expect(response.text).not.toContain('a bug');
@@ -145,7 +145,7 @@ describe('a body', () => {
     expect(response.body.details.problems.map((one: { property: string }) => one.property)).toContain(property);
   });
 
-  test('is told each fault once', async () => {
+  test('has each fault reported once', async () => {
     const problems = async (body: object): Promise<unknown> => (await pin(body)).body.details.problems;
     expect(await problems({})).toEqual([{ property: 'text', problem: 'text is missing', code: 'missing' }]);
     expect(await problems({ text: 7 })).toEqual([
@@ -159,7 +159,7 @@ describe('a body', () => {
     ]);
   });
 
-  test('may not name what the path names', async () => {
+  test('may not repeat a path parameter', async () => {
     const id = '0'.repeat(8) + '-0000-4000-8000-' + '0'.repeat(12);
     const response = await request(hamlet.url)
       .post(`/notes/${id}/hide`)
@@ -195,7 +195,7 @@ describe('a body', () => {
     isProblem(await raw(body), status, name);
   });
 
-  test('of another media type or in no UTF-8 is refused', async () => {
+  test('of another media type or in invalid UTF-8 is refused', async () => {
     isProblem(await raw('text=x', 'application/x-www-form-urlencoded'), 415, 'UnsupportedMediaType');
     isProblem(await raw('x', 'text/plain'), 415, 'UnsupportedMediaType');
     const response = await fetch(`${hamlet.url}/notes`, {
@@ -212,7 +212,7 @@ describe('a body', () => {
 });
 
 describe('a route', () => {
-  test('that does not exist is said so, and so is a wrong method', async () => {
+  test('that does not exist is reported as such, and so is a wrong method', async () => {
     isProblem(await request(hamlet.url).get('/nowhere'), 404, 'NoSuchRoute');
     const wrong = await request(hamlet.url).delete('/notes');
     isProblem(wrong, 405, 'MethodNotAllowed');
@@ -228,7 +228,7 @@ describe('a route', () => {
     isProblem(response, 403, 'RefusedToAll');
   });
 
-  test('for a role is open to who holds it now', async () => {
+  test('for a role is open to its current holders', async () => {
     const hang = (token: string) =>
       request(hamlet.url)
         .post('/notes/pictures')
@@ -239,7 +239,7 @@ describe('a route', () => {
     expect((await hang(keeper.token)).body).toEqual({ mediaType: 'image/png', size: 70_000 });
   });
 
-  test('acts for a party only by its representative', async () => {
+  test('lets only a party’s representative act for it', async () => {
     const response = await pin({ text: 'x' }).set('Biolithic-On-Behalf-Of', 'a0000000-0000-4000-8000-000000000000');
     isProblem(response, 403, 'NotRepresentative');
   });
@@ -259,7 +259,7 @@ describe('a read', () => {
     expect((await request(hamlet.url).get('/notes').set('If-None-Match', '"1"')).status).toBe(200);
   });
 
-  test('of the past names a position or an instant that has come', async () => {
+  test('of the past must name a position or instant that has been reached', async () => {
     expect((await request(hamlet.url).get('/notes?asOf=1')).headers['biolithic-position']).toBe('1');
     expect((await request(hamlet.url).get('/notes?asOf=2001-01-01T00:00:00Z')).headers['biolithic-position']).toBe('0');
     isProblem(await request(hamlet.url).get('/notes?asOf=yesterday'), 400, 'InvalidAsOf');
@@ -269,7 +269,7 @@ describe('a read', () => {
     isProblem(await request(hamlet.url).get('/notes?waitFor=-1'), 400, 'InvalidWaitFor');
   });
 
-  test('refuses what it does not know in the query', async () => {
+  test('refuses unknown query parameters', async () => {
     isProblem(await request(hamlet.url).get('/notes?limit=0'), 400, 'MalformedRequest');
     isProblem(await request(hamlet.url).get('/notes?limit=many'), 400, 'MalformedRequest');
     isProblem(await request(hamlet.url).get('/notes?colour=red'), 400, 'MalformedRequest');
@@ -283,8 +283,8 @@ describe('a read', () => {
   });
 });
 
-describe('the doors', () => {
-  test('answer what is no HTTP with a problem and close', async () => {
+describe('the HTTP endpoints', () => {
+  test('answer invalid HTTP with a problem and close the connection', async () => {
     const answer = await new Promise<string>((done, fail) => {
       const { port } = new URL(hamlet.url);
       let text = '';
@@ -298,7 +298,7 @@ describe('the doors', () => {
     expect(answer).toContain('urn:biolithic:rejection:MalformedRequest');
   });
 
-  test('say that the process lives, whether it is ready, and how it does', async () => {
+  test('report liveness, readiness and metrics', async () => {
     expect((await request(hamlet.url).get('/health/live')).body).toEqual({ live: true });
     expect((await request(hamlet.url).get('/health/ready')).body.ready).toBe(true);
     const metrics = await request(hamlet.url).get('/metrics');
@@ -307,7 +307,7 @@ describe('the doors', () => {
     expect(metrics.text).not.toContain(ada.id);
   });
 
-  test('carry headers that keep browsers in line', async () => {
+  test('send security headers for browsers', async () => {
     const { headers } = await request(hamlet.url).get('/health/live');
     expect(headers).toMatchObject({
       'content-security-policy': "default-src 'none';frame-ancestors 'none'",
@@ -316,7 +316,7 @@ describe('the doors', () => {
     expect(headers['x-powered-by']).toBeUndefined();
   });
 
-  test('are closed for a second to who knocks too often', async () => {
+  test('block a client for a second after too many requests', async () => {
     const busy = await openHamlet({ rateLimit: 1 });
     try {
       const answers = await Promise.all(Array.from({ length: 12 }, () => request(busy.url).get('/health/live')));
@@ -329,7 +329,7 @@ describe('the doors', () => {
     }
   });
 
-  test('stay open to who has a token, whatever others do on the same address', async () => {
+  test('stay open to a client with a token, whatever others do from the same address', async () => {
     const busy = await openHamlet({ rateLimit: 1 });
     const knocks = async (token?: string): Promise<number> =>
       (
@@ -353,7 +353,7 @@ describe('the doors', () => {
   });
 });
 
-test("the service's own log tells what was asked by route, and nothing of whom, with what and by which token", async () => {
+test('the service log records requests by route, without the caller, body or token', async () => {
   const lines: string[] = [];
   const told = await openHamlet({ logger: createLogger('debug', { write: (line: string) => void lines.push(line) }) });
   try {

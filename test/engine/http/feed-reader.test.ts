@@ -65,7 +65,7 @@ function reading(sight: () => Sight): Reading {
   return { log, feed, socket, reader };
 }
 
-test('when its standing cannot be read, it ends and says so', async () => {
+test('the feed ends with a reason when the reader’s standing cannot be read', async () => {
   let unreadable = false;
   const all = reading(() => {
     if (unreadable) throw new Error('disk I/O error');
@@ -81,7 +81,7 @@ test('when its standing cannot be read, it ends and says so', async () => {
   feed.close();
 });
 
-test('whose term ends, which is no event, sees nothing more from that moment on', async () => {
+test('a reader whose term ends sees nothing more from that moment, although no event marks it', async () => {
   let appointed = true;
   const all = reading(() => {
     const stillThen = appointed;
@@ -96,7 +96,7 @@ test('whose term ends, which is no event, sees nothing more from that moment on'
   feed.close();
 });
 
-test('who comes to see more than is on record is shown nothing of it, and told from where to go on', async () => {
+test('a reader whose wider access is not yet recorded is shown nothing new, and is told where to resume', async () => {
   let isOnRecord = true;
   const all = reading(() => ({ ...SEES, isOnRecord: () => isOnRecord }));
   const { feed, log, socket } = all;
@@ -110,7 +110,7 @@ test('who comes to see more than is on record is shown nothing of it, and told f
   feed.close();
 });
 
-test('large events are not kept in memory beyond a few megabytes: who falls behind reads the log', async () => {
+test('only a few megabytes of events are kept in memory, and a reader who falls behind reads the log', async () => {
   const all = reading(() => SEES);
   const { feed, socket } = all;
   const large = 'x'.repeat(300_000);

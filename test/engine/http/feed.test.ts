@@ -22,7 +22,7 @@ const hidden = (note: string) =>
   hamlet.append(`note-${(notes += 1)}`, { type: 'NoteHidden', data: { note, by: 'ada' } });
 
 describe('the feed', () => {
-  test('gives what happens, with positions as ids', async () => {
+  test('streams events, with positions as ids', async () => {
     const reader = await listen(`${hamlet.url}/feed`);
     const position = await pinned('hello');
     await until(() => reader.events.length === 1);
@@ -34,7 +34,7 @@ describe('the feed', () => {
     reader.close();
   });
 
-  test('tells a page that connects anew how far the log has come meanwhile', async () => {
+  test('tells a reconnecting page the log’s current position', async () => {
     const missed = await pinned('before the page was back');
     const reader = await listen(`${hamlet.url}/feed?positions=true`);
     await until(() => reader.events.length === 1);
@@ -44,7 +44,7 @@ describe('the feed', () => {
     reader.close();
   });
 
-  test('goes on after the last id, without gap or repeat', async () => {
+  test('resumes after the last id, without gap or repeat', async () => {
     const positions: number[] = [];
     for (let n = 0; n < 700; n += 1) positions.push(await pinned(`n${n}`));
     const after = positions[0] as number;
@@ -59,7 +59,7 @@ describe('the feed', () => {
     resumed.close();
   });
 
-  test('shows each only what it may see, as roles change', async () => {
+  test('shows each reader only what they may see, as roles change', async () => {
     const ada = await hamlet.person('ada');
     const kim = await hamlet.person('kim', ['member']);
     const [stranger, applicant, member] = await Promise.all([
@@ -95,7 +95,7 @@ describe('the feed', () => {
     reader.close();
   });
 
-  test('ends when the token does', async () => {
+  test('ends when the token expires', async () => {
     const { id } = await hamlet.person('short', ['member']);
     const { token } = await hamlet.issuer.mint(id, 'short', instantOf(clock.now() + 1_000));
     const reader = await listen(`${hamlet.url}/feed`, { authorization: `Bearer ${token}` });
@@ -105,7 +105,7 @@ describe('the feed', () => {
     expect(reader.events).toEqual([]);
   });
 
-  test('refuses what cannot be resumed from', async () => {
+  test('refuses an id that it cannot resume from', async () => {
     const head = hamlet.log.head().position;
     expect((await request(hamlet.url).get(`/feed?after=${head + 1}`)).body).toMatchObject({
       name: 'PositionBeyondHead',

@@ -4,7 +4,7 @@ import { bodyOf } from '#engine/http/requests/form-body.ts';
 
 const body = (text: string) => bodyOf([...new URLSearchParams(text)]);
 
-test('a name says where a value belongs, and what it is', () => {
+test('a field’s name gives the value’s path and type', () => {
   expect(
     body(
       'title=Glass&quantity.amount=4.3&quantity.unit=TNE&evidence[]=a&evidence[]=b&textRevision:number=2&named:boolean=on',
@@ -18,19 +18,19 @@ test('a name says where a value belongs, and what it is', () => {
   });
 });
 
-test('an empty field was left out, and a typed number stays what was typed where it is none', () => {
+test('an empty field is omitted, and an invalid number stays as it was typed', () => {
   expect(body('reason=&textRevision:number=two')).toEqual({ textRevision: 'two' });
 });
 
-test('line ends are those of the text, not of the browser', () => {
+test('the browser’s line endings are normalised', () => {
   expect(body('prose=One%0D%0ATwo')).toEqual({ prose: 'One\nTwo' });
 });
 
-test('fields that stand for headers are no part of the body', () => {
+test('fields that stand for headers are left out of the body', () => {
   expect(body('idempotency-key=k&on-behalf-of=p&choice=yes')).toEqual({ choice: 'yes' });
 });
 
-test('names that every object has are refused, as are more fields than a page has', () => {
+test('built-in object property names are refused, and so are too many fields', () => {
   expect(() => body('__proto__.x=1')).toThrow(expect.objectContaining({ name: 'NotJson' }));
   expect(() => body('a.constructor=1')).toThrow(expect.objectContaining({ name: 'NotJson' }));
   expect(() => body('a=1&'.repeat(2_001))).toThrow(expect.objectContaining({ name: 'ListTooLong' }));

@@ -9,7 +9,7 @@ import { certificateFor } from '../../support/certificate.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 
-describe('by HTTPS of its own', () => {
+describe('serving HTTPS itself', () => {
   let files: ReturnType<typeof temporaryDirectory>;
   let here: ServiceHere;
   let [cert, key] = ['', ''];
@@ -60,14 +60,14 @@ describe('by HTTPS of its own', () => {
     files.remove();
   });
 
-  test('it signs browsers in with a cookie that they send by HTTPS alone', async () => {
+  test('the service signs browsers in with an HTTPS-only cookie', async () => {
     expect(here.url).toMatch(/^https:/);
     const { name, status, cookie } = await ask('/sign-in', fieldsOfLink(here.service.foundingUrl()));
     expect({ name, status }).toEqual({ name: 'first.example', status: 303 });
     expect(cookie).toMatch(/^__Host-biolithic-\w+=.+; Secure; Path=\/; HttpOnly; SameSite=Lax/);
   });
 
-  test('it takes a renewed certificate over while it runs, and keeps the old one until the new one is whole', async () => {
+  test('the service picks up a renewed certificate while running, and keeps the old one until the new one is complete', async () => {
     writeFileSync(cert, 'half a certificate');
     await new Promise((done) => setTimeout(done, 6_000));
     expect((await ask('/')).name).toBe('first.example');
@@ -78,7 +78,7 @@ describe('by HTTPS of its own', () => {
     }
   });
 
-  test('a key of another certificate is named at the start', async () => {
+  test('a key that does not match the certificate is reported at startup', async () => {
     writeFileSync(join(files.path, 'other.pem'), certificateFor('other.example').key);
     await expect(
       startTestService({ argv: ['--tls-cert', cert, '--tls-key', join(files.path, 'other.pem')] }),

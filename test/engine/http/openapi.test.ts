@@ -51,7 +51,7 @@ describe('the document', () => {
     ]);
   });
 
-  test("tells a command's properties and constraints from its class, path parameters apart", () => {
+  test('derives a command’s properties and constraints from its class, with path parameters separate', () => {
     const pin = of('post', '/notes');
     expect(pin.requestBody).toEqual({
       required: true,
@@ -85,7 +85,7 @@ describe('the document', () => {
     expect(hide.parameters[0]?.schema).toEqual({ type: 'string', pattern: '^[0-9a-f-]{36}$' });
   });
 
-  test('tells what reads and lists take', () => {
+  test('describes the parameters of reads and lists', () => {
     expect(named(of('get', '/notes'))).toEqual([
       'query asOf',
       'query waitFor',
@@ -102,7 +102,7 @@ describe('the document', () => {
     ]);
   });
 
-  test('tells the problems of each route by name', () => {
+  test('names the problems of each route', () => {
     const pin = of('post', '/notes');
     expect(problems(pin, 422)).toEqual(['NoDryRun', 'IdempotencyKeyReused', 'HamletRudeNote']);
     expect(problems(pin, 412)).toEqual(['StreamChanged']);
@@ -146,7 +146,7 @@ describe('descriptions', () => {
     expect(text).toContain('<code>reporter</code> reported sabotage at <code>facility</code>.');
   });
 
-  test('are never made up for what has none', () => {
+  test('are never invented for items that have none', () => {
     expect(undescribed(document)).toEqual(
       expect.arrayContaining([
         'components schemas PinNote properties text',
@@ -157,7 +157,7 @@ describe('descriptions', () => {
   });
 });
 
-test('the page to browse it needs nothing from elsewhere', async () => {
+test('the page for browsing the document loads nothing from other sites', async () => {
   const page = await request(hamlet.url).get('/docs');
   expect(page.headers['content-type']).toContain('text/html');
   expect(page.text).not.toMatch(/https?:\/\//);

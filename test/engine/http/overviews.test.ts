@@ -110,7 +110,7 @@ test('a total counts all pages, and never a row that the caller cannot see', asy
   expect(await totals(`/requests?limit=1&lot=${wanted}`)).toEqual([2, undefined]);
 });
 
-test('flows sum up the stock for members', async () => {
+test('flows add up to the stock for members', async () => {
   const sum = { material: 'copper', quantity: { amount: '300', unit: 'KGM' } };
   expect(await read(mira, '/flows')).toMatchObject({
     sources: [{ source: 'collected', ...sum }],

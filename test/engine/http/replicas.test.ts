@@ -40,7 +40,7 @@ afterAll(async () => {
   rmSync(directory, { recursive: true, force: true });
 });
 
-test('one command, sent to both at once, is answered equal, although each seals its personal texts anew', async () => {
+test('one command sent to both replicas at once gets the same answer, although each encrypts its personal texts differently', async () => {
   const [one, two] = replicas;
   const facility = await town.party('facility', 'Bioreactor');
   // A replica decides on its own copy: the other one must have got the facility.
@@ -56,7 +56,7 @@ test('one command, sent to both at once, is answered equal, although each seals 
   }
 });
 
-test('what one acknowledges the other shows, resends are answered equal, and both number alike', async () => {
+test('each replica shows what the other acknowledged, resends get the same answer, and positions match', async () => {
   const [one, two] = replicas;
   const reader = await listen(`${two.url}/feed`);
   const body = { material: 'pet-flakes', name: 'PET flakes', productClass: 'flakes' };

@@ -62,7 +62,7 @@ describe('with the local issuer', () => {
     expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 403, name: 'NotLinked' });
   });
 
-  test('is accepted when another replica linked its person a moment ago', async () => {
+  test('a token is accepted when another replica linked its person a moment ago', async () => {
     const { log } = hamlet;
     const { catchUp } = log;
     const { token } = await hamlet.issuer.mint(personIdOf('hamlet', 'newcomer'), 'x', instantOf(clock.now() + 60_000));
@@ -73,7 +73,7 @@ describe('with the local issuer', () => {
     log.catchUp = catchUp;
   });
 
-  test('no token, another scheme and no token at all are told apart', async () => {
+  test('a missing token is told apart from another scheme or a malformed token', async () => {
     expect(await ask(hamlet, undefined)).toMatchObject({ status: 401, name: 'TokenRequired', challenge: 'Bearer' });
     expect(await ask(hamlet, 'Basic YTpi')).toMatchObject({ status: 401, name: 'InvalidToken' });
     expect(await ask(hamlet, 'Bearer ')).toMatchObject({ status: 401, name: 'InvalidToken' });
@@ -86,7 +86,7 @@ describe('with the local issuer', () => {
     expect(response.status).toBe(401);
   });
 
-  test('a token by another key, issuer, audience or algorithm, or without expiry is refused', async () => {
+  test('a token with the wrong key, issuer, audience or algorithm, or without an expiry, is refused', async () => {
     const ours = await generateKeyPair('EdDSA');
     const claims = { iss: hamlet.issuer.issuer, aud: AUDIENCE, sub: person.id, exp: seconds(clock.now()) + 60 };
     const signed = (payload: JWTPayload, alg: string, key: Parameters<SignJWT['sign']>[0]) =>
@@ -151,7 +151,7 @@ describe('with an external issuer', () => {
       .setProtectedHeader(header)
       .sign(keys.privateKey);
 
-  test("a key set that cannot be had is our fault, not the token's", async () => {
+  test('an unreachable key set is a server error, not an invalid token', async () => {
     reachable = false;
     expect(await ask(hamlet, `Bearer ${await token({})}`)).toMatchObject({ status: 503, name: 'IssuerUnavailable' });
     reachable = true;
@@ -165,7 +165,7 @@ describe('with an external issuer', () => {
     });
   });
 
-  test('the one subject that was named is the operator, and no person', async () => {
+  test('the configured subject is the operator, not a person', async () => {
     const verifier = TokenVerifier.external(keySetUrl(), issuer, audience, systemClock, 'warden');
     expect((await verifier.identify(await token({ sub: 'warden' }))).person).toBe(OPERATOR);
     expect((await verifier.identify(await token({}))).person).toBe(person);
@@ -194,7 +194,7 @@ describe('with an external issuer', () => {
     expect(await ask(hamlet, `Bearer ${await token({}, { alg: 'ES256', kid: 'two' })}`)).toMatchObject({ status: 401 });
   });
 
-  test('roles that a token claims are nothing', async () => {
+  test('roles claimed in a token are ignored', async () => {
     const response = await request(hamlet.url)
       .post('/notes/pictures')
       .set('Authorization', `Bearer ${await token({ roles: ['keeper'] })}`)
@@ -204,7 +204,7 @@ describe('with an external issuer', () => {
   });
 });
 
-test('a verified token is remembered, and no longer than it lasts', async () => {
+test('a verified token is cached, but not beyond its expiry', async () => {
   const clock = new SimulatedClock('2147-01-01T00:00:00Z');
   const hamlet = await openHamlet({ clock });
   try {

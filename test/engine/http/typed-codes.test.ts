@@ -21,7 +21,7 @@ function read(of: new () => object, property: string, typed: unknown): unknown {
 
 const refused = (why: string) => ({ refused: expect.stringContaining(why) });
 
-test('spaces, line ends and invisible characters are no part of a code', () => {
+test('spaces, line ends and invisible characters are stripped from a code', () => {
   const [first, second] = ['a'.repeat(20), 'B'.repeat(23)];
   for (const command of [AcceptInvitation, ClaimPerson, SignInByLink, ComeBack]) {
     expect(read(command, 'code', `\u00A0${first}\r\n${second}\u200B `)).toBe(first + second);
@@ -32,7 +32,7 @@ test('spaces, line ends and invisible characters are no part of a code', () => {
 });
 
 describe.each([RegisterMaterial, FilledMaterial])('the waste code of %p', (command) => {
-  test('is taken as the list prints it', () => {
+  test('is accepted as the official list prints it', () => {
     expect(read(command, 'wasteCode', '17 05 03*')).toBe('170503*');
     expect(read(command, 'wasteCode', '20\u00A001\u00A028 ')).toBe('200128');
   });
@@ -49,7 +49,7 @@ describe.each([RegisterMaterial, FilledMaterial])('the waste code of %p', (comma
   });
 });
 
-test('a community’s time zone has a name', () => {
+test('a community’s time zone must be a named zone', () => {
   for (const zone of ['Europe/Berlin', 'UTC']) expect(read(FoundCommunity, 'timeZone', zone)).toBe(zone);
   for (const zone of ['+01:00', '-0500', '+01'])
     expect(read(FoundCommunity, 'timeZone', zone)).toEqual(refused('such as Europe/Berlin'));

@@ -5,7 +5,7 @@ import { v5 } from 'uuid';
 import { commandIdOfRequest, derivedId, eventIdOf, isUuid, personIdOf } from '#kernel';
 
 describe('derived ids', () => {
-  test('are those of the standard', () => {
+  test('match the standard’s examples', () => {
     fc.assert(
       fc.property(fc.uuid(), fc.string({ unit: 'binary' }), fc.nat(), fc.nat(), (command, label, attempt, index) => {
         expect(derivedId(command, label)).toBe(v5(`entity\u001f${label}`, command));
@@ -14,7 +14,7 @@ describe('derived ids', () => {
     );
   });
 
-  test('are told apart by who and what', () => {
+  test('differ between a command and a person, even for the same input', () => {
     fc.assert(
       fc.property(fc.string(), fc.string(), (one, other) => {
         expect(isUuid(commandIdOfRequest(one, other))).toBe(true);

@@ -8,7 +8,7 @@ const amounts = fc
 const masses = fc.tuple(amounts, fc.constantFrom<Unit>('KGM', 'TNE', 'GRM')).map(([a, u]) => quantity(a, u));
 
 describe('a quantity', () => {
-  test('is written in one way only', () => {
+  test('has one canonical form', () => {
     expect(quantity('12.50', 'KGM')).toEqual({ amount: '12.5', unit: 'KGM' });
   });
 
@@ -19,7 +19,7 @@ describe('a quantity', () => {
     },
   );
 
-  test('of another unit code is refused', () => {
+  test('with an unknown unit code is refused', () => {
     expect(() => quantity('1', 'LBR')).toThrow(expect.objectContaining({ name: 'InvalidQuantity' }));
     expect(() => quantity('1', 'toString')).toThrow(expect.objectContaining({ name: 'InvalidQuantity' }));
   });
@@ -32,7 +32,7 @@ describe('a quantity', () => {
     );
   });
 
-  test('keeps what is added and taken away, whatever the units', () => {
+  test('adds and subtracts exactly, whatever the units', () => {
     fc.assert(
       fc.property(masses, masses, (a, b) => {
         expect(subtract(add(a, b), b)).toEqual(a);
@@ -41,7 +41,7 @@ describe('a quantity', () => {
     );
   });
 
-  test('of another dimension is never mixed in', () => {
+  test('is never combined with one of another dimension', () => {
     for (const a of UNITS) {
       for (const b of UNITS) {
         const mix = () => add(quantity('1', a), quantity('1', b));

@@ -46,7 +46,7 @@ describe('a file of evidence', () => {
     expect(await buffer(found?.content ?? Readable.from(['x']))).toHaveLength(0);
   });
 
-  test('leaves nothing behind when it is too large or breaks off', async () => {
+  test('leaves nothing behind when it is too large or the upload breaks off', async () => {
     const blobs = await openBlobsDirectory(directory);
     await expect(blobs.put(Readable.from(chunks(600, 600)), 1_000)).rejects.toThrow(BlobTooLarge);
     const broken = Readable.from(
@@ -59,7 +59,7 @@ describe('a file of evidence', () => {
     expect(files()).toEqual([]);
   });
 
-  test('is not found under what is no hash, or not its hash', async () => {
+  test('is not found under an invalid or different hash', async () => {
     const blobs = await openBlobsDirectory(directory);
     for (const name of ['', '../secrets', 'A'.repeat(64), '0'.repeat(64)])
       expect(await blobs.get(name)).toBeUndefined();

@@ -50,14 +50,14 @@ function replicaOf(log: MemoryLog) {
 }
 
 describe('on a replica that is behind', () => {
-  test('a command that rests on what another replica acknowledged is accepted', async () => {
+  test('a command that depends on what another replica acknowledged is accepted', async () => {
     const { log, zara } = village();
     const behind = as(executorOver(replicaOf(log)), 'ines');
     await zara(OpenPoll, { poll: 'p', closesAt: soon });
     expect(await behind(CastVote, { poll: 'p', choice: 'yes' })).toMatchObject({ events: [{ type: 'VoteCast' }] });
   });
 
-  test('a resend is answered as the other replica answered, and a refusal stands on what the other acknowledged', async () => {
+  test('a resend gets the other replica’s answer, and a refusal takes the other replica’s events into account', async () => {
     const { log, zara } = village();
     const behind = as(executorOver(replicaOf(log)), 'zara');
     await zara(OpenPoll, { poll: 'p', closesAt: soon });
@@ -67,7 +67,7 @@ describe('on a replica that is behind', () => {
     await expect(behind(CastVote, { poll: 'p', choice: 'no' })).rejects.toMatchObject({ name: 'VillagePollNotOpen' });
   });
 
-  test('what is folded after the answer to a resend has what it tells, also before anybody has said that the stream changed', async () => {
+  test('a fold after a resend’s answer includes its events, even before the stream’s change is announced', async () => {
     const { log, zara } = village();
     const replica = executorOver(replaced(log, { onChange: () => {} }));
     const behind = as(replica, 'zara');
@@ -84,7 +84,7 @@ describe('on a replica that is behind', () => {
     expect(replica.folds.load(kinds, stream).state).toHaveLength(2);
   });
 
-  test('nothing is refused while it cannot be known what the others acknowledged', async () => {
+  test('nothing is refused while the replica cannot find out what the others acknowledged', async () => {
     const log = new MemoryLog();
     const cutOff = replaced(log, { catchUp: () => Promise.reject(new LogUnavailable('out of reach', 'none')) });
     await expect(as(executorOver(cutOff), 'zara')(CastVote, { poll: 'p', choice: 'yes' })).rejects.toMatchObject({
@@ -117,7 +117,7 @@ describe('an accepted command', () => {
     expect(eventsOf(log)).toMatchObject([{ actor: 'zara', onBehalfOf: 'mill' }]);
   });
 
-  test('is answered equal when it is sent again, whatever has happened since, also by another process', async () => {
+  test('gets the same answer when resent, whatever has happened since, even from another process', async () => {
     const { log, zara } = village();
     const first = await zara(OpenPoll, { poll: 'p', closesAt: soon }, 'open');
     const vote = await zara(CastVote, { poll: 'p', choice: 'yes' }, 'vote');
@@ -151,7 +151,7 @@ describe('an accepted command', () => {
     await expect(ines(PinNote, { board: 'b', text: 'hullo' }, 'k')).resolves.toMatchObject({ revision: 1 });
   });
 
-  test('leaves no more than its place in memory: streams are forgotten when they take too many bytes', async () => {
+  test('stays within the cache limit: streams are evicted when they use too many bytes', async () => {
     const { executor, zara } = village({ cacheBytes: 20_000 });
     for (let n = 0; n < 200; n += 1) await zara(PinNote, { board: `b${n}`, text: 'x'.repeat(100) });
     expect(executor.folds.size).toBeLessThanOrEqual(20_000);
@@ -163,7 +163,7 @@ describe('an accepted command', () => {
 });
 
 describe('a refused command', () => {
-  test('leaves nothing, and is not remembered: "not yet" can become "now"', async () => {
+  test('leaves no trace and is not remembered, so a later retry can succeed', async () => {
     const { log, zara } = village();
     await expect(zara(CastVote, { poll: 'p', choice: 'yes' }, 'k')).rejects.toMatchObject({
       name: 'VillagePollNotOpen',
@@ -174,7 +174,7 @@ describe('a refused command', () => {
     await expect(zara(CastVote, { poll: 'p', choice: 'yes' }, 'k')).resolves.toMatchObject({ revision: 0 });
   });
 
-  test('that leaves a record has it on a stream of its own, and is remembered', async () => {
+  test('that leaves a record writes it to its own stream, and is remembered', async () => {
     const { log, zara } = village();
     await zara(ForbidHandover, {});
     const refused = await settle(zara(HandOver, { parcel: 'x', to: 'mill' }, 'k'));
@@ -198,7 +198,7 @@ describe('a refused command', () => {
     await expect(zara(HandOver, { parcel: 'x', to: 'mill' }, 'k2')).resolves.toMatchObject({ stream: 'parcel-x' });
   });
 
-  test('that would change nothing is refused by name', async () => {
+  test('that would change nothing gets a named rejection', async () => {
     const { zara } = village();
     await expect(zara(PermitHandover, {})).rejects.toMatchObject({ name: 'NothingToDo', status: 409 });
   });
@@ -237,7 +237,7 @@ describe('If-Match', () => {
 });
 
 describe('personal fields', () => {
-  test("reach the log sealed under the actor's key, and a resend of the plain text is still known", async () => {
+  test('reach the log encrypted under the actor’s key, and a resend of the plain text is still recognised', async () => {
     const { log, zara } = village();
     const ack = await zara(WriteLetter, { text: 'Dear Ines, the mill is poisoned.' }, 'k');
     const [letter] = eventsOf(log);
@@ -262,7 +262,7 @@ describe('personal fields', () => {
 });
 
 describe('fingerprints of bodies', () => {
-  test('do not show in the log who has said the same', async () => {
+  test('do not reveal in the log who sent identical bodies', async () => {
     const { log, zara, ines } = village();
     await zara(OpenPoll, { poll: 'p', closesAt: soon });
     await zara(CastVote, { poll: 'p', choice: 'yes' });
@@ -271,7 +271,7 @@ describe('fingerprints of bodies', () => {
     expect(new Set(fingerprints).size).toBe(fingerprints.length);
   });
 
-  test('of logs from before they were over the command’s id as well still tell a resend', async () => {
+  test('from older logs, which did not include the command’s id, still identify a resend', async () => {
     const { log, zara } = village();
     const body = keyedHash(secrets.key('body-hash'), ['PinNote', { board: 'b', text: 'hello' }]);
     const commandId = commandIdOfRequest('zara', 'k');
@@ -309,7 +309,7 @@ describe('the clock', () => {
     await expect(zara(PinNote, { board: 'b', text: 'after' })).resolves.toMatchObject({ revision: 1 });
   });
 
-  test('may be corrected in small steps for ever', async () => {
+  test('may be corrected in small steps indefinitely', async () => {
     const clock = new SteeredClock('2026-06-21T10:00:00.000Z');
     const { zara } = village({ clock });
     for (let n = 0; n < 20; n += 1) {
@@ -321,7 +321,7 @@ describe('the clock', () => {
 });
 
 describe('stopping', () => {
-  test('finishes what was taken and takes nothing new', async () => {
+  test('finishes accepted commands and accepts no new ones', async () => {
     const { executor, zara } = village();
     const taken = [1, 2, 3].map((n) => zara(PinNote, { board: 'b', text: `${n}` }));
     const closed = executor.close();
@@ -335,7 +335,7 @@ describe('stopping', () => {
 });
 
 describe('wiring', () => {
-  test('a command that nothing is bound to is a bug, told at once', async () => {
+  test('a command without a binding is a bug, reported at once', async () => {
     const { executor } = village();
     expect(() => executor.commandNamed('Unknown', {})).toThrow(/no command/);
     await expect(executor.execute({ command: new Date(), actor: 'zara', commandId: 'x' })).rejects.toThrow(

@@ -46,7 +46,7 @@ async function notes(count: number): Promise<void> {
   }
 }
 
-test('what is asked is answered from the log as it is in the file, events of the asked types and streams alone', async () => {
+test('an inquiry is answered from the log file, using only the requested types and streams', async () => {
   await notes(10);
   expect(await inquiries.answer(counting, { after: 0, upTo: log.head().position, stream: 'note-0' }, here())).toEqual({
     notes: 10,
@@ -60,7 +60,7 @@ test('what is asked is answered from the log as it is in the file, events of the
   });
 });
 
-test('a refusal comes back by name, and a bug as an error that leaves the others alone', async () => {
+test('a refusal comes back by name, and a bug as an error that does not affect other inquiries', async () => {
   await expect(inquiries.answer(refusing, {}, here())).rejects.toMatchObject({
     name: 'NothingToTell',
     status: 409,
@@ -74,7 +74,7 @@ test('a refusal comes back by name, and a bug as an error that leaves the others
   });
 });
 
-test('two are at work at a time, some wait, and more are turned away', async () => {
+test('two inquiries run at a time, some queue, and the rest are refused', async () => {
   const asked = Array.from({ length: 40 }, (_, n) =>
     inquiries.answer(waiting, { ms: 1, n }, here()).then(
       () => 'answered',
@@ -86,7 +86,7 @@ test('two are at work at a time, some wait, and more are turned away', async () 
   expect(outcomes.filter((outcome) => outcome === 'TooMuchContention')).toHaveLength(6);
 });
 
-test('the same question is answered once for all who ask it meanwhile, and nobody asks more than four at a time', async () => {
+test('concurrent identical inquiries are answered once, and nobody can have more than four at a time', async () => {
   const same = await Promise.all(Array.from({ length: 200 }, () => inquiries.answer(waiting, { ms: 1 }, here())));
   expect(new Set(same)).toEqual(new Set(['waited']));
   const asOf = log.head().position;
@@ -99,7 +99,7 @@ test('the same question is answered once for all who ask it meanwhile, and nobod
   expect(await inquiries.answer(waiting, { ms: 1 }, { by: 'ada', asOf })).toBe('waited');
 });
 
-test('what the service asks itself is its own: no person’s share, before those who wait, and not asked twice', async () => {
+test('the service’s own inquiries use nobody’s allowance, skip the queue, and are not run twice', async () => {
   const order: string[] = [];
   const tells = (what: string) => (): void => void order.push(what);
   const asOf = log.head().position;
@@ -116,7 +116,7 @@ test('what the service asks itself is its own: no person’s share, before those
   await expect(inquiries.own(refusing, {}, asOf)).rejects.toMatchObject({ name: 'NothingToTell' });
 });
 
-test('what is asked as of a position knows nothing of what came later', async () => {
+test('an inquiry as of a position ignores later events', async () => {
   await notes(10);
   expect(await inquiries.answer(counting, { after: 0, upTo: 99, stream: 'note-0' }, { by: 'ada', asOf: 5 })).toEqual({
     notes: 4,
@@ -125,7 +125,7 @@ test('what is asked as of a position knows nothing of what came later', async ()
   });
 });
 
-test('a log that cannot be read is told as such, and not as a bug', async () => {
+test('an unreadable log is reported as such, and not as a bug', async () => {
   const elsewhere = new Inquiries({ logFile: join(directory, 'nothing.sqlite'), registryUrl: REGISTRY });
   await expect(elsewhere.answer(counting, { after: 0, upTo: 1, stream: 'x' }, here())).rejects.toBeInstanceOf(
     LogUnavailable,
@@ -133,7 +133,7 @@ test('a log that cannot be read is told as such, and not as a bug', async () => 
   await elsewhere.close();
 });
 
-test('a thread that has answered is kept for the next question, unless it grew large or has had nothing to do for a while', async () => {
+test('a thread is reused for the next inquiry, unless it grew large or has been idle for a while', async () => {
   const threads = new InquiryThreads({ logFile: log.location.file, registryUrl: REGISTRY }, 1);
   const hoard = (numbers: number): Promise<unknown> =>
     threads.ask({ inquiry: hoarding.name, asked: { numbers }, asOf: 0 });
@@ -146,7 +146,7 @@ test('a thread that has answered is kept for the next question, unless it grew l
   await threads.close();
 });
 
-test('what is still being answered when the service stops is broken off by name', async () => {
+test('inquiries still running when the service stops are aborted with a named error', async () => {
   const asked = [10_001, 10_002, 10_003].map((ms) =>
     inquiries.answer(waiting, { ms }, here()).catch((error: Error) => error.name),
   );

@@ -191,7 +191,7 @@ function expectNothingHalfDone(log: EventLog, secrets: Secrets): void {
   }
 }
 
-test(`on a store that lives on through ${LIVES} kills, or as many as it takes until everything was done once`, async () => {
+test(`the store stays consistent through ${LIVES} kills, or as many as it takes to run every command once`, async () => {
   const told: Told[] = [];
   const done = (): Set<string> => new Set(told.flatMap((one) => ('acknowledged' in one ? [one.of.name] : [])));
   for (let life = 0; life < LIVES || done().size < Object.keys(registry.COMMANDS).length; life += 1) {
@@ -208,7 +208,7 @@ test(`on a store that lives on through ${LIVES} kills, or as many as it takes un
   await examine(told);
 });
 
-test(`on ${FRESH} fresh stores`, async () => {
+test(`${FRESH} fresh stores are each consistent after a kill`, async () => {
   for (let round = 0; round < FRESH; round += 1) {
     const told = await liveUntilKilled(round % 5 === 4 ? { begun: 120 + round * 30 } : { ready: 5 + round * 15 });
     if (existsSync(join(place.path, 'secrets'))) await examine(told);

@@ -59,7 +59,7 @@ const until = async (holds: () => boolean): Promise<void> => {
 };
 
 describe('a deadline', () => {
-  test('is met when its time has come, and so is what follows from it', async () => {
+  test('fires when its time comes, and so do its follow-ups', async () => {
     const log = new MemoryLog();
     const runner = runnerOver({ log, clock: systemClock });
     await runner.start();
@@ -74,7 +74,7 @@ describe('a deadline', () => {
     await until(() => runner.status().open === 0);
   });
 
-  test('is met on its day when a simulated clock passes over it', async () => {
+  test('fires on its own day when a simulated clock skips past it', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const runner = runnerOver({ log, clock });
@@ -89,7 +89,7 @@ describe('a deadline', () => {
     await expect(passTime(clock, runner, hour(2))).rejects.toThrow(RangeError);
   });
 
-  test('is met by itself by the clock of a story that goes on, wherever that is moved to', async () => {
+  test('fires by itself on a running story clock, wherever the clock is moved to', async () => {
     const clock = new StoryClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const runner = runnerOver({ log, clock });
@@ -105,7 +105,7 @@ describe('a deadline', () => {
     expect(log.head().time).toBeLessThan(msOf(hour(5)));
   });
 
-  test('that passed while the service was down is met at start, in due order, before the service is ready', async () => {
+  test('that passed while the service was down fires at startup, in deadline order, before the service is ready', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const steward = as(executorOver(log, { clock }), 'steward');
@@ -128,8 +128,8 @@ describe('a deadline', () => {
   });
 });
 
-describe('settled', () => {
-  test('waits for what a position opened and for what follows from it, but not for what is not due', async () => {
+describe('waiting for obligations to settle', () => {
+  test('covers those opened by a position and their follow-ups, but not those that are not yet due', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const runner = runnerOver({ log, clock });
@@ -142,7 +142,7 @@ describe('settled', () => {
     expect(await runner.settled(position)).toEqual([]);
   });
 
-  test("counts as due what is owed at once, also when the log's clock is ahead of this machine's", async () => {
+  test('treats immediate obligations as due, even when the log’s clock is ahead of this machine’s', async () => {
     const ahead = new SimulatedClock(hour(1));
     const log = new MemoryLog({ clock: ahead });
     const clock = new SimulatedClock(MIDNIGHT);
@@ -153,7 +153,7 @@ describe('settled', () => {
     expect(told(log)).toEqual(['PollOpened p', 'PollClosed p', 'PollCounted p']);
   });
 
-  test('tells what was not carried out instead of waiting for it', async () => {
+  test('reports what was not carried out instead of waiting for it', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const honest = executorOver(log, { clock });
@@ -173,7 +173,7 @@ describe('settled', () => {
 });
 
 describe('an obligation that is refused', () => {
-  test('stays owed and visible, holds nothing else up, is not tried in a hot loop, and is met when it can be', async () => {
+  test('stays open and visible, blocks nothing else, is not retried in a hot loop, and is met when possible', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const honest = executorOver(log, { clock });
@@ -214,7 +214,7 @@ describe('an obligation that is refused', () => {
     expect(runner.status()).toMatchObject({ open: 0, aside: [] });
   });
 
-  test('is tried again by itself after a while', async () => {
+  test('is retried automatically after a while', async () => {
     const log = new MemoryLog();
     const honest = executorOver(log);
     let tries = 0;
@@ -229,7 +229,7 @@ describe('an obligation that is refused', () => {
     expect(tries).toBe(3);
   });
 
-  test('because somebody has done it already is not even mentioned', async () => {
+  test('because it is already done is not reported', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     const honest = executorOver(log, { clock });
@@ -250,8 +250,8 @@ describe('an obligation that is refused', () => {
   });
 });
 
-describe('while the log is out', () => {
-  test('nothing is skipped: the order is kept, and the service is not ready before', async () => {
+describe('during a log outage', () => {
+  test('nothing is skipped: the order is kept, and the service is not ready until the work is done', async () => {
     const clock = new SimulatedClock(MIDNIGHT);
     const log = new MemoryLog({ clock });
     for (const n of [3, 1, 2])
@@ -342,7 +342,7 @@ describe('whatever happens', () => {
     { weight: 1, arbitrary: fc.record({ do: fc.constant('close' as const), poll: fc.nat(20) }) },
   );
 
-  test('every poll whose time has come is closed and counted once, and no other: kills, restarts, two replicas, lost replies', async () => {
+  test('exactly the polls that are due are closed and counted once, despite kills, restarts, two replicas and lost replies', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.boolean(),

@@ -88,18 +88,18 @@ const events = () =>
 const sits = (who: string, at = 0, key?: string) =>
   as(services[at] as CommandExecutor, who)(SitDown, { table: 't', guest: who }, key);
 
-test('it is done by the service, and then the command is decided anew', async () => {
+test('the service runs the preparation, and then decides the command again', async () => {
   expect(await sits('zara')).toMatchObject({ events: [{ type: 'GuestSeated' }] });
   expect(events()).toEqual(['SeatTaken system zara', 'GuestSeated zara zara']);
 });
 
-test('where it cannot be done, the command is refused by the name given for that', async () => {
+test('if the preparation fails, the command is refused with the declared rejection', async () => {
   await Promise.all([sits('zara'), sits('ines')]);
   await expect(sits('mo')).rejects.toMatchObject({ name: 'VillageTableFull' });
   expect(events().filter((event) => event.includes('mo'))).toEqual([]);
 });
 
-test('what is left goes to one of those who come at once, and to a resend only once', async () => {
+test('the last seat goes to one of several concurrent commands, and only once to a resend', async () => {
   await sits('zara');
   const tried = await Promise.allSettled([sits('ines', 0, 'k'), sits('ines', 1, 'k'), sits('mo', 1), sits('iva', 0)]);
   expect(events().filter((event) => event.startsWith('SeatTaken'))).toHaveLength(2);
@@ -107,7 +107,7 @@ test('what is left goes to one of those who come at once, and to a resend only o
   expect(tried.some(({ status }) => status === 'fulfilled')).toBe(true);
 });
 
-test('a trial does not do it', async () => {
+test('a dry run does not run the preparation', async () => {
   const command = Object.assign(new SitDown(), { table: 't', guest: 'zara' });
   const told = await services[0]?.rehearse({
     command,

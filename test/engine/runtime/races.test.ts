@@ -68,7 +68,7 @@ describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
     );
   });
 
-  test('nothing passes, and nothing is put on record as refused, under a bylaw that is not in force at its place', async () => {
+  test('nothing is allowed or recorded as refused under a bylaw that is not in force at its position', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.record({ after: fc.nat(4), replica: fc.nat(1), parcel: fc.nat(3) }), { maxLength: 24 }),
@@ -124,7 +124,7 @@ describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
     }
   });
 
-  test('a storm of resends, with replies and requests lost, to two replicas: nothing is in effect twice, and answers agree', async () => {
+  test('a storm of resends to two replicas, with lost requests and replies: nothing takes effect twice, and answers agree', async () => {
     const fault = fc.constantFrom<Fault>('ok', 'ok', 'ok', 'lost-reply', 'lost-request', 'late');
     const sent = fc.record({
       key: fc.nat(9),
@@ -172,8 +172,8 @@ describe.each(logs)('on $kind', ({ openLog, numRuns }) => {
   });
 });
 
-describe('one key', () => {
-  test('with two bodies at once: one is done, the other is told', async () => {
+describe('one idempotency key', () => {
+  test('sent with two bodies at once runs one and refuses the other', async () => {
     for (let round = 0; round < 20; round += 1) {
       const log = new MemoryLog();
       const replicas = [executorOver(log), executorOver(log)];
@@ -195,7 +195,7 @@ describe('one key', () => {
 });
 
 describe('a log that fails', () => {
-  test('before anything was written: the command is refused by name, and may be sent again', async () => {
+  test('before anything was written: the command gets a named refusal, and may be resent', async () => {
     const log = new MemoryLog();
     const zara = as(executorOver(faultyLog(log, (_, nth) => (nth === 0 ? 'down' : 'ok'))), 'zara');
     await expect(zara(PinNote, { board: 'b', text: 'x' }, 'k')).rejects.toMatchObject({
@@ -205,7 +205,7 @@ describe('a log that fails', () => {
     await expect(zara(PinNote, { board: 'b', text: 'x' }, 'k')).resolves.toMatchObject({ revision: 0 });
   });
 
-  test('without ever saying how: the outcome is unknown, until the same key is sent again', async () => {
+  test('without reporting the result: the outcome is unknown until the same key is resent', async () => {
     const log = new MemoryLog();
     let down = true;
     const failing = faultyLog(log, (_, nth) => (nth === 0 ? 'lost-reply' : down ? 'down' : 'ok'));
@@ -220,15 +220,15 @@ describe('a log that fails', () => {
     expect(log.head().position).toBe(2);
   });
 
-  test('in a way without a name is a bug, and passed on', async () => {
+  test('with an unnamed error is treated as a bug, and the error is passed on', async () => {
     const log = new MemoryLog();
     const broken = replaced(log, { append: () => Promise.reject(new TypeError('boom')) });
     await expect(as(executorOver(broken), 'zara')(PinNote, { board: 'b', text: 'x' })).rejects.toThrow(TypeError);
   });
 });
 
-describe('contention without end', () => {
-  test('is given up after a bounded number of decisions, with nothing done', async () => {
+describe('endless contention', () => {
+  test('makes the command give up after a limited number of decisions, with nothing done', async () => {
     const log = new MemoryLog();
     const intruder = executorOver(log);
     let n = 0;

@@ -45,7 +45,7 @@ const told = async (executor: CommandExecutor, submission: Submission) => {
   };
 };
 
-test('it is what the command then comes to, whatever has happened before; and nothing is appended', async () => {
+test('a dry run predicts the command’s real result after any history, and appends nothing', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(asked, { maxLength: 12 }), async (history) => {
       const log = new MemoryLog();
@@ -70,7 +70,7 @@ test('it is what the command then comes to, whatever has happened before; and no
   );
 });
 
-test('it tells of the record that a refusal would leave, and whom it would be shown to', async () => {
+test('a dry run reports the record that a refusal would leave, and who could see it', async () => {
   const executor = executorOver(new MemoryLog());
   const ask = (one: object, key: string) => ({
     command: one,
@@ -87,7 +87,7 @@ test('it tells of the record that a refusal would leave, and whom it would be sh
   await expect(executor.execute(handover)).rejects.toMatchObject({ name: 'VillageForbidden', recordedAt: 3 });
 });
 
-test('what no append holds is told to be too large, and a precondition that fails is told, too', async () => {
+test('a dry run reports an append that is too large, and a failed precondition', async () => {
   const executor = executorOver(new MemoryLog());
   const large = {
     command: make(WriteLetter, { text: 'x'.repeat(1_000_000) }),

@@ -28,8 +28,8 @@ const open = (create = true) => openSecretsDirectory(directory, { create });
 const files = () => readdirSync(directory, { recursive: true, encoding: 'utf8' });
 const keyFile = (person: string) => join(directory, files().find((file) => file.endsWith(`${person}.key`)) ?? '');
 
-describe('a sealed text', () => {
-  test('opens to what was sealed, whatever it says', () => {
+describe('an encrypted text', () => {
+  test('decrypts to the original, whatever it says', () => {
     const secrets = open();
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
@@ -40,18 +40,18 @@ describe('a sealed text', () => {
     );
   });
 
-  test('is never the same twice, and tells nothing of its text but the length', () => {
+  test('is never the same twice, and reveals only the text’s length', () => {
     const secrets = open();
     expect(secrets.seal('zara', 'Zara Okafor')).not.toBe(secrets.seal('zara', 'Zara Okafor'));
     expect(secrets.seal('zara', 'Zara Okafor')).not.toContain('Okafor');
   });
 
-  test('opens after a restart, and in another replica', () => {
+  test('decrypts after a restart, and on another replica', () => {
     const sealed = open().seal('zara', 'Zara');
     expect(open(false).open(sealed)).toBe('Zara');
   });
 
-  test("does not open when altered, or said to be somebody else's", () => {
+  test('does not decrypt when altered, or attributed to somebody else', () => {
     const secrets = open();
     secrets.seal('ines', 'Ines');
     const sealed = secrets.seal('zara', 'Zara');
@@ -62,7 +62,7 @@ describe('a sealed text', () => {
   });
 });
 
-test('a mark tells a person’s equal texts from others, in every replica, and says nothing across persons', () => {
+test('a mark identifies equal texts of one person, on every replica, but cannot be compared across people', () => {
   const [here, there] = [open(), open()];
   expect(here.mark('zara', 'Zara Okonkwo')).toBe(there.mark('zara', 'Zara Okonkwo'));
   expect(here.mark('zara', 'Zara Okonkwo')).toMatch(/^[\w-]{43}$/);
@@ -71,7 +71,7 @@ test('a mark tells a person’s equal texts from others, in every replica, and s
 });
 
 describe('a destroyed key', () => {
-  test('opens nothing, seals nothing, stays destroyed after a restart, and leaves no bytes of itself', () => {
+  test('cannot decrypt or encrypt, stays destroyed after a restart, and leaves no bytes behind', () => {
     const secrets = open();
     const sealed = secrets.seal('zara', 'Zara');
     const secret = readFileSync(keyFile('zara'), 'utf8').split('\n')[1] ?? '';
@@ -102,10 +102,10 @@ describe('a destroyed key', () => {
   });
 });
 
-describe('texts of many persons', () => {
+describe('texts of many people', () => {
   const people = Array.from({ length: 100 }, (_, n) => ({ person: `p${n}`, text: `Name ${n}` }));
 
-  test('are sealed at once, each under a key of its person’s, and open in every replica', () => {
+  test('are encrypted in one batch, each under its person’s key, and decrypt on every replica', () => {
     const sealed = open().sealAll(people) as string[];
     expect(sealed.map((one) => open().open(one))).toEqual(people.map(({ text }) => text));
     expect(files().filter((file) => file.endsWith('.pack'))).toHaveLength(1);
@@ -117,7 +117,7 @@ describe('texts of many persons', () => {
     expect(() => open().open(first.replace(/\.[0-9a-f]{32}-0\./, '.../service/issuer-0.'))).toThrow(SealBroken);
   });
 
-  test('are destroyed one by one, for good, and nothing more is kept of who was', () => {
+  test('are destroyed one person at a time, for good, and nothing more is stored for an erased person', () => {
     const secrets = open();
     const sealed = secrets.sealAll(people) as string[];
     const again = secrets.sealAll(people.slice(0, 9)) as string[];
@@ -137,7 +137,7 @@ describe('texts of many persons', () => {
 });
 
 describe('key files', () => {
-  test('are for the owner alone', () => {
+  test('are readable only by their owner', () => {
     open().seal('zara', 'Zara');
     expect(statSync(keyFile('zara')).mode & 0o777).toBe(0o600);
     expect(statSync(join(directory, 'person')).mode & 0o777).toBe(0o700);
@@ -148,7 +148,7 @@ describe('key files', () => {
     ['emptied', (file: string) => truncateSync(file, 0)],
     ['changed', (file: string) => writeFileSync(file, readFileSync(file, 'utf8').replace(/\n./, '\n_'))],
     ['something else', (file: string) => writeFileSync(file, 'hello')],
-  ])('that are %s are refused by name and left as they are', (_, damage) => {
+  ])('that are %s are refused with a named error and left unchanged', (_, damage) => {
     const sealed = open().seal('zara', 'Zara');
     damage(keyFile('zara'));
     const damaged = readFileSync(keyFile('zara'));
@@ -157,20 +157,20 @@ describe('key files', () => {
     expect(readFileSync(keyFile('zara'))).toEqual(damaged);
   });
 
-  test('that are gone are missed, not taken for destroyed', () => {
+  test('that are missing are reported, not treated as destroyed', () => {
     const sealed = open().seal('zara', 'Zara');
     rmSync(keyFile('zara'));
     expect(() => open().open(sealed)).toThrow(KeyMissing);
   });
 
-  test('of the service are made once and stay, one per purpose', () => {
+  test('of the service are created once and kept, one per purpose', () => {
     const [first, second] = [open(), open()];
     expect(second.key('roll')).toEqual(first.key('roll'));
     expect(first.key('invitation')).not.toEqual(first.key('roll'));
     expect(first.key('roll')).toHaveLength(32);
   });
 
-  test('cannot be named so that they lie elsewhere', () => {
+  test('cannot have a name that points outside their directory', () => {
     for (const name of ['../x', 'a/b', '', 'a.b']) {
       expect(() => open().seal(name, 'x')).toThrow(/not a person/);
       expect(() => open().key(name as never)).toThrow(/not a purpose/);
@@ -197,7 +197,7 @@ describe('key files', () => {
 });
 
 describe('the directory', () => {
-  test('is not made where replicas must share one', () => {
+  test('is not created automatically if replicas must share it', () => {
     expect(() => open(false)).toThrow(SecretsMissing);
     expect(existsSync(join(directory, 'service'))).toBe(false);
   });

@@ -31,7 +31,7 @@ async function pin(log: MemoryLog, stream: string, text: string, broken = false)
 }
 
 describe('a stream loaded through the cache', () => {
-  test('is folded as the log has it, however it grows, whatever is void, and however little may be kept', async () => {
+  test('matches the log, however it grows, whatever is void, and however small the cache', async () => {
     const step = fc.record({
       do: fc.constantFrom('pin', 'pin', 'void', 'load', 'load', 'load from memory'),
       stream: fc.constantFrom('a', 'b', 'c', 'd'),
@@ -78,7 +78,7 @@ describe('a stream loaded through the cache', () => {
     );
   });
 
-  test('is read on, not again: a long stream costs its new events only', async () => {
+  test('is read incrementally, so a long stream costs only its new events', async () => {
     const log = new MemoryLog();
     let read = 0;
     const counted = {
@@ -97,7 +97,7 @@ describe('a stream loaded through the cache', () => {
     expect(read).toBe(50);
   });
 
-  test('is measured by its state: a long stream with a small state may stay', async () => {
+  test('is sized by its state, so a long stream with a small state can stay cached', async () => {
     const log = new MemoryLog();
     const cache = new StreamCache(log, catalogue, 1_000_000);
     for (let n = 0; n < 300; n += 1) await pin(log, 'a', 'x'.repeat(200));

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { instantOf } from '#kernel';
 import { ToDoList, type ToDo } from '#engine/runtime/to-do-list.ts';
 
-test('the next one is always the earliest due of those that are open and not put aside', () => {
+test('the next item is always the earliest due among those that are open and not set aside', () => {
   const step = fc.record({
     do: fc.constantFrom('open', 'open', 'discharge', 'aside', 'take up'),
     key: fc.nat(12),

@@ -73,7 +73,7 @@ const closedIn = (log: EventLog): string[] =>
     return event?.type === 'PollClosed' ? [(event.data as { poll: string }).poll] : [];
   });
 
-test('a closed set is read as of its exact position, although the view has moved on or has not come there yet', async () => {
+test('a closed set is read as of its exact position, even if the view is ahead or behind', async () => {
   const { executor } = await start();
   const steward = as(executor, 'steward');
   for (const poll of ['p', 'q']) await steward(OpenPoll, { poll, closesAt: past });
@@ -90,7 +90,7 @@ test('a closed set is read as of its exact position, although the view has moved
   expect((await steward(TallyPoll, { poll: 'q' })).events).toMatchObject([{ data: { votes: 8 } }]);
 });
 
-test('what is owed is carried out in due order after the views were thrown away while the service was down', async () => {
+test('obligations are carried out in deadline order after the views were deleted while the service was down', async () => {
   const before = await start();
   const steward = as(before.executor, 'steward');
   const dues = [70, 20, 90, 40, 10, 100_000];
@@ -106,7 +106,7 @@ test('what is owed is carried out in due order after the views were thrown away 
   expect(runner.status()).toMatchObject({ open: 1, aside: [] });
 });
 
-test('on a long log without views, what is owed waits for its view to be built, however long that takes', async () => {
+test('on a long log without views, obligations wait for their view to be built, however long that takes', async () => {
   const { log, executor } = await start();
   await as(executor, 'steward')(OpenPoll, { poll: 'p', closesAt: past });
   for (let n = 0; n < 3_000; n += 500)
@@ -123,7 +123,7 @@ test('on a long log without views, what is owed waits for its view to be built, 
   expect(closedIn(later.log)).toEqual(['p']);
 });
 
-test('a restart takes up what the view remembers, and does nothing twice', async () => {
+test('a restart resumes from the view’s state, and does nothing twice', async () => {
   const first = await start();
   await first.runner.start();
   const steward = as(first.executor, 'steward');

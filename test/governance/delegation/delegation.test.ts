@@ -101,7 +101,7 @@ describe('a delegation', () => {
       { actor: ILMARI },
     );
 
-  test('is a member’s, to another member, for everything, a topic of the charter, or one proposal', () => {
+  test('goes from one member to another, for everything, a charter topic or one proposal', () => {
     give().then(gives(ILMARI, ZARA));
     give({ scope: 'topic.trade', named: true }).then(gives(ILMARI, ZARA, 'topic.trade', true));
     give({ scope: `proposal.${P}` }).then(gives(ILMARI, ZARA, `proposal.${P}`));
@@ -123,7 +123,7 @@ describe('a delegation', () => {
     );
   });
 
-  test('is replaced and revoked', () => {
+  test('can be replaced and revoked', () => {
     give({}, [gives(ILMARI, ZARA)]).thenRefused('SameDelegation');
     give({ named: true }, [gives(ILMARI, ZARA)]).then(gives(ILMARI, ZARA, 'all', true));
     give({ to: NOOR }, [gives(ILMARI, ZARA)]).then(gives(ILMARI, NOOR));
@@ -134,7 +134,7 @@ describe('a delegation', () => {
     revoke([gives(ILMARI, ZARA), revokes(ILMARI, ZARA)]).thenRefused('NoDelegation');
   });
 
-  test('is the owner’s alone to see, or the members’ where the owner allows it', () => {
+  test('is visible only to its owner, or to members if the owner allows it', () => {
     const audience = (event: DelegationEvent) => {
       const { visibility } = delegationEvents.DelegationGiven;
       return typeof visibility === 'function' ? visibility(event.data) : visibility;
@@ -143,7 +143,7 @@ describe('a delegation', () => {
     expect(audience(gives(ILMARI, ZARA, 'all', true))).toEqual(['community', { person: ILMARI }]);
   });
 
-  test('counts for its delegate, who is known by number', () => {
+  test('adds to its delegate’s count of delegations', () => {
     given(delegationsView, gives(ILMARI, ZARA), gives(NOOR, ZARA), gives(ILMARI, NOOR, 'topic.trade')).then(
       'delegate',
       {
@@ -158,7 +158,7 @@ describe('a delegation', () => {
     given(delegationsView, gives(ILMARI, ZARA), revokes(ILMARI, ZARA)).then('delegate', {});
   });
 
-  test('is told of among five at the least, and in fives, so that who leaves is not known by the number', () => {
+  test('is counted publicly only from five up, in steps of five, so the number does not reveal who revoked', () => {
     const owners = Array.from({ length: 11 }, (_, n) => `owner ${n}`);
     const numberOf = (given_: number, left = 0, scope: DelegationScope = 'all') => {
       const past = [
@@ -198,28 +198,28 @@ function scene(text: string) {
   return { roll, hasBallot, delegateOf: (person: string) => to.get(person) };
 }
 
-describe('carrying', () => {
+describe('carrying delegated votes', () => {
   const carried = (text: string) => Object.fromEntries(carriedBy(scene(text)));
 
   test('a chain stops at the first person with a ballot', () => {
     expect(carried('a>b b>C C>D')).toEqual({ C: 2 });
   });
 
-  test('an own ballot overrides', () => {
+  test('a voter’s own ballot overrides their delegation', () => {
     expect(carried('A>B c>A')).toEqual({ A: 1 });
   });
 
-  test('somebody off the roll breaks it, and has no vote to be carried', () => {
+  test('a person who is not on the roll breaks the chain, and has no vote to carry', () => {
     expect(carried('a>b b>C/b')).toEqual({});
     expect(carried('a>B b>B/b')).toEqual({ B: 1 });
   });
 
-  test('a round without a ballot is absent, and so is who hangs on to it', () => {
+  test('a cycle without a ballot counts as absent, and so does anybody who delegates into it', () => {
     expect(carried('a>b b>c c>a d>a')).toEqual({});
     expect(carried('a>b b>a c>D')).toEqual({ D: 1 });
   });
 
-  test('no delegation, no vote', () => {
+  test('a non-voter without a delegation has no vote', () => {
     expect(carried('a b>a')).toEqual({});
   });
 
@@ -242,7 +242,7 @@ describe('carrying', () => {
       (edges[Number(person)] ?? null) === null ? undefined : String(edges[Number(person)]),
   });
 
-  test('conserves weight: ballots, votes that are carried and those who are absent are the roll; and asks for no order', () => {
+  test('ballots, carried votes and absentees add up to the roll, in any order', () => {
     fc.assert(
       fc.property(world, ({ order, ...drawn }) => {
         const [forwards, mixed] = [
@@ -315,7 +315,7 @@ describe('the count', () => {
     return soFar(status, row, all, { frozen: members.at(row.frozenAt ?? 0), present: members.at(past.length) });
   }
 
-  test('has the votes that delegates carry, to the quorum as well', async () => {
+  test('includes the votes that delegates carry, which also count towards the quorum', async () => {
     const { tally, loads } = await counted(
       {},
       ofDelegation(gives('a', 'b')),
@@ -345,7 +345,7 @@ describe('the count', () => {
     expect((await counted({}, ...given.slice(0, 2), ...ballots)).tally).toMatchObject({ yes: 2, no: 1, abstain: 1 });
   });
 
-  test('takes delegations as of the close, and an own ballot, abstain included, before any', async () => {
+  test('uses delegations as of the close, and a voter’s own ballot overrides them, even an abstention', async () => {
     expect(
       (
         await counted(
@@ -365,7 +365,7 @@ describe('the count', () => {
     ).toMatchObject({ yes: 1, abstain: 1 });
   });
 
-  test('keeps what was delegated to who is gone since the freeze; who has left has no vote to be carried', async () => {
+  test('keeps votes delegated to somebody who left after the freeze, but carries no vote for a person who left', async () => {
     const over = (person: string, to: string, keeps: boolean): [string, Event] => {
       const { type, data } = revokes(person, to);
       return ofDelegation({
@@ -406,7 +406,7 @@ describe('the count', () => {
     expect(count.answer(wholeLog(before, catalogue, 1_000), { proposal: P })).toMatchObject({ yes: 1 });
   });
 
-  test('takes nothing that was given, revoked or given up from the closing time on, however late the polls are closed', async () => {
+  test('ignores changes to delegations from the closing time on, however late the polls are closed', async () => {
     const clock = new SimulatedClock(NOON);
     const box = (log = new MemoryLog({ clock }));
     const happen = async (...events: readonly (readonly [string, Event])[]) => {
@@ -433,7 +433,7 @@ describe('the count', () => {
     });
   });
 
-  test('leaves out who had no identity at the freeze, and votes on paper', async () => {
+  test('leaves out people who had no identity at the freeze and vote on paper', async () => {
     const identified: MembershipEvent = {
       type: 'MemberAdmitted',
       data: { person: 'a', roles: ['member'], as: 'admitted', entered: { position: 1, time: 0 }, onPaper: true },
@@ -451,7 +451,7 @@ describe('the count', () => {
     expect(loads).toEqual([{ person: 'd', carried: 2, beyond: 1 }]);
   });
 
-  test('tells what each delegate carries page by page, who carries most first, so that anybody can hash the whole list', async () => {
+  test('lists each delegate’s votes page by page, largest first, so that anybody can hash the whole list', async () => {
     const given = [gives('a', 'f'), gives('b', 'f'), gives('c', 'e')].map(ofDelegation);
     const whole = wholeLog(
       await told(...PEOPLE.map(joins), ...voteOn({}), ...given, ...['d', 'e', 'f'].map((one) => votes(one, 'yes'))),
@@ -469,7 +469,7 @@ describe('the count', () => {
     expect(delegation.hash).toBe(loadsOf(new Map(loadsIn(whole).map(({ person, carried }) => [person, carried]))).hash);
   });
 
-  test('of a sealed vote has them as well, once it is opened; what a spoiled ballot carries says nothing either', async () => {
+  test('of a sealed vote includes delegations once it is opened, and votes carried by a spoiled ballot do not count', async () => {
     const privateKey = newPrivateKey();
     const sealing = {
       length: 7,
@@ -508,7 +508,7 @@ describe('the count', () => {
     });
   });
 
-  test('is certified with what was carried, and recounted to the same', async () => {
+  test('is certified with the carried votes, and a recount agrees', async () => {
     const events = [
       ...PEOPLE.map(joins),
       ...voteOn({}),
@@ -551,7 +551,7 @@ describe('the count', () => {
   });
 });
 
-test('a stranger’s id is nobody’s delegate', () => {
+test('an unknown id is not a delegate', () => {
   const context = {
     charter: folded(charter, ...inForce, delegating),
     membership: folded(membership, admitted(ILMARI)),

@@ -73,7 +73,7 @@ const asIlmari = { actor: ILMARI };
 const propose = (of: ProposedText = better, against = 1) => ({ proposal: P, against, ...of });
 
 describe('an amendment', () => {
-  test('is another member’s, against the text as it is, while that is deliberated on', () => {
+  test('is proposed by another member, against the current text, during deliberation', () => {
     given(amending, on()).when('ProposeAmendment', propose(), asNoor).then(proposed);
     given(amending, on()).when('ProposeAmendment', propose(), asIlmari).thenRefused('OwnProposal');
     given(amending, { ...on(), membership: outsider })
@@ -91,7 +91,7 @@ describe('an amendment', () => {
       .thenRefused('AmendmentOutdated', { against: 1, textRevision: 2 });
   });
 
-  test('is another text about the same matter, such as a draft could have', () => {
+  test('must be a different text on the same matter, and valid as a draft', () => {
     given(amending, on()).when('ProposeAmendment', propose(text), asNoor).thenRefused('TextUnchanged');
     given(amending, on())
       .when('ProposeAmendment', propose({ ...text, measure: { kind: 'resolution' } }), asNoor)
@@ -103,7 +103,7 @@ describe('an amendment', () => {
     given(amending, moved).when('ProposeAmendment', propose(), asNoor).thenRefused('NeedsRebase');
   });
 
-  test('is withdrawn by its author, and rejected by the proposer, once', () => {
+  test('can be withdrawn by its author or rejected by the proposer, once', () => {
     given(amending, proposed, on()).when('WithdrawAmendment', it, asNoor).then(withdrawn);
     given(amending, proposed, on()).when('WithdrawAmendment', it, asIlmari).thenRefused('NotTheAmender');
     given(amending, proposed, on())
@@ -124,7 +124,7 @@ describe('an amendment', () => {
       .thenRefused('NoSuchAmendment');
   });
 
-  test('is over once the text is another one, or frozen: whoever comes later comes too late', () => {
+  test('lapses once the text changes or is frozen, and later actions on it are refused', () => {
     given(amending, proposed, on([...inDeliberation, accepted]))
       .when('WithdrawAmendment', it, asNoor)
       .thenRefused('AmendmentOutdated');
@@ -137,14 +137,14 @@ describe('an amendment', () => {
   });
 });
 
-describe('an acceptance', () => {
+describe('accepting an amendment', () => {
   const open = { ...drafting, amendment: folded(amendment, proposed) };
 
-  test('makes it the next revision of the text, with its author’s name on it', () => {
+  test('makes it the next revision of the text, credited to its author', () => {
     given(accepting, inDeliberation, open).when('AcceptAmendment', it, asIlmari).then(accepted);
   });
 
-  test('is the proposer’s, of what is open', () => {
+  test('is done by the proposer, and only while the amendment is open', () => {
     given(accepting, inDeliberation, open).when('AcceptAmendment', it, { actor: ZARA }).thenRefused('NotTheProposer');
     given(accepting, inDeliberation, { ...open, membership: outsider })
       .when('AcceptAmendment', it, asIlmari)
@@ -168,14 +168,14 @@ describe('an acceptance', () => {
     given(accepting, inDeliberation, frozen(), open).when('AcceptAmendment', it, asIlmari).thenRefused('WrongPhase');
   });
 
-  test('asks for a rebase when the charter has moved since', () => {
+  test('requires a rebase if the charter has changed since', () => {
     given(accepting, inDeliberation, { ...open, charter: folded(charter, ...inForce, enacted('rival', 2)) })
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('NeedsRebase');
   });
 });
 
-describe('what became of amendments', () => {
+describe('an amendment’s record', () => {
   const secrets = { open: (sealed: string) => `(${sealed})` };
   const shown = (...past: readonly Past<Event>[]) => {
     const [amendments, proposals, texts] = [
@@ -195,7 +195,7 @@ describe('what became of amendments', () => {
     data: { proposal: P, textRevision: 2, writtenAgainst: 1, admitted: true, ...text, title: 'Otherwise' },
   };
 
-  test('is told, and waits for the proposer only while it is open', () => {
+  test('shows its outcome, and is a task for the proposer only while it is open', () => {
     const past: readonly Past<Event>[] = [...inDeliberation, proposed];
     expect(shown(...past)).toMatchObject({ row: { state: 'open', reason: null }, waiting: 1 });
     expect(shown(...past, accepted)).toMatchObject({ row: { state: 'accepted', into: 2 }, waiting: 0 });
@@ -209,13 +209,13 @@ describe('what became of amendments', () => {
     });
   });
 
-  test('is compared with the text that it was against, whatever the text is now', () => {
+  test('is compared with the text it amended, even if the text has changed since', () => {
     const { one } = shown(...inDeliberation, proposed, revised);
     expect(one).toMatchObject({ added: 1, removed: 1 });
     expect(one?.diff.split('\n')).toEqual(expect.arrayContaining(['-Moss stays', '+Moss and ferns stay']));
   });
 
-  test('says it when the vote itself would be another one', () => {
+  test('says when the amendment would change how the vote is held', () => {
     const { one } = shown(...inDeliberation, {
       type: 'AmendmentProposed',
       data: { ...by, against: 1, ...text, topic: 'moss', privacy: 'secret' },

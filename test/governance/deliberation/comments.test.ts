@@ -53,7 +53,7 @@ const asZara = { actor: ZARA };
 const it = { proposal: P, comment: C };
 
 describe('a comment', () => {
-  test('is a member’s, on any proposal that is there: shown to whom the proposal is', () => {
+  test('can be made by a member on any proposal, and is shown to everybody who can see the proposal', () => {
     given(commenting, on()).when('MakeComment', { proposal: P, text: 'sealed' }, asNoor).then(made);
     given(commenting, on(inVoting as readonly ProposalEvent[]))
       .when('MakeComment', { proposal: P, text: 'sealed' }, asNoor)
@@ -71,7 +71,7 @@ describe('a comment', () => {
       .thenRefused('MembersOnly');
   });
 
-  test('answers another one on the same proposal', () => {
+  test('can reply to another comment on the same proposal', () => {
     const answer = { proposal: P, text: 'sealed', replyTo: 'first' };
     const first = (of: string) =>
       folded(comment, {
@@ -87,7 +87,7 @@ describe('a comment', () => {
     given(commenting, on()).when('MakeComment', answer, asNoor).thenRefused('NoSuchComment');
   });
 
-  test('is edited and withdrawn by its author, until it is withdrawn', () => {
+  test('can be edited or withdrawn by its author, until it is withdrawn', () => {
     given(commenting, made, on())
       .when('EditComment', { ...it, text: 'sealed anew' }, asNoor)
       .then(edited);
@@ -109,10 +109,10 @@ describe('a comment', () => {
   });
 });
 
-describe('a hiding', () => {
+describe('hiding a comment', () => {
   const hide = { ...it, reason: 'Unkind.' };
 
-  test('is a steward’s who has no part in it, with a reason', () => {
+  test('is done by an uninvolved steward, with a reason', () => {
     given(commenting, made, bySteward).when('HideComment', hide, asZara).then(hidden);
     given(commenting, made, on()).when('HideComment', hide, { actor: ILMARI }).thenRefused('StewardRequired');
     given(commenting, made, bySteward).when('HideComment', hide, asNoor).thenRefused('NotImpartial');
@@ -127,14 +127,14 @@ describe('a hiding', () => {
     given(commenting, made, withdrawn, bySteward).when('HideComment', hide, asZara).thenRefused('CommentIsWithdrawn');
   });
 
-  test('keeps what was hidden as it was, though it may be withdrawn', () => {
+  test('stops the comment from being edited, though it can still be withdrawn', () => {
     given(commenting, made, hidden, on())
       .when('EditComment', { ...it, text: 'x' }, asNoor)
       .thenRefused('CommentIsHidden');
     given(commenting, made, hidden, on()).when('WithdrawComment', it, asNoor).then(withdrawn);
   });
 
-  test('is appealed once, by the author', () => {
+  test('can be appealed once, by the author', () => {
     const appeal = { ...it, statement: 'sealed' };
     given(commenting, made, hidden, on()).when('AppealHiding', appeal, asNoor).then(appealed);
     given(commenting, made, hidden, on()).when('AppealHiding', appeal, { actor: ILMARI }).thenRefused('NotTheAuthor');
@@ -145,7 +145,7 @@ describe('a hiding', () => {
       .thenRefused('AppealedAlready');
   });
 
-  test('is judged by another steward: restored, or upheld for good', () => {
+  test('is reviewed by another steward, who restores the comment or upholds the hiding for good', () => {
     const decide = (restore: boolean, reason: string) => ({ ...it, restore, reason });
     const byPetra = { ...bySteward, membership: folded(membership, admitted(PETRA, ['member', 'steward'])) };
     given(commenting, made, hidden, appealed, byPetra)
@@ -168,7 +168,7 @@ describe('a hiding', () => {
       .thenRefused('NoAppeal');
   });
 
-  test('is not repeated of what was restored, unless its text is another', () => {
+  test('cannot be repeated for a restored comment, unless its text has changed', () => {
     given(commenting, made, hidden, appealed, restored, bySteward)
       .when('HideComment', hide, asZara)
       .thenRefused('RestoredOnAppeal');
@@ -188,7 +188,7 @@ const viewer = (person: string, ...roles: readonly Role[]): Viewer => ({
 const secrets = { open: (sealed: string) => `(${sealed})` };
 const MERA = viewer('mera');
 
-describe('what can be read of comments', () => {
+describe('reading a comment', () => {
   const at = (upTo: readonly CommentEvent[], ever: readonly CommentEvent[], who: Viewer) => ({
     asked: tablesAfter(commentsView, recorded(upTo)),
     now: tablesAfter(commentsView, recorded(ever)),
@@ -199,7 +199,7 @@ describe('what can be read of comments', () => {
     who.map((one) => commentsOn(at(upTo, ever, one), P, {}).rows.map(({ text }) => text)[0]);
   const all = [PUBLIC, MERA, viewer(NOOR), viewer(ZARA, 'steward'), viewer('anke', 'auditor')];
 
-  test('is the text, to whom the proposal is shown, and what it said before', () => {
+  test('shows its text and earlier versions to everybody who can see the proposal', () => {
     expect(texts([made, edited], [made, edited], ...all)).toEqual(Array.from({ length: 5 }, () => '(sealed anew)'));
     expect(
       commentOn(at([made, edited], [made, edited], PUBLIC), P, C, {})?.history.rows.map(({ text }) => text),
@@ -210,7 +210,7 @@ describe('what can be read of comments', () => {
     expect(commentOn(at([made], [made], PUBLIC), 'another', C, {})).toBeUndefined();
   });
 
-  test('is no text while it is hidden but for its author, stewards and auditors; that it was, by whom and why, is', () => {
+  test('that is hidden shows who hid it and why, but shows the text only to its author, stewards and auditors', () => {
     for (const past of [
       [made, hidden],
       [made, edited, hidden, appealed],
@@ -230,7 +230,7 @@ describe('what can be read of comments', () => {
     ]);
   });
 
-  test('is judged as it stands now, also of the past', () => {
+  test('as of a past moment applies its current visibility', () => {
     expect(texts([made], [made, hidden], ...all).map((text) => text !== null)).toEqual([
       false,
       false,
@@ -241,7 +241,7 @@ describe('what can be read of comments', () => {
     expect(texts([made, hidden], [made, hidden, appealed, restored], PUBLIC)).toEqual(['(sealed)']);
   });
 
-  test('is nothing of what its author has withdrawn, of the past neither; to auditors everything', () => {
+  test('that was withdrawn shows nothing, even as of the past, except to auditors', () => {
     expect(texts([made], [made, withdrawn], ...all).map((text) => text !== null)).toEqual([
       false,
       false,
@@ -251,13 +251,13 @@ describe('what can be read of comments', () => {
     ]);
   });
 
-  test('is nothing where the author’s key was destroyed', () => {
+  test('shows nothing if the author’s key was destroyed', () => {
     const erased = { ...at([made], [made], MERA), secrets: { open: () => undefined } };
     expect(commentsOn(erased, P, {}).rows).toMatchObject([{ author: NOOR, text: null }]);
   });
 });
 
-test('an appeal waits for stewards who have no part in it', () => {
+test('an appeal is a task for stewards who are not involved', () => {
   const tables = tablesAfter(commentsView, recorded([made, hidden, appealed]));
   const waits = (steward: string) => appealsAwaiting(tables, steward, () => steward === ILMARI, 10).length;
   expect([PETRA, ZARA, NOOR, ILMARI].map(waits)).toEqual([1, 0, 0, 0]);

@@ -23,7 +23,7 @@ const amendments = (count: number, against = 1) =>
 const enter = (past: readonly ContributionEvent[], one: Contribution, actor: string = SYSTEM_ACTOR) =>
   given(entering, past).when('EnterContribution', { proposal: P, person: NOOR, ...one }, { actor });
 
-test('a member has a hundred comments on a proposal, and ten amendments of each of its texts', () => {
+test('a member can make a hundred comments on a proposal, and ten amendments to each of its texts', () => {
   const [said, amended] = [
     { kind: 'comment', id: 'x' },
     { kind: 'amendment', id: 'x', against: 1 },
@@ -35,7 +35,7 @@ test('a member has a hundred comments on a proposal, and ten amendments of each 
   enter(amendments(10), { ...amended, against: 2 }).then(enters({ ...amended, against: 2 }));
 });
 
-test('a contribution is entered once, by the service, and made when it is', () => {
+test('a contribution is entered once, by the service, before the comment is made', () => {
   const id = derivedId(COMMAND);
   const one = { kind: 'comment', id } as const;
   enter([enters(one)], one).thenRefused('NothingToCarryOut');

@@ -9,7 +9,7 @@ test.each([
   ['Noor is no longer a steward', 'A member is no longer a steward'],
   ['Noor soll nicht mehr in der Verwaltung sein', 'Ein Mitglied soll nicht mehr in der Verwaltung sein'],
   ['Noor deixa o cargo de administrador', 'Uma pessoa deixa o cargo de administrador'],
-])('“%s” loses its name, and gets it back from the id', (title, unnamed) => {
+])('“%s” is stored without its name, which is restored from the id', (title, unnamed) => {
   const stored = withoutNames({ title, measure: recall });
   expect(stored.title).toBe(unnamed);
   expect(retitled(stored, (person) => (person === NOOR ? 'Noor' : undefined)).title).toBe(title);

@@ -66,7 +66,7 @@ const reached = (count: number, textRevision = 1): SponsorEvent => ({
 const sponsor = { proposal: P, textRevision: 1 };
 
 describe('a sponsor', () => {
-  test('is a member who is not the proposer, of a proposal that waits to be admitted', () => {
+  test('is a member other than the proposer, and supports a proposal awaiting admission', () => {
     given(sponsoring, waiting).when('SponsorProposal', sponsor, { actor: NOOR }).then(sponsored(NOOR));
     given(sponsoring, waiting).when('SponsorProposal', sponsor, { actor: ILMARI }).thenRefused('OwnProposal');
     given(sponsoring, { ...waiting, membership: outsider })
@@ -98,7 +98,7 @@ describe('a sponsor', () => {
       .then(sponsored(NOOR));
   });
 
-  test('supports the text that there is: another one asks for support anew', () => {
+  test('supports only the current text, so a revision needs new support', () => {
     const anew = around(drafted(), submitted, revised);
     const other = { ...sponsor, textRevision: 2 };
     given(sponsoring, sponsored(NOOR), anew)
@@ -114,7 +114,7 @@ describe('a sponsor', () => {
       .then(sponsored(NOOR, 2), reached(2, 2));
   });
 
-  test('is one of enough when as many distinct members are as the charter says: on record, once', () => {
+  test('completes the support, recorded once, when the charter’s number of distinct members is reached', () => {
     given(sponsoring, sponsored(ZARA), waiting)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR), reached(2));
@@ -131,7 +131,7 @@ describe('a steward', () => {
   const bySteward = { representatives: [], membership: steward };
   const find = { ...sponsor, reason: 'Not ours to decide.' };
 
-  test('finds a submitted proposal inadmissible, with a reason: not the own one', () => {
+  test('can rule a submitted proposal inadmissible, with a reason, unless it is their own', () => {
     given(admissibility, drafted(), submitted, bySteward).when('FindInadmissible', find, { actor: ZARA }).then(found);
     given(admissibility, drafted(ZARA), submitted, bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
@@ -147,13 +147,13 @@ describe('a steward', () => {
       .thenRefused('WrongPhase');
   });
 
-  test('finds so of the text that was read, and of no other', () => {
+  test('rules only on the text that they read', () => {
     given(admissibility, drafted(), submitted, revised, bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
       .thenRefused('TextChanged', { textRevision: 2 });
   });
 
-  test('is overturned by sponsors, and by nobody else; the proposer may take it back', () => {
+  test('can be overruled only by sponsors, and the proposer may withdraw the proposal', () => {
     const context = { charter: living, membership: steward, unregistered: [], uncatalogued: [] };
     given(deliberation, drafted(), submitted, found, context)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
@@ -171,7 +171,7 @@ describe('an admission by sponsors', () => {
   const admission: ProposalEvent = { type: 'ProposalAdmitted', data: { proposal: P, by: SYSTEM_ACTOR, sponsors: 2 } };
   const enough = folded(sponsors, sponsored(ZARA), sponsored(NOOR), reached(2));
 
-  test('is owed once there are enough, and settled by whatever makes it needless', () => {
+  test('is scheduled once there are enough sponsors, and dropped if it becomes unnecessary', () => {
     const past = [drafted(), submitted, sponsored(ZARA), sponsored(NOOR)];
     given(admittingSponsored, past).thenOwed();
     given(admittingSponsored, past, reached(2))
@@ -188,7 +188,7 @@ describe('an admission by sponsors', () => {
     }
   });
 
-  test('takes place once, also when a steward found otherwise, or a sponsor left since', () => {
+  test('happens once, even if a steward ruled against it or a sponsor has left since', () => {
     given(sponsoredAdmission, drafted(), submitted, { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .then(admission);
@@ -205,7 +205,7 @@ describe('an admission by sponsors', () => {
       .thenRefused('WrongPhase');
   });
 
-  test('is not for another text than the one that was sponsored', () => {
+  test('applies only to the text that was sponsored', () => {
     given(sponsoredAdmission, drafted(), submitted, revised, { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .thenRefused('NotYetDue');
@@ -215,7 +215,7 @@ describe('an admission by sponsors', () => {
   });
 });
 
-test('who sponsors what is on show, and how many the present text has', () => {
+test('sponsors are shown, with the number supporting the current text', () => {
   given(protocolStatus, drafted(), submitted, sponsored(ZARA), sponsored(NOOR), takenBack(ZARA)).thenRow(
     'proposal',
     P,
@@ -236,7 +236,7 @@ test('who sponsors what is on show, and how many the present text has', () => {
   ]);
 });
 
-test('a charter asks for up to ten thousand sponsors, and never for none: who could recall the last steward?', () => {
+test('a charter requires at most ten thousand sponsors, and zero means the default, so the last steward can always be recalled', () => {
   for (const asked of [0, 1, 10_000]) expect(faultOfRules({ ...FOUNDING_RULES, sponsors: asked })).toBeUndefined();
   for (const asked of [-1, 1.5, 10_001]) expect(faultOfRules({ ...FOUNDING_RULES, sponsors: asked })).toBeDefined();
   const { sponsors: _, ...silent } = FOUNDING_RULES;

@@ -44,7 +44,7 @@ const takes = (past: readonly Past<ProposalEvent>[], more: Partial<typeof around
   given(takingOver, ...past, { ...around, ...more }).when('TakeOverProposal', { proposal: P }, { actor, now });
 
 describe('a proposal whose proposer is gone', () => {
-  test('is taken over by a member while it is deliberated on or needs a new text', () => {
+  test('can be taken over by a member while it is in deliberation or needs a new text', () => {
     takes(inDeliberation).then(takenOver());
     takes([...passed, needsRebase(2)]).then(takenOver());
     takes([drafted()]).thenRefused('WrongPhase', { phase: 'draft' });
@@ -53,21 +53,21 @@ describe('a proposal whose proposer is gone', () => {
     takes(inDeliberation, { membership: outsider }, STRANGER).thenRefused('MembersOnly');
   });
 
-  test('waits a week for those who sponsored it, where one of them is a member still', () => {
+  test('is reserved for its sponsors for a week, if one of them is still a member', () => {
     const week = after(NOON, { days: 7 });
     takes(inDeliberation, { isSponsored: true }).thenRefused('SponsorsFirst', { until: week });
     takes(inDeliberation, { isSponsored: true }, ZARA).then(takenOver(ZARA));
     takes(inDeliberation, { isSponsored: true }, NOOR, week).then(takenOver());
   });
 
-  test('is left to nobody whom it is about, and not taken from who is suspended and comes back', () => {
+  test('cannot be taken over by the person it concerns, or from a proposer who is only suspended', () => {
     const about: ProposalEvent = drafted(ILMARI, 1, { ...text, measure: { kind: 'expel-member', person: NOOR } });
     takes([about, ...inDeliberation.slice(1)]).thenRefused('OwnCase');
     for (const proposer of [folded(membership, admitted(ILMARI)), folded(membership, admitted(ILMARI), suspended)])
       takes(inDeliberation, { proposer }).thenRefused('ProposerIsMember');
   });
 
-  test('is not buried by who has taken it over: only who drafted it takes it back', () => {
+  test('cannot be withdrawn by the person who took it over, only by its original author', () => {
     given(deliberation, ...inDeliberation, takenOver())
       .when('WithdrawProposal', { proposal: P }, { actor: NOOR })
       .thenRefused('NotOnesOwn');
@@ -76,7 +76,7 @@ describe('a proposal whose proposer is gone', () => {
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });
 
-  test('is from then on the other one’s to write anew, and waits on nobody’s page any more', () => {
+  test('can be revised by its new proposer once taken over, and is no longer offered to others', () => {
     const anew = { ...text, prose: 'Nobody outside gets it.' };
     const context = {
       charter: living,

@@ -30,7 +30,7 @@ describe('a reader sees', () => {
     expect([kept('gained'), kept('lost')]).toEqual([from, to].map((text) => text.replaceAll(/\s+/g, '')));
   });
 
-  test('a text that has nothing left of the old one as two texts, within a moment', () => {
+  test('a completely rewritten text as two separate texts, without delay', () => {
     const [from, to] = ['a', 'b'].map((letter) =>
       Array.from({ length: 20_000 }, (_, i) => `${letter}${i}`).join(' '),
     ) as [string, string];

@@ -61,7 +61,7 @@ const listed = (more: object = {}): UndertakingsEvent => ({
 const otherwise = (undertaking: string): UndertakingEvent => ({ type: 'UndertakingSettled', data: { undertaking } });
 
 describe('when a membership ends', () => {
-  test('what the person had begun is listed once, in parts where it is much', () => {
+  test('the person’s unfinished business is listed once, in batches if there is a lot', () => {
     const key = `${ILMARI} 7`;
     given(undertakingsListing, at(left, { position: 7 })).thenRuns(key, {
       command: 'ListUndertakings',
@@ -92,7 +92,7 @@ describe('when a membership ends', () => {
       .thenRefused('UndertakingsListedAlready');
   });
 
-  test('delegations from and to the person end, unless their owners were quicker', () => {
+  test('delegations from and to the person end, unless their owners have already changed them', () => {
     const tables = tablesAfter(
       delegationsView,
       recorded<DelegationEvent>([gives(ILMARI, ZARA), gives(NOOR, ILMARI), gives(ZARA, NOOR)]),
@@ -120,7 +120,7 @@ describe('when a membership ends', () => {
       .leaving();
   });
 
-  test('proposals that are not before everybody yet are withdrawn; the others go on', () => {
+  test('proposals that are not public yet are withdrawn, and the others continue', () => {
     const leftWith = (...events: readonly ProposalEvent[]) =>
       proposalsLeftBy(tablesAfter(protocolStatus, recorded<ProposalEvent>(events)), { person: ILMARI }).proposals;
     expect([
@@ -145,12 +145,12 @@ describe('when a membership ends', () => {
   });
 });
 
-describe('when the office of an arbiter ends', () => {
+describe('when an arbiter’s office ends', () => {
   const vacated = (role: Office): OfficeEvent => ({ type: 'OfficeVacated', data: { role, person: ILMARI } });
   const hearings = [{ proposal: P, dispute: 'd' }];
   const heard: UndertakingsEvent = { type: 'HearingsListed', data: { person: ILMARI, vacatedAt: 7, hearings } };
 
-  test('each dispute that waits for the own opinion is owed another one', () => {
+  test('a replacement is scheduled for each dispute that awaits their opinion', () => {
     const key = `${ILMARI} 7`;
     given(hearingsListing, at(vacated('arbiter'), { position: 7 })).thenRuns(key, {
       command: 'ListHearings',
@@ -170,7 +170,7 @@ describe('when the office of an arbiter ends', () => {
       given(arbitersReplacing, heard, event).thenOwed();
   });
 
-  test('what was ruled on, or has the own opinion, is none of these', () => {
+  test('no replacement is needed for a dispute that is decided or already has their opinion', () => {
     const opened = (dispute: string): DisputeEvent => ({
       type: 'DisputeOpened',
       data: {
@@ -211,7 +211,7 @@ describe('when the office of an arbiter ends', () => {
   });
 });
 
-test('whoever delegates anew, or revokes it, between the end of a membership and its settlement, keeps to that; and nothing is owed for ever', async () => {
+test('a delegation changed or revoked between the end of a membership and its clean-up stays that way, and no obligation is left open', async () => {
   const commons = await Commons.found();
   const [mo, nils, pia] = [await commons.member('mo'), await commons.member('nils'), await commons.member('pia')];
   const delegates = (person: string, to: string) =>
@@ -228,7 +228,7 @@ test('whoever delegates anew, or revokes it, between the end of a membership and
   for (const owing of departureProcesses) given(owing, ...commons.events()).thenOwed();
 });
 
-test('of who leaves much behind, so much is listed at a time, each once', async () => {
+test('a large amount of unfinished business is listed in batches, each item once', async () => {
   const commons = await Commons.found();
   const mo = await commons.member('mo');
   const ids = (of: string) => Array.from({ length: 2_001 }, (_, n) => idOf(`${of} ${n}`));

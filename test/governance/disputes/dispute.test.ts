@@ -136,7 +136,7 @@ describe('a dispute', () => {
       { actor: NOOR, now: CLOSES, ...act },
     );
 
-  test('is opened by who was on the roll of the vote, or proposed it; against what passed and what failed', () => {
+  test('can be opened by the proposer or anybody on the roll, whether the vote passed or failed', () => {
     open([]).then(opened());
     open([], {}, { proposal: failed }).then(opened());
     open([], {}, { membership: membership.initial }).thenRefused('NoStanding');
@@ -154,7 +154,7 @@ describe('a dispute', () => {
     open([], {}, { proposal: folded(proposal, draft, submission, admission, struck, ...rest) }).then(opened());
   });
 
-  test('is opened within the contest, where the charter has arbiters, once by each', () => {
+  test('can be opened once per person, within the contest period, if the charter has arbiters', () => {
     open([], {}, {}, { now: CONTEST_ENDS }).thenRefused('NotContestable', { until: CONTEST_ENDS });
     open([], {}, { proposal: folded(proposal, ...decided(5, 3, { contest: { days: 2 } })) }).thenRefused(
       'NotContestable',
@@ -167,7 +167,7 @@ describe('a dispute', () => {
     open([opened(NOOR, OTHER)]).thenRefused('DisputedAlready');
   });
 
-  test('on what was decided in an emergency holds up nothing, and is for who could have been there', () => {
+  test('about an emergency decision delays nothing, and is open to anybody who could have attended', () => {
     const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
     const emergency = { session: 's', presence: { n: 1, d: 3 }, effect: { days: 14 } };
     const { disputes: rule } = WITH as { readonly disputes: NonNullable<Aftermath['disputes']> };
@@ -211,7 +211,7 @@ describe('a dispute', () => {
     given(protocolStatus, [...enacted]).thenRow('proposal', P, { state: 'enacted', contestableUntil: until });
   });
 
-  test('is joined by whoever says the same: so nobody can take up the places of others', () => {
+  test('is joined by anybody with the same complaint, so nobody can crowd out others', () => {
     const joined = (by = NOOR, dispute = OTHER, until = RULING_ENDS): DisputeEvent => ({
       type: 'DisputeJoined',
       data: { proposal: P, dispute, claim: D, by, affected: 1, reasons: 'sealed', until },
@@ -245,7 +245,7 @@ describe('a dispute', () => {
     );
   });
 
-  test('is corrected by who has mistyped it, until an arbiter has found on it', () => {
+  test('can be corrected by its author until an arbiter has given an opinion', () => {
     const joined: DisputeEvent = {
       type: 'DisputeJoined',
       data: { proposal: P, dispute: D, claim: OTHER, by: ZARA, affected: 1, reasons: 'sealed', until: RULING_ENDS },
@@ -293,7 +293,7 @@ describe('a dispute', () => {
     });
   });
 
-  test('that asks for a recount is not needed where one is granted', () => {
+  test('that asks for a recount is unnecessary once a recount has been granted', () => {
     const granted = [opened(ZARA), ruled('upheld', [2, 0])];
     const anew = { commandId: '70000000-0000-5000-8000-000000000000' };
     open(granted, {}, {}, anew).thenRefused('RecountedAlready');
@@ -308,7 +308,7 @@ describe('a dispute', () => {
     ]).then(opened());
   });
 
-  test('asks for annulment only where so many ballots could have changed the outcome', () => {
+  test('can ask for annulment only if the affected ballots could have changed the outcome', () => {
     open([], { remedy: 'annul', affected: 1 }).then(opened(NOOR, D, 'annul', 1));
     open([], { remedy: 'annul', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).thenRefused(
       'CouldNotChangeOutcome',
@@ -320,7 +320,7 @@ describe('a dispute', () => {
     open([], { remedy: 'recount', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).then(opened());
   });
 
-  test('has its arbiters drawn by lot among those who are no party to it', () => {
+  test('has its arbiters drawn at random from those who are not a party to it', () => {
     const arbitersAnd = (steward: readonly string[], arbiter: readonly string[] = ['x', NOOR, 'y', ILMARI, 'z', 'w']) =>
       context({ candidates: { arbiter, steward }, secret: 'mine' });
     const past = [at(opened(), { position: 77, time: 1234 })];
@@ -373,12 +373,12 @@ describe('the bench of a dispute', () => {
     return first?.type === 'ArbitersDrawn' ? first.data : undefined;
   };
 
-  test('has nobody on it who has counted the vote, as long as there is somebody else', () => {
+  test('excludes anybody who counted the vote, as long as somebody else is available', () => {
     expect(bench(['a', 'b'], ['c'], { hands: ['a'] })).toMatchObject({ candidates: ['b'] });
     expect(bench(['a'], ['b', 'c'], { hands: ['a', 'b'] })).toMatchObject({ candidates: ['c'], office: 'steward' });
   });
 
-  test('has nobody on it who has said who counts it, or whose votes count, as long as there is somebody else', () => {
+  test('excludes anybody who chose the counters or ruled on who may vote, as long as somebody else is available', () => {
     expect(bench(['a', 'b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['a'] });
     expect(bench(['b'], ['b', 'c'], { hands: ['b'] })).toMatchObject({ candidates: ['c'], office: 'steward' });
     // Two stewards who name all others officers are not left alone as the judges of what they decided.
@@ -388,7 +388,7 @@ describe('the bench of a dispute', () => {
     });
   });
 
-  test('is odd, also where there are too few: one alone rejects no more than one alone upholds', () => {
+  test('has an odd size, even when there are too few arbiters', () => {
     const BENCH = ['a', 'b', 'c', 'd', 'e'];
     expect([0, 1, 2, 3, 4, 5].map((many) => bench(BENCH.slice(0, many), [])?.arbiters.length)).toEqual([
       0, 1, 1, 3, 3, 3,
@@ -415,14 +415,14 @@ describe('an arbiter whose office ends before the ruling', () => {
       context({ holds: (office: string, person: string) => office === 'arbiter' && !gone.includes(person) }),
     ).when('ReplaceArbiter', { proposal: P, dispute: D, arbiter: before }, { now });
 
-  test('is replaced by the next of the same lot who still is one', () => {
+  test('is replaced by the next person in the same draw who is still an arbiter', () => {
     replace([opened(), lot], second, [second]).then(inPlace(second, fourth));
     replace([opened(), lot], second, [second, fourth]).then(inPlace(second, fifth));
     replace([opened(), lot, inPlace(second, fourth)], fourth, [second, fourth]).then(inPlace(fourth, fifth));
     expect(folded(disputes, opened(), lot, inPlace(second, fourth))[0]?.arbiters).toEqual([first, fourth, third]);
   });
 
-  test('leaves the place empty where nobody can take it, and the own opinion where there is one', () => {
+  test('leaves the seat empty if nobody can take it, and any opinion they gave still counts', () => {
     const nothing = (past: readonly Past<DisputeEvent>[], gone: readonly string[], now?: string) =>
       replace(past, first, gone, now)
         .thenRefused('DisputeSettled')
@@ -439,8 +439,8 @@ describe('an arbiter whose office ends before the ruling', () => {
   });
 });
 
-describe('the lot', () => {
-  test('is the same in whatever order candidates come, draws nobody twice, and all where there are too few', () => {
+describe('the draw', () => {
+  test('does not depend on the order of candidates, picks nobody twice, and picks all if there are too few', () => {
     fc.assert(
       fc.property(
         fc.string(),
@@ -457,7 +457,7 @@ describe('the lot', () => {
     );
   });
 
-  test('rests on a secret that was fixed before the dispute was, and of which the ones before it tell nothing', () => {
+  test('uses a secret fixed before the dispute, which earlier secrets do not reveal', () => {
     const key = Buffer.from('of the service');
     const commitment = secretOf(key, P, 0);
     for (const n of [1, 2, 100]) {
@@ -467,7 +467,7 @@ describe('the lot', () => {
     expect(isCommitted(commitment, secretOf(key, P, 2), 1)).toBe(false);
   });
 
-  test('falls on everybody alike, over many disputes', () => {
+  test('picks everybody equally often over many disputes', () => {
     const drawnOften = new Map<string, number>();
     for (let n = 0; n < 2_000; n++)
       for (const one of lotOf(seedOf('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
@@ -492,7 +492,7 @@ describe('the ruling', () => {
     );
   const before = [opened(), drawn()];
 
-  test('is what a majority of those drawn finds', () => {
+  test('is the majority opinion of the drawn arbiters', () => {
     opine(before, 'a', 'upheld').then(opinion('a', 'upheld'));
     opine([...before, opinion('a', 'upheld')], 'b', 'upheld').then(opinion('b', 'upheld'), ruled('upheld', [2, 0]));
     opine([...before, opinion('a', 'upheld'), opinion('b', 'rejected')], 'c', 'rejected').then(
@@ -506,7 +506,7 @@ describe('the ruling', () => {
     );
   });
 
-  test('counts each arbiter’s last opinion: others may have joined since the first', () => {
+  test('counts each arbiter’s last opinion, since others may have joined after the first', () => {
     opine([...before, opinion('a', 'rejected')], 'a', 'upheld').then(opinion('a', 'upheld'));
     opine([...before, opinion('a', 'rejected'), opinion('a', 'upheld')], 'b', 'upheld').then(
       opinion('b', 'upheld'),
@@ -519,7 +519,7 @@ describe('the ruling', () => {
     data: { proposal: P, dispute: D, claim: `claim of ${by}`, by, affected: 2, reasons: 'sealed', until },
   });
 
-  test('is waited for anew when somebody joins: an arbiter changes the own opinion, or stands by it', () => {
+  test('is reopened when somebody joins, and each arbiter changes or confirms their opinion', () => {
     const said = opinion('a', 'rejected');
     opine([...before, said, joins()], 'a', 'rejected').then(said);
     opine([...before, said, joins(), said], 'a', 'rejected').thenRefused('OpinionGivenAlready');
@@ -539,7 +539,7 @@ describe('the ruling', () => {
     ]);
   });
 
-  test('lets what passed go on only when no other dispute is open, and what failed never', () => {
+  test('releases a passed proposal only when no other dispute is open, and never a failed one', () => {
     const other = opened(ZARA, OTHER);
     opine([opened(), other, drawn(['a'])], 'a', 'rejected').then(opinion('a', 'rejected'), ruled('rejected', [0, 1]));
     opine([opened(), drawn(['a'])], 'a', 'rejected', { proposal: failed }).then(
@@ -548,7 +548,7 @@ describe('the ruling', () => {
     );
   });
 
-  test('is given by who was drawn and still is an arbiter, once, in time', () => {
+  test('is given once, in time, by people who were drawn and are still arbiters', () => {
     opine(before, STRANGER, 'upheld').thenRefused('NotAnArbiter');
     opine(before, 'a', 'upheld', { membership: as() }).thenRefused('NotAnArbiter');
     opine([...before, opinion('a', 'upheld')], 'a', 'upheld').thenRefused('OpinionGivenAlready');
@@ -560,7 +560,7 @@ describe('the ruling', () => {
     opine([], 'a', 'upheld').thenRefused('NoSuchDispute');
   });
 
-  test('is on the dispute, not on a claim that has joined it: whoever takes one for the other is told', () => {
+  test('is on the dispute itself, and an opinion on a joined claim is refused with a pointer to the dispute', () => {
     const joined: DisputeEvent = {
       type: 'DisputeJoined',
       data: { proposal: P, dispute: OTHER, claim: D, by: ZARA, affected: 1, reasons: 'sealed', until: LATER },
@@ -577,7 +577,7 @@ describe('the ruling', () => {
     lapse(RULING_ENDS).then(lapsed('NoRuling', CONTEST_ENDS));
   });
 
-  test('has its time once more where the service was away at its end', () => {
+  test('gets its full time again if the service was down at its deadline', () => {
     const back = after(RULING_ENDS, { hours: 13 });
     const until = after(back, { days: 5 });
     const again: DisputeEvent = { type: 'RulingExtended', data: { proposal: P, dispute: D, reason: 'Outage', until } };
@@ -610,7 +610,7 @@ describe('a remedy', () => {
     data: { proposal: P, dispute: D, ...counted, annuls: false, ...more },
   });
 
-  test('is a recount on record, after which the contest goes on', () => {
+  test('can be a recorded recount, after which the contest period continues', () => {
     given(disputing, upheld('recount'), context({ recount: counted }))
       .when('RecountVote', { proposal: P, dispute: D })
       .then(recounted({ resumes: CONTEST_ENDS }));
@@ -619,7 +619,7 @@ describe('a remedy', () => {
       .thenRefused('DisputeSettled');
   });
 
-  test('is annulment where a recount comes to another outcome', () => {
+  test('is annulment if a recount gives a different outcome', () => {
     const other: RecountOnRecord = {
       recounted: { yes: 3, no: 5, abstain: 0, roll: 9, outcome: 'NotApproved' },
       agrees: false,
@@ -637,7 +637,7 @@ describe('a remedy', () => {
       .thenRefused('DisputeSettled');
   });
 
-  test('is annulment, of what passed and of what failed, once', () => {
+  test('can annul a passed or a failed vote, once', () => {
     const annul = (past: readonly Past<ProposalEvent>[], state = folded(disputes, ...upheld('annul'))) =>
       given(annulment, past, { disputes: state }).when('AnnulVote', { proposal: P, dispute: D });
     annul(decided(5, 3)).then(annulled);
@@ -675,7 +675,7 @@ describe('a remedy', () => {
     event.type === 'DisputeOpened' ? { ...event, data: { ...event.data, round: 2 } } : event,
   );
 
-  test('of a vote on a veto is another such vote, whichever way it went: the veto is there still', () => {
+  test('for an override vote is a new override vote, whichever way it went, and the veto remains', () => {
     const again: ProposalEvent = {
       type: 'OverrideVotingOpened',
       data: { proposal: P, round: 3, rule: frozenRule, closesAt: after(CLOSES, { days: 7 }), watched: true },
@@ -695,7 +695,7 @@ describe('a remedy', () => {
       .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
   });
 
-  test('touches the vote that was disputed, and none that came after it', () => {
+  test('affects the disputed vote, and no later one', () => {
     const anew: Past<ProposalEvent>[] = [
       ...overridden(5, 3),
       annulled,
@@ -744,7 +744,7 @@ describe('a remedy', () => {
       .then({ type: 'VoteRecounted', data: { proposal: P, dispute: OTHER, ...recount, annuls: false } });
   });
 
-  test('is owed at once, the draw too, and a ruling by its deadline', () => {
+  test('is scheduled at once, as is the draw, and a ruling is due by its deadline', () => {
     const body = { proposal: P, dispute: D };
     given(arbitersDrawing, [opened()]).thenRuns(D, { command: 'DrawArbiters', body }, NOON);
     given(arbitersDrawing, [opened(), drawn()]).thenOwed();
@@ -765,7 +765,7 @@ describe('a remedy', () => {
   });
 });
 
-test('what passed waits while a dispute is open, and no longer', () => {
+test('a passed proposal waits only while a dispute is open', () => {
   const end = (...past: readonly DisputeEvent[]) =>
     given(aftermath, decided(5, 3), { disputes: folded(disputes, ...past), membership: membership.initial }).when(
       'EndContest',
@@ -789,7 +789,7 @@ test('what passed waits while a dispute is open, and no longer', () => {
   );
 });
 
-test('disputes are shown with their lot, their opinions and what became of them', () => {
+test('disputes are shown with their draw, opinions and outcome', () => {
   const view = given(disputesView, opened(), drawn(), opinion('a', 'upheld'), ruled('upheld', [2, 0]), {
     type: 'VoteRecounted',
     data: {
@@ -864,7 +864,7 @@ describe('the margin', () => {
     .tuple(rule, fc.nat(4), fc.nat(4), fc.nat(3), fc.nat(4))
     .filter(([, yes, no, abstain, none]) => yes + no + abstain + none > 0);
 
-  test('is what trying every change of so many ballots finds', () => {
+  test('matches a brute-force search over every change to that many ballots', () => {
     fc.assert(
       fc.property(votes, fc.integer({ min: 1, max: 6 }), ([of, yes, no, abstain, none], affected) => {
         const roll = yes + no + abstain + none;
@@ -886,7 +886,7 @@ describe('the margin', () => {
     );
   });
 
-  test('is as wide as what delegates carried: one ballot of theirs may be the votes of many', () => {
+  test('allows for delegation, since one delegate’s ballot may carry many votes', () => {
     const counted: Judgement = { yes: 60, no: 39, abstain: 0, roll: 100, rule: frozenRule, outcome: 'passed' };
     expect([couldChange(counted, 1), leastAffected(counted)]).toEqual([false, 11]);
     const carrying = (delegates: number, carried: number, largest: number): Judgement => ({
@@ -900,7 +900,7 @@ describe('the margin', () => {
     ]).toEqual([true, 3, 9]);
   });
 
-  test('has a least number, below which nothing changes', () => {
+  test('has a minimum number of ballots, below which the outcome cannot change', () => {
     fc.assert(
       fc.property(votes, ([of, yes, no, abstain, none]) => {
         const counts = { yes, no, abstain, roll: yes + no + abstain + none };
@@ -940,7 +940,7 @@ describe('the margin of an election', () => {
     ['approval', approval, 'a'],
     ['ranked', ranking, 'a>status-quo'],
   ] as const)(
-    'by %s: where it is said to hold, no change of so many ballots elects another',
+    'by %s: if it is reported as safe, no change to that many ballots elects another option',
     (method, choice, usual) => {
       let held = 0;
       fc.assert(
@@ -969,7 +969,7 @@ describe('the margin of an election', () => {
     },
   );
 
-  test('is wide where one is far ahead, and none where nothing was elected', () => {
+  test('is wide if one option is far ahead, and zero if nothing was elected', () => {
     const clear = result(
       'approval',
       Array.from({ length: 20 }, () => 'a'),

@@ -96,7 +96,7 @@ describe('a measure about a person', () => {
   const context = { charter: living, membership: member, unregistered: [], uncatalogued: [] };
   const asIlmari = { actor: ILMARI };
 
-  test('is decided by the ordinary rule, touches nothing of the charter, and stays about that person and role', () => {
+  test('is decided by the ordinary rule, leaves the charter unchanged, and cannot switch person or role', () => {
     expect([grant, recall].map(decisionClassOf)).toEqual(['ordinary', 'ordinary']);
     expect(matterOf(recall)).toBe(`recall-role, keeper, ${NOOR}`);
     expect([grant, recall, { kind: 'resolution' } as const].map(personsConcernedBy)).toEqual([[NOOR], [NOOR], []]);
@@ -114,7 +114,7 @@ describe('a measure about a person', () => {
     ]);
   });
 
-  test('cannot be vetoed where it recalls a guardian', () => {
+  test('cannot be vetoed if it recalls a guardian', () => {
     const veto = {
       guardians: 2,
       grounds: ['unlawful'],
@@ -156,7 +156,7 @@ describe('a measure about a person', () => {
     expect(draft(recall, noor(granted())).decision.accepted).toBe(true);
   });
 
-  test('is neither admitted nor frozen, nor found inadmissible, by who is its case, steward or not', () => {
+  test('cannot be admitted, frozen or ruled inadmissible by the person it concerns, even a steward', () => {
     const own = about({ ...recall, person: ZARA, role: 'steward' });
     const bySteward = { ...context, membership: steward, concerned: { persons: {}, parties: {} }, representatives: [] };
     given(deliberation, drafted(ILMARI, 1, own), submitted, bySteward)
@@ -173,7 +173,7 @@ describe('a measure about a person', () => {
       .then(admittedBy(ZARA));
   });
 
-  test('expels who leaves before it is carried out, and comes back', () => {
+  test('still expels a person who leaves and rejoins before it is carried out', () => {
     const expel = { kind: 'expel-member', person: NOOR } as const;
     const left: MembershipEvent = { type: 'MemberLeft', data: { person: NOOR, roles: ['member'] } };
     const expels = (...events: readonly MembershipEvent[]) =>
@@ -190,7 +190,7 @@ describe('a measure about a person', () => {
     );
   });
 
-  test('ends after its vote, however long that goes on', () => {
+  test('must end after its vote does, allowing for any extension', () => {
     const openly = folded(charter, ...inForce, {
       type: 'RulesChanged',
       data: {
@@ -211,8 +211,8 @@ describe('a measure about a person', () => {
   });
 });
 
-describe('what was decided about a person', () => {
-  test('is ordered on the charter, which stays as it is', () => {
+describe('a decision about a person', () => {
+  test('is ordered on the charter’s stream without changing the charter', () => {
     given(enactment, inForce, { proposal: folded(proposal, ...passedWith(grant)) })
       .when('EnactMeasure', { proposal: P })
       .then(ordered(grant));
@@ -244,7 +244,7 @@ describe('what was decided about a person', () => {
     carryOut(recall, [admitted(NOOR), granted('older')], { indispensable: ['keeper'] }).thenRefused('RoleMinimum');
   });
 
-  test('is told to the proposal: enacted when it is done, failed with the cause when it cannot be', () => {
+  test('is reported back to the proposal: enacted if it is done, or failed with the cause', () => {
     const conclude = (order: OrderOnPerson, standing = noor(), indispensable: readonly Office[] = [], now = NOON) =>
       given(conclusion, passedWith(grant), {
         found: foundIn(folded(charter, ...inForce, ordered(order)), P, () =>
@@ -264,14 +264,14 @@ describe('what was decided about a person', () => {
     conclude(recall, noor(granted('older')), ['keeper'], after(NOON, { days: 30 })).then(failed('RoleMinimum'));
   });
 
-  test('is enacted for good, whatever has become of the role meanwhile', () => {
+  test('stays enacted, whatever has happened to the role meanwhile', () => {
     const since = noor(granted(), { type: 'RoleLaidDown', data: { person: NOOR, role: 'keeper' } });
     expect(cameOf({ order: grant, membership: since, indispensable: [] }, P, { now: NOON, since: NOON })).toBe(
       'carried-out',
     );
   });
 
-  test('is owed: to be ordered, carried out, and told', () => {
+  test('is scheduled to be ordered, carried out and reported back', () => {
     given(enacting, passedWith(grant), ordered(grant)).thenOwed();
     given(carryingOut, ordered(grant))
       .thenOwed(P)
@@ -291,7 +291,7 @@ describe('what was decided about a person', () => {
   });
 });
 
-describe('what was decided about a party', () => {
+describe('a decision about a party', () => {
   const M = '0000000b-0000-5000-8000-000000000000';
   const registered = (proposal?: string): PartyEvent => ({
     type: 'PartyRegistered',
@@ -303,7 +303,7 @@ describe('what was decided about a party', () => {
   const ally = { kind: 'ally-party', party: M } as const;
   const expel = { kind: 'expel-party', party: M } as const;
 
-  test('names the party that it enters into the books when it is ordered', () => {
+  test('names the party that it registers when it is ordered', () => {
     const { party: _, ...measure } = register;
     const commandId = '70000000-0000-5000-8000-000000000000';
     given(enactment, inForce, { proposal: folded(proposal, ...passedWith(measure)) })
@@ -356,7 +356,7 @@ describe('what was decided about a party', () => {
     });
   });
 
-  test('is owed, but for what a steward registers', () => {
+  test('is scheduled to be carried out and reported back, except when a steward registers the party', () => {
     given(carryingOut, ordered(ally)).thenRuns(P, { command: 'CarryOutOnParty', body: { proposal: P, party: M } });
     given(concluding, registered()).thenOwed();
     for (const done of [registered(P), allied, expelled]) {
@@ -365,7 +365,7 @@ describe('what was decided about a party', () => {
     }
   });
 
-  test('leaves an expelled party what it has, and those who act for it to hand it over', () => {
+  test('lets an expelled party keep its lots, and its representatives hand them over', () => {
     const state = folded(
       party,
       registered(),

@@ -76,7 +76,7 @@ const LIFTED_FOR_A_TIME: Step[] = [
   { measure: rally, emergency: false, ago: 0, deed: 1, days: 15 },
 ];
 
-test('no view stops at what the charter came to, nor tells of a text overtaken otherwise than the charter does', () => {
+test('no charter history stops a view, and views agree with the charter on which texts are outdated', () => {
   const types = new Set<string>();
   fc.assert(
     fc.property(fc.array(step, { minLength: 1, maxLength: 14 }), (steps) => {

@@ -112,10 +112,10 @@ const released = (reason: 'ContestOver' | 'TimelockOver'): ProposalEvent => ({
   data: { proposal: P, reason },
 });
 
-describe('what the charter says of the time after a certificate', () => {
+describe('the charter’s waiting periods after a certificate', () => {
   const founded = (rules: Partial<Rules>): Rules => ({ ...AT_ONCE, ...rules });
 
-  test('is fixed at the freeze, by class of proposal, and absent where it says nothing', () => {
+  test('are fixed at the freeze by class of proposal, and absent if the charter sets none', () => {
     expect(aftermathFor(measure, founded({}))).toBeUndefined();
     expect(
       aftermathFor(measure, founded({ contest: { charter: { days: 9 } }, timelock: { ordinary: {} } })),
@@ -145,7 +145,7 @@ describe('what the charter says of the time after a certificate', () => {
     });
   });
 
-  test('is, for a change of it, the longer of the old and the new time', () => {
+  test('use the longer of the old and new period for a proposal that changes them', () => {
     const rules = founded({ timelock: { charter: { days: 5 } } });
     const to = (days: number) =>
       aftermathFor({ kind: 'change-rules', rules: { timelock: { charter: { days } } } }, rules);
@@ -162,7 +162,7 @@ describe('what the charter says of the time after a certificate', () => {
     );
   });
 
-  test('is, for what is of class charter, no shorter than for the rest', () => {
+  test('are no shorter for charter-class proposals than for others', () => {
     const rules = founded({
       contest: { ordinary: { days: 2 } },
       timelock: { ordinary: { days: 5 }, charter: { days: 1 } },
@@ -173,7 +173,7 @@ describe('what the charter says of the time after a certificate', () => {
     });
   });
 
-  test('is two days after a close vote as a rule, but not where votes are open for less', () => {
+  test('default to two days after a narrow result, unless voting itself is shorter than that', () => {
     const { disputes } = FOUNDING_RULES as Required<Rules>;
     expect(aftermathFor(measure, FOUNDING_RULES)).toEqual({ close: { days: 2 }, disputes });
     expect(aftermathFor(measure, { ...FOUNDING_RULES, voting: { days: 1 } })).toBeUndefined();
@@ -184,7 +184,7 @@ describe('what the charter says of the time after a certificate', () => {
     ).toEqual({ contest: { days: 3 }, disputes });
   });
 
-  test('stays as it is for what a change does not speak of', () => {
+  test('stay the same where a change does not mention them', () => {
     const slower = changed(FOUNDING_RULES, { contest: { charter: { days: 3 } }, timelock: { ordinary: { days: 1 } } });
     expect(slower).toMatchObject({
       contest: { charter: { days: 3 }, close: { days: 2 } },
@@ -197,7 +197,7 @@ describe('what the charter says of the time after a certificate', () => {
     expect(changed(AT_ONCE, { voting: { days: 5 } })).toEqual({ ...AT_ONCE, voting: { days: 5 } });
   });
 
-  test('has bounds, and says the same in other words', () => {
+  test('have bounds, and an empty period counts as none', () => {
     for (const wrong of [
       { contest: { ordinary: { days: 91 } } },
       { contest: { close: { days: 91 } } },
@@ -227,7 +227,7 @@ describe('what the charter says of the time after a certificate', () => {
   });
 });
 
-describe('what passed', () => {
+describe('a proposal that passed', () => {
   test('can be disputed first, then waits, then is enacted', () => {
     expect(follows(WITH)).toEqual([contestable()]);
     const past = [...held(WITH), contestable()];
@@ -248,7 +248,7 @@ describe('what passed', () => {
     expect(folded(proposal, ...waits, released('TimelockOver'))).toMatchObject({ status: 'passed' });
   });
 
-  test('has contest and veto once more, in full, where the service was away at their end', () => {
+  test('gets its full contest and veto periods again if the service was down when they ended', () => {
     const [ends, back] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 2, hours: 13 })];
     const past = [...held(WITH), contestable()];
     const again: ProposalEvent = {
@@ -283,7 +283,7 @@ describe('what passed', () => {
       .then(released('TimelockOver'));
   });
 
-  test('waits after a close vote, whichever way it went, where the charter has that', () => {
+  test('waits after a narrow result either way, if the charter says so', () => {
     const close: Aftermath = { close: { days: 2 } };
     expect(follows(close, 5, 4)).toEqual([contestable()]);
     expect(follows(close, 4, 5)).toMatchObject([{ type: 'ProposalContestable', data: { outcome: 'NotApproved' } }]);
@@ -306,7 +306,7 @@ describe('what passed', () => {
     ]).toEqual([true, false, true, false]);
   });
 
-  test('waits where votes that were in others’ hands could have turned it: who falsifies them does not put it beyond dispute', () => {
+  test('waits if votes handled by others could have changed the result, so falsifying them cannot prevent a dispute', () => {
     const close: Aftermath = { close: { days: 2 } };
     const paper = { stations: 1, marked: 2, papers: 2, invalid: 0, differences: [], hash: 'h' };
     expect(follows(close, 6, 2)).toEqual([]);
@@ -330,7 +330,7 @@ describe('what passed', () => {
     expect(decision).toMatchObject({ events: [{ type: 'ProposalCertified' }, contestable()] });
   });
 
-  test('waits for nothing that the charter does not have', () => {
+  test('skips any waiting period that the charter does not set', () => {
     expect(follows({ timelock: { days: 5 } })).toEqual([timelocked('Certified', after(CLOSES, { days: 5 }))]);
     expect(follows({ veto: WITH.veto as NonNullable<Aftermath['veto']> })).toEqual([
       timelocked('Certified', after(CLOSES, { days: 3 }), after(CLOSES, { days: 3 })),
@@ -341,7 +341,7 @@ describe('what passed', () => {
       .then(released('ContestOver'));
   });
 
-  test('is owed each step at its time, and its enactment when it is released', () => {
+  test('has each step scheduled at its time, and its enactment once it is released', () => {
     const until = after(CLOSES, { days: 7 });
     const way = [...held(WITH), contestable()];
     given(contestEnding, way)
@@ -360,7 +360,7 @@ describe('what passed', () => {
   });
 });
 
-test('what failed can be disputed, and waits for nothing', () => {
+test('a proposal that failed can be disputed, and has no waiting period', () => {
   const failed: ProposalEvent = {
     type: 'ProposalContestable',
     data: { proposal: P, until: after(CLOSES, { days: 2 }), outcome: 'NotApproved' },
@@ -374,7 +374,7 @@ test('what failed can be disputed, and waits for nothing', () => {
   });
 });
 
-test('what failed can be disputed anew, once, where the service was away when that time ended', () => {
+test('a proposal that failed gets one more contest period if the service was down when it ended', () => {
   const [ends, back] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 2, hours: 13 })];
   const of: Aftermath = { ...WITH, disputes: { arbiters: 3, ruling: { days: 5 } } };
   const failed: ProposalEvent = {
@@ -417,14 +417,14 @@ describe('a veto', () => {
   };
   const by = (actor: string, now = CLOSES) => ({ actor, now });
 
-  test('is each guardian’s act, with ground and reasons; so many of them stop the proposal, and the roll votes', () => {
+  test('is cast by each guardian with a ground and reasons; enough vetoes stop the proposal, and the roll votes', () => {
     given(aftermath, waits, guardian).when('VetoProposal', body, by(ZARA)).then(vetoed(ZARA));
     given(aftermath, waits, vetoed(ZARA), guardian)
       .when('VetoProposal', body, by(NOOR))
       .then(vetoed(NOOR), stopped, overriding);
   });
 
-  test('is a guardian’s, once, in time, on a ground that the charter lists, and never in the own case', () => {
+  test('is cast by a guardian, once, in time, on a ground that the charter lists, and never in their own case', () => {
     const tries = (past: readonly Past<ProposalEvent>[], how: object = {}, act = by(ZARA), who: object = guardian) =>
       given(aftermath, past, who).when('VetoProposal', { ...body, ...how }, act);
     tries(waits, {}, by(ZARA), { membership: steward }).thenRefused('GuardianRequired');
@@ -440,7 +440,7 @@ describe('a veto', () => {
     tries([]).thenRefused('NoSuchProposal');
   });
 
-  test('keeps no guardian in office, and no power of the guardians', () => {
+  test('cannot be used to keep a guardian in office or to protect the guardians’ powers', () => {
     const of = (decided: Measure) => {
       const membershipOf = (person: string) =>
         folded(membership, admitted(person, person === NOOR ? ['member', 'guardian'] : ['member']));
@@ -458,7 +458,7 @@ describe('a veto', () => {
     of({ kind: 'change-rules', rules: { veto: { ...VETO, guardians: 0 }, voting: { seconds: 1 } } }).then(vetoed(ZARA));
   });
 
-  test('ends the wait; the override vote closes at its time, and is one of its own on the same roll', () => {
+  test('ends the wait, and starts a separate override vote on the same roll, with its own closing time', () => {
     const over = [...waits, vetoed(ZARA), vetoed(NOOR), stopped, overriding];
     given(timelockEnding, over).thenOwed();
     given(pollsClosing, over)
@@ -534,7 +534,7 @@ describe('a veto', () => {
     expect(state).toMatchObject({ status: 'veto-upheld' });
   });
 
-  test('is shown with who cast it and why, and the override vote with nothing of the vote before it', () => {
+  test('is shown with who cast it and why, and the override vote shows no data from the earlier vote', () => {
     const over = [...waits, vetoed(ZARA), vetoed(NOOR), stopped, overriding];
     given(protocolStatus, over).thenRow('proposal', P, {
       state: 'override-voting',
@@ -566,7 +566,7 @@ describe('a veto', () => {
   });
 });
 
-test('a rebase begins anew, without what the vote before it went through', () => {
+test('a rebase starts afresh, with nothing carried over from the previous vote', () => {
   const past: Past<ProposalEvent>[] = [
     ...held({ timelock: { days: 1 } }),
     timelocked('Certified', NOON),

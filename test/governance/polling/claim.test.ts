@@ -75,7 +75,7 @@ describe('a provisional ballot', () => {
       ...more,
     }).when('CastProvisionalBallot', { proposal: P, choice, grounds: 'sealed' }, { actor: NOOR, now });
 
-  test('is cast by who is not on the roll, and replaced, until the close', () => {
+  test('can be cast and replaced by somebody who is not on the roll, until the close', () => {
     casts().then(provisionally('yes'));
     casts({}, [provisionally('yes')], 'no').then(provisionally('no'));
     casts({}, [], 'yes', CLOSES).thenRefused('VotingNotOpen');
@@ -90,19 +90,19 @@ describe('a provisional ballot', () => {
       .thenRefused('BallotNotTried');
   });
 
-  test('is no second one', () => {
+  test('is refused for somebody who is on the roll or has already voted', () => {
     casts({ isOnRoll: true }).thenRefused('OnRollAlready');
     // Who has left the community since is on no roll, and has voted: on a screen, or on paper.
     casts({ ballot: folded(ballot, cast(NOOR, 'yes')) }).thenRefused('OnRollAlready');
     casts({ votedAt: 'hall' }).thenRefused('HasVotedOnPaper', { station: 'hall' });
   });
 
-  test('can be replaced when the claim is upheld, and not when it is rejected', () => {
+  test('can be replaced after the claim is upheld, but not after it is rejected', () => {
     casts({ finding: 'upheld' }, [provisionally('yes')], 'no').then(provisionally('no'));
     casts({ finding: 'rejected' }, [provisionally('yes')], 'no').thenRefused('ClaimIsSettled');
   });
 
-  test('is taken where there is a canvass to decide on it', () => {
+  test('is accepted only if there is a canvass to decide on it', () => {
     casts({ proposal: folded(proposal, ...open({ canvass: undefined })) }).thenRefused('NoProvisionalBallots');
     casts({ proposal: folded(proposal, ...counting) }).thenRefused('VotingNotOpen', { phase: 'canvass' });
   });
@@ -128,7 +128,7 @@ describe('a claim', () => {
       ...more,
     }).when('FindOnClaim', { proposal: P, voter: NOOR, finding, reason: 'r' }, { actor: by, now: CLOSES });
 
-  test('is decided when two stewards find the same; then its ballot can be read', () => {
+  test('is decided when two stewards agree, and then its ballot can be read', () => {
     finds([], ZARA, 'upheld').then(judged(ZARA, 'upheld'));
     finds([judged(ZARA, 'upheld')], OREN, 'upheld').then(judged(OREN, 'upheld'), settled('upheld', [ZARA, OREN]));
     finds([judged(ZARA, 'upheld'), judged(OREN, 'rejected')], STRANGER, 'rejected').then(
@@ -145,7 +145,7 @@ describe('a claim', () => {
     ).thenRefused('ClaimIsSettled');
   });
 
-  test('can be decided while the polls are open: the last ballot of who is upheld counts, in its place among the others', async () => {
+  test('can be decided while the polls are open, and an upheld voter’s last ballot counts in its original order', async () => {
     finds([judged(ZARA, 'upheld')], OREN, 'upheld', { proposal: folded(proposal, ...open()) }).then(
       judged(OREN, 'upheld'),
       settled('upheld', [ZARA, OREN]),
@@ -176,7 +176,7 @@ describe('a claim', () => {
     await log.shutdown();
   });
 
-  test('is decided by stewards whom it does not concern, on a ballot of this vote, before the canvass ends', () => {
+  test('is decided by uninvolved stewards, for a ballot in this vote, before the canvass ends', () => {
     finds([], NOOR, 'upheld').thenRefused('OwnCase');
     finds([], ILMARI, 'upheld').thenRefused('OwnCase');
     finds([], ZARA, 'upheld', { membership: folded(membership, admitted(ZARA)) }).thenRefused('StewardRequired');
@@ -186,7 +186,7 @@ describe('a claim', () => {
     }).thenRefused('CanvassOver');
   });
 
-  test('that is open keeps the canvass open, until its time is over', () => {
+  test('that is undecided keeps the canvass open until its deadline', () => {
     const state = folded(claims, judged(ZARA, 'upheld'), judged(OREN, 'upheld'), settled('upheld', [ZARA, OREN]));
     expect([settledIn(state, 1), settledIn(state, 2)]).toEqual([1, 0]);
     const ends = (undecided: number, now = CLOSES) =>

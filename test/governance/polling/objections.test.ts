@@ -70,7 +70,7 @@ const context = (more: object = {}) => ({
 });
 
 describe('a roll', () => {
-  test('is laid open by a steward, while the proposal is deliberated on, for as long as the charter says', () => {
+  test('is opened for objections by a steward during deliberation, for as long as the charter says', () => {
     const lay = (more: object = {}) =>
       given(objecting, context(more)).when('LayOpenRoll', { proposal: P }, { actor: ZARA });
     lay().then(laid);
@@ -79,14 +79,14 @@ describe('a roll', () => {
     lay({ proposal: folded(proposal, ...inVoting) }).thenRefused('WrongPhase');
   });
 
-  test('is not laid open anew while what was found on it holds: nobody wipes off objections by that', () => {
+  test('cannot be reopened while its findings are valid, so nobody can wipe out objections that way', () => {
     const again = (now: string) =>
       given(objecting, laid, made(), settled(), context()).when('LayOpenRoll', { proposal: P }, { actor: ZARA, now });
     for (const now of [NOON, UNTIL, DECIDED]) again(now).thenRefused('RollLiesOpen', { until: HOLDS });
     expect(again(HOLDS).decision.accepted).toBe(true);
   });
 
-  test('is fixed when objections have had their time, and soon enough', () => {
+  test('is fixed after the objection period, and before its findings expire', () => {
     const freeze = (past: readonly ObjectionEvent[], now: string) =>
       given(deliberation, inDeliberation, {
         charter: careful,
@@ -122,7 +122,7 @@ describe('a roll', () => {
     });
   });
 
-  test('is what was found', () => {
+  test('reflects the rulings on objections', () => {
     const other = derivedId(COMMAND, 'other');
     const corrections = correctionsIn(
       folded(
@@ -149,7 +149,7 @@ describe('a roll', () => {
     ]);
   });
 
-  test('is left by an own act, also by who was added to it', () => {
+  test('drops a person who leaves, even one who was added by an objection', () => {
     const fixed = {
       at: { position: 9, time: Date.parse(NOON) },
       membershipBeforeFreeze: { days: 9 },
@@ -186,7 +186,7 @@ describe('an objection', () => {
       { actor: by, now },
     );
 
-  test('is made by members, and about oneself by whoever is known, while the roll lies open, once', () => {
+  test('can be made once while the roll is open, by a member, or by any known person about themselves', () => {
     objects([laid]).then(made());
     objects([laid], { membership: membership.initial }).thenRefused('MembersOnly');
     expect(objects([laid], { membership: membership.initial }, NOOR).decision.accepted).toBe(true);
@@ -201,7 +201,7 @@ describe('an objection', () => {
     objects([laid], { isKnown: false }).thenRefused('PersonNotLinked');
   });
 
-  test('is one of twenty of a member’s at the most, whatever becomes of them: nobody keeps others from objecting, nor strikes off opponents with the help of two', () => {
+  test('is limited to twenty per member whatever the outcome, so nobody can crowd out others or strike off opponents with two stewards’ help', () => {
     const many = (length: number, by: (n: number) => string = () => STRANGER) =>
       Array.from({ length }, (_, n) => made(`p${n}`, 'not-entitled', `o${n}`, by(n)));
     objects([laid, ...many(20)]).thenRefused('TooManyObjections', { most: 20 });
@@ -213,7 +213,7 @@ describe('an objection', () => {
     objects([laid, ...many(5_000, (n) => `by ${n}`)]).thenRefused('TooManyObjections', { most: 5_000 });
   });
 
-  test('is decided by two stewards who have no part in it', () => {
+  test('is decided by two stewards who are not involved', () => {
     const finds = (
       past: readonly ObjectionEvent[],
       by: string,

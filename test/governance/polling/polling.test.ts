@@ -103,7 +103,7 @@ const says = (command: Named, past: readonly MarkEvent[], actor: string, more: o
   given(marking, past, atHall(more)).when(command, { proposal: P, station: 'hall', voter: NOOR }, { actor, now });
 
 describe('a mark', () => {
-  test('takes two officers of the polling station', () => {
+  test('needs two officers of the polling station', () => {
     says('MarkVoter', [], ASTA).then(stated(ASTA));
     says('MarkVoter', [stated(ASTA)], ASTA).thenRefused('SecondOfficerNeeded');
     says('MarkVoter', [stated(ASTA)], BELA).then(marked);
@@ -128,7 +128,7 @@ describe('a mark', () => {
       .thenRefused('OwnMark');
   });
 
-  test('takes the ballot that was cast otherwise off the record', () => {
+  test('withdraws any ballot that the voter cast another way', () => {
     says('MarkVoter', [stated(ASTA)], BELA, { ballot: folded(ballot, cast(NOOR, 'yes')) }).then(
       withdrawn(NOOR, 'yes'),
       withdrawing,
@@ -138,14 +138,14 @@ describe('a mark', () => {
     says('MarkVoter', [], BELA, { ballot: folded(ballot, cast(NOOR, 'yes')) }).then(stated(BELA));
   });
 
-  test('is told to whoever could have voted otherwise: it may be false', () => {
+  test('is notified to any voter who could have voted another way, since it may be false', () => {
     const linked: MarkEvent = { ...marked, data: { ...marked.data, linked: true } };
     says('MarkVoter', [stated(ASTA)], BELA, { isLinked: true }).then(linked);
     given(telling, linked).thenOwed(`on-paper.${P}.${NOOR}`);
     given(telling, marked).thenOwed();
   });
 
-  test('is made once, wherever the person goes next, of who is on the roll, while the polls are open', () => {
+  test('is made once across all stations, for somebody on the roll, while the polls are open', () => {
     says('MarkVoter', [marked], ASTA).thenRefused('HasVotedOnPaper', { station: 'hall' });
     says('MarkVoter', [], ASTA, { isOnRoll: false }).thenRefused('NotOnRoll');
     says('MarkVoter', [stated(ASTA)], BELA, {}, CLOSES).thenRefused('VotingNotOpen', { closesAt: CLOSES });
@@ -154,7 +154,7 @@ describe('a mark', () => {
     });
   });
 
-  test('that was a mistake is struck by two, and the person can vote again', () => {
+  test('made by mistake is struck by two officers, and the person can vote again', () => {
     says('StrikeMark', [marked], BELA).then(stated(BELA, 'struck'));
     says('StrikeMark', [marked, stated(ASTA, 'struck')], BELA).then(struck);
     says('StrikeMark', [], BELA).thenRefused('NotMarked');
@@ -164,7 +164,7 @@ describe('a mark', () => {
     says('MarkVoter', [marked, struck, stated(ASTA)], BELA).then(marked);
   });
 
-  test('stands from the close on, and whoever tries to strike it is told what can be done', () => {
+  test('is final after the close, and anybody who tries to strike it is told what they can do', () => {
     for (const past of [open, counting])
       says('StrikeMark', [marked], BELA, { proposal: folded(proposal, ...past) }, CLOSES).thenRefused('MarksStand', {
         closesAt: CLOSES,
@@ -254,7 +254,7 @@ describe('a polling station', () => {
       ...more,
     }).when('OpenStation', { proposal: P, station: 'hall', name: 'Town hall', officers }, { actor: ZARA });
 
-  test('is opened by two stewards, who name the same: one alone could have everybody marked, and all papers counted, by two friends', () => {
+  test('is opened by two stewards who name the same officers, so one steward cannot have two friends mark and count everything', () => {
     opens([ASTA, BELA], {}, []).then(stationProposed([ASTA, BELA], ZARA));
     opens([ASTA, BELA], {}, [stationProposed([ASTA, BELA], ZARA)]).thenRefused('AnotherSteward');
     opens([ASTA, BELA], {}, [stationProposed([BELA, ASTA])]).then(station());
@@ -274,7 +274,7 @@ describe('a polling station', () => {
     opens([ASTA, BELA], { stewards: 1 }, []).then(station());
   });
 
-  test('has officers who are members, have no part in the matter, and do not name themselves', () => {
+  test('has officers who are members, are not involved in the matter, and did not name themselves', () => {
     opens([ASTA, ZARA]).thenRefused('OfficerIsParty', { officers: [ZARA] });
     opens([ASTA, ILMARI]).thenRefused('OfficerIsParty', { officers: [ILMARI] });
     opens([ASTA, STRANGER]).thenRefused('OfficerIsParty', { officers: [STRANGER] });
@@ -286,7 +286,7 @@ describe('a polling station', () => {
     opens([ASTA, BELA], { membership: folded(membership, admitted(ZARA)) }).thenRefused('StewardRequired');
   });
 
-  test('is there until the polls close, where the charter had a canvass at the freeze', () => {
+  test('can be opened until the polls close, if the charter had a canvass at the freeze', () => {
     opens([ASTA, BELA], { proposal: folded(proposal, ...withCanvass) }).then(station());
     opens([ASTA, BELA], { proposal: folded(proposal, ...counting) }).thenRefused('WrongPhase', { phase: 'canvass' });
     opens([ASTA, BELA], { proposal: folded(proposal, ...inDeliberation, frozen(), sealed()) }).thenRefused(
@@ -314,7 +314,7 @@ describe('a polling station', () => {
         isScanFiled: false,
       }).when('OpenStation', { proposal: P, station: 'hall', name: 'Town hall', officers }, { actor: ZARA });
 
-    test('gets other officers until people vote', () => {
+    test('can change its officers until voting starts', () => {
       names([NOOR, STRANGER], all, withCanvass).then(station([NOOR, STRANGER]));
     });
 
@@ -322,14 +322,14 @@ describe('a polling station', () => {
       ['while people vote', open],
       ['during the canvass', counting],
     ])('%s', (_, past) => {
-      test('keeps its officers: whoever hands out the papers counts them', () => {
+      test('keeps its officers, so the people who hand out the papers count them', () => {
         names([NOOR, STRANGER], all, past).thenRefused('OfficersStay', { officers: [ASTA, BELA] });
         names([ASTA, NOOR], all, past).thenRefused('OfficersStay');
         // Two who come to the same figures are enough: nor are others named beside them.
         names([ASTA, BELA, NOOR, STRANGER], all, past).thenRefused('OfficersStay');
       });
 
-      test('gets another one beside who is left alone, and no two who could count without that one', () => {
+      test('can add one officer to join the only remaining one, but not two who could count without them', () => {
         names([ASTA, NOOR], away, past).then(station([ASTA, NOOR]));
         names([ASTA, NOOR], { ...away, [ASTA]: folded(membership, admitted(ASTA), suspended) }, past).then(
           station([ASTA, NOOR]),
@@ -376,7 +376,7 @@ describe('a batch of papers', () => {
       { actor, now },
     );
 
-  test('counts when two officers have come to the same figures', () => {
+  test('counts when two officers enter the same figures', () => {
     enters([], ASTA).then(entered(ASTA));
     enters([entered(ASTA)], BELA).then(agreed);
     enters([entered(ASTA)], ASTA).thenRefused('SecondOfficerNeeded');
@@ -403,7 +403,7 @@ describe('a batch of papers', () => {
     enters([], ZARA).thenRefused('NotAnOfficer');
   });
 
-  test('is for its officers alone where the vote is secret: one paper would tell whose it is', () => {
+  test('is visible only to its officers in a secret vote, since a single paper could identify its voter', () => {
     const secretly = folded(
       proposal,
       ...counting.map((event) =>
@@ -427,7 +427,7 @@ describe('a batch of papers', () => {
     enters([agreed], ASTA, { batch: 'b2' }, { marked: 99 }).thenRefused('BatchSettled');
   });
 
-  describe('that two have agreed on', () => {
+  describe('that two officers have agreed on', () => {
     const right = {
       ...found,
       counted: [
@@ -476,7 +476,7 @@ describe('a batch of papers', () => {
       data: { ...of, ...right, officers: [BELA, ASTA], reasons: ['One no was with the yes.', 'Read upside down.'] },
     };
 
-    test('is corrected by two, each with a reason', () => {
+    test('is corrected by two officers, each with a reason', () => {
       corrects([agreed], BELA, { reason: 'One no was with the yes.' }).then(stated);
       corrects([agreed, stated], BELA).thenRefused('SecondOfficerNeeded');
       corrects([agreed, stated], ASTA).then(corrected);
@@ -486,7 +486,7 @@ describe('a batch of papers', () => {
       corrects([agreed], ASTA, {}, {}, ENDS).thenRefused('CanvassOver');
     });
 
-    test('is not corrected by who is an officer no more', () => {
+    test('cannot be corrected by a former officer', () => {
       const others: PollingEvent = {
         type: 'StationOpened',
         data: { proposal: P, round: 1, station: 'hall', name: 'Town hall', officers: [ASTA, ZARA] },
@@ -497,7 +497,7 @@ describe('a batch of papers', () => {
       });
     });
 
-    test('has room for as many papers as there are marks without it, and can turn out to be none', () => {
+    test('can be corrected to any number of papers up to the marks that other batches leave, including zero', () => {
       corrects([agreed], ASTA, { papers: [{ choice: 'yes', papers: 6 }] }).thenRefused('MorePapersThanMarks', {
         marked: 6,
         papers: 0,
@@ -521,7 +521,7 @@ describe('a batch of papers', () => {
       });
     });
 
-    test('is shown as it was found last, with the reasons unless the vote is secret', () => {
+    test('is shown with its latest figures, and with the reasons unless the vote is secret', () => {
       given(pollingView, station(), entered(ASTA), agreed, stated, corrected).thenRow('batch', `${P}/hall/b1`, {
         counted: right.counted,
         papers: 6,
@@ -539,7 +539,7 @@ describe('a batch of papers', () => {
     });
   });
 
-  test('never has more papers than there are marks; what is beyond is drawn by lot', () => {
+  test('never has more papers than marks, and any excess is removed by a random draw', () => {
     enters([], ASTA, {}, { marked: 5 }).thenRefused('MorePapersThanMarks', { marked: 5, papers: 0 });
     enters([agreed], ASTA, {
       batch: 'b2',
@@ -603,7 +603,7 @@ describe('the canvass', () => {
     data: { proposal: P, reason },
   });
 
-  test('comes where there is a polling station', () => {
+  test('is held if there is a polling station', () => {
     const polls = [...open, pollsClosed].map((event, n) => at(event, { position: n + 1 }));
     const close = (canvass?: 'open' | 'complete') =>
       given(voting, polls, { swing: undefined, canvass }).when('CloseVoting', { proposal: P }, { now: CLOSES });
@@ -615,7 +615,7 @@ describe('the canvass', () => {
     given(canvassEnding, atOnce).thenRuns(P, { command: 'CloseCanvass', body: { proposal: P } }, CLOSES);
   });
 
-  test('ends when every mark has its paper, or by itself when its time is over', () => {
+  test('ends when every mark has its paper, or automatically at its deadline', () => {
     ends(ASTA, []).then(over('Complete'));
     ends(ASTA, [difference]).thenRefused('CanvassIncomplete', { differences: [difference] });
     ends(ZARA, []).thenRefused('NotAnOfficer');
@@ -629,7 +629,7 @@ describe('the canvass', () => {
     given(canvassEnding, closed, over('Complete')).thenOwed();
   });
 
-  test('has its time once more where the service was away at its end, and something is still to be counted', () => {
+  test('gets its full time again if the service was down at its deadline and something is still uncounted', () => {
     const back = after(ENDS, { hours: 13 });
     const again: ProposalEvent = {
       type: 'CanvassExtended',
@@ -662,7 +662,7 @@ describe('the canvass', () => {
       .then(over('TimeOver'));
   });
 
-  test('waits for a second officer where one has found a batch to be wrong', () => {
+  test('waits for a second officer if one has found a batch to be wrong', () => {
     const batch = {
       proposal: P,
       round: 1,

@@ -61,7 +61,7 @@ describe('the charter', () => {
     } as const,
   });
 
-  test('has persons voted on in secret and the rest in the open, unless it says otherwise or a proposal asks for it', () => {
+  test('makes votes on people secret and the rest open, unless it says otherwise or a proposal asks for privacy', () => {
     expect(privacyOf(asking(resolution), {})).toBe('open');
     expect(privacyOf(asking(recall), {})).toBe('secret');
     expect(
@@ -85,7 +85,7 @@ describe('the charter', () => {
     ).toBe('secret');
   });
 
-  test('is not undone by who proposes a vote on a person: it is never less private than such votes are', () => {
+  test('sets a minimum privacy for votes on a person, which the proposer cannot lower', () => {
     for (const less of ['open', 'sealed'] as const) expect(privacyOf(asking(recall, less), {})).toBeUndefined();
     expect(privacyOf(asking(recall, 'open'), ruled({ persons: 'sealed' }))).toBeUndefined();
     given(deliberation, {
@@ -99,12 +99,12 @@ describe('the charter', () => {
       .thenRefused('PrivacyNotAllowed', { allowed: ['secret'] });
   });
 
-  test('can refuse what is asked for, but not what it has itself', () => {
+  test('can refuse a requested privacy level, but never its own default', () => {
     expect(privacyOf(asking(recall, 'open'), ruled({ allowed: [] }))).toBeUndefined();
     expect(privacyOf(asking(recall, 'secret'), ruled({ allowed: [] }))).toBe('secret');
   });
 
-  test('cannot have votes secret as a rule, and tell how they stand', () => {
+  test('cannot both make votes secret by default and show running counts', () => {
     const secret = { ...FOUNDING_RULES, ...ruled({ usual: 'secret' }) };
     expect(faultOfRules(secret)).toContain('lateSwing must be 0');
     const quiet = { ...secret, lateSwing: { n: 0, d: 1 } };
@@ -141,7 +141,7 @@ describe('a freeze', () => {
     return decision.accepted ? decision.events[0]?.data : undefined;
   };
 
-  test('of a vote that is to be secret has neither late swing nor delegation', () => {
+  test('of a secret vote has neither late swing nor delegation', () => {
     expect(fixed(asking(resolution, 'secret'))).toMatchObject({ privacy: 'secret' });
     expect(Object.keys(fixed(asking(resolution, 'secret')) ?? {})).not.toEqual(expect.arrayContaining(['lateSwing']));
     expect(fixed(asking(resolution, 'secret'))).not.toHaveProperty('delegation');
@@ -149,7 +149,7 @@ describe('a freeze', () => {
     expect(fixed(asking(resolution))).not.toHaveProperty('privacy');
   });
 
-  test('is refused where the charter does not allow any more what the text asks for, as is the draft', () => {
+  test('is refused, like the draft, if the charter no longer allows the requested privacy', () => {
     const strict = folded(charter, ...inForce, {
       type: 'RulesChanged',
       data: {
@@ -181,13 +181,13 @@ describe('a secret ballot', () => {
     conceal: (choice: string) => `secret.${choice.length}`,
   };
 
-  test('cannot be tried out: what it would look like could be looked for in the log', () => {
+  test('has no dry run, since the result could be searched for in the log', () => {
     given(ballot, context)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, rehearsed: true })
       .thenRefused('BallotNotTried', { privacy: 'secret' });
   });
 
-  test('goes on record concealed, replaced and withdrawn like any other', () => {
+  test('is recorded encrypted, and can be replaced and withdrawn like any other', () => {
     const vote = (choice: string) => ['CastBallot', { proposal: P, choice }, { actor: ILMARI, now: NOON }] as const;
     given(ballot, context)
       .when(...vote('yes'))
@@ -203,7 +203,7 @@ describe('a secret ballot', () => {
       .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } } as never);
   });
 
-  test('is read with the service’s key and in its own vote only; all are of one length, and no two alike', () => {
+  test('can be read only with the service’s key in its own vote; all have the same length, and no two are alike', () => {
     const codes = fc.uniqueArray(
       fc
         .stringMatching(/^[a-z][a-z0-9-]{0,12}$/)

@@ -90,7 +90,7 @@ interface Vector extends Pick<Sealing, 'length' | 'threshold'> {
 }
 
 describe('a sealed ballot', () => {
-  test('is opened to the same by any of the trustees, as many as it takes, and by no fewer', async () => {
+  test('opens to the same choice with any sufficient set of trustees, and not with fewer', async () => {
     const vote = fc
       .integer({ min: 2, max: 5 })
       .chain((trustees) =>
@@ -125,7 +125,7 @@ describe('a sealed ballot', () => {
     );
   });
 
-  test('of a liar is spoiled for all of them or for none', async () => {
+  test('from a cheating voter is spoiled for every set of trustees or for none', async () => {
     const sealing = sealingOf(3, 2);
     const pairs = [
       [0, 1],
@@ -158,7 +158,7 @@ describe('a sealed ballot', () => {
     );
   });
 
-  test('is as long as every other in its vote, and never the same', async () => {
+  test('has the same length as every other in its vote, and is never identical to one', async () => {
     const sealing = sealingOf(3, 2);
     const texts = await Promise.all(
       ['no', 'no', 'abstain', 'a>b>c>d'].map((choice) => sealBallot(sealing, HERS, choice)),
@@ -177,7 +177,7 @@ describe('a sealed ballot', () => {
     await expect(sealBallot(sealing, HERS, 'x'.repeat(13))).rejects.toThrow(RangeError);
   });
 
-  test('is nobody else’s, and good in no other vote', async () => {
+  test('is valid for no other voter and in no other vote', async () => {
     const sealing = sealingOf(1, 1);
     const text = await sealBallot(sealing, HERS, 'yes');
     for (const whose of [
@@ -187,7 +187,7 @@ describe('a sealed ballot', () => {
       expect(await openSealed(sealing, whose, text, new Map([[0, keyOf(0)]]))).toBeUndefined();
   });
 
-  test('is opened as the document’s test vector says', async () => {
+  test('opens as the documented test vector says', async () => {
     const [, vector = '{}'] =
       /```json\n(\{\s+"vote"[^`]*\})\n```/.exec(
         readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8'),
@@ -221,7 +221,7 @@ describe('a sealed ballot', () => {
   });
 });
 
-test('shares are Shamir’s: another implementation puts them together', async () => {
+test('the shares follow Shamir’s scheme, so another implementation can combine them', async () => {
   const sealing = sealingOf(5, 3);
   const contentKey = Uint8Array.from({ length: 32 }, (_, n) => n * 7);
   const shares = sharesOf(contentKey, sealing);
@@ -246,7 +246,7 @@ describe('a trustee’s key', () => {
   };
   const brings = ['BringTrusteeKey', { proposal: P, key: publicKeyOf(keyOf(0)) }, { actor: ILMARI }] as const;
 
-  test('is brought by a member before the freeze, for one vote and no other', () => {
+  test('is submitted by a member before the freeze, for a single vote', () => {
     given(trusteeKey, deliberated)
       .when(...brings)
       .then(brought());
@@ -264,7 +264,7 @@ describe('a trustee’s key', () => {
       .thenRefused('WrongPhase');
   });
 
-  test('is one that ballots can be sealed for: none of the few by which everybody could open them, and in its one form', () => {
+  test('must be in canonical form, and not one of the few weak keys that would let anybody open the ballots', () => {
     // RFC 7748 leaves it to who uses it to refuse these; the last one is a good key with a bit set that counts for nothing.
     const small = [
       '00'.repeat(32),
@@ -282,7 +282,7 @@ describe('a trustee’s key', () => {
       .thenRefused('KeyNotUsable');
   });
 
-  test('is chosen by the freeze: for this round, one a person, and as many as the charter asks for', () => {
+  test('is chosen at the freeze: for this round, one per person, and as many as the charter requires', () => {
     const [one, other, third, again] = [
       publicKeyOf(keyOf(0)),
       publicKeyOf(keyOf(1)),
@@ -333,7 +333,7 @@ describe('a trustee’s key', () => {
     expect(faults).toEqual(faults.map(() => expect.objectContaining({ name: 'InvalidTrustees' })));
   });
 
-  test('is waited for: what would end before the trustees have had their time is not put to a vote', () => {
+  test('needs time to be released, so a measure that would expire before then is not put to a vote', () => {
     const keys = [ILMARI, NOOR, ZARA].map(
       (who, n) => [publicKeyOf(keyOf(n)), folded(trusteeKey, brought(who, publicKeyOf(keyOf(n))))] as const,
     );
@@ -360,7 +360,7 @@ describe('a trustee’s key', () => {
     ).thenRefused('SunsetTooEarly', { earliest: after(earliest, { days: 7 }) });
   });
 
-  test('is needed for no vote on the rules: a charter that asks for more trustees than there are people could never be changed', () => {
+  test('is not needed for a vote on the rules, or a charter requiring more trustees than people could never be changed', () => {
     const rules = {
       ...FOUNDING_RULES,
       lateSwing: { n: 0, d: 1 },
@@ -377,7 +377,7 @@ describe('a trustee’s key', () => {
     });
   });
 
-  test('can be spared by a charter of before, that asks for all of the fifteen that there can be', () => {
+  test('can be lost even under an older charter that requires all fifteen: fourteen open the vote', () => {
     const rules = { ...FOUNDING_RULES, privacy: { ...USUAL_PRIVACY, trustees: 15 } };
     const trusteeKeys = Array.from({ length: 15 }, (_, n) => `key ${n}`);
     const brought = Object.fromEntries(
@@ -405,7 +405,7 @@ describe('a trustee’s key', () => {
   ];
   const began: ProposalEvent = { type: 'UnsealingBegan', data: { proposal: P, round: 1, until: UNTIL } };
 
-  test('is released by whose it is, after the close, until there are as many as it takes', () => {
+  test('is released by its owner after the close, until enough keys are in', () => {
     const waiting = { ...deliberated, proposal: folded(proposal, ...underSeal, began) };
     const release = ['ReleaseTrusteeKey', { proposal: P, privateKey: keyOf(0) }, { actor: ILMARI }] as const;
     const released = (complete: boolean): TrusteeEvent =>
@@ -430,7 +430,7 @@ describe('a trustee’s key', () => {
       .thenRefused('WrongPhase');
   });
 
-  test('is awaited for as long as the freeze says; without it the vote is unopened, and no count is made up', () => {
+  test('is awaited as long as the freeze says; without it the vote stays unopened, with no count', () => {
     const certifies = (now: string) => ['CertifyProposal', { proposal: P }, { now }] as const;
     const none = { roll: undefined, swing: undefined, tally: undefined };
     given(voting, underSeal, none)
@@ -453,7 +453,7 @@ describe('a trustee’s key', () => {
     expect(decision.accepted && decision.events[0]?.data).not.toHaveProperty('yes');
   });
 
-  test('is awaited once more, as long again, where the service was away when that time ended', () => {
+  test('gets its full waiting time again if the service was down at the deadline', () => {
     const back = after(UNTIL, { hours: 13 });
     const again: ProposalEvent = {
       type: 'UnsealingBegan',
@@ -484,7 +484,7 @@ describe('a trustee’s key', () => {
   });
 });
 
-test('a private key that was released is told to nobody: with as many as it takes whoever has them would read what was replaced', () => {
+test('a released private key is shown to nobody, since enough keys would reveal replaced ballots', () => {
   const own = { trustee: 'service', key: publicKeyOf(keyOf(0)), privateKey: keyOf(0) };
   const proposalNow = folded(
     proposal,
@@ -520,7 +520,7 @@ test('a private key that was released is told to nobody: with as many as it take
 });
 
 describe('a vote on overriding a veto', () => {
-  test('is sealed for another key: those of the vote before are known by then', () => {
+  test('is sealed for a new key, since the previous vote’s keys are known by then', () => {
     const sealing = { ...sealingOf(3, 2, 7), release: { days: 7 } };
     const veto = {
       guardians: 1,
@@ -599,7 +599,7 @@ describe('the opening', () => {
   const openedNow = async (asOf: number) =>
     (await unseal.answer(wholeLog(log, catalogue, asOf), { proposal: P, after: 0, keys })).ballots;
 
-  test('finds the same whatever the order in which ballots were cast', async () => {
+  test('gives the same result whatever order the ballots were cast in', async () => {
     const said = [
       [ZARA, 'yes'],
       [ILMARI, 'no'],
@@ -619,7 +619,7 @@ describe('the opening', () => {
     );
   });
 
-  test('waits where the service has another key than the ballots are sealed for: nothing is taken for spoiled', () => {
+  test('waits if the service’s key is not the one the ballots are sealed for, and treats none as spoiled', () => {
     const service = (byte: number) =>
       Object.assign(() => undefined, { key: () => new Uint8Array(32).fill(byte) }) as never;
     const own = { ...forTwo, threshold: 1, trustees: [{ trustee: 'service', key: serviceKeyFor(P, 1, service(1)) }] };
@@ -631,7 +631,7 @@ describe('the opening', () => {
     expect(() => keysFor(state, service(2))).toThrow(expect.objectContaining({ name: 'BallotsKeyNeeded' }));
   });
 
-  test('is held against the keys on record: a recount finds what was left out as spoiled, and is not, and counts it', async () => {
+  test('is checked against the recorded keys: a recount finds and counts a ballot wrongly left out as spoiled', async () => {
     const polled = await voted(
       [
         [ZARA, 'yes'],
@@ -682,7 +682,7 @@ describe('the opening', () => {
     expect(all).not.toHaveProperty('leftOut');
   });
 
-  test('counts what is on record of it: a ranking of everything on one level was no abstention once', async () => {
+  test('is counted as recorded, since an all-equal ranking was not an abstention in earlier versions', async () => {
     const options = ['a', 'b'].map((option) => ({ option, ...text, measure: { kind: 'resolution' } as const }));
     const ranked: Measure = { kind: 'choose-one', method: 'ranked', tie: 'status-quo', options };
     const said = [
@@ -717,7 +717,7 @@ describe('the opening', () => {
     });
   });
 
-  test('goes on where it was, a few ballots at a time', async () => {
+  test('resumes where it stopped, a few ballots at a time', async () => {
     const many = Array.from({ length: 60 }, (_, n) => [`voter ${n}`, n % 2 === 0 ? 'yes' : 'no'] as const);
     const privateKey = keyOf(0);
     const fifteen = {
@@ -734,7 +734,7 @@ describe('the opening', () => {
     expect([...first.ballots, ...rest.ballots].map(({ voter, choice }) => [voter, choice])).toEqual(many);
   });
 
-  test('looks once at each voter, however often one has voted anew', async () => {
+  test('handles each voter once, however often they changed their ballot', async () => {
     const asOf = await voted([
       ...Array.from({ length: 20 }, (_, n) => [ZARA, n % 2 === 0 ? 'yes' : 'no'] as const),
       [ILMARI, 'yes'],
@@ -749,7 +749,7 @@ describe('the opening', () => {
     expect(looked).toEqual([proposalStream(P), ballotStream(P, ZARA), ballotStream(P, ILMARI)]);
   });
 
-  test('leaves closed what was replaced or withdrawn', async () => {
+  test('leaves replaced and withdrawn ballots sealed', async () => {
     const closed = await voted(
       [
         [ZARA, 'yes'],

@@ -44,7 +44,7 @@ const asIlmari = { actor: ILMARI };
 const asZara = { actor: ZARA };
 
 describe('a draft', () => {
-  test('is any member’s, and remembers the charter that it was written against', () => {
+  test('can be written by any member, and remembers the charter it was written against', () => {
     const commandId = '60000000-0000-5000-8000-000000000000';
     const data = { ...drafted(ILMARI, 3).data, proposal: derivedId(commandId) } as Extract<
       ProposalEvent,
@@ -58,7 +58,7 @@ describe('a draft', () => {
       .then({ type: 'ProposalDrafted', data });
   });
 
-  test('that was written from an older charter never overwrites in silence what a vote has changed since', () => {
+  test('written against an older charter never silently overwrites what a vote has changed since', () => {
     const moved = {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('rival', 2), enacted('other', 3, 'another-protocol')),
@@ -70,7 +70,7 @@ describe('a draft', () => {
     draft(4).thenRefused('NoSuchCharterRevision', { revision: 3 });
   });
 
-  test('that would replace or take away what somebody may have changed says which charter it was written from', () => {
+  test('that replaces or removes something that may have changed must say which charter it was written against', () => {
     const repealed: CharterEvent = {
       type: 'ProtocolRepealed',
       data: { proposal: 'r', protocol: 'gone', charterRevision: 4 },
@@ -130,14 +130,14 @@ describe('a draft', () => {
       .thenRefused('TooManyNamed', { named: 1001, most: 1000 });
   });
 
-  test('is refused to who is no member, and while the community forms', () => {
+  test('is refused for non-members, and while the community is forming', () => {
     given(deliberation, byOutsider).when('DraftProposal', text, { actor: STRANGER }).thenRefused('MembersOnly');
     given(deliberation, { ...byMember, charter: forming })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('CommunityNotInForce');
   });
 
-  test('names its clauses once each, and registered parties only', () => {
+  test('must use each clause id once, and name only registered parties', () => {
     given(deliberation, byMember)
       .when('DraftProposal', { ...text, measure: { ...measure, clauses: [clause, clause] } }, asIlmari)
       .thenRefused('ClauseIdTwice');
@@ -165,7 +165,7 @@ describe('a draft', () => {
 });
 
 describe('admission', () => {
-  test('is a steward’s', () => {
+  test('is done by a steward', () => {
     given(deliberation, drafted(), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .then(admittedBy(ZARA));
@@ -174,7 +174,7 @@ describe('admission', () => {
       .thenRefused('StewardRequired');
   });
 
-  test('is never the proposer’s own', () => {
+  test('is never done by the proposer', () => {
     given(deliberation, drafted(ZARA), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('OwnProposal');
@@ -190,7 +190,7 @@ describe('admission', () => {
   });
 });
 
-test('who admits or freezes a text has read it: another one that came a moment before is not meant', () => {
+test('admitting or freezing applies to the text the steward read, not to one that replaced it a moment earlier', () => {
   const revised = (admitted: boolean): ProposalEvent => ({
     type: 'ProposalRevised',
     data: { proposal: P, textRevision: 2, writtenAgainst: 1, admitted, ...text, title: 'Moss goes' },
@@ -212,7 +212,7 @@ test('who admits or freezes a text has read it: another one that came a moment b
 describe('a withdrawal', () => {
   const withdrawal: ProposalEvent = { type: 'ProposalWithdrawn', data: { proposal: P, admitted: false } };
 
-  test('is the proposer’s, until the freeze', () => {
+  test('can be made by the proposer, until the freeze', () => {
     for (const past of [[drafted()], [drafted(), submitted]]) {
       given(deliberation, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
     }
@@ -230,7 +230,7 @@ describe('a withdrawal', () => {
     given(deliberation, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).thenRefused('NoSuchProposal');
   });
 
-  test('is told to whom the proposal was: to the public once it was admitted', () => {
+  test('is shown to everybody who could see the proposal, including the public once it was admitted', () => {
     const { visibility } = proposalEvents.ProposalWithdrawn;
     expect(
       [false, true].map((admitted) => (visibility as (data: object) => unknown)({ proposal: P, admitted })),
@@ -251,7 +251,7 @@ describe('a freeze', () => {
     given(deliberation, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara).then(frozen());
   });
 
-  test('takes deadlines with any offset, and keeps them in UTC', () => {
+  test('accepts deadlines with any offset, and stores them in UTC', () => {
     given(deliberation, inDeliberation, bySteward)
       .when(
         'FreezeProposal',
@@ -283,7 +283,7 @@ describe('a freeze', () => {
       .then(frozen());
   });
 
-  test('sets no deadline in the past, and buries nothing: a vote opens and closes within 30 days of when it could', () => {
+  test('sets no deadline in the past, and cannot bury a vote: it must open and close within 30 days of the earliest times', () => {
     const month = { days: 30 };
     const tried = (times: object) =>
       given(deliberation, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
@@ -295,7 +295,7 @@ describe('a freeze', () => {
     expect(tried({ opensAt: after(OPENS, month), closesAt: after(CLOSES, { days: 60 }) }).decision.accepted).toBe(true);
   });
 
-  test('is a steward’s, of an admitted proposal, once', () => {
+  test('is done once by a steward, on an admitted proposal', () => {
     given(deliberation, inDeliberation, byMember)
       .when('FreezeProposal', freeze, asIlmari)
       .thenRefused('StewardRequired');
@@ -307,7 +307,7 @@ describe('a freeze', () => {
       .thenRefused('WrongPhase', { phase: 'frozen' });
   });
 
-  test('is its proposer’s, too, when the text has stood for 30 days: with the shortest times, and no others', () => {
+  test('can also be done by the proposer once the text is 30 days old, but only with the shortest times', () => {
     const freezes = (past: readonly Past<ProposalEvent>[], days: number, how: object = {}, by: object = byMember) =>
       given(deliberation, past, by).when(
         'FreezeProposal',
@@ -329,7 +329,7 @@ describe('a freeze', () => {
     freezes(admittedLater, 30).thenRefused('StewardRequired');
   });
 
-  test('is its proposer’s then, whoever it is about: else an election in which all stewards stand, and who proposed it, would never be held', () => {
+  test('is open to the proposer after 30 days even in their own case, or an election involving every steward could never be held', () => {
     const measure: Measure = {
       kind: 'choose-one',
       method: 'approval',
@@ -363,7 +363,7 @@ describe('a freeze', () => {
       .thenRefused('NeedsRebase', { touched: 'protocol moss-stays', writtenAgainst: 1, movedTo: 2 });
   });
 
-  test('goes on when only other protocols have changed, or when the text was written after the change', () => {
+  test('succeeds when only other protocols have changed, or when the text was written after the change', () => {
     const elsewhere = folded(charter, ...inForce, enacted('other', 2, 'another-protocol'));
     given(deliberation, inDeliberation, { ...bySteward, charter: elsewhere })
       .when('FreezeProposal', freeze, asZara)
@@ -374,7 +374,7 @@ describe('a freeze', () => {
       .then(frozen(2));
   });
 
-  test('sets no time for late swings where the charter has none', () => {
+  test('sets no late-swing period if the charter has none', () => {
     const rules = { ...AT_ONCE, lateSwing: { n: 0, d: 1 } };
     const changed: CharterEvent = { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 2 } };
     const { lateSwing: _, ...data } = frozen(2).data as Extract<ProposalEvent, { type: 'ProposalFrozen' }>['data'];
@@ -383,7 +383,7 @@ describe('a freeze', () => {
       .then({ type: 'ProposalFrozen', data });
   });
 
-  test('hashes the very text that is put to the vote', () => {
+  test('hashes the exact text that is put to the vote', () => {
     const { state } = given(deliberation, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara);
     if (state.status === 'absent' || state.frozen?.textHash !== contentHash(text))
       throw new Error('another text was frozen');
@@ -411,7 +411,7 @@ describe('a measure', () => {
     });
   });
 
-  test('that puts a protocol in force for a time has it end after its vote, and after what extends that', () => {
+  test('for a temporary protocol must end after its vote, allowing for any extension', () => {
     const until = (instant: string) => measured({ ...measure, until: instant });
     given(deliberation, byMember).when('DraftProposal', until(NOON), asIlmari).thenRefused('SunsetTooEarly');
     const { decision } = given(deliberation, byMember).when(
@@ -433,7 +433,7 @@ describe('a measure', () => {
     expect(freeze(after(EXTENDED_TO, { seconds: 1 })).decision).toMatchObject({ accepted: true });
   });
 
-  test('that is over before papers are counted, and contest and timelock are over, is not put to a vote', () => {
+  test('is not put to a vote if it would expire before the paper count, contest and timelock are over', () => {
     const rules: Rules = {
       ...FOUNDING_RULES,
       canvass: { days: 1 },
@@ -458,7 +458,7 @@ describe('a measure', () => {
     expect(freeze(after(enactedAt, { seconds: 1 })).decision).toMatchObject({ accepted: true });
   });
 
-  test('changes the rules to such as a charter can have, and to others than it has', () => {
+  test('can change the rules only to valid ones that differ from the current ones', () => {
     const change = (rules: Extract<Measure, { kind: 'change-rules' }>['rules']) =>
       given(deliberation, byMember).when(
         'DraftProposal',
@@ -476,7 +476,7 @@ describe('a measure', () => {
     change({ voting: { hours: 168 }, lateSwing: { n: 2, d: 20 } }).thenRefused('RulesUnchanged');
   });
 
-  test('is decided by the rule of its class; one of class charter by the strictest of both classes’ rules, old and new', () => {
+  test('is decided by its class’s rule, and a charter-class measure by the strictest old or new rule of both classes', () => {
     const frozenAs = (of: Measure) => {
       const { decision } = given(
         deliberation,
@@ -512,7 +512,7 @@ describe('a rebase', () => {
   const anew = { ...text, title: 'Moss stays, and ferns' };
   const again = { ...anew, proposal: P, writtenAgainst: 2 };
 
-  test('takes what passed too late back to deliberation, with a text written against the charter as it is', () => {
+  test('returns an outdated proposal that passed to deliberation, with a text written against the current charter', () => {
     given(deliberation, passed, needsRebase(2), moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
     given(deliberation, passed, needsRebase(2), rebased(2, anew), { ...moved, membership: steward })
       .when('FreezeProposal', { proposal: P, textRevision: 2 }, asZara)
@@ -526,14 +526,14 @@ describe('a rebase', () => {
       });
   });
 
-  test('says which charter it was written from', () => {
+  test('says which charter it was written against', () => {
     const { writtenAgainst: _, ...unsaid } = again;
     given(deliberation, passed, needsRebase(2), moved)
       .when('RebaseProposal', unsaid, asIlmari)
       .thenRefused('CharterRevisionRequired', { revision: 2, read: '/protocols/moss-stays' });
   });
 
-  test('that was written from what has changed again takes another look', () => {
+  test('is refused if the charter has changed again since it was written', () => {
     const twice = { ...byMember, charter: folded(charter, ...inForce, enacted('rival', 2), enacted('third', 3)) };
     given(deliberation, passed, needsRebase(2), twice)
       .when('RebaseProposal', again, asIlmari)
@@ -543,7 +543,7 @@ describe('a rebase', () => {
       .then(rebased(3, anew));
   });
 
-  test('is open to a text in deliberation too, once the charter has moved where it touches it', () => {
+  test('is also possible during deliberation, once the relevant part of the charter has changed', () => {
     given(deliberation, inDeliberation, moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
     given(deliberation, inDeliberation, byMember).when('RebaseProposal', again, asIlmari).thenRefused('NoRebaseNeeded');
     const elsewhere = { ...byMember, charter: folded(charter, ...inForce, enacted('other', 2, 'another-protocol')) };
@@ -552,7 +552,7 @@ describe('a rebase', () => {
       .thenRefused('NoRebaseNeeded');
   });
 
-  test('is the proposer’s, who is still a member, of a measure that can be enacted', () => {
+  test('must come from the proposer, while still a member, with a measure that can be enacted', () => {
     given(deliberation, passed, needsRebase(2), { ...moved, membership: steward })
       .when('RebaseProposal', again, asZara)
       .thenRefused('NotTheProposer');
@@ -572,7 +572,7 @@ describe('a rebase', () => {
     given(deliberation, moved).when('RebaseProposal', again, asIlmari).thenRefused('NoSuchProposal');
   });
 
-  test('stays with what was admitted: the kind of measure, and the protocol', () => {
+  test('must keep the kind of measure and the protocol that were admitted', () => {
     const rebase = (of: Measure) =>
       given(deliberation, passed, needsRebase(2), moved).when('RebaseProposal', { ...again, measure: of }, asIlmari);
     rebase({ kind: 'change-rules', rules: { voting: { seconds: 1 } } }).thenRefused('AnotherMatter', {
@@ -583,13 +583,13 @@ describe('a rebase', () => {
     rebase({ ...measure, clauses: [] }).then(rebased(2, { ...anew, measure: { ...measure, clauses: [] } }));
   });
 
-  test('can be forgone: the proposal is withdrawn before everybody', () => {
+  test('can be declined by withdrawing the proposal publicly', () => {
     given(deliberation, passed, needsRebase(2), moved)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });
 
-  test('is asked for as well when the rules have moved, or a protocol was repealed', () => {
+  test('is also required when the rules have changed, or a protocol was repealed', () => {
     const repealed: CharterEvent = {
       type: 'ProtocolRepealed',
       data: { proposal: 'r', protocol: measure.protocol, charterRevision: 3 },

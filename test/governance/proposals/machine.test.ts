@@ -324,7 +324,7 @@ describe('the machine', () => {
   beforeAll(() => void (Error.stackTraceLimit = 0));
   afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
 
-  test('has moves that some command makes, and no others', () => {
+  test('has exactly the transitions that some command makes', () => {
     const has = Object.entries(MACHINE).flatMap(([from, moves]) => Object.keys(moves).map((type) => `${from} ${type}`));
     expect([...movesMade(), 'absent ProposalDrafted'].toSorted()).toEqual(has.toSorted());
     expect(new Set(Object.values(MACHINE).flatMap((moves) => Object.values(moves).flat()))).toEqual(
@@ -332,7 +332,7 @@ describe('the machine', () => {
     );
   });
 
-  test('is never left, whatever sequence of commands comes', () => {
+  test('allows every transition that any sequence of commands produces', () => {
     fc.assert(
       fc.property(histories, (events) => {
         let state: Proposal = proposal.initial;
@@ -346,7 +346,7 @@ describe('the machine', () => {
     );
   });
 
-  test('is where the board shows a proposal at every position: as the replay of everything up to there gives it', () => {
+  test('gives the same state on the board as a replay of the log, at every position', () => {
     fc.assert(
       fc.property(histories, (events) => {
         const board = new RememberedView(protocolStatus, events);

@@ -77,7 +77,7 @@ const rebases = (proposal: string, title: string): ProposalEvent => ({
   data: { proposal, writtenAgainst: 2, title, prose: 'Words.', measure: resolution },
 });
 
-test('a calendar has the votes that go on, however many drafts came after them', () => {
+test('a calendar includes ongoing votes, however many drafts came after them', () => {
   const later = Array.from({ length: 600 }, (_, n) => drafts(`later-${n}`, 'Another one'));
   const tables = tablesAfter(
     protocolStatus,
@@ -107,7 +107,7 @@ describe('a search of the board', () => {
     expect(finds('苔')).toEqual(['garden']);
   });
 
-  test('wants every word, in any order, and finds parts of words', () => {
+  test('requires every word, in any order, and matches parts of words', () => {
     expect(finds('bridge win')).toEqual(['bridge']);
     expect(finds('  win   bridge ')).toEqual(['bridge']);
     expect(finds('bridge moos')).toEqual([]);
@@ -116,7 +116,7 @@ describe('a search of the board', () => {
     expect(finds('Saeulen')).toEqual(['moss']);
   });
 
-  test('takes nothing for syntax', () => {
+  test('treats no character as query syntax', () => {
     for (const search of [
       '"',
       '"bridge',
@@ -139,7 +139,7 @@ describe('a search of the board', () => {
     expect(finds('!?')).toEqual([]);
   });
 
-  test('goes together with every filter', () => {
+  test('can be combined with every filter', () => {
     expect(board.found(member, { kind: 'change-rules' })).toEqual(['rules']);
     expect(board.found(member, { decisionClass: 'ordinary' })).toEqual(['garden', 'bridge', 'moss']);
     expect(board.found(member, { proposer: NOOR })).toEqual(['bridge']);
@@ -149,7 +149,7 @@ describe('a search of the board', () => {
   });
 });
 
-test('what was found by an old text is found by it as of then, and by the new one now', () => {
+test('matches the old text as of the past, and the new text now', () => {
   const board = boardOf(drafts('p', 'Old bridge'), submits('p'), admits('p'), rebases('p', 'New ferry'));
   expect(board.found(PUBLIC, { search: 'ferry' })).toEqual(['p']);
   expect(board.found(PUBLIC, { search: 'bridge' })).toEqual([]);
@@ -159,7 +159,7 @@ test('what was found by an old text is found by it as of then, and by the new on
   board.close();
 });
 
-test('a proposer may freeze what has stood for 30 days since it was admitted or written anew; a steward waits for that only where it is about the own person', () => {
+test('a proposer may freeze a text 30 days after its admission or revision; a steward has to wait only in their own case', () => {
   const role: Measure = { kind: 'grant-role', person: ILMARI, role: 'keeper' };
   const revised: ProposalEvent = {
     type: 'ProposalRevised',
@@ -200,7 +200,7 @@ test('a proposer may freeze what has stood for 30 days since it was admitted or 
   expect(waits('member', 'steward')).toEqual([own]);
 });
 
-test('what a few decide for a time overtakes nobody’s text on the same protocol', () => {
+test('a temporary emergency decision does not make other texts on the same protocol outdated', () => {
   const [water, until] = ['water', after(NOON, { days: 2 })];
   const adopted: CharterEvent = {
     type: 'ProtocolEnacted',
@@ -245,7 +245,7 @@ test('what a few decide for a time overtakes nobody’s text on the same protoco
   expect(waits(adopted, ratified)).toEqual([0, 1]);
 });
 
-test('a cursor goes on where its page ended, and is good for that search alone', () => {
+test('a cursor continues where its page ended, and works only for that search', () => {
   const names = Array.from({ length: 7 }, (_, n) => `p${n}`);
   const board = boardOf(
     ...names.flatMap((name) => [drafts(name, 'Bridge'), submits(name), admits(name)]),
@@ -261,7 +261,7 @@ test('a cursor goes on where its page ended, and is good for that search alone',
   board.close();
 });
 
-test('search equals a plain look at every visible row, for everybody, as of every position', () => {
+test('search matches a plain scan of every visible row, for every reader, as of every position', () => {
   // Words by how they are written; the second names what they are found by.
   const WORDS = {
     Moos: 'moos',

@@ -123,7 +123,7 @@ describe('protocol status', () => {
   });
 });
 
-test('what an emergency session gave back is of its own class again', () => {
+test('a proposal returned by an emergency session gets its original class back', () => {
   const { type, data } = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
   const urgent: ProposalEvent = {
     type,
@@ -145,7 +145,7 @@ test('what an emergency session gave back is of its own class again', () => {
   });
 });
 
-test('a vote that goes on is open again, until its second close', () => {
+test('an extended vote is open again until its second close', () => {
   const stamped = at(cast(ILMARI, 'yes'), { position: 30, time: msOf(CLOSES) });
   given(protocolStatus, inVoting, stamped, pollsClosed, extended).thenRow('proposal', P, {
     state: 'voting',
@@ -162,8 +162,8 @@ test('a vote that goes on is open again, until its second close', () => {
   });
 });
 
-describe('what else was decided', () => {
-  test('a repealed protocol is no longer in force, and agreed words are on record', () => {
+describe('other decisions', () => {
+  test('a repealed protocol is no longer in force, and a passed resolution is on record', () => {
     given(protocolStatus, enacted('a', 2), {
       type: 'ProtocolRepealed',
       data: { proposal: P, protocol: measure.protocol, charterRevision: 3 },
@@ -176,7 +176,7 @@ describe('what else was decided', () => {
     });
   });
 
-  test('a rebased proposal shows nothing of its first vote, and counts its second apart', () => {
+  test('a rebased proposal shows nothing of its first vote, and counts its second separately', () => {
     const second = [...passed, cast(ILMARI, 'yes'), needsRebase(2), rebased(2), frozen(2), sealed(), opened];
     given(protocolStatus, passed, needsRebase(2)).thenRow('proposal', P, { touched: 'protocol moss-stays', round: 1 });
     given(protocolStatus, second).thenRow('proposal', P, {
@@ -210,7 +210,7 @@ describe('the tally', () => {
     ]);
   });
 
-  test('tells ballots apart that the log stamped at or after the close, as long as they are on record', () => {
+  test('lists ballots timestamped at or after the close separately, as long as they are on record', () => {
     const late = (event: BallotEvent, position: number): Past<BallotEvent> =>
       at(event, { time: msOf(CLOSES), position });
     const onTime = (event: BallotEvent, position: number): Past<BallotEvent> =>
@@ -251,7 +251,7 @@ describe('the tally', () => {
 describe('who sees what', () => {
   const mine = tablesOf(...inVoting, cast(ILMARI, 'yes'));
 
-  test('members see proposals from the draft on, everybody else from their admission on', () => {
+  test('members see proposals from the draft on, and everybody else from their admission on', () => {
     for (const [past, shown] of [
       [[drafted()], false],
       [[drafted(), submitted], false],
@@ -281,7 +281,7 @@ describe('who sees what', () => {
     expect(proposalFor(certifiedToo, PUBLIC, P)).toMatchObject({ counts: { yes: 1 }, outcome: 'NoQuorum' });
   });
 
-  test('a vote waits for who is on its roll and has no ballot on record', () => {
+  test('a vote is a task for everybody on its roll who has no ballot on record', () => {
     const admission = (position: number) => [{ position, time: msOf(NOON), as: 'admitted' as const }];
     expect(ballotsAwaited(mine, ZARA, admission(4))).toEqual([{ proposal: P, title: text.title, closesAt: CLOSES }]);
     expect(ballotsAwaited(mine, ZARA, admission(5))).toEqual([]);
@@ -291,10 +291,10 @@ describe('who sees what', () => {
   });
 });
 
-describe('a frozen proposal is owed', () => {
+describe('a frozen proposal schedules', () => {
   const body = { proposal: P };
 
-  test('its roll at once', () => {
+  test('the sealing of its roll at once', () => {
     given(rollSealing, frozen()).thenRuns(P, { command: 'SealRoll', body }, NOON);
     given(rollSealing, frozen(), sealed()).thenOwed();
   });
@@ -331,7 +331,7 @@ describe('a frozen proposal is owed', () => {
     data: { proposal: P, protocol: measure.protocol, charterRevision: 3 },
   };
 
-  test('the end of what it put in force for a time, unless another decision comes first', () => {
+  test('the end of anything it put in force temporarily, unless another decision comes first', () => {
     const forATime = { ...enacted(P, 2), data: { ...enacted(P, 2).data, until: CLOSES } } as CharterEvent;
     given(sunsetting, forATime).thenRuns(
       measure.protocol,
@@ -349,7 +349,7 @@ describe('a frozen proposal is owed', () => {
     given(protocolStatus, forATime, ended).then('protocol', {});
   });
 
-  test('to be told what became of it, one way or the other', () => {
+  test('a report of its outcome, whether it was enacted or not', () => {
     given(enacting, certified(5, 1, 'passed'), refusal).thenOwed();
     for (const settled of [enacted(P, 2), refusal])
       given(concluding, settled).thenRuns(P, { command: 'ConcludeEnactment', body });

@@ -15,7 +15,7 @@ const announced: CharterEvent = {
 };
 
 describe('the end of a protocol', () => {
-  test('is announced thirty days before, or in the last third of a short time; once', () => {
+  test('is announced once, thirty days ahead, or in the last third of a short term', () => {
     const run = { command: 'AnnounceSunset', body: { protocol: measure.protocol } };
     given(sunsetAnnouncing, forATime()).thenRuns(measure.protocol, run, after(NOON, { days: 170 }));
     given(sunsetAnnouncing, forATime(after(NOON, { days: 9 }))).thenRuns(
@@ -54,7 +54,7 @@ describe('a renewal', () => {
       concerned: { persons: {}, parties: {} },
     }).when('RenewProtocol', { protocol: measure.protocol, until: after(NOON, { days: 400 }) }, { actor: ILMARI });
 
-  test('is a draft with the words and clauses that are in force, for another time, and says what it renews', () => {
+  test('is a draft with the current text and clauses and a new term, and names what it renews', () => {
     renew([...inForce, forATime()]).then({
       type: 'ProposalDrafted',
       data: {
@@ -68,7 +68,7 @@ describe('a renewal', () => {
     });
   });
 
-  test('says as well where the text was before, if another community had it', () => {
+  test('keeps the text’s origin if it came from another community', () => {
     const origin = { community: 'Mossgate', protocol: 'moss', textHash: 'a'.repeat(64) };
     const before = folded(
       proposal,
@@ -81,7 +81,7 @@ describe('a renewal', () => {
     });
   });
 
-  test('is any member’s to propose, of what is in force', () => {
+  test('can be proposed by any member, for a protocol in force', () => {
     renew(inForce).thenRefused('ProtocolNotInForce');
     renew([...inForce, forATime()], undefined, outsider).thenRefused('MembersOnly');
     expect(renew([...inForce, enacted(P, 2)]).decision.accepted).toBe(true);

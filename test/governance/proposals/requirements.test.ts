@@ -76,14 +76,14 @@ describe('a requirement', () => {
   const draft = (required: Required, ...requires: string[]) =>
     given(deliberation, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
 
-  test('is something that is enacted, or still can be', () => {
+  test('must be enacted already, or still able to be', () => {
     for (const one of [isPassed, isEnacted, folded(proposal, drafted())])
       expect(draft({ [A]: one }, A).decision).toMatchObject({ accepted: true, events: [{ data: { requires: [A] } }] });
     for (const one of [proposal.initial, failed])
       draft({ [A]: one }, A).thenRefused('CannotBeRequired', { proposals: [A] });
   });
 
-  test('never comes round to what requires it, however long the way', () => {
+  test('can never form a cycle, however long the chain', () => {
     const own = folded(proposal, ...inDeliberation);
     const revise = (required: Required) =>
       given(revising, inDeliberation, context(required)).when(
@@ -105,7 +105,7 @@ describe('a requirement', () => {
     revise(required).thenRefused('RequiredInACircle');
   });
 
-  test('is judged by how it stands itself, however much its proposer has it require', () => {
+  test('is judged by its own state, however many requirements its proposer gives it', () => {
     const fillers = Array.from({ length: 210 }, (_, n) => `filler ${n}`);
     const streams = {
       ...Object.fromEntries(fillers.map((one) => [`proposal-${one}`, folded(proposal, drafted())])),
@@ -116,12 +116,12 @@ describe('a requirement', () => {
     expect(requirementsOf(requiring(A, B), requiredBy(requiring(A, B), loading(streams)), NOON)).toBe('pending');
   });
 
-  test('is not followed any further where it is done: what that required is done, too', () => {
+  test('is not followed further once it is enacted, since its own requirements are met too', () => {
     const enactedOne = folded(proposal, drafted(ILMARI, 1, requiring(B)), ...passed.slice(1), done);
     expect(Object.keys(requiredInTurn(requiring(A), loading({ [`proposal-${A}`]: enactedOne })))).toEqual([A]);
   });
 
-  test('that has failed meanwhile keeps a text from being frozen: it would be voted on in vain', () => {
+  test('that has failed meanwhile stops the text from being frozen, since the vote would be pointless', () => {
     const waiting = [drafted(ILMARI, 1, requiring(A)), submitted, admittedBy()];
     const freeze = (one: Proposal) =>
       given(deliberation, waiting, { ...context({ [A]: one }), membership: steward }).when(
@@ -133,13 +133,13 @@ describe('a requirement', () => {
     expect(freeze(isPassed).decision.accepted).toBe(true);
   });
 
-  test('is part of the text, in one order however it is said', () => {
+  test('is part of the text, and is stored in a fixed order', () => {
     expect(textOf({ ...requiring(B, A) } as never)).toEqual({ ...text, requires: [A, B] });
     expect(textOf({ ...requiring() } as never)).toEqual(text);
   });
 });
 
-describe('the enactment of what requires another', () => {
+describe('the enactment of a proposal with a requirement', () => {
   const waits = folded(proposal, drafted(ILMARI, 1, requiring(A)), ...passed.slice(1)) as Exclude<
     Proposal,
     { status: 'absent' }
@@ -152,12 +152,12 @@ describe('the enactment of what requires another', () => {
     );
   const abandoned = (cause: string): CharterEvent => ({ type: 'MeasureRefused', data: { proposal: P, cause } });
 
-  test('comes after it', () => {
+  test('comes after the requirement’s enactment', () => {
     enact(isPassed).thenRefused('AwaitsAnother', { requires: [A] });
     enact(isEnacted).then(enacted(P, 2));
   });
 
-  test('does not come when that will not be enacted, or has not been for a year', () => {
+  test('does not happen if the requirement fails, or is still not enacted after a year', () => {
     enact(failed).then(abandoned('CannotBeRequired'));
     enact(isPassed, after(NOON, { days: 365 })).then(abandoned('NotEnactedInTime'));
     const conclude = (cause: string) =>
@@ -208,7 +208,7 @@ describe('the enactment of what requires another', () => {
   });
 });
 
-describe('of rivals about the same part of the charter', () => {
+describe('with rival proposals on the same part of the charter', () => {
   const enact = (of: Measure, ...before: readonly Past<CharterEvent>[]) =>
     given(enactment, inForce, before, {
       proposal: folded(proposal, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
@@ -222,7 +222,7 @@ describe('of rivals about the same part of the charter', () => {
     data: { proposal: 'rival', protocol: 'other', charterRevision: 3 },
   };
 
-  test('the second is superseded where nothing is left of it to be done', () => {
+  test('the second is superseded if it has nothing left to change', () => {
     enact(measure, enacted('rival', 2)).then(superseded('protocol moss-stays', 2));
     enact({ kind: 'repeal-protocol', protocol: 'other' }, enacted('x', 2, 'other'), repealed).then(
       superseded('protocol other', 3),
@@ -244,7 +244,7 @@ describe('of rivals about the same part of the charter', () => {
     });
   });
 
-  test('it needs a new text where it says something else, and is told which clauses have moved', () => {
+  test('the second needs a new text if it differs, and is told which clauses have changed', () => {
     const other = { ...measure, clauses: [{ ...clause, materials: ['peat'] }] };
     const late = at(enacted('rival', 2), { time: msOf(NOON) + 1 });
     enact(other, late).then({
@@ -265,7 +265,7 @@ describe('of rivals about the same part of the charter', () => {
     given(protocolStatus, passed, event).thenRow('proposal', P, { state: 'needs-rebase', movedClauses: ['c1'] });
   });
 
-  test('one that is frozen is not voted on any more, unless it lets choose between several', () => {
+  test('a frozen rival is no longer voted on, unless it offers several options', () => {
     const open = (...before: readonly Past<CharterEvent>[]) =>
       given(voting, [...inDeliberation, at(frozen(), { position: 4 }), sealed()], {
         roll: undefined,
@@ -284,7 +284,7 @@ describe('of rivals about the same part of the charter', () => {
     open(enacted('x', 2, 'other')).then(opened);
   });
 
-  test('nothing stands against a text whose protocol has ended by itself meanwhile', () => {
+  test('a text has no conflict if its protocol has expired meanwhile', () => {
     const ended: CharterEvent = {
       type: 'ProtocolEnded',
       data: { proposal: 'x', protocol: measure.protocol, charterRevision: 3 },
@@ -293,7 +293,7 @@ describe('of rivals about the same part of the charter', () => {
   });
 });
 
-describe('what nobody pursues', () => {
+describe('an abandoned proposal', () => {
   const ending = (now: string, ...past: readonly Past<ProposalEvent>[]) =>
     given(pursuit, past).when('EndUnpursued', { proposal: P }, { actor: SYSTEM_ACTOR, now });
   const end = (...past: readonly ProposalEvent[]) => ending(after(NOON, { days: 365 }), ...past);
@@ -302,7 +302,7 @@ describe('what nobody pursues', () => {
     data: { proposal: P, reason: 'NotPursued', admitted: false },
   };
 
-  test('expires before its admission, and lapses where a new text is missing; what is deliberated on stays', () => {
+  test('expires before admission, lapses if it needs a new text, and stays if it is in deliberation', () => {
     end(drafted()).then(expired);
     end(drafted(), submitted).then(expired);
     end(...(passed as readonly ProposalEvent[]), needsRebase(2)).then({
@@ -313,7 +313,7 @@ describe('what nobody pursues', () => {
     given(pursuit, drafted()).when('EndUnpursued', { proposal: P }, { actor: ILMARI }).thenRefused('NoSuchProposal');
   });
 
-  test('is not ended by who has not heard yet that somebody took it further', () => {
+  test('is not ended by an outdated deadline after somebody has moved it forward', () => {
     const [later, due] = [after(NOON, { days: 364 }), after(NOON, { days: 729 })];
     ending(after(NOON, { days: 365 }), drafted(), at(submitted, { time: msOf(later) })).thenRefused('NotYetDue', {
       due,
@@ -321,7 +321,7 @@ describe('what nobody pursues', () => {
     ending(due, drafted(), at(submitted, { time: msOf(later) })).then(expired);
   });
 
-  test('does so a year after the last step, or ninety days after it was told to need a new text', () => {
+  test('ends a year after its last step, or ninety days after it was found to need a new text', () => {
     const run = { command: 'EndUnpursued', body: { proposal: P } };
     const later = msOf(NOON) + 86_400_000;
     given(pursuing, drafted(), at(submitted, { time: later })).thenRuns(P, run, after(NOON, { days: 366 }));

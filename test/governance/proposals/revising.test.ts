@@ -52,7 +52,7 @@ const revision = (textRevision: number, admitted: boolean, written = anew, writt
 const revise = (written = anew) => ({ proposal: P, ...written });
 
 describe('a revision', () => {
-  test('takes the place of the text while it is a draft, submitted or in deliberation, and has the next number', () => {
+  test('replaces the text while it is a draft, submitted or in deliberation, and gets the next number', () => {
     given(revising, drafted(), byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, false));
     given(revising, drafted(), submitted, byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, false));
     given(revising, inDeliberation, byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, true));
@@ -79,7 +79,7 @@ describe('a revision', () => {
       .thenRefused('WrongPhase', { phase: 'needs-rebase' });
   });
 
-  test('is the proposer’s, who is still a member, and another text than the one before', () => {
+  test('must come from the proposer, while still a member, and differ from the previous text', () => {
     given(revising, byMember).when('ReviseProposal', revise(), asIlmari).thenRefused('NoSuchProposal');
     given(revising, inDeliberation, { ...byMember, membership: steward })
       .when('ReviseProposal', revise(), { actor: ZARA })
@@ -92,7 +92,7 @@ describe('a revision', () => {
       .thenRefused('TextUnchanged');
   });
 
-  test('can be about anything before the admission, and about the same matter after it', () => {
+  test('can change the subject before admission, but not after it', () => {
     const words: ProposedText = { ...text, measure: { kind: 'resolution' } };
     given(revising, drafted(), submitted, byMember)
       .when('ReviseProposal', revise(words), asIlmari)
@@ -102,7 +102,7 @@ describe('a revision', () => {
       .thenRefused('AnotherMatter', { proposed: 'adopt-protocol, protocol moss-stays' });
   });
 
-  test('says which charter it was written from where it turns to what is in force, as a draft does', () => {
+  test('must say which charter it was written against if it now affects something in force, like a draft', () => {
     const words: ProposedText = { ...text, measure: { kind: 'resolution' } };
     const there = { ...byMember, charter: folded(charter, ...inForce, enacted('a', 2)) };
     given(revising, drafted(ILMARI, 2, words), there)
@@ -113,7 +113,7 @@ describe('a revision', () => {
       .then(revision(2, false, anew, 2));
   });
 
-  test('asks of a measure what a draft asks', () => {
+  test('has its measure validated like a draft’s', () => {
     const twice: Measure = { ...measure, clauses: [clause, clause] };
     given(revising, drafted(), byMember)
       .when('ReviseProposal', revise({ ...text, measure: twice }), asIlmari)
@@ -126,7 +126,7 @@ describe('a revision', () => {
       .thenRefused('SunsetTooEarly');
   });
 
-  test('never overwrites in silence what has come into force since: in deliberation that takes a rebase', () => {
+  test('never silently overwrites what has come into force since; in deliberation that needs a rebase', () => {
     const moved = { ...byMember, charter: folded(charter, ...inForce, enacted('rival', 2)) };
     given(revising, inDeliberation, moved)
       .when('ReviseProposal', revise(), asIlmari)
@@ -146,7 +146,7 @@ describe('a revision', () => {
       .thenRefused('NoSuchCharterRevision', { revision: 2 });
   });
 
-  test('keeps the topic that it says, in what is frozen and what is shown', () => {
+  test('keeps its topic in the freeze and in the view', () => {
     const about = { ...anew, topic: 'trade' };
     const written: ProposalEvent = {
       type: 'ProposalRevised',
@@ -197,7 +197,7 @@ describe('the texts of a proposal', () => {
   ];
   const tables = tablesAfter(textsView, recorded(past));
 
-  test('are all readable: by everybody, those that came before the public', () => {
+  test('are all readable by members, and by everybody from the admitted text on', () => {
     const numbers = (viewer: Viewer) => revisionsFor(tables, viewer, P, {}).rows.map((row) => row.revision);
     expect(numbers(insider)).toEqual([1, 2, 3, 4]);
     expect(numbers(anybody)).toEqual([3, 4]);
@@ -214,7 +214,7 @@ describe('the texts of a proposal', () => {
     expect(revisionsFor(tables, insider, P, {}).rows.map(({ frozenAt }) => frozenAt)).toEqual([null, null, null, NOON]);
   });
 
-  test('go on with the next number after a rebase', () => {
+  test('continue with the next number after a rebase', () => {
     const after = tablesAfter(textsView, recorded([...passed, needsRebase(2), rebased(2, anew)]));
     expect(revisionsFor(after, anybody, P, {}).rows).toMatchObject([
       { revision: 1, frozenAt: NOON },
@@ -231,10 +231,10 @@ describe('the texts of a proposal', () => {
   });
 });
 
-describe('a difference', () => {
+describe('a diff', () => {
   const of = (revision: number, prose: string, does: object = {}) => ({ revision, title: 'T', prose, does });
 
-  test('is none between a text and itself, whatever the order in which its measure is said', () => {
+  test('between a text and itself is empty, whatever the order of the measure’s properties', () => {
     expect(textDiff(of(1, 'x', { a: 1, b: 2 }), of(2, 'x', { b: 2, a: 1 }))).toEqual({
       from: 1,
       to: 2,
@@ -244,7 +244,7 @@ describe('a difference', () => {
     });
   });
 
-  test('tells when another text would be voted on in another way', () => {
+  test('shows when the new text would be voted on differently', () => {
     const diff = textDiff(
       { ...of(1, 'x'), topic: 'trade', privacy: 'secret' },
       { ...of(2, 'x'), topic: 'trade', privacy: null },
@@ -252,14 +252,14 @@ describe('a difference', () => {
     expect(diff).toMatchObject({ added: 0, removed: 1, diff: expect.stringContaining('-privacy: secret') });
   });
 
-  test('tells the measure as canonical JSON, a value a line', () => {
+  test('shows the measure as canonical JSON, one value per line', () => {
     const diff = textDiff(of(1, 'x', { quota: { n: 1, d: 3 } }), of(2, 'x', { quota: { n: 1, d: 2 } })).diff.split(
       '\n',
     );
     expect(diff.filter((line) => /^[-+] /.test(line))).toEqual(['-    "d": 3,', '+    "d": 2,']);
   });
 
-  test('of texts that have hardly a line in common is told all the same: as one taken out and one put in', () => {
+  test('of texts with hardly a line in common shows one removed and the other added', () => {
     const lines = (word: string) => Array.from({ length: 20_000 }, (_, n) => `${word}${n}`).join('\n');
     const { added, removed } = textDiff(of(1, lines('a')), of(2, lines('b')));
     expect([added, removed].every((count) => count >= 20_000)).toBe(true);
@@ -310,7 +310,7 @@ describe('the history of a protocol', () => {
     ]);
   });
 
-  test('compares two of them: the words, what they enforce, and until when', () => {
+  test('compares two texts: their wording, what they enforce, and their end dates', () => {
     const diff = protocolDiff(tables, measure.protocol, 1, 2)?.diff ?? '';
     for (const line of ['-Moss stays', '+Moss stays here', '+  "clauses": [],', `+  "until": "${until}"`])
       expect(diff.split('\n')).toContain(line);

@@ -74,19 +74,19 @@ describe('a barrier', () => {
       ...more,
     }).when('DraftProposal', { title: text.title, prose: text.prose, measure }, { actor: ILMARI, newId: () => P });
 
-  test('is about materials and parties that there are, and ends later than now', () => {
+  test('must name existing materials and parties, and end in the future', () => {
     draft(raise).then(drafted(ILMARI, 1, { ...text, measure: raise }));
     draft(raise, { uncatalogued: ['mos'] }).thenRefused('NotInTheCatalogue', { materials: ['mos'] });
     draft(raise, { unregistered: [OTHER] }).thenRefused('PartyNotRegistered');
     draft({ ...raise, until: NOON }).thenRefused('SunsetTooEarly');
   });
 
-  test('is lifted while it stands', () => {
+  test('can be lifted while it is in force', () => {
     draft(lift).thenRefused('BarrierNotRaised');
     draft(lift, { charter: folded(charter, ...inForce, raised) }).then(drafted(ILMARI, 2, { ...text, measure: lift }));
   });
 
-  test('stands from its enactment on, until it is lifted, or to the instant', () => {
+  test('is in force from its enactment until it is lifted or the instant it expires', () => {
     const passed = (measure: Measure): readonly Past<ProposalEvent>[] => [
       drafted(ILMARI, 1, { ...text, measure }),
       ...inVoting.slice(1),
@@ -110,7 +110,7 @@ describe('a barrier', () => {
     });
   });
 
-  test('is written down as ended when its time is over, and is not if it was lifted', () => {
+  test('is recorded as ended when it expires, but not if it was lifted', () => {
     const end = (now: string, ...past: readonly CharterEvent[]) =>
       given(barrierEnd, [...inForce, ...past]).when('UpdateBarrier', { barrier: P }, { now });
     end(NOON, raised).thenRefused('NotYetDue', { due: UNTIL });
@@ -122,7 +122,7 @@ describe('a barrier', () => {
     given(concluding, [raised]).thenOwed(P);
   });
 
-  test('is shown with what has become of it', () => {
+  test('is shown with its current state', () => {
     const { scope, transit, reasons, until } = raise;
     const row = {
       state: 'raised',
@@ -188,20 +188,20 @@ describe('a guardian’s order', () => {
       .thenRow('decision', OTHER, { what: 'barrier-raised', ratified: false });
   });
 
-  test('is nobody’s who acts for a party that it lets through', () => {
+  test('cannot be given by a guardian who acts for a party it exempts', () => {
     const represented = [ZARA];
     order([], { represented }, { scope: { ...scope, exceptions: [ZARA] } }).thenRefused('OwnCase');
     order([], { represented }).then(ordered());
   });
 
-  test('is a guardian’s to give, in the own name, about what there is', () => {
+  test('must be given by a guardian, in their own name, for existing materials and parties', () => {
     order([], { membership: member }).thenRefused('GuardianRequired');
     order([], {}, {}, { onBehalfOf: ZARA }).thenRefused('GuardianRequired');
     order([], { uncatalogued: ['mos'] }).thenRefused('NotInTheCatalogue');
     order([], {}, { until: NOON }).thenRefused('SunsetTooEarly');
   });
 
-  test('is given once on the same matter, until a vote of all ratifies it: then it stands as long as it says', () => {
+  test('can be given once per matter until a full vote ratifies it, and then lasts until its stated end', () => {
     const over: CharterEvent = { type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 3 } };
     order([ordered(), over]).thenRefused('AwaitsRatification', { decision: OTHER });
     const ratified: CharterEvent = {

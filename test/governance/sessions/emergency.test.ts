@@ -137,7 +137,7 @@ describe('an emergency', () => {
     expect(fault(measure)).toBe('NotForEmergency');
   });
 
-  test('puts nothing in the place of a protocol in force, and frees no party by the name of one', () => {
+  test('cannot replace a protocol in force, or exempt a party by using the code that its mandate names', () => {
     const enacted = (protocol: string, clauses: readonly Clause[]): CharterEvent => ({
       type: 'ProtocolEnacted',
       data: { proposal: OTHER, protocol, ...text, clauses, charterRevision: 2 },
@@ -148,7 +148,7 @@ describe('an emergency', () => {
     ).toBe('NotForEmergency');
   });
 
-  test('decides on the same matter once, until that is ratified, even when it is over', () => {
+  test('can decide a matter only once until it is ratified, even after the decision has expired', () => {
     const ended: CharterEvent = { type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 3 } };
     const ratified: CharterEvent = { type: 'EmergencyRatified', data: { proposal: P, decision: OTHER } };
     expect(fault(raise, raised())).toBeUndefined();
@@ -210,7 +210,7 @@ describe('the same matter', () => {
     }).allowed;
   };
 
-  test('is whatever keeps the same material from the same party, by a barrier or by a clause of any kind, under any name', () => {
+  test('means keeping the same material from the same party, by a barrier or any kind of clause, under any name', () => {
     fc.assert(
       fc.property(decided, decided, (one, other) => {
         const both = MATERIALS.some((material) =>
@@ -224,7 +224,7 @@ describe('the same matter', () => {
   });
 });
 
-test('a vote of all on the same part of the charter is not held anew because of what a few have decided for a time', () => {
+test('a temporary emergency decision does not force a full vote on the same part of the charter to be repeated', () => {
   const moved = (...events: readonly CharterEvent[]) =>
     movedSince(living(...events), { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] }, 1)?.movedTo;
   const text_: CharterEvent = {
@@ -250,7 +250,7 @@ test('a vote of all on the same part of the charter is not held anew because of 
   expect([moved(text_), moved(text_, ended), moved(text_, ratified)]).toEqual([undefined, undefined, 2]);
 });
 
-describe('what an emergency has decided', () => {
+describe('an emergency decision', () => {
   const passed = (measure: Measure, emergency = true): readonly Past<ProposalEvent>[] => {
     // Frozen after what the barrier's raising made of the charter.
     const freeze = frozen(2) as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
@@ -279,7 +279,7 @@ describe('what an emergency has decided', () => {
       { now },
     );
 
-  test('ends after the effect that the charter gives it, or as it says, if that is earlier', () => {
+  test('ends after the charter’s effect period, or at its own end date if that is earlier', () => {
     enact(raise).then(raised(inEmergency, P));
     enact({ ...raise, until: after(NOON, { days: 3 }) }).then(
       raised({ until: after(NOON, { days: 3 }), ifRatified: after(NOON, { days: 3 }) }, P),
@@ -303,14 +303,14 @@ describe('what an emergency has decided', () => {
     });
   });
 
-  test('is decided by one of two sessions’ votes, whichever the charter has first', () => {
+  test('made by two sessions comes from whichever vote reaches the charter first', () => {
     enact(raise, [raised(inEmergency)]).then({
       type: 'MeasureRefused',
       data: { proposal: P, cause: 'AwaitsRatification' },
     });
   });
 
-  test('is never on the same matter as another one that nobody has ratified, whatever sessions pass, and in whatever order', () => {
+  test('never covers the same matter as another unratified one, whatever sessions pass and in any order', () => {
     const materials = fc.subarray(['moss', 'silk', 'flax'], { minLength: 1 });
     const measures: fc.Arbitrary<Measure> = fc.oneof(
       materials.map((some): Measure => ({ ...raise, scope: { ...scope, materials: some } })),
@@ -362,7 +362,7 @@ describe('what an emergency has decided', () => {
     );
   });
 
-  test('that is over is repealed by nobody: there is nothing left of it to be done', () => {
+  test('that has expired cannot be repealed', () => {
     const protocol: CharterEvent = {
       type: 'ProtocolEnacted',
       data: {
@@ -390,7 +390,7 @@ describe('what an emergency has decided', () => {
     });
   });
 
-  test('never begins when its time is over, whatever has held it up', () => {
+  test('never takes effect after its end time, whatever delayed it', () => {
     for (const measure of [raise, rally, adopt()])
       for (const emergency of [true, false]) {
         enact(measure, [], emergency, LATER).then({
@@ -400,7 +400,7 @@ describe('what an emergency has decided', () => {
       }
   });
 
-  test('lifts what all have raised for a time, and what an emergency has raised until its end', () => {
+  test('lifts an ordinary barrier temporarily, and an emergency barrier until that barrier’s end', () => {
     const lifted = (more: object): CharterEvent => ({
       type: 'BarrierLifted',
       data: { proposal: P, barrier: OTHER, ...more, charterRevision: 3 },
@@ -436,7 +436,7 @@ describe('what an emergency has decided', () => {
     );
   });
 
-  test('is lifted by another one without a decision that all would have to ratify, and stands again where they ratify the barrier', () => {
+  test('can be lifted by another one without ratification, and returns if a full vote ratifies the barrier', () => {
     const lifted: CharterEvent = {
       type: 'BarrierLifted',
       data: { proposal: P, barrier: OTHER, until: EFFECT_ENDS, charterRevision: 3 },
@@ -457,7 +457,7 @@ describe('what an emergency has decided', () => {
     expect([NOON, EFFECT_ENDS].map((now) => barriersRaised(ratified, now).length)).toEqual([0, 1]);
   });
 
-  test('stands as long as it says once an ordinary vote ratifies it, and what is over stays over', () => {
+  test('lasts until its stated end once an ordinary vote ratifies it, but is not revived if it has expired', () => {
     const ratify: Measure = { kind: 'ratify-emergency', decision: OTHER };
     const stands = { kind: 'barrier', barrier: OTHER, until: LATER } as const;
     const ratified = (more: object = {}): CharterEvent => ({
@@ -519,7 +519,7 @@ describe('an emergency whose vote is annulled', () => {
     data: { proposal: P, barrier: OTHER, until: EFFECT_ENDS, charterRevision: 3 },
   };
 
-  test('has no effect from there on: what it raised or adopted ends, and what it lifted stands again', () => {
+  test('has no further effect: what it raised or adopted ends, and what it lifted is back in force', () => {
     undo([raised(inEmergency)]).then(
       { type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 3 } },
       annulled(),
@@ -541,7 +541,7 @@ describe('an emergency whose vote is annulled', () => {
     ]).then(annulled());
   });
 
-  test('leaves a guardian the time for which a clause was suspended before', () => {
+  test('leaves a clause suspended for the time that the guardian originally set', () => {
     const until = after(NOON, { hours: 72 });
     const [of, key] = [{ protocol: 'moss-stays', clause: 'c1', charterRevision: 2 }, 'moss-stays c1 2'];
     const suspended: CharterEvent = {
@@ -572,7 +572,7 @@ describe('an emergency whose vote is annulled', () => {
     });
   });
 
-  test('leaves alone what is over, and what all have ratified', () => {
+  test('does not affect decisions that have expired or were ratified by a full vote', () => {
     undo([raised(inEmergency)], EFFECT_ENDS).then(annulled());
     undo([
       raised(inEmergency),
@@ -588,7 +588,7 @@ describe('an emergency whose vote is annulled', () => {
     ).toMatchObject({ [OTHER]: { ratified: true } });
   });
 
-  test('keeps nobody from deciding the same in another one, and no vote of all is held anew for it', () => {
+  test('does not stop another emergency from deciding the same, and forces no full vote to be repeated', () => {
     const after_ = living(
       raised(inEmergency),
       { type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 3 } },
@@ -614,7 +614,7 @@ describe('an emergency whose vote is annulled', () => {
   });
 });
 
-test('the charter’s limits are such that an emergency is one', () => {
+test('the charter’s limits keep emergencies exceptional', () => {
   const fault = (of: Partial<EmergencyRule>, rules: Partial<Rules> = {}) =>
     faultOfRules({ ...FOUNDING_RULES, ...rules, emergency: { ...LIMITS, ...of } });
   expect([fault({}), fault({ conveners: [], presence: { n: 0, d: 1 } })]).toEqual([undefined, undefined]);

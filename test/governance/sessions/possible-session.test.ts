@@ -87,7 +87,7 @@ function possible(
 }
 
 describe('with a session', () => {
-  test('members can check in while it runs, and out once they are in', () => {
+  test('members can check in while it runs, and check out after checking in', () => {
     expect(possible([called('s')], { now: after(NOON, { minutes: -1 }) })).toEqual([]);
     expect(possible([called('s')])).toEqual(['checkIn']);
     expect(possible([called('s'), came])).toEqual(['checkOut']);
@@ -109,7 +109,7 @@ describe('with a session', () => {
     ]);
   });
 
-  test('in an emergency those whom the charter names lead it, have its proposals voted on, and end only their own', () => {
+  test('in an emergency, people the charter names can lead it and call its votes, and can end only their own session', () => {
     const roles = ['guardian'] as const;
     const held = [called('s', 'emergency'), opened('s')];
     expect(possible(held, { roles: ['steward'] })).toEqual(['checkIn']);
@@ -126,8 +126,8 @@ describe('with a session', () => {
   });
 });
 
-describe('to call a session', () => {
-  test('takes a role that the charter names', () => {
+describe('calling a session', () => {
+  test('requires a role that the charter names', () => {
     const kinds = (...roles: Role[]) =>
       callableBy({ person: NOOR, linked: true, member: true, roles, parties: [] }, rules);
     expect([kinds(), kinds('steward'), kinds('guardian'), kinds('steward', 'guardian')]).toEqual([
@@ -141,7 +141,7 @@ describe('to call a session', () => {
     ).toEqual([]);
   });
 
-  test('in an emergency waits for another one, and for some time after the last', () => {
+  test('in an emergency is blocked during another emergency session, and for some time afterwards', () => {
     const away = (by: string, ...past: readonly SessionEvent[]) => keptAway(tablesOf(past), by, emergency);
     const other = called('other', 'emergency', ZARA);
     expect(away(NOOR, other)).toEqual({});
@@ -155,7 +155,7 @@ describe('to call a session', () => {
     });
   });
 
-  test('in an emergency is for barriers, rallies, and clauses with an end', () => {
+  test('in an emergency is only for barriers, rallies and clauses with an end date', () => {
     const barrier: Measure = {
       kind: 'raise-barrier',
       scope: { materials: 'all', parties: 'all-external', exceptions: [] },
@@ -171,7 +171,7 @@ describe('to call a session', () => {
   });
 });
 
-test('sessions to come are listed by when they begin, those that are over by their calls', () => {
+test('upcoming sessions are listed by start time, and past ones by when they were called', () => {
   const [late, soon, over] = [
     called('late', 'ordinary', ILMARI, after(NOON, { days: 9 })),
     called('soon'),

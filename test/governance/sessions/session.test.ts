@@ -134,7 +134,7 @@ describe('a session', () => {
       { actor: NOOR },
     );
 
-  test('is convened by a steward, in an emergency by whom the charter says, where it has any', () => {
+  test('is convened by a steward, or in an emergency by the roles the charter names, if it allows emergencies', () => {
     call('ordinary').then(convened());
     call('emergency').then(convened('emergency'));
     call('ordinary', {}, [], { membership: as('guardian') }).thenRefused('MayNotConvene');
@@ -142,7 +142,7 @@ describe('a session', () => {
     call('emergency', {}, [], { charter: folded(charter, ...inForce) }).thenRefused('NoEmergencySessions');
   });
 
-  test('has its notice, an end, and an agenda of what there is', () => {
+  test('needs due notice, an end time, and an agenda of existing proposals', () => {
     call('ordinary', { beginsAt: after(NOON, { days: -1 }) }).thenRefused('NoticeTooShort', { earliest: NOON });
     call('emergency', { beginsAt: NOON }).thenRefused('NoticeTooShort', { earliest: SOON });
     for (const how of [
@@ -158,7 +158,7 @@ describe('a session', () => {
     call('emergency', {}, [], { proposals: [folded(proposal, ...inDeliberation)] }).thenRefused('NotForEmergency');
   });
 
-  test('has its agenda revised, but for an emergency, which decides what its call has named', () => {
+  test('can have its agenda revised, except in an emergency, which decides only what its call named', () => {
     const revise = (kind: SessionKind, words: string, past: readonly SessionEvent[] = []) =>
       given(convening, [convened(kind), ...past], context(kind === 'ordinary' ? 'steward' : 'guardian')).when(
         'ReviseAgenda',
@@ -176,7 +176,7 @@ describe('a session', () => {
     given(sessionsView, convened(), revised).thenRow('session', S, { agenda: [{ words: 'Soup' }] });
   });
 
-  test('in an emergency is rare: none while another is to come or under way, and none too soon after', () => {
+  test('in an emergency cannot be called while another is pending or under way, or too soon after one', () => {
     const other = convened('emergency', {}, 'other');
     const over = (reason: 'Closed' | 'NeverOpened'): SessionEvent => ({
       type: 'SessionClosed',
@@ -193,7 +193,7 @@ describe('a session', () => {
     call('emergency', {}, [other, calledOff('other')]).then(convened('emergency'));
   });
 
-  test('in an emergency keeps away nobody else’s while it is only called: the first that is opened is held', () => {
+  test('in an emergency does not block other people’s until it is opened, and the first one opened is held', () => {
     const [zaras, openedOther] = [
       convened('emergency', { by: ZARA }, 'other'),
       { type: 'SessionOpened', data: { session: 'other', by: ZARA } },
@@ -214,7 +214,7 @@ describe('a session', () => {
     );
   });
 
-  test('in an emergency counts for its convener alone, where no vote was opened in it', () => {
+  test('in an emergency with no vote counts only against its convener’s waiting time', () => {
     const roll = (size: number): ProposalEvent => ({
       type: 'RollSealed',
       data: { proposal: P, size, root: 'root', eligible: 9, opensAt: SOON },
@@ -268,7 +268,7 @@ describe('a session', () => {
     next(ZARA, closed('Closed')).thenRefused('EmergencyTooSoon', { earliest });
   });
 
-  test('is opened when it has begun, and closed, or called off before; each once', () => {
+  test('can be opened after its start time and then closed, or called off beforehand, each once', () => {
     const does = (
       command: 'OpenSession' | 'CloseSession',
       past: readonly SessionEvent[],
@@ -294,7 +294,7 @@ describe('a session', () => {
     callsOff(call_, opened).thenRefused('SessionIsOpen');
   });
 
-  test('has on record what came of an item, by who leads it, while it is open', async () => {
+  test('has each item’s outcome recorded by its chair while it is open', async () => {
     const items = { agenda: [{ words: 'Soup' }, { proposal: P, textRevision: 1 }] };
     const notes = (past: readonly SessionEvent[], item = 1, role: Role = 'steward') =>
       given(convening, [convened('ordinary', items), ...past], context(role)).when(
@@ -347,7 +347,7 @@ describe('presence', () => {
       { actor: NOOR, now },
     );
 
-  test('is a member’s, from the beginning of the session on, and once at a time', () => {
+  test('can be recorded by a member from the start of the session, but not twice at once', () => {
     turn('CheckIn').then(came);
     turn('CheckIn', [came]).thenRefused('PresentAlready');
     turn('CheckIn', [came, went]).then(came);
@@ -362,7 +362,7 @@ describe('presence', () => {
     turn('CheckIn', [], NOON, { sessions: folded(sessions, convened('emergency')) }).thenRefused('SessionNotBegun');
   });
 
-  test('is known of every position', () => {
+  test('is known at every position', () => {
     const turns = folded(presence, at(came, { position: 3 }), at(went, { position: 5 }), at(came, { position: 8 }));
     expect([2, 3, 4, 5, 7, 8, 9].map((position) => wasPresentAt(turns, position))).toEqual([
       false,
@@ -376,7 +376,7 @@ describe('presence', () => {
   });
 });
 
-test('who was there is the same by one’s own record, by the view that seals the roll, and by the log that a recount reads', async () => {
+test('is the same in the member’s own record, the view that seals the roll, and the log that a recount reads', async () => {
   const people = ['ada', 'bo', 'cy'];
   const turns = fc.array(fc.tuple(fc.constantFrom(...people), fc.constantFrom(S, 'other')), { maxLength: 40 });
   await fc.assert(
@@ -434,7 +434,7 @@ describe('an emergency vote', () => {
   } as const;
   const freeze: ProposalEvent = { type: 'ProposalFrozen', data: fixed };
 
-  test('opens at once, in an open session, on what its call has named, as it was then', () => {
+  test('opens at once in an open session, on the text as it was when the session was called', () => {
     put().then(freeze);
     put(urgent, { membership: as('steward') }).thenRefused('MayNotConvene');
     put(urgent, { sessions: folded(sessions, convened('emergency')) }).thenRefused('SessionNotOpen');
@@ -452,7 +452,7 @@ describe('an emergency vote', () => {
     put(urgent.slice(0, 2)).thenRefused('WrongPhase');
   });
 
-  test('is on what can be done at once: a text that requires another one waits until that is enacted', () => {
+  test('needs a measure that can take effect at once, so a text that requires another waits until that is enacted', () => {
     const Q = derivedId(COMMAND, 'another');
     const waits = [drafted(ILMARI, 1, { ...raise, requires: [Q] }), ...urgent.slice(1)];
     const other = folded(proposal, ...urgent) as PresentProposal;
@@ -462,7 +462,7 @@ describe('an emergency vote', () => {
     for (const status of ['enacted', 'superseded'] as const) expect(after_(status).decision.accepted).toBe(true);
   });
 
-  test('is held when enough are there; else the text waits for another vote', () => {
+  test('is held if enough members are present; otherwise the text waits for another vote', () => {
     const open = (size: number, eligible: number, now = SOON) =>
       given(voting, [
         ...urgent,
@@ -487,7 +487,7 @@ describe('an emergency vote', () => {
     given(opening, [waits, returned(2, 'TooFewPresent')]).thenOwed();
   });
 
-  test('that does not pass buries nothing: its certificate is on record, and the text waits for a vote of others', () => {
+  test('that fails does not end the proposal: its certificate is recorded, and the text waits for another vote', () => {
     const roll: ProposalEvent = {
       type: 'RollSealed',
       data: { proposal: P, size: 3, root: 'root', eligible: 9, opensAt: SOON },
@@ -548,7 +548,7 @@ describe('a session’s papers', () => {
     when: (time) => `T${time}`,
   };
 
-  test('are text, whatever people have written, and tell nobody the title of what is not public', () => {
+  test('show what people wrote as plain text, and never reveal the title of a non-public proposal', () => {
     expect(
       agendaPaper(paper, { convened: 1, begins: 2, ends: 3, convenedBy: NOOR })
         .split('\n')
@@ -566,7 +566,7 @@ describe('a session’s papers', () => {
     ]);
   });
 
-  test('keep the signs that an item begins with, and those that a title ends with', () => {
+  test('keep symbols at the start of an item and at the end of a title', () => {
     const items = [
       '- 5 % on the waste fee',
       '+ 5 %',
@@ -592,7 +592,7 @@ describe('a session’s papers', () => {
     ]);
   });
 
-  test('are in the community’s language, where they are written in it', () => {
+  test('are in the community’s language, if they are translated into it', () => {
     const happened = (position: number, type: string, data: object) =>
       ({ position, time: position, what: { type, data } }) as Entry;
     const entries = [
@@ -631,7 +631,7 @@ describe('a session’s papers', () => {
   });
 });
 
-test('deadlines are in the community’s language, where calendars are written in it', () => {
+test('deadlines are in the community’s language, if calendars are translated into it', () => {
   const told = (language: string) => {
     const due = [
       { id: 'p.closes', at: NOON, what: 'closes', title: 'Suppe', fact: 'passed', path: '/proposals/p', since: 7 },
@@ -651,7 +651,7 @@ test('deadlines are in the community’s language, where calendars are written i
   ]);
 });
 
-test('sessions are shown with how many are there', () => {
+test('sessions are shown with the number of people present', () => {
   const came = (person: string): PresenceEvent => ({ type: 'CheckedIn', data: { session: S, person } });
   const view = given(
     sessionsView,

@@ -80,7 +80,7 @@ describe('calling a show of hands', () => {
     for (const term of ['lateSwing', 'outage', 'canvass']) expect(state).not.toHaveProperty(`frozen.${term}`);
   });
 
-  test('needs the charter’s leave, a place on an ordinary agenda, three days and the reading time', () => {
+  test('needs the charter’s permission, a place on an ordinary agenda, three days’ notice and the reading time', () => {
     call(ruled({})).thenRefused('NoShowOfHands');
     call(sessions({ agenda: [] })).thenRefused('NotOnSessionAgenda');
     call(sessions({ kind: 'emergency' })).thenRefused('NotOnSessionAgenda');
@@ -137,7 +137,7 @@ describe('tellers', () => {
       .then(staffed);
   });
 
-  test('are named by one, if they are the only other stewards', () => {
+  test('are named by one steward if the tellers are the only other stewards', () => {
     given(namingTellers, town, { officers: { [NOOR]: steward, [STRANGER]: steward } })
       .when(...names(named.officers))
       .then(staffed);
@@ -191,7 +191,7 @@ describe('the count', () => {
     second(sessions({ open: false }), STRANGER).thenRefused('SessionNotOpen');
   });
 
-  test('is close by however much it was won, since every hand went through the tellers', () => {
+  test('is treated as narrow whatever the margin, since every hand went through the tellers', () => {
     const won = { yes: 15, no: 4, abstain: 0, roll: 25, rule: ORDINARY, outcome: 'passed' } as const;
     expect([isClose(won), isClose({ ...won, hands: { session: 's', present: 19, tellers: [] } })]).toEqual([
       false,

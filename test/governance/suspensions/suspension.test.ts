@@ -66,7 +66,7 @@ describe('a suspension', () => {
     }
   });
 
-  test('is a guardian’s to decide, in the own name', () => {
+  test('is decided by a guardian, in their own name', () => {
     for (const standing of [member, outsider])
       given(suspension, ...there, { membership: standing, represented: [] })
         .when('SuspendClause', asked, by)
@@ -76,7 +76,7 @@ describe('a suspension', () => {
       .thenRefused('GuardianRequired');
   });
 
-  test('is of a clause in force', () => {
+  test('applies only to a clause in force', () => {
     given(suspension, ...inForce, asGuardian)
       .when('SuspendClause', asked, by)
       .thenRefused('ProtocolNotInForce');
@@ -85,7 +85,7 @@ describe('a suspension', () => {
       .thenRefused('NoSuchClause', { clauses: ['c1'] });
   });
 
-  test('is 72 hours in all, as long as the text is the same, and each guardian’s once', () => {
+  test('lasts 72 hours in total per text, and each guardian can order it once', () => {
     const another = { actor: ZARA };
     const suspend = (who: typeof by, now: string, ...past: readonly CharterEvent[]) =>
       given(suspension, ...there, ...past, asGuardian).when('SuspendClause', asked, { ...who, now });
@@ -101,7 +101,7 @@ describe('a suspension', () => {
       .then(suspended(inThreeDays, 3));
   });
 
-  test('stands for longer where a vote ratifies it while it lasts', () => {
+  test('lasts longer if a vote ratifies it before it ends', () => {
     const until = after(NOON, { days: 9 });
     const measure = { kind: 'ratify-suspension', protocol: 'moss-stays', clause: 'c1', until } as const;
     const ratified: CharterEvent = {
@@ -138,7 +138,7 @@ describe('a suspension', () => {
     expect([asked(suspended()), asked(suspended(), ratified)]).toEqual([undefined, 'NotForEmergency']);
   });
 
-  test('ends by itself, as the service owes it, whatever became of the text', () => {
+  test('is ended automatically by the service, whatever has happened to the text', () => {
     const key = 'moss-stays c1 2';
     const body = { protocol: 'moss-stays', clause: 'c1', charterRevision: 2 };
     given(suspensionsEnding, ...there, suspended())
@@ -155,7 +155,7 @@ describe('a suspension', () => {
   });
 });
 
-describe('while it is suspended', () => {
+describe('while a clause is suspended', () => {
   const listing: Clause = { ...moss, parties: [ZARA] };
   const two: Clause = { kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' };
   const text: CharterEvent = {
@@ -190,13 +190,13 @@ describe('while it is suspended', () => {
     return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
   };
 
-  test('a clause binds nobody, but of what is untouchable everything binds everybody outside', () => {
+  test('it binds nobody, except that every clause still binds outsiders for untouchable material', () => {
     expect(denied(NOON)).toEqual([]);
     expect(denied(NOON, { external: true })).toEqual(['c1', 'two']);
     expect(denied(NOON, { external: true, material: 'silk' })).toEqual([]);
   });
 
-  test('of the share of whom an untouchable clause excepts, that party gets no more than before', () => {
+  test('a party excepted from an untouchable clause still gets no more than its share', () => {
     const excepting: Clause = { ...moss, exceptions: [ZARA] };
     const shares: Clause = {
       kind: 'allocation',
@@ -223,7 +223,7 @@ describe('while it is suspended', () => {
     expect(verdict([shares])).toEqual({ allowed: true });
   });
 
-  test('it binds again when the time is over, also where the end is not on record yet', () => {
+  test('it binds again once the time is up, even if the end is not recorded yet', () => {
     expect(denied(inThreeDays)).toEqual(['c1', 'two']);
     const over = folded(charter, ...inForce, text, of('two'), {
       type: 'SuspensionEnded',

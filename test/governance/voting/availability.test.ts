@@ -57,7 +57,7 @@ const sign = (time: string, position = 20, last = false): Past<AvailabilityEvent
   );
 
 describe('signs of life', () => {
-  test('are owed from the opening of a vote that an outage would extend until its close, and by no other vote', () => {
+  test('are scheduled only while a vote that an outage would extend is open', () => {
     const body = { proposal: P, since: OPENS };
     given(availabilityWatching, opened()).thenRuns(P, { command: 'WatchAvailability', body });
     given(availabilityWatching, opened(), watched()).thenOwed();
@@ -75,7 +75,7 @@ describe('signs of life', () => {
     given(availabilityConfirming, watched(), sign(CLOSES, 20, true)).thenOwed();
   });
 
-  test('come twice in the time that a vote bears without one, once each, whoever gives them', () => {
+  test('come twice per tolerated outage period, once each, whichever replica records them', () => {
     const watch = { proposal: folded(proposal, ...open()) };
     given(confirming, watch).when('WatchAvailability', { proposal: P, since: OPENS }, { now: OPENS }).then(watched());
     given(confirming, watched(), watch)
@@ -90,7 +90,7 @@ describe('signs of life', () => {
     given(confirming, watch).when('ConfirmAvailability', {}).thenRefused('NotYetDue');
   });
 
-  test('of another vote that opens meanwhile do not put off the next one', () => {
+  test('are not postponed when another vote opens meanwhile', () => {
     const { decision } = given(confirming, watched(), { proposal: folded(proposal, ...open()) }).when(
       'WatchAvailability',
       { proposal: P, since: OPENS },
@@ -106,7 +106,7 @@ describe('an outage', () => {
   const missed = (signs: readonly Past<AvailabilityEvent>[], of = vote()) =>
     missedIn(of, folded(availability, ...signs));
 
-  test('is a time without a sign that is longer than the charter bears, by the log’s clock', () => {
+  test('is a gap between signs of life longer than the charter tolerates, by the log’s clock', () => {
     const away = { from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) };
     expect(missed([watched({ time: away.from }), sign(away.to)])).toEqual([away]);
     expect(missed([watched({ time: away.from }), sign(into({ days: 1, hours: 1 }))])).toEqual([]);
@@ -114,7 +114,7 @@ describe('an outage', () => {
     expect(missed([watched({ time: away.from }), sign(away.to, 43)])).toEqual([]);
   });
 
-  test('counts as far as the vote was to be open: also when it could not be opened in time', () => {
+  test('counts for the time the vote should have been open, even if it could not be opened on time', () => {
     expect(missed([watched({ time: after(CLOSES, { minutes: -20 }) }), sign(after(CLOSES, { days: 1 }))])).toEqual([]);
     expect(missed([], vote({ hours: 5 }))).toEqual([{ from: OPENS, to: into({ hours: 5 }) }]);
     expect(
@@ -146,7 +146,7 @@ describe('an outage', () => {
     },
   };
 
-  test('extends the vote by as long, once; and a swing at its new end extends it once more', () => {
+  test('extends the vote once by its length, and a late swing at the new close extends it again', () => {
     close(open()).then(goesOn);
     const again = [...open(), pollsClosed, goesOn];
     close(again).then({ type: 'VotingClosed', data: { proposal: P, pollsClosedAt: 42 } });
@@ -175,7 +175,7 @@ describe('an outage', () => {
     });
   });
 
-  test('extends nothing where the charter does not ask for it', () => {
+  test('extends nothing unless the charter says so', () => {
     const {
       data: { watched: _, ...plain },
     } = opened() as Extract<ProposalEvent, { type: 'VotingOpened' }>;
@@ -189,7 +189,7 @@ describe('an outage', () => {
   });
 });
 
-test('a short vote bears an outage of half its time, and one of minutes has no signs', () => {
+test('a short vote tolerates an outage of half its length, and a vote of a few minutes has no signs of life', () => {
   const fixed = (closesAt: string, outage: Duration = { hours: 12 }) =>
     outageIn({ ...FOUNDING_RULES, outage }, OPENS, closesAt).outage;
   expect([
@@ -201,7 +201,7 @@ test('a short vote bears an outage of half its time, and one of minutes has no s
   expect([fixed(CLOSES, {}), fixed(into({ hours: 6 }), { minutes: 20 })]).toEqual([undefined, { minutes: 20 }]);
 });
 
-test('a rule on outages is switched off by no time, and never fills the log with signs', () => {
+test('an outage limit of zero switches the rule off, and a limit short enough to flood the log is refused', () => {
   expect(faultOfRules({ ...FOUNDING_RULES, outage: { minutes: 9 } })).toBe(
     'an outage lasts between 10 minutes and 90 days',
   );

@@ -47,7 +47,7 @@ const byRegister: MembershipEvent = {
 };
 
 describe('a ballot', () => {
-  test('is yes, no or abstain, cast by who is on the roll while the vote is open', () => {
+  test('is yes, no or abstain, cast by somebody on the roll while the vote is open', () => {
     for (const choice of ['yes', 'no', 'abstain'] as const)
       given(ballot, onRoll)
         .when(...vote(choice))
@@ -81,7 +81,7 @@ describe('a ballot', () => {
       .thenRefused('NoBallot');
   });
 
-  test('is cast a thousand times in a vote and no more: whoever did without end would keep everybody waiting who opens them', () => {
+  test('can be cast at most a thousand times in a vote, so that nobody can delay the opening of ballots', () => {
     const often = Array.from({ length: 1_000 }, (_, n) =>
       cast(ILMARI, n % 2 === 0 ? 'yes' : 'no', n === 0 ? undefined : n - 1),
     );
@@ -99,7 +99,7 @@ describe('a ballot', () => {
       .thenRefused('BallotCastTooOften');
   });
 
-  test('of an earlier round has had its count: in the next one everybody begins anew', () => {
+  test('from an earlier round does not count towards the limit in the next round', () => {
     const later = [
       ...inVoting,
       pollsClosed,
@@ -123,7 +123,7 @@ describe('a ballot', () => {
       .then(cast(ILMARI, 'no', 1, 2));
   });
 
-  test('is refused from the closing time on, also while the polls have not been closed yet', () => {
+  test('is refused from the closing time on, even if the polls have not been closed yet', () => {
     given(ballot, onRoll)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, now: CLOSES })
       .thenRefused('VotingNotOpen', { closesAt: CLOSES });
@@ -132,7 +132,7 @@ describe('a ballot', () => {
       .thenRefused('VotingNotOpen');
   });
 
-  test('is accepted until the second close where the vote goes on', () => {
+  test('is accepted until the second close if the vote is extended', () => {
     const goesOn = { ...onRoll, proposal: folded(proposal, ...inVoting, pollsClosed, extended) };
     given(ballot, cast(ILMARI, 'yes'), goesOn)
       .when('CastBallot', { proposal: P, choice: 'no' }, { actor: ILMARI, now: CLOSES })
@@ -161,7 +161,7 @@ describe('a ballot', () => {
       .thenRefused('NoSuchProposal');
   });
 
-  test('is refused to who was not a member at the freeze’s own position', () => {
+  test('is refused for anybody who was not a member at the exact position of the freeze', () => {
     const admittedAt = (position: number) => ({
       proposal: voting,
       membership: folded(membership, admitted(ILMARI, ['member'], { position })),
@@ -177,7 +177,7 @@ describe('a ballot', () => {
       .thenRefused('NotOnRoll');
   });
 
-  test('is cast on paper by who had no identity at the freeze, and was on the roll by a register', () => {
+  test('must be cast on paper by a member from a register who had no identity at the freeze', () => {
     const identified = (position: number) => ({
       proposal: voting,
       membership: folded(membership, at(byRegister, { position })),
@@ -190,7 +190,7 @@ describe('a ballot', () => {
       .thenRefused('VotesOnPaper', { frozenAt: 4 });
   });
 
-  test('is refused to who had not been a member for as long as the frozen rules ask', () => {
+  test('is refused for anybody who had not been a member as long as the frozen rules require', () => {
     const waiting = { ...frozen(), data: { ...frozen().data, membershipBeforeFreeze: { days: 1 } } } as ReturnType<
       typeof frozen
     >;
@@ -207,7 +207,7 @@ describe('a ballot', () => {
       .thenRefused('NotOnRoll');
   });
 
-  test('is nobody else’s: not even for a party that the voter represents', () => {
+  test('cannot be cast for anybody else, even a party that the voter represents', () => {
     given(ballot, onRoll)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, onBehalfOf: 'acme', now: JUST_BEFORE })
       .thenRefused('VotesInOwnName');

@@ -38,7 +38,7 @@ const plainly = (deeds: readonly Deed[]) => {
   return counts;
 };
 
-test('as of any position is what the ballots up to there say: counted from the log, and as the view had it', async () => {
+test('the tally as of any position matches the ballots up to there, from the log and from the view', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(deed, { maxLength: 20 }), async (deeds) => {
       const log = await logOf(...told(deeds));
@@ -58,7 +58,7 @@ test('as of any position is what the ballots up to there say: counted from the l
   );
 });
 
-test('does not depend on whose ballots come first, as long as each voter’s own keep their order', async () => {
+test('the tally does not depend on the order of voters, as long as each voter’s own ballots keep their order', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(deed, { maxLength: 20 }), fc.infiniteStream(fc.nat(4)), async (deeds, turns) => {
       const left = [...Map.groupBy(deeds, ([voter]) => voter).values()];

@@ -31,7 +31,7 @@ function result(
 describe('by ranking', () => {
   const ab = between('ranked', ['a', 'b']);
 
-  test('the status quo is no option like the others: what most do not want instead of it is not elected, though plain Schulze puts it first', () => {
+  test('the status quo is special: an option that most do not prefer to it is not elected, even if plain Schulze puts it first', () => {
     const { outcome, election } = result(ab, [
       [49, 'b>a>status-quo'],
       [21, 'status-quo>b>a'],
@@ -51,7 +51,7 @@ describe('by ranking', () => {
     expect(outcome).toBe('passed');
   });
 
-  test('what is not ranked is last, and as good as the rest that is not ranked, the status quo included', () => {
+  test('unranked options tie for last place, including the status quo', () => {
     expect(result(ab, [[3, 'a']]).election).toMatchObject({
       pairwise: [
         [0, 3, 3],
@@ -62,7 +62,7 @@ describe('by ranking', () => {
     });
   });
 
-  test('equals add nothing to their pair', () => {
+  test('options ranked equally add nothing to their pairwise count', () => {
     expect(result(ab, [[3, 'a=b>status-quo']]).election).toMatchObject({
       pairwise: [
         [0, 0, 3],
@@ -72,7 +72,7 @@ describe('by ranking', () => {
     });
   });
 
-  test('of equal support the less opposed counts more, in votes whose freeze says so', () => {
+  test('with equal support the less opposed link is stronger, in votes whose freeze says so', () => {
     const abc = between('ranked', ['a', 'b', 'c']);
     const count = countOf(abc, [
       ['a=b>c', 1],
@@ -89,12 +89,12 @@ describe('by ranking', () => {
     expect(elect(abc, count, judged)).toMatchObject({ outcome: 'Tied', election: { tied: ['a', 'b', 'c'] } });
   });
 
-  test('equally good options are told as a tie, and nothing changes …', () => {
+  test('equally good options are reported as a tie, and nothing changes', () => {
     expect(result(ab, [[3, 'a=b']])).toMatchObject({ outcome: 'Tied', election: { tied: ['a', 'b'] } });
     expect(result(ab, [[3, 'a=b']]).election.elected).toBeUndefined();
   });
 
-  test('… or one is drawn by lot, where that was fixed before: the same one, wherever it stands in the list, and another for another roll', () => {
+  test('a tie is drawn at random if the freeze says so, and the draw depends on the roll but not on the order of options', () => {
     const drawn = (codes: readonly string[], rollRoot: string) =>
       result(between('ranked', codes, 'lot'), [[3, codes.join('=')]], { rollRoot }).election.elected;
     expect(drawn(['a', 'b'], 'root')).toBe(drawn(['b', 'a'], 'root'));
@@ -108,7 +108,7 @@ describe('by ranking', () => {
     ['turnout, which abstentions add to', { turnout: { n: 8, d: 10 } }, 'NoQuorum'],
     ['threshold', { threshold: { n: 3, d: 4, strict: false } }, 'NotApproved'],
     ['floor', { floor: { n: 1, d: 3 } }, 'NotApproved'],
-  ] as const)('nothing changes for want of the %s', (_, under, outcome) => {
+  ] as const)('nothing changes if the %s is not met', (_, under, outcome) => {
     const cast: Cast = [
       [28, 'a>status-quo'],
       [12, 'status-quo>a'],
@@ -118,7 +118,7 @@ describe('by ranking', () => {
     expect(result(ab, cast, { under }).outcome).toBe(outcome);
   });
 
-  test('an option must beat the status quo by paths, too', () => {
+  test('an option must also beat the status quo by strongest paths', () => {
     // Most prefer a to the status quo, 5 to 4; but that is above b by 7, and b above a by 6.
     const { outcome, election } = result(ab, [
       [3, 'a>status-quo>b'],
@@ -137,7 +137,7 @@ describe('by ranking', () => {
   });
 });
 
-test('who puts everything on one level says nothing of any of it, and makes no quorum', () => {
+test('a ballot that ranks everything equally expresses no preference, and does not count towards the quorum', () => {
   const ab = between('ranked', ['a', 'b']);
   expect(canonicalChoice(ab, 'status-quo=b=a')).toBe('abstain');
   // What is not named is below: the status quo here, b there.
@@ -168,7 +168,7 @@ test('who puts everything on one level says nothing of any of it, and makes no q
 describe('by approval', () => {
   const abc = between('approval', ['a', 'b', 'c']);
 
-  test('most approvals among those that enough approve of', () => {
+  test('the most approved option wins, among those with enough approvals', () => {
     const cast: Cast = [
       [30, 'a,b'],
       [20, 'a'],
@@ -189,7 +189,7 @@ describe('by approval', () => {
     });
   });
 
-  test('who approves of nothing is one against all; who abstains is none', () => {
+  test('approving nothing counts against every option, but abstaining does not', () => {
     expect(
       result(abc, [
         [5, 'a'],
@@ -204,13 +204,13 @@ describe('by approval', () => {
     ).toBe('NotApproved');
   });
 
-  test('nobody approved of anything: nothing is elected, whatever the threshold', () => {
+  test('if nobody approves anything, nothing is elected, whatever the threshold', () => {
     const under = { threshold: { n: 1, d: 2, strict: false, tie: 'passes' as const } };
     expect(result(abc, [[5, 'none']], { under }).outcome).toBe('NotApproved');
     expect(result(abc, [], { under }).outcome).toBe('NotApproved');
   });
 
-  test('as many for two are a tie', () => {
+  test('two options with equal approvals tie', () => {
     expect(
       result(abc, [
         [5, 'a,b'],
@@ -232,7 +232,7 @@ describe('ballots', () => {
     [approval, 'c,a', 'a,c'],
     [approval, 'none', 'none'],
     [approval, 'abstain', 'abstain'],
-  ] as const)('have one form', (measure, said, canonical) => {
+  ] as const)('have one canonical form', (measure, said, canonical) => {
     expect(canonicalChoice(measure, said)).toBe(canonical);
   });
 
@@ -252,7 +252,7 @@ describe('ballots', () => {
     [approval, ''],
     [undefined, 'a'],
     [undefined, 'none'],
-  ] as const)('of another form are none', (measure, said) => {
+  ] as const)('in any other form are invalid', (measure, said) => {
     expect(canonicalChoice(measure, said)).toBeUndefined();
   });
 });
@@ -301,7 +301,7 @@ describe('laws', () => {
     );
   });
 
-  test('what is elected is preferred to the status quo by more than half of those who tell the two apart', () => {
+  test('the elected option is preferred to the status quo by more than half of those with a preference between the two', () => {
     fc.assert(
       fc.property(cast(ranking), (all) => {
         const { election } = result(between('ranked', codes, 'lot'), all);
@@ -312,7 +312,7 @@ describe('laws', () => {
     );
   });
 
-  test('with one option, a ranking, an approval and a vote of yes and no come to the same', () => {
+  test('with one option, ranking, approval and a yes-or-no vote give the same result', () => {
     fc.assert(
       fc.property(fc.nat(20), fc.nat(20), fc.nat(5), (yes, no, abstain) => {
         const [ranked, approval] = [between('ranked', ['a']), between('approval', ['a'])];
@@ -333,7 +333,7 @@ describe('laws', () => {
     );
   });
 
-  test('ballots for the other method: above the status quo is approved, approved is above the status quo', () => {
+  test('ballots convert between methods: ranked above the status quo means approved, and the reverse', () => {
     const ranked = between('ranked', ['a', 'b', 'c']);
     expect(
       countOf(

@@ -100,7 +100,7 @@ describe('a proposal with options', () => {
     expect(draft(yard).state).toMatchObject({ status: 'draft', text: yard });
   });
 
-  test('names each once, and none that could not be enacted', () => {
+  test('must name each option once, and every option must be enactable', () => {
     draft(choose('approval', garden, { ...moss, option: 'garden' })).thenRefused('OptionTwice');
     draft(choose('approval', garden, { ...moss, measure: { ...moss.measure, clauses: [clause, clause] } })).thenRefused(
       'ClauseIdTwice',
@@ -121,7 +121,7 @@ describe('a proposal with options', () => {
       membership: steward,
     }).when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA });
 
-  test('is decided in the strictest class that one of them has, and under the stricter of the rules', () => {
+  test('is decided in the strictest class among its options, under the stricter rule', () => {
     expect(freeze(yard).state).toMatchObject({ frozen: { decisionClass: 'ordinary', rule: ORDINARY } });
     expect(freeze(choose('ranked', garden, shorter)).state).toMatchObject({
       frozen: { decisionClass: 'charter', rule: FOUNDING_RULES.decision.charter },
@@ -133,7 +133,7 @@ describe('a proposal with options', () => {
     });
   });
 
-  test('needs a rebase before its freeze where anything that one of them changes has moved', () => {
+  test('needs a rebase before its freeze if anything that an option affects has changed', () => {
     freeze(yard, folded(charter, ...inForce, enacted('other', 2))).thenRefused('NeedsRebase', {
       touched: 'protocol moss-stays',
       movedTo: 2,
@@ -150,13 +150,13 @@ describe('a ballot', () => {
   const says = (choice: string, past: readonly BallotEvent[] = []) =>
     given(ballot, ...past, context).when('CastBallot', { proposal: P, choice }, { actor: ILMARI, now: OPENS });
 
-  test('is kept in its one form, and is not replaced by the same said otherwise', () => {
+  test('is stored in canonical form, and is not replaced by an equivalent ballot', () => {
     says('moss=garden>status-quo').then(cast(ILMARI, 'garden=moss>status-quo'));
     says('moss=garden', [cast(ILMARI, 'garden=moss')]).thenRefused('SameChoice');
     says('moss', [cast(ILMARI, 'garden=moss')]).then(cast(ILMARI, 'moss', 0));
   });
 
-  test('says nothing that is not asked', () => {
+  test('can contain only what the vote asks for', () => {
     for (const choice of ['yes', 'garden,moss', 'garden>shed', 'garden>garden'])
       says(choice).thenRefused('InvalidChoice', { choice, options: ['garden', 'moss'] });
   });
@@ -203,7 +203,7 @@ describe('the count', () => {
     });
   });
 
-  test('as of several positions is what it was at each of them', async () => {
+  test('as of several positions matches the count at each of them', async () => {
     const withdrawn = { type: 'BallotWithdrawn', data: { proposal: P, round: 1, voter: 'b', choice: 'moss' } } as const;
     const whole = await told(
       ...ofProposal(inVoting),
@@ -216,7 +216,7 @@ describe('the count', () => {
     expect(growth.answer(wholeLog(whole, catalogue, end), { proposal: P, positions })).toEqual(each);
   });
 
-  test('is certified with the whole way to the result', async () => {
+  test('is certified with every step that led to the result', async () => {
     const context = { roll: undefined, swing: undefined, tally: await counted() };
     const certificate: Certificate = {
       ballots: 3,
@@ -251,7 +251,7 @@ describe('the count', () => {
       .then({ type: 'ProposalCertified', data: { proposal: P, ...certificate } });
   });
 
-  test('goes on once where another option, or none, would have been elected before the last part of the voting time', () => {
+  test('extends the vote once if the winner changed in the last part of the voting time', () => {
     const tally = (...ballots: readonly (readonly [string, number])[]): Tally => ({
       ...countOf(yard.measure, ballots),
       stampedLater: [],
@@ -300,7 +300,7 @@ const elected = (option: string) =>
   });
 const passed = (option: string) => [...inVoting, pollsClosed, votingClosed(7), elected(option)];
 
-test('what was elected is enacted, and nothing else', () => {
+test('only the elected option is enacted', () => {
   const enact = (option: string, ...before: readonly CharterEvent[]) =>
     given(enactment, ...inForce, ...before, { proposal: folded(proposal, ...passed(option)) }).when('EnactMeasure', {
       proposal: P,
@@ -318,7 +318,7 @@ test('what was elected is enacted, and nothing else', () => {
   });
 });
 
-test('a vote to override its veto is of yes and no, and what had been elected is done', () => {
+test('a vote to override a veto is yes or no, and enacts the option that had been elected', () => {
   const overriding: ProposalEvent = {
     type: 'OverrideVotingOpened',
     data: { proposal: P, round: 2, rule: ORDINARY, closesAt: EXTENDED_TO },
@@ -357,7 +357,7 @@ describe('protocol status', () => {
     return [proposalFor(tables, viewer, P), proposalFor(tables, PUBLIC, P)] as const;
   };
 
-  test('counts ballots that mark options as what they are: not as no yes and no no', () => {
+  test('counts ballots that mark options as marked, not as zero yes and zero no', () => {
     const withdrawn = { type: 'BallotWithdrawn', data: { proposal: P, round: 1, voter: 'b', choice: 'moss' } } as const;
     expect(shown(...fourBallots)[0]?.counts).toEqual({ marked: 3, abstain: 1 });
     expect(shown(...fourBallots, cast(NOOR, 'abstain'), cast(NOOR, 'garden', 0), withdrawn)[0]?.counts).toEqual({
@@ -371,7 +371,7 @@ describe('protocol status', () => {
     return [tables, tables.proposal.get(P) as ProposalRow] as const;
   };
 
-  test('tells how the options stand while the vote is open, by its own rule or another', async () => {
+  test('shows how the options stand while the vote is open, under its own rule or another', async () => {
     const tally = await counted();
     const standing = (under = {}) => outlookFor(...open(), under, tally);
     expect(standing()).toMatchObject({
@@ -385,7 +385,7 @@ describe('protocol status', () => {
     expect(standing({ quorum: { n: 1, d: 2 } })).toMatchObject({ outcome: 'NoQuorum' });
   });
 
-  test('shows how they grew, in at most 20 steps', async () => {
+  test('shows how support for the options grew, in at most 20 steps', async () => {
     const tally = await counted();
     const moments = {
       timeOf: () => msOf(CLOSES),
@@ -466,7 +466,7 @@ describe('a recount', () => {
     expect(await recounted({}, lie)).toMatchObject({ agrees: false });
   });
 
-  test('by the other method and another rule says what would have been', async () => {
+  test('under the other method and another rule gives the result they would have had', async () => {
     expect((await recounted({ method: 'approval' })).otherwise).toMatchObject({
       outcome: 'Tied',
       election: { approvals: [2, 2], tied: ['garden', 'moss'] },

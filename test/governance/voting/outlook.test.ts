@@ -8,7 +8,7 @@ const { ordinary } = FOUNDING_RULES.decision;
 const counts = (yes: number, no: number, abstain: number, roll: number) => ({ yes, no, abstain, roll });
 
 describe('the outlook', () => {
-  test('says how many more yes would carry it', () => {
+  test('says how many more yes votes would carry the proposal', () => {
     expect(outlookOf(ordinary, counts(2, 3, 0, 9))).toEqual({ outcome: 'NotApproved', outstanding: 4, yesNeeded: 2 });
     expect(outlookOf(ordinary, counts(3, 1, 0, 9))).toEqual({ outcome: 'passed', outstanding: 5, yesNeeded: 0 });
     expect(outlookOf(ordinary, counts(1, 0, 3, 9))).toEqual({ outcome: 'NoQuorum', outstanding: 5, yesNeeded: 2 });
@@ -19,7 +19,7 @@ describe('the outlook', () => {
     });
   });
 
-  test('needs exactly the least number that passes', () => {
+  test('gives exactly the smallest number that passes', () => {
     const fraction = fc.integer({ min: 1, max: 9 }).chain((d) => fc.record({ n: fc.nat(d), d: fc.constant(d) }));
     const rules = fc
       .record({ quorum: fraction, threshold: fraction, floor: fraction, strict: fc.boolean() })
@@ -51,7 +51,7 @@ describe('a rule in words', () => {
     expect(partsOf({})).toEqual({});
   });
 
-  test('is a fraction of whole numbers, and nothing else', () => {
+  test('must be a fraction of whole numbers', () => {
     for (const text of ['1', '1/0', '-1/2', '1.5/2', '01/2', '1 / 2', '1/2/3', '', '1/99999999'])
       expect([FRACTION.test(text), THRESHOLD.test(text)]).toEqual([false, false]);
     expect([FRACTION.test('>1/2'), THRESHOLD.test('=1/2'), THRESHOLD.test('>>1/2')]).toEqual([false, false, false]);

@@ -211,7 +211,7 @@ test.each([
   expect([await does(NOOR, command, body), await does(ZARA, command, body)]).toEqual([refused, 'done']);
 });
 
-test('nobody who acts for a party counts papers on it', async () => {
+test('nobody who acts for a party counts paper ballots in a vote about it', async () => {
   const laidDown = (person: string) =>
     [memberStream(person), { type: 'RoleLaidDown', data: { person, role: 'arbiter' } }] as const;
   const { does } = await village(proposalOn(upToFreeze), ...[NOOR, ZARA, ILMARI].map(laidDown));
@@ -240,7 +240,7 @@ const dispute = {
   },
 };
 
-test('who acts for a party disputes a vote on it, and is not drawn to judge that', async () => {
+test('a party’s representative can dispute a vote about it, but is not drawn to judge the dispute', async () => {
   const { does, history } = await village(proposalOn(upToContest), [disputesStream(P), dispute]);
   expect(await does('system', 'DrawArbiters', { dispute: ID })).toBe('done');
   expect(history().at(-1)).toMatchObject({ type: 'ArbitersDrawn', data: { candidates: [ZARA, BELA] } });
@@ -287,13 +287,13 @@ test.each([
       },
     ],
   ],
-] as const)('who %s is not drawn to judge that', async (_, stream, events) => {
+] as const)('a person who %s is not drawn to judge the dispute', async (_, stream, events) => {
   const { does, history } = await village(proposalOn(upToContest), [stream, ...events], [disputesStream(P), dispute]);
   expect(await does('system', 'DrawArbiters', { dispute: ID })).toBe('done');
   expect(history().at(-1)).toMatchObject({ type: 'ArbitersDrawn', data: { candidates: [BELA] } });
 });
 
-test('a guardian suspends no clause that is about a party that it acts for; one that binds everybody is nobody’s own case', async () => {
+test('a guardian cannot suspend a clause about a party they act for, but a clause that binds everybody is nobody’s own case', async () => {
   const clauses: readonly Clause[] = [
     { kind: 'untouchable', id: 'outside', materials: ['moss'], parties: 'all-external', exceptions: [] },
     { kind: 'untouchable', id: 'carts', materials: ['moss'], parties: [CARTS], exceptions: [] },
@@ -312,7 +312,7 @@ test('a guardian suspends no clause that is about a party that it acts for; one 
   expect(await suspends(ZARA)).toEqual(['done', 'SuspendedBefore', 'done', 'SuspendedBefore']);
 });
 
-test('nothing of it waits on the page of who acts for the party', () => {
+test('none of these tasks appear on the page of the party’s representative', () => {
   const votes = tablesAfter(protocolStatus, recorded(upToCanvass));
   const polling = tablesAfter(pollingView, recorded([...upToCanvass, claimed as Event]));
   const waits = (...parties: readonly string[]) =>

@@ -205,7 +205,7 @@ async function mixed(
   return Promise.all(people);
 }
 
-test('whatever comes at the close, at the end of the contest and of the timelock, in whatever order: all of it comes about once, and what was acknowledged counts', async () => {
+test('commands racing the end of the vote, contest or timelock, in any order, each take effect once, and every acknowledged one counts', async () => {
   const outcomes = new Set<string>();
   await fc.assert(
     fc.asyncProperty(
@@ -258,7 +258,7 @@ test('whatever comes at the close, at the end of the contest and of the timelock
   expect([...outcomes]).toEqual(expect.arrayContaining(['annulled', 'enacted', 'veto-upheld']));
 });
 
-test('however long both are away, each time that people have after the close begins anew once at the most, and then it ends', async () => {
+test('however long both replicas are down, each period after the close restarts at most once, and then ends', async () => {
   const found = new Set<string>();
   await fc.assert(
     fc.asyncProperty(

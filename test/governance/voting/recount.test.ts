@@ -80,7 +80,7 @@ async function certify(pollsClosedAt: number, counts: Record<Choice, number>, ro
 
 const recounted = (under = {}) => recount.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, under });
 
-test('agrees with an honest certificate, whatever the ballots: of this proposal, up to its close, by who is on the roll', async () => {
+test('agrees with an honest certificate, counting only this proposal’s ballots, up to its close, from people on the roll', async () => {
   const deed = fc.tuple(
     fc.nat(5),
     fc.constantFrom('yes' as const, 'no' as const, 'abstain' as const, 'withdraw' as const),
@@ -99,7 +99,7 @@ test('agrees with an honest certificate, whatever the ballots: of this proposal,
   );
 });
 
-test('does not agree with a certificate that says otherwise of a ballot, the roll or the outcome', async () => {
+test('does not agree with a certificate that misstates a ballot, the roll or the outcome', async () => {
   for (const [counts, roll] of [
     [{ yes: 3, no: 0, abstain: 0 }, 4],
     [{ yes: 2, no: 1, abstain: 0 }, 5],
@@ -118,7 +118,7 @@ test('does not agree with a certificate that says otherwise of a ballot, the rol
   }
 });
 
-test('gives the same hash for the same ballots, and another for others', async () => {
+test('gives the same hash for the same ballots, and a different hash for different ones', async () => {
   const hashes: string[] = [];
   for (const last of ['no', 'no', 'yes'] as const) {
     const { pollsClosedAt, counts } = await voted(4, [
@@ -134,7 +134,7 @@ test('gives the same hash for the same ballots, and another for others', async (
   expect(hashes[2]).not.toBe(hashes[0]);
 });
 
-test('says what would have been under another rule, and refuses one that could not decide', async () => {
+test('gives the result under another rule, and refuses a rule that could not decide', async () => {
   const { pollsClosedAt, counts } = await voted(6, [
     [0, 'yes'],
     [1, 'yes'],
@@ -153,7 +153,7 @@ test('says what would have been under another rule, and refuses one that could n
   );
 });
 
-test('of a rebased proposal is of the vote that was certified last, and as of before it of none', async () => {
+test('of a rebased proposal covers the last certified vote, and finds none as of an earlier moment', async () => {
   const { pollsClosedAt, counts } = await voted(4, [
     [0, 'yes'],
     [1, 'yes'],

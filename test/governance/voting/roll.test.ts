@@ -36,7 +36,7 @@ function mth(leaves: readonly Buffer[]): Buffer {
 }
 
 describe('the Merkle root', () => {
-  test('is that of RFC 6962 for any number of leaves', () => {
+  test('follows RFC 6962 for any number of leaves', () => {
     fc.assert(
       fc.property(fc.array(fc.uint8Array({ minLength: 32, maxLength: 32 }), { maxLength: 70 }), (entries) => {
         const leaves = entries.map((entry) => Buffer.from(entry));
@@ -45,7 +45,7 @@ describe('the Merkle root', () => {
     );
   });
 
-  test('meets the known answers of Certificate Transparency', () => {
+  test('matches the test vectors of Certificate Transparency', () => {
     const inputs = [
       '',
       '00',
@@ -70,7 +70,7 @@ describe('a sealed roll', () => {
   const key = Buffer.alloc(32, 7);
   const persons = ['a', 'b', 'c'];
 
-  test('is the same in whatever order its persons are found', () => {
+  test('does not depend on the order in which its people are found', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(persons, { minLength: 3 }), (found) =>
         expect(sealOf(key, 'p', found)).toEqual(sealOf(key, 'p', persons)),
@@ -102,7 +102,7 @@ describe('an entry on the roll', () => {
   const persons = (count: number) =>
     Array.from({ length: count }, (_, n) => `person-${String((n * 7) % count).padStart(3, '0')}`);
 
-  test('leads to the sealed root, for everybody on it, however many they are', () => {
+  test('leads to the sealed root for everybody on the roll, whatever its size', () => {
     for (let count = 1; count <= 40; count += 1) {
       const all = [...new Set(persons(count))];
       const { root, size } = sealOf(key, 'p', all);
@@ -115,7 +115,7 @@ describe('an entry on the roll', () => {
     }
   });
 
-  test('is nobody’s who is not on it, and proves nothing for another person, place, size or salt', () => {
+  test('does not exist for somebody off the roll, and proves nothing for another person, index, size or salt', () => {
     const all = persons(13);
     for (const stranger of ['person-0055', 'a stranger', 'stranger'])
       expect(entryOf(key, treeOf(key, 'p', all), stranger)).toBeUndefined();
@@ -168,13 +168,13 @@ describe('a roll in the log', () => {
   });
   afterEach(() => log.shutdown());
 
-  test('is sealed as a small one is from the view: members by themselves and from a register, with what objections have changed', () => {
+  test('is sealed like a small roll from the view, with individual members, register members and changes from objections', () => {
     expect(rollSeal.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, key })).toEqual(
       sealOf(key, P, roll),
     );
   });
 
-  test('is read once, however many check their entries, and however far the log has got', async () => {
+  test('is read once, however many people check their entries and however far the log has grown', async () => {
     const inquire = inquireIn(log, catalogue);
     let read = 0;
     const entries = new RollEntries({

@@ -82,7 +82,7 @@ test('of two links with equal support the less opposed is stronger: M. Schulze, 
   });
 });
 
-test('a circle of three, all alike, leaves them as they are: none before another', () => {
+test('a cycle of three equal links leaves all three tied', () => {
   expect(
     named(
       schulze(
@@ -96,7 +96,7 @@ test('a circle of three, all alike, leaves them as they are: none before another
   ).toBe('A=B=C');
 });
 
-test('nobody voted: nothing is told apart', () => {
+test('with no votes, all options are tied', () => {
   expect(
     schulze([
       [0, 0],
@@ -136,7 +136,7 @@ function strongestByTrying(
   return best;
 }
 
-test.each(ways)('paths are the strongest that there are (%s)', (way) => {
+test.each(ways)('the strongest paths are found (%s)', (way) => {
   fc.assert(
     fc.property(matrix, (pairwise) => {
       const { paths, opposed } = schulze(pairwise, way);
@@ -150,7 +150,7 @@ test.each(ways)('paths are the strongest that there are (%s)', (way) => {
   );
 });
 
-test.each(ways)('to be above is transitive, and no later group is above an earlier one (%s)', (way) => {
+test.each(ways)('the ranking is transitive, and no later group beats an earlier one (%s)', (way) => {
   fc.assert(
     fc.property(matrix, (pairwise) => {
       const { strengths: paths, order } = schulze(pairwise, way);
@@ -177,7 +177,7 @@ test.each(ways)('the order of the options makes no difference (%s)', (way) => {
   );
 });
 
-test.each(ways)('who beats every other one in pairs comes first, alone (%s)', (way) => {
+test.each(ways)('an option that beats every other pairwise is the sole winner (%s)', (way) => {
   fc.assert(
     fc.property(matrix, (pairwise) => {
       const winner = pairwise.findIndex((row, i) =>

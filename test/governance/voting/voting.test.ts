@@ -71,7 +71,7 @@ describe('the vote', () => {
     given(voting, isFrozen, sealed(0), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(lapsed);
   });
 
-  test('that could not be opened before its close is held anew: nobody could have voted, and no outage ends a proposal', () => {
+  test('that could not be opened before its close is held again, so an outage never ends a proposal', () => {
     const returned: ProposalEvent = { type: 'ProposalReturned', data: { proposal: P, reason: 'NotOpenedInTime' } };
     given(voting, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: CLOSES }).then(returned);
     expect(folded(proposal, ...isFrozen, sealed(), returned)).toMatchObject({ status: 'deliberation', round: 1 });
@@ -100,7 +100,7 @@ describe('the vote', () => {
       { now },
     );
 
-  test('goes on once when its outcome turned at the last moment, whichever way: everybody else can answer', () => {
+  test('is extended once if its outcome flipped at the last moment, either way, so that others can respond', () => {
     close(polled, [2, 2], [3, 2]).then(extended);
     close(polled, [3, 2], [3, 3]).then(extended);
     close(polled, [1, 1], [2, 1]).then(extended);
@@ -112,7 +112,7 @@ describe('the vote', () => {
     given(voting, polled, none).when('CloseVoting', { proposal: P }).then(votingClosed(42));
   });
 
-  test('on whether a veto stands goes on like any other when it turned at the last moment', () => {
+  test('to override a veto is extended like any other if it flipped at the last moment', () => {
     const [vetoedAt, closesAt] = [after(CLOSES, { days: 1 }), after(CLOSES, { days: 8 })];
     const vetoed: readonly ProposalEvent[] = [
       { type: 'ProposalTimelocked', data: { proposal: P, reason: 'Certified', until: vetoedAt, vetoUntil: vetoedAt } },
@@ -141,7 +141,7 @@ describe('the vote', () => {
     close([...again, at(pollsClosed, { position: 52 })], [2, 2], [3, 2]).then(votingClosed(52));
   });
 
-  test('goes on for the whole of that time even when the service was away at the close', () => {
+  test('gets the full extension even if the service was down at the close', () => {
     const late = after(CLOSES, { days: 3 });
     close(polled, [2, 2], [3, 2], late).then({
       ...extended,
@@ -149,7 +149,7 @@ describe('the vote', () => {
     } as ProposalEvent);
   });
 
-  test('that goes on closes at its second close, and says in its certificate that it did', () => {
+  test('that was extended ends at its second close, and its certificate says so', () => {
     given(voting, polled, extended, none)
       .when('ClosePolls', { proposal: P }, { now: CLOSES })
       .thenRefused('NotYetDue', { due: EXTENDED_TO });
@@ -164,7 +164,7 @@ describe('the vote', () => {
     });
   });
 
-  test('is certified with its counts, its rule, its roll, and the positions that it rests on', () => {
+  test('is certified with its counts, rule, roll, and the log positions it is based on', () => {
     const tally = { yes: 5, no: 2, abstain: 1, stampedLater: [41] };
     given(voting, inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), { ...none, tally })
       .when('CertifyProposal', { proposal: P })
@@ -254,7 +254,7 @@ describe('enactment', () => {
     });
   });
 
-  test('for a time ends by itself, at its time, once', () => {
+  test('for a limited term ends automatically, on time, once', () => {
     const forATime = passedAs({ ...measure, until: EXTENDED_TO });
     const inForceForATime: CharterEvent = {
       ...enacted(P, 2),
@@ -280,7 +280,7 @@ describe('enactment', () => {
     });
   });
 
-  test('of a change of the rules never undoes another one that came first', () => {
+  test('of a rule change never undoes another one that came first', () => {
     const first: CharterEvent = {
       type: 'RulesChanged',
       data: { proposal: 'c', rules: { ...FOUNDING_RULES, token: { days: 1 } }, charterRevision: 2 },
@@ -304,7 +304,7 @@ describe('enactment', () => {
     });
   });
 
-  test('is judged anew when the proposal was rebased and has passed again', () => {
+  test('is checked again when the proposal was rebased and has passed again', () => {
     const again = folded(
       proposal,
       ...passed,
@@ -338,7 +338,7 @@ describe('enactment', () => {
     given(enactment, inForce, enacted('older', 2), { proposal: later }).when('EnactMeasure', enact).then(enacted(P, 3));
   });
 
-  test('is told to the proposal, also when a later text has replaced it meanwhile', () => {
+  test('is reported to the proposal, even if a later text has replaced it meanwhile', () => {
     const conclude = (...events: readonly CharterEvent[]) =>
       given(conclusion, passed, { found: foundIn(folded(charter, ...inForce, ...events), P, () => 'pending') }).when(
         'ConcludeEnactment',
@@ -351,7 +351,7 @@ describe('enactment', () => {
     conclude(rival).thenRefused('NotYetDue');
   });
 
-  test('of rivals lets exactly one win, in whatever order', () => {
+  test('of rival proposals lets exactly one win, in any order', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(['a', 'b', 'c', 'd'], { minLength: 1 }), (order) => {
         let past: CharterEvent[] = inForce;

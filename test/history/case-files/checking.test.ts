@@ -39,7 +39,7 @@ describe('a file from an earlier version still verifies', () => {
     expect(reportOn(sample(kind)).outcome.join(' ')).toContain(outcome);
   });
 
-  test('and its vote and refusal are still worked out again, not taken on trust', () => {
+  test('and its vote and refusal are still recomputed rather than trusted', () => {
     expect(reportOn(sample('vote')).checked).toContainEqual(expect.stringContaining('Counted again'));
     expect(reportOn(sample('refusal')).checked).toContainEqual(expect.stringContaining('do forbid it'));
   });
@@ -76,12 +76,12 @@ describe('a file is refused, with the reason', () => {
     expect(verdictOn(smuggled)).toBe('CaseFileCut');
   });
 
-  test('if the key is another one, or no key', () => {
+  test('if the key is the wrong one, or is not a key', () => {
     expect(verdictOn(file, keyText(signerOf(keyIn(SAMPLE_KEY).name, Buffer.alloc(32, 7))))).toBe('CaseFileOtherKey');
     expect(verdictOn(file, SAMPLE_KEY.slice(0, -1))).toBe('NotAPublicKey');
   });
 
-  test('if it is something else, or too large', () => {
+  test('if it is not a case file, or is too large', () => {
     expect(['', '<!doctype html><p>Minutes', '\0'.repeat(1000)].map((text) => verdictOn(text))).toEqual(
       Array(3).fill('NotACaseFile'),
     );
@@ -135,13 +135,13 @@ describe('a file that a dishonest service has signed', () => {
     expect(verdictOnForged(sample('vote'), { changes })).toBe('CaseFileNotInHistory');
   });
 
-  test('is refused if it names another holder than the lot’s history does', () => {
+  test('is refused if its holder does not match the lot’s history', () => {
     const changes = ({ stated }: Block) => ({ stated: { ...stated, holding: { ...stated.holding, custodian: 'me' } } });
     expect(verdictOnForged(sample('lot'), { changes })).toBe('CaseFileContradicts');
   });
 
   test.each([{ kind: 'planet' }, { entries: 7 }, { stated: { view: 'member', loads: null } }, { position: 1 }])(
-    'is refused, and crashes nothing, if it says %j',
+    'is refused without a crash if it says %j',
     (nonsense) => {
       expect(verdictOnForged(sample('vote'), { changes: () => nonsense })).toBe('NotACaseFile');
     },

@@ -128,7 +128,7 @@ test('the public gets a vote’s certificate without its ballots, and is told so
   expect(text).toContain('Only a member’s file has the ballots.');
 });
 
-test('an outside party gets its handover, and no conclusion from its part of the lot’s history', async () => {
+test('an outside party gets its handover, with no conclusion drawn from its partial view of the lot’s history', async () => {
   const received = outsiders().flatMap((person) => {
     const { parties } = viewerFor(person);
     const accepted = eventsOf('OfferAccepted').find(({ data }) => parties.includes(data['to'] as string));
@@ -196,7 +196,7 @@ test('a lot’s file reads the lot’s own streams, and never scans the log', ()
   expect(caseFileEntries.answer(wholeLog(streamsOnly, catalogue, Infinity), asked)?.findings.lot?.held).toBeDefined();
 });
 
-test('a file is a download, and one of the past shows nothing later', async () => {
+test('a file is a download, and a file as of a past moment shows nothing later', async () => {
   const [{ position, data }] = eventsOf('CustodyOffered') as [ReturnType<typeof eventsOf>[number]];
   const response = await fetch(`${here.url}/case-files/handover/${data['transfer']}?asOf=${position}`, {
     headers: { accept: 'text/html', cookie: member.cookie },

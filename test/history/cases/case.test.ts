@@ -39,13 +39,13 @@ describe('opening a case', () => {
     opens({ rule: { arbiters: 0, ruling: { hours: 1 } } }).then(opened);
   });
 
-  test('takes a subject, a party to it, and no other open case', () => {
+  test('requires a subject, a party to it, and no other open case', () => {
     opens({ matter: undefined }).thenRefused('NoSuchSubject');
     opens({ side: undefined }).thenRefused('MayNotOpenCase');
     opens({ earlier: { case: 'other' } }).thenRefused('CaseOpenAlready', { case: 'other' });
   });
 
-  test('is no way to appeal, but what happens to a lot after a ruling is a new matter', () => {
+  test('cannot be used to appeal, but later events on the lot can start a new case', () => {
     const earlier = { case: 'other', ruledAt: 50 };
     const lotChanged = (changedAt: number) => opens({ earlier, matter: { ...matter, about: 'lot', changedAt } });
     opens({ earlier }).thenRefused('CaseRuledAlready', { case: 'other' });
@@ -86,7 +86,7 @@ describe('the draw', () => {
   const draws = (arbiter: string[], steward: string[], barred: string[]) =>
     given(drawing, opened, { holders: { arbiter, steward }, barred, seed: 'seed' }).when('DrawCaseJudges', on);
 
-  test('takes arbiters, or stewards if every arbiter is barred', () => {
+  test('picks arbiters, or stewards if every arbiter is barred', () => {
     draws(['ada'], ['zara'], []).then(drawn(['ada'], 'arbiter'));
     draws(['ada', 'rana'], ['zara'], ['ada']).then(drawn(['zara']));
   });
@@ -122,7 +122,7 @@ describe('the ruling', () => {
     );
   };
 
-  test('takes a majority of the judges, and only a judge’s latest opinion counts', () => {
+  test('needs a majority of the judges, and only a judge’s latest opinion counts', () => {
     finds('iva', 'upheld').then(opinion('iva', 'upheld'));
     finds('iva', 'upheld', [opinion('iva', 'upheld')]).then(opinion('iva', 'upheld'));
     finds('iva', 'rejected', [opinion('iva', 'upheld'), opinion('oren', 'rejected')]).then(opinion('iva', 'rejected'), {
@@ -137,7 +137,7 @@ describe('the ruling', () => {
     finds('iva', 'upheld', [answer], 'steward', NOON).then(opinion('iva', 'upheld'));
   });
 
-  test('is for those who were drawn and still hold their office', () => {
+  test('can only be given by judges who were drawn and still hold office', () => {
     finds('kim', 'upheld').thenRefused('NotAJudgeOfTheCase');
     finds('iva', 'upheld', [], 'keeper').thenRefused('NotAJudgeOfTheCase');
   });

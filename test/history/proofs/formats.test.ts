@@ -71,7 +71,7 @@ test('a key may be copied with line breaks, but not with a typing mistake', () =
 });
 
 describe('the stored samples', () => {
-  test('are what the same rows still give', () => {
+  test('are still reproduced from the same rows', () => {
     expect(new SmallLog(13).excerpt([6, 7, 11])).toEqual(excerpt);
     expect(openExcerpt(excerpt, key).proofOf(6)).toBe(sample('entry-6.tlog-proof'));
   });
@@ -103,7 +103,7 @@ describe('the stored samples', () => {
 describe('an excerpt', () => {
   const log = new SmallLog(70);
 
-  test('proves any choice of entries, each of them alone, and the root that the log had at each', () => {
+  test('proves any selection of entries, each entry alone, and the log’s root at each', () => {
     const positions = log.rows.map(({ position }) => position);
     fc.assert(
       fc.property(fc.subarray(positions, { maxLength: 8 }), (shown) => {

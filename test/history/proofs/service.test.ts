@@ -62,7 +62,7 @@ describe('in a community', () => {
     delegation = await delegates();
   });
 
-  test('anybody gets the checkpoint of now or of any earlier moment', async () => {
+  test('anybody can get the current checkpoint or any earlier one', async () => {
     expect(key).toMatch(`biolithic/${town.community}+`);
     expect(openCheckpoint(await textOf('/record/checkpoint'), keyIn(key)).size).toBeGreaterThanOrEqual(delegation);
     expect(openCheckpoint(await textOf('/record/checkpoint?asOf=3'), keyIn(key)).size).toBe(3);

@@ -120,7 +120,7 @@ describe('the tree of blocks', () => {
     expect(log.rowsRead).toBe(13);
   });
 
-  test('knows that its cache is not of a rewritten or a restored log', () => {
+  test('detects that its cache does not match a rewritten or restored log', () => {
     const tree = cached(log);
     expect([log, new SmallLog(log.rows.length, 3), new SmallLog(BLOCK)].map((one) => tree.isOf(one))).toEqual([
       true,

@@ -27,7 +27,7 @@ test.each([
   expect(await witness(log, signer, kept)).toMatchObject({ verdict, checkpoint: await log.checkpoint() });
 });
 
-test('a witness refuses a checkpoint of another key, even on its first visit', async () => {
+test('a witness refuses a checkpoint signed with another key, even on its first visit', async () => {
   await expect(witness(serving(new SmallLog(5)), stranger, undefined)).rejects.toMatchObject({ flaw: 'other-key' });
 });
 

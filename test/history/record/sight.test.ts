@@ -118,7 +118,7 @@ async function checkPages(index: Index, viewer: Viewer, asked: RecordAsked): Pro
   expect(positionAfter(index.at(asked.upTo), viewer, about, after)).toBe(next?.position);
 }
 
-test('entries, counts, cursors and steps follow from what the reader may see, and from nothing else', async () => {
+test('entries, counts, cursors and steps depend only on what the reader may see', async () => {
   const readings = fc.array(fc.tuple(viewers, questions), { minLength: 15, maxLength: 15 });
   const property = fc.asyncProperty(
     fc.array(happening, { minLength: 1, maxLength: 60, size: 'max' }),

@@ -104,7 +104,7 @@ describe('an alarm', () => {
     ).toEqual(['Alarm: Break-in – Shed', 'Alarm: Somebody is hurt – Shed']);
   });
 
-  test('names whom it could not reach, to members only', async () => {
+  test('lists the people it could not reach, for members only', async () => {
     const incident = await alarmAt('Cellar', [yard.kim, yard.lee]);
     expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: yard.lee.id, cause: 'NoDevice' }]);
     const [mara, rana] = [await browserOf(yard.service, yard.mara.id), await browserOf(yard.service, yard.rana.id)];
@@ -115,7 +115,7 @@ describe('an alarm', () => {
 });
 
 describe('a receiver', () => {
-  test('that is slow delays neither the others, nor their count, nor the next alarm', async () => {
+  test('that is slow does not delay the other receivers, the delivery count or the next alarm', async () => {
     const { promise: late, resolve: answer } = Promise.withResolvers<number>();
     receivers.manners.set('chat', late).set('kim', late);
     const first = await alarmAt('Kiln');
@@ -130,7 +130,7 @@ describe('a receiver', () => {
     expect([kims.shown().length, chat.ids().length]).toEqual([2, 2]);
   });
 
-  test('that fails or disappears is listed, and it alone is tried again, under the same id', async () => {
+  test('that fails or disappears is listed, and is the only one retried, under the same id', async () => {
     receivers.manners.set('siren', 'vanishes').set('kim', 503);
     const incident = await alarmAt('Boiler');
     expect(await missed(incident)).toEqual(
@@ -146,7 +146,7 @@ describe('a receiver', () => {
     expect(siren.ids()).toEqual([...chat.ids(), ...chat.ids()]);
   });
 
-  test('that stays dead is given up on when the alarm is stale', async () => {
+  test('that stays down is no longer retried once the alarm is stale', async () => {
     receivers.manners.set('siren', 500);
     const incident = await alarmAt('Tank');
     await passes({ minutes: 15 });
@@ -157,7 +157,7 @@ describe('a receiver', () => {
     expect(await missed(incident)).toMatchObject([{ webhook: 2, cause: 'Unavailable', status: 500 }]);
   });
 
-  test('is not tried again after a false alarm, and neither is the call for help with it', async () => {
+  test('is not retried after a false alarm, either for the alarm or for its call for help', async () => {
     receivers.manners.set('siren', 500).set('mara', 503);
     const incident = await alarmAt('Loft');
     await callForIce(incident);
@@ -195,7 +195,7 @@ test('a call for help reaches every member but the caller, and the chat but not 
   expect(chat.verified()).toMatchObject([{ type: 'call_for_help.opened', data: { title: 'Bring ice', urgent: true } }]);
 });
 
-test('a closing vote reaches those who have not voted, and the list does not say who they are', async () => {
+test('a closing vote alerts people who have not voted, and the delivery list does not name them', async () => {
   const proposal = await yard.commons.town.proposal('lamps', []);
   await passes({ days: 3 });
   await yard.does(yard.zara, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
@@ -246,7 +246,7 @@ describe('on My page', () => {
     expect(sent.text).toContain('Your browser’s details for alerts');
   });
 
-  test('nobody is shown a subscription, and the log holds none in the clear', async () => {
+  test('subscriptions are never shown, and are encrypted in the log', async () => {
     const page = await (await browserOf(yard.service, yard.kim.id)).open('/my-page');
     const log = yard.service.service.stores.log.readAll(0).filter(({ type }) => type.startsWith('alerts.push-'));
     expect(log).not.toEqual([]);

@@ -51,12 +51,12 @@ async function failsThenDown(kind: string, down: Parameters<Replicas['areDown']>
   await finished(incident);
 }
 
-test('a ring that failed is made up for once after a restart', async () => {
+test('a failed alert is retried once after a restart', async () => {
   await failsThenDown('break-in', { minutes: 1 });
   expect([siren.verified().length, new Set(siren.ids()).size]).toEqual([2, 1]);
 });
 
-test('but not after an outage of hours', async () => {
+test('a failed alert is not retried after an outage of several hours', async () => {
   await failsThenDown('other', { hours: 3 });
   expect(siren.ids()).toHaveLength(1);
 });

@@ -84,7 +84,7 @@ describe('an endpoint', () => {
   }
 
   test.each(['127.0.0.1', '0.0.0.0', '10.1.2.3', '172.16.0.1', '192.168.1.1', '169.254.1.1', '100.64.0.1'])(
-    'is refused when connecting if its name leads to %s',
+    'is refused on connection if its name resolves to %s',
     async (address) => expect(await sentTo(address)).toEqual({ cause: 'NotPublic', allowed: undefined }),
   );
 
@@ -94,12 +94,12 @@ describe('an endpoint', () => {
       expect(await sentTo('93.184.215.14', address)).toEqual({ cause: 'NotPublic', allowed: undefined }),
   );
 
-  test('is connected to at the very address that was checked', async () => {
+  test('is contacted at the exact address that was checked', async () => {
     expect((await sentTo('93.184.215.14')).allowed).toEqual([{ address: '93.184.215.14', family: 4 }]);
   });
 });
 
-test('a receiver that never answers is given up on', async () => {
+test('a request to a receiver that never answers times out', async () => {
   const receivers = await openReceivers();
   receivers.manners.set('mute', new Promise(() => {}));
   const posting = { url: `http://127.0.0.1:${receivers.port}/mute`, headers: {}, body: Buffer.from('{}') };
@@ -127,7 +127,7 @@ describe('the operator’s webhooks', () => {
     [`https://chat.example/hidden#secret=${secret}&only=alarms`, 'takes only= with some of alarm,'],
     [`https://chat.example/hidden#secret=${secret}&for=alarm`, 'takes only secret= and only='],
     [`https://chat.example/hidden#secret=${secret} `.repeat(2), 'the same URL twice'],
-  ])('stop the start with a reason that quotes nothing: %s', (text, reason) => {
+  ])('stop the service from starting if invalid, without quoting the setting: %s', (text, reason) => {
     expect(() => read(text)).toThrow(reason);
     expect(() => read(text)).not.toThrow(/hidden|ab\+/);
   });
@@ -147,7 +147,7 @@ describe('subscribing', () => {
   const browsers = folded(signIns, signedIn);
   const nine = Array.from({ length: 9 }, (_, n) => on(`s${n}`));
 
-  test('stops at ten devices', () => {
+  test('is limited to ten devices', () => {
     given(subscribing, nine, on('s9'), { browsers }).when('SwitchPushOn', sealed).thenRefused('TooManyAlertDevices');
   });
 
@@ -157,7 +157,7 @@ describe('subscribing', () => {
       .then({ type: 'PushSwitchedOff', data: { person: 'someone', subscription: 'old' } }, on('new', 'phone'));
   });
 
-  test('does not count browsers that were signed out, and takes none for them', () => {
+  test('ignores signed-out browsers in the limit, and is refused for them', () => {
     const past = given(subscribing, nine, on('old', 'lost'), { browsers });
     past.when('SwitchPushOn', sealed, { newId: () => 'new' }).then(on('new'));
     past.when('SwitchPushOn', { ...sealed, signIn: 'lost' }).thenRefused('NotSignedIn');
@@ -168,12 +168,12 @@ describe('subscribing', () => {
   });
 });
 
-test('an upgrade owes no alert for a vote that is over', () => {
+test('an upgrade sends no alert for a vote that is over', () => {
   given(alerting, opened).thenOwed(`vote-closes.${P}`);
   given(alerting, opened, pollsClosed).thenOwed();
 });
 
-test('members see how far an alarm got, and nobody else’s subscriptions or reminders', () => {
+test('members see an alarm’s delivery status, but not other people’s subscriptions or reminders', () => {
   const member = (person: string): Viewer => ({ person, linked: true, member: true, roles: ['steward'], parties: [] });
   const readers = [PUBLIC, member('other'), member('someone')];
   const events: Event[] = [

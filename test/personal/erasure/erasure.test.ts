@@ -33,8 +33,8 @@ function outcome(
   return decision.accepted ? decision.events.map(({ type }) => type).join(', ') : decision.rejection.name;
 }
 
-describe('asking', () => {
-  test('a member who asks leaves at the same moment, unless they cannot be spared', () => {
+describe('requesting erasure', () => {
+  test('a member who asks leaves at the same moment, unless they are indispensable', () => {
     expect(outcome([admitted], MARA, 'RequestErasure')).toBe('MemberLeft, ErasureRequested');
     expect(outcome([admitted], MARA, 'RequestErasure', { indispensable: ['steward'] })).toBe('RoleMinimum');
   });
@@ -71,7 +71,7 @@ describe('carrying it out', () => {
     expect(outcome([...asked, erased], ZARA, 'ErasePerson')).toBe('AlreadyErased');
   });
 
-  test('the operator needs no request, but cannot take the last steward', () => {
+  test('the operator needs no request, but cannot erase the last steward', () => {
     expect(outcome([admitted], OPERATOR, 'OrderErasure')).toBe('MemberLeft, PersonErased');
     expect(outcome([admitted], OPERATOR, 'OrderErasure', { indispensable: ['steward'] })).toBe('RoleMinimum');
   });

@@ -63,8 +63,8 @@ const firstOf = (type: string): number => {
   return found.position;
 };
 
-describe('who I am', () => {
-  test('is the name that I gave, my standing, my roles, and the parties that I act for', async () => {
+describe('my profile', () => {
+  test('shows my name, standing and roles, and the parties that I act for', async () => {
     expect(await page('mira')).toMatchObject({
       person: person('mira'),
       name: PERSONAL.mira,
@@ -94,7 +94,7 @@ describe('who I am', () => {
     expect(await page('formerly')).toMatchObject({ name: PERSONAL.formerly, status: 'none', parties: [] });
   });
 
-  test('is asked for by a person of this community only', async () => {
+  test('is available only to people of this community', async () => {
     for (const path of ['/my-page', '/my-page/acts']) {
       expect(await call(here.url, 'GET', path)).toMatchObject({ status: 401, body: { name: 'TokenRequired' } });
       expect(await call(here.url, 'GET', path, { token: await here.operatorToken() })).toMatchObject({
@@ -107,7 +107,7 @@ describe('who I am', () => {
     ).toBe(400);
   });
 
-  test('was something else before I was linked, applied and was admitted', async () => {
+  test('shows my earlier states from before I was linked, applied and was admitted', async () => {
     const [linked, applied, admitted] = [
       'community.person-linked.v1',
       'community.membership-applied.v1',
@@ -128,8 +128,8 @@ describe('who I am', () => {
   });
 });
 
-describe('what waits for me', () => {
-  test('is the charter while the community forms, for founders who have not accepted it', async () => {
+describe('my tasks', () => {
+  test('include the charter while the community is forming, for founders who have not accepted it', async () => {
     const accepted = here.service.stores.log
       .readAll(0)
       .filter(({ type }) => type === 'community.charter-accepted.v1')
@@ -148,7 +148,7 @@ describe('what waits for me', () => {
     expect(await charterFor(firstOf('community.person-linked.v1') - 1)).toEqual([]);
   });
 
-  test('is a vote, for who is on its roll, until the ballot is cast or the polls close', async () => {
+  test('include a vote if I am on its roll, until I vote or the polls close', async () => {
     const proposal = await history.frozen('nothing-leaves');
     const opened = head();
     const members = ['anke', 'arno', 'chio', 'goro', 'iva', 'kaito', 'mira', 'oren', 'zara'];
@@ -170,7 +170,7 @@ describe('what waits for me', () => {
     expect((await waiting('goro', opened)).ballots).toMatchObject([{ proposal }]);
   });
 
-  test('is who is to be struck off, for stewards other than the one who says so, until it is confirmed or stopped', async () => {
+  test('include a proposed striking-off, for stewards other than its proposer, until it is confirmed or stopped', async () => {
     const strikingFor = () => forWhom(({ strikings }) => strikings.includes(person('mira')));
     const striking = `/members/${person('mira')}/striking`;
     await history.does('zara', 'POST', striking, { because: 'moved-away' });
@@ -183,7 +183,7 @@ describe('what waits for me', () => {
     expect(await strikingFor()).toEqual([]);
   });
 
-  test('is an offer to me, or to a party that I may move material for, while it is open', async () => {
+  test('include an open offer to me, or to a party that I may move material for', async () => {
     await represent('asker', 'carts', 'requests');
     const offersFor = () => forWhom(({ offers }) => offers.length > 0);
     const offers: Record<string, { readonly lot: string; readonly transfer: string }> = {};
@@ -216,7 +216,7 @@ describe('what waits for me', () => {
     expect(await offersFor()).toEqual([]);
   });
 
-  test('is a request for a lot that I hold, or that a party holds which I may move material for, until it is answered', async () => {
+  test('include an unanswered request for a lot held by me, or by a party that I may move material for', async () => {
     const held: Record<string, string> = {
       mira: await history.lot(person('mira'), person('mira'), 'flakes', 'mira'),
       wilma: await history.lot(party('works'), party('works')),
@@ -251,7 +251,7 @@ describe('what waits for me', () => {
     expect(await requestsFor(asked)).toEqual(['kaito', 'mira', 'wilma']);
   });
 
-  test('is a report of sabotage that I could corroborate, as a member', async () => {
+  test('include a sabotage report that I could corroborate as a member', async () => {
     const sabotage = await history.makes('chio', '/sabotage', {
       facility: party('works'),
       statement: PERSONAL.reported,
@@ -270,7 +270,7 @@ describe('what waits for me', () => {
     expect(await corroborationFor()).toEqual([]);
   });
 
-  test('is, for stewards, who has applied, and what others have submitted', async () => {
+  test('include applicants and other people’s submitted proposals, for stewards', async () => {
     const applied = here.service.stores.log
       .readAll(0)
       .findLast(({ type }) => type === 'community.membership-applied.v1');
@@ -326,7 +326,7 @@ describe('acts', () => {
       .map(({ position }) => position)
       .toReversed();
 
-  test('are everything that I did and that was done in my name, and nothing of anybody else, page by page', async () => {
+  test('list everything done by me or in my name, and nothing by anybody else, page by page', async () => {
     for (const name of Object.keys(history.people)) {
       const found = await acts(name);
       expect([name, found.map(({ position }) => position)]).toEqual([name, told(name)]);
@@ -337,7 +337,7 @@ describe('acts', () => {
     }
   });
 
-  test('include the token that the operator minted for me, which nobody else’s do', async () => {
+  test('include a token that the operator minted for me, which appears in nobody else’s acts', async () => {
     const minted = async (name: string) =>
       (await acts(name)).filter(({ by }) => by === 'operator').map(({ what }) => what);
     expect(await minted('mira')).toEqual(['TokenMinted']);
@@ -347,7 +347,7 @@ describe('acts', () => {
     );
   });
 
-  test('say on whose behalf; what one representative does is no act of another', async () => {
+  test('say on whose behalf I acted, and exclude the acts of other representatives', async () => {
     await represent('colleague', 'meridian', 'requests');
     const before = await acts('colleague');
     const lot = await history.lot(party('community'), party('community'));
@@ -371,7 +371,7 @@ describe('acts', () => {
     expect((await acts('aurel')).filter(({ onBehalfOf }) => onBehalfOf !== null)).toEqual([]);
   });
 
-  test('include what was refused and is on record, and not what left no record', async () => {
+  test('include recorded refusals, but not refusals that left no record', async () => {
     const proposal = await history.frozen('silk-stays', {});
     for (const voter of ['zara', 'oren', 'iva', 'goro'])
       await history.does(voter, 'PUT', `/proposals/${proposal}/ballot`, { choice: 'yes' });
@@ -393,7 +393,7 @@ describe('acts', () => {
     expect((await acts('kaito'))[0]).toMatchObject({ what: 'OfferDenied', by: person('kaito') });
   });
 
-  test('are those of the past as of any past moment', async () => {
+  test('can be read as of any past moment', async () => {
     const end = head();
     for (const asOf of [1, 20, Math.trunc(end / 2), end - 1]) {
       for (const name of ['zara', 'mira', 'merle'])
@@ -402,7 +402,7 @@ describe('acts', () => {
   });
 });
 
-test('every page is as of a past moment what it was at that moment', async () => {
+test('every page read as of a past moment shows what it showed then', async () => {
   const names = Object.keys(history.people).filter((name) => name !== 'apollo');
   const moments: { readonly position: number; readonly pages: readonly MyPage[] }[] = [];
   const mark = async (): Promise<void> => {

@@ -15,7 +15,7 @@ const log = {
 };
 const statement = statementOf(log as never, 'mossgate', 7, 'zara') as Statement;
 
-test('states where the entry is, and nothing of what it says', () => {
+test('a receipt states the entry’s position, but not its content', () => {
   expect(statement).toEqual({
     format: 'biolithic-receipt-1',
     community: 'mossgate',
@@ -25,12 +25,12 @@ test('states where the entry is, and nothing of what it says', () => {
   });
 });
 
-test('is for whoever made the entry', () => {
+test('a receipt is given only to the person who made the entry', () => {
   expect(statementOf(log as never, 'mossgate', 7, 'oren')).toBeUndefined();
   expect(statementOf(log as never, 'mossgate', 8, 'zara')).toBeUndefined();
 });
 
-test('is the same each time, and no other statement fits its signature', () => {
+test('a receipt is the same each time, and no other statement fits its signature', () => {
   const receipt = signed(statement, SEED);
   expect(signed(statement, SEED)).toEqual(receipt);
   expect(isSigned(receipt)).toBe(true);
@@ -38,7 +38,7 @@ test('is the same each time, and no other statement fits its signature', () => {
   expect(isSigned({ ...receipt, key: signed(statement, new Uint8Array(32)).key })).toBe(false);
 });
 
-test('of the documented format stays valid, also for who knows only the document', () => {
+test('a receipt in the documented format stays valid, and can be checked from the documentation alone', () => {
   const [, shown = '{}'] =
     /```json\n(\{\s+"statement"[^`]+)```/.exec(
       readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8'),
@@ -53,7 +53,7 @@ test('of the documented format stays valid, also for who knows only the document
   expect(verify(null, Buffer.from(canonical), key, Buffer.from(receipt.signature, 'base64url'))).toBe(true);
 });
 
-describe('whoever checks one learns', () => {
+describe('checking a receipt shows', () => {
   const community = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
   const hash = 'ab'.repeat(32);
   const receipt = signed({ ...statement, community, hash }, SEED);
@@ -64,7 +64,7 @@ describe('whoever checks one learns', () => {
       signerOf(originOf(here), seed),
     );
 
-  test('that it is ours, and that the log is as it was', () => {
+  test('that it is ours, and that the log is unchanged', () => {
     expect(receiptIn(JSON.stringify(receipt, undefined, 2))).toEqual(receipt);
     expect(checks(receipt)).toMatchObject({ signature: 'ours', isFromHere: true, isInLog: true });
   });
@@ -98,7 +98,7 @@ describe('whoever checks one learns', () => {
     '{"statement":null}',
     JSON.stringify({ ...receipt, key: '' }),
     JSON.stringify({ ...receipt, statement: { ...receipt.statement, position: '7' } }),
-  ])('that this is none: %s', (text) => {
+  ])('that the input is not a receipt: %s', (text) => {
     expect(receiptIn(text)).toBeUndefined();
   });
 });

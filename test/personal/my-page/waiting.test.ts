@@ -96,7 +96,7 @@ function charterFor(...events: readonly Event[]): string[] {
   return [ZARA, OREN, IVA].filter((person) => waiting({ person, roles: [] }).charter !== null);
 }
 
-test('the charter waits for founders who can accept it: not before they are linked, and not once they have', () => {
+test('the charter is a task for founders from when they are linked until they accept it', () => {
   const forming = [founded, linked(ZARA)];
   expect(charterFor(...forming)).toEqual([ZARA]);
   expect(charterFor(...forming, taken(OREN, 'second'))).toEqual([ZARA]);
@@ -107,7 +107,7 @@ test('the charter waits for founders who can accept it: not before they are link
   ).toEqual([]);
 });
 
-test('the charter waits no more for a founder whose seat was offered anew, but for who takes it', () => {
+test('when a founder’s seat is offered again, the charter becomes a task for the new founder instead', () => {
   const given = [
     founded,
     linked(ZARA),
@@ -120,7 +120,7 @@ test('the charter waits no more for a founder whose seat was offered anew, but f
   expect(charterFor(...given, taken(IVA, 'anew'), linked(IVA, 'anew'))).toEqual([IVA]);
 });
 
-test('a steward is told of the newest proposals first, however many were left lying before', () => {
+test('a steward sees the newest proposals first, however many older ones are waiting', () => {
   const proposals = Array.from({ length: 202 }, (_, n) => `proposal ${n + 1}`);
   const events = proposals.flatMap((proposal, n): ProposalEvent[] => [
     {
@@ -146,7 +146,7 @@ test('a steward is told of the newest proposals first, however many were left ly
   ]);
 });
 
-test('nobody hides from stewards what others wait for, however much one proposes', () => {
+test('one person’s many proposals cannot hide other people’s from the stewards', () => {
   const submits = (proposer: string, ...proposals: readonly string[]) =>
     proposals.flatMap((proposal): ProposalEvent[] => [
       {
@@ -181,7 +181,7 @@ test('nobody hides from stewards what others wait for, however much one proposes
   expect(settled.slice(0, 6)).toEqual(['newest', 'flood 104', 'flood 103', 'old', 'older', 'flood 102']);
 });
 
-test('what has lapsed, or waits for others, hides nothing that waits for a steward', () => {
+test('lapsed proposals, and those waiting for others, do not hide a steward’s tasks', () => {
   const mine = Array.from({ length: 100 }, (_, n) => `mine ${n}`);
   const later = after(NOON, { days: 7 });
   const strikes = (person: string, by: string): MembershipEvent => ({
@@ -206,7 +206,7 @@ test('what has lapsed, or waits for others, hides nothing that waits for a stewa
   expect([strikings, relinkings, suspensions.map(({ person }) => person)]).toEqual([[IVA], [IVA], [IVA]]);
 });
 
-test('who has applied lately is not hidden by who was left waiting', () => {
+test('recent applicants are not hidden by older ones who are still waiting', () => {
   const applied = Array.from({ length: 101 }, (_, n): MembershipEvent => ({
     type: 'MembershipApplied',
     data: { person: `applicant ${n}` },

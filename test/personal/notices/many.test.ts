@@ -60,7 +60,7 @@ async function settle({ service: { stores } }: ServiceHere): Promise<void> {
   );
 }
 
-test('by one obligation, a few letters at a time', async () => {
+test('a large roll is notified by one obligation, a few letters at a time', async () => {
   let service = await open();
   town = await Town.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
   await settle(service);
@@ -79,7 +79,7 @@ test('by one obligation, a few letters at a time', async () => {
   await service.close();
 });
 
-test('and after a kill in the middle of it nobody is left out, and few get the same letter again', async () => {
+test('after a kill in the middle of sending, nobody is left out, and few get a duplicate', async () => {
   const before = server.taken.length;
   const killed = await spawnTestService(options());
   await town.at(killed.url).proposal('lamps-on', []);

@@ -47,7 +47,7 @@ describe('given a mail server', () => {
   });
   afterAll(() => commons.close());
 
-  test('when a mailbox asks to come again, then the letter comes again, and is there once', async () => {
+  test('when a mailbox asks for a retry, then the letter is sent again, and arrives once', async () => {
     server.answers.set(address, '450 4.2.0 greylisted');
     await votes('first');
     expect(got(address)).toEqual(['confirmation']);
@@ -60,7 +60,7 @@ describe('given a mail server', () => {
     expect(got(address)).toEqual(['confirmation', 'vote-opens', 'vote-closes', 'result']);
   });
 
-  test('when the server is away while a vote opens, then she is told once it is back; when it is too late for that, only that the vote closes soon', async () => {
+  test('when the server is down as a vote opens, then she is notified once it is back, or gets only the closing reminder if that is too late', async () => {
     const before = got(address).length;
     server.busy = true;
     await votes('second');
@@ -79,7 +79,7 @@ describe('given a mail server', () => {
     await commons.place.passes({ days: 1 });
   });
 
-  test('when the mailbox is gone, then that is on record with its cause, on her page and for stewards, and nothing more is sent there', async () => {
+  test('when the mailbox is gone, then the cause is recorded and shown to her and to stewards, and nothing more is sent there', async () => {
     const before = got(address).length;
     server.answers.set(address, '550 5.1.1 no mailbox mara@quay.example');
     await votes('fourth');
@@ -97,7 +97,7 @@ describe('given a mail server', () => {
     expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
   });
 
-  test('when the server takes no letters for a day by a rule of its own, then her address is in use as before', async () => {
+  test('when the server refuses letters for a day under its own policy, then her address stays in use', async () => {
     server.answers.set(address, '554 5.7.1 denied by policy');
     await votes('strict');
     await commons.place.passes({ days: 1 });
@@ -107,7 +107,7 @@ describe('given a mail server', () => {
     expect(got(address).slice(-2)).toEqual(['vote-closes', 'result']);
   });
 
-  test('when a session is called, and called off again, then she is told of both, and so are calendars', async () => {
+  test('when a session is called and then called off, then she is told of both, and calendars are updated', async () => {
     const before = got(address).length;
     const called = await commons.zara.posts('/sessions', {
       title: 'Spring',
@@ -124,7 +124,7 @@ describe('given a mail server', () => {
       expect(await calendar(`${path}/calendar`)).toContain('STATUS:CANCELLED');
   });
 
-  test('when a letter comes back days later, then the operator reports it by its id, once, and she sees it', async () => {
+  test('when a letter bounces days later, then the operator reports it by its id, once, and she sees it', async () => {
     const letter =
       /^Message-ID: (.*)$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
     const operator = await commons.place.operator();
@@ -147,7 +147,7 @@ describe('given a mail server', () => {
     await enters();
   });
 
-  test('when she follows the link in a letter, then a button ends them all, and a link alone does not', async () => {
+  test('when she follows the unsubscribe link, then a button stops all letters, but opening the link alone does not', async () => {
     await votes('fifth');
     const link =
       /^List-Unsubscribe:\s*<(.*)>$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
@@ -182,7 +182,7 @@ describe('given a mail server', () => {
   });
 });
 
-test('a service that starts again tells nobody twice', async () => {
+test('a restarted service notifies nobody twice', async () => {
   const data = temporaryDirectory();
   const open = () => startTestService({ data: data.path, argv: mailTo(server) });
   let service = await open();

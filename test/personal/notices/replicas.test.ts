@@ -39,7 +39,7 @@ afterAll(async () => {
   directory.remove();
 });
 
-test('by whichever of them', async () => {
+test('each notice is sent once, by whichever replica', async () => {
   const [one, two] = replicas as [ServiceHere, ServiceHere];
   const town = await Town.found(one, { reading: { seconds: 0 }, voting: { days: 1 } });
   const lettersTo = (to: string) => mail.taken.filter((letter) => letter.to === to).map(({ message }) => message);

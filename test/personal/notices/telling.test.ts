@@ -73,7 +73,7 @@ describe('an address', () => {
   const confirm = (past: readonly ContactEvent[], code: string, now = NOON) =>
     given(contacting, past, context).when('ConfirmContact', { code }, { actor: NOOR, now });
 
-  test('is confirmed with its own code, in time, whatever the case', () => {
+  test('is confirmed with its own code, in time, in upper or lower case', () => {
     enter([]).then(entered());
     confirm([entered()], contactCode(KEY, CONTACT).toUpperCase()).then(confirmed);
     confirm([entered()], contactCode(KEY, P)).thenRefused('WrongCode');
@@ -82,7 +82,7 @@ describe('an address', () => {
     confirm([entered(), confirmed], contactCode(KEY, CONTACT)).thenRefused('NothingToConfirm');
   });
 
-  test('is one of five a day at the most', () => {
+  test('can be entered at most five times a day', () => {
     const five = Array.from({ length: 5 }, () => entered());
     enter(five).thenRefused('TooManyAddresses', { again: after(NOON, { days: 1 }) });
     enter(five, after(NOON, { days: 1 })).then({
@@ -91,7 +91,7 @@ describe('an address', () => {
     } as ContactEvent);
   });
 
-  test('is given up once a letter came back, if it is still in use', () => {
+  test('is dropped once a letter bounces, if it is still in use', () => {
     const letter = {
       notice: 'n',
       kind: 'token',
@@ -113,10 +113,10 @@ describe('an address', () => {
   });
 });
 
-describe('what is owed', () => {
+describe('scheduled notices', () => {
   const owed = (...events: readonly Event[]) => given(telling, events as never);
 
-  test('of a vote is its opening and its end, until the polls close', () => {
+  test('for a vote cover its opening and its end, until the polls close', () => {
     owed(opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
     owed(opened, pollsClosed).thenOwed();
     const extended = {
@@ -128,7 +128,7 @@ describe('what is owed', () => {
     owed(frozen(), opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
   });
 
-  test('of a certificate is the result, until the vote is annulled', () => {
+  test('for a certificate cover the result, until the vote is annulled', () => {
     owed(opened, pollsClosed, certified(3, 4, 'NotApproved')).thenOwed(`result.${P}`);
     owed(certified(3, 4, 'NotApproved'), {
       type: 'ProposalAnnulled',
@@ -136,7 +136,7 @@ describe('what is owed', () => {
     }).thenOwed();
   });
 
-  test('of an end that is far away falls due some time before it, and of a short time in its last quarter', () => {
+  test('for a distant deadline are due some time before it, and for a short period in its last quarter', () => {
     const offer = (expiresAt: string) => ({
       type: 'CustodyOffered',
       data: { transfer: 't', lot: 'l', material: 'm', from: 'a', owner: 'a', to: 'b', passes: 'custody', expiresAt },
@@ -151,13 +151,13 @@ describe('what is owed', () => {
     owed(offer(weeks), { type: 'OfferWithdrawn', data: { transfer: 't' } }).thenOwed();
   });
 
-  test('of a token is nothing, unless its owner wants to know', () => {
+  test('for a token are sent only if its owner wants them', () => {
     const minted = { person: NOOR, tokenId: 'k', expiresAt: CLOSES, by: 'operator' };
     owed({ type: 'TokenMinted', data: minted }).thenOwed();
     owed({ type: 'TokenMinted', data: { ...minted, told: true } }).thenOwed('token.k');
   });
 
-  test('of a membership that has ended is to be told to those who had delegated, once', () => {
+  test('for an ended membership go once to the people who had delegated to that member', () => {
     const listed = (to: string, next: object = {}) => ({
       type: 'UndertakingsListed',
       data: {
@@ -174,7 +174,7 @@ describe('what is owed', () => {
     owed(listed(STRANGER)).thenOwed();
   });
 
-  test('of an objection to somebody’s vote is that there is one, to whom it is about', () => {
+  test('for an objection to somebody’s vote go to the person concerned', () => {
     const made = (says: string, by: string) => ({
       type: 'ObjectionMade',
       data: { proposal: P, objection: 'o', by, person: NOOR, says, grounds: 'sealed' },
@@ -184,7 +184,7 @@ describe('what is owed', () => {
     owed(made('not-entitled', NOOR)).thenOwed();
   });
 
-  test('goes on where it stopped, under the same name, and what was put off under one of its own', () => {
+  test('resume under the same name where they stopped, and deferred letters get a name of their own', () => {
     const rest = { kind: 'vote-opens', subject: P, since: NOON } as const;
     const sent = (more: readonly object[]) =>
       at(
@@ -226,7 +226,7 @@ describe('a notice', () => {
   const vote = (kind: NoticeKind, since: string, now: string, ...more: readonly Past<Event>[]) =>
     addressed({ kind, subject: P, since }, tables(...invoting, ...more), now);
 
-  test('of a vote is for who can still vote and has not; after an outage of hours, only the reminder is', () => {
+  test('of a vote goes to people who can still vote and have not; after an outage of hours only the reminder is sent', () => {
     expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(NOOR)).toBe(true);
     expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(STRANGER)).toBe(false);
     expect(vote('vote-opens', OPENS, OPENS, cast(NOOR, 'yes'))?.concerns?.(NOOR)).toBe(false);
@@ -239,7 +239,7 @@ describe('a notice', () => {
     ).toBeUndefined();
   });
 
-  test('of a result is for who was on the roll, with a ballot or without, and says until when the vote can be disputed, if it can', () => {
+  test('of a result goes to everybody on the roll, whether or not they voted, and gives any deadline for disputes', () => {
     const until = after(CLOSES, { days: 2 });
     const result = (now: string, rule: object) => {
       const freeze = {
@@ -267,7 +267,7 @@ describe('a notice', () => {
     expect(vote('result', CLOSES, CLOSES)).toBeUndefined();
   });
 
-  test('is of no use a week late, unless somebody’s rights hang on it', () => {
+  test('is dropped when it is a week late, unless somebody’s rights depend on it', () => {
     const late = after(NOON, { days: 8 });
     const of = (kind: NoticeKind) =>
       addressed(
@@ -279,7 +279,7 @@ describe('a notice', () => {
     expect(of('arbiter')).toMatchObject({ persons: [NOOR], facts: { title: text.title } });
   });
 
-  test('reaches who takes the place of an arbiter, and nobody else once more', () => {
+  test('reaches a replacement arbiter, and is not repeated to anybody else', () => {
     const { owed } = given(telling, {
       type: 'ArbiterReplaced',
       data: { proposal: P, dispute: 'd', before: ZARA, arbiter: NOOR },
@@ -290,7 +290,7 @@ describe('a notice', () => {
     });
   });
 
-  test('of a session is for who may be there: a member, also while a suspension can be overturned', () => {
+  test('of a session goes to every member who may attend, including one whose suspension can still be overturned', () => {
     const until = after(NOON, { days: 1 });
     const suspended: MembershipEvent = {
       type: 'MemberSuspended',
@@ -320,7 +320,7 @@ describe('a notice', () => {
     ]).toEqual([true, true, false, false]);
   });
 
-  test('of a dispute is for whom it concerns, and not for who brought it up', () => {
+  test('of a dispute goes to the people concerned, but not to the person who opened it', () => {
     const hearing = (by: string) =>
       addressed({ kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by } }, tables(...invoting), NOON);
     expect(hearing(NOOR)?.persons).toEqual([ILMARI]);
@@ -347,7 +347,7 @@ describe('a notice', () => {
     expect(heard?.persons).toEqual([ILMARI, STRANGER]);
   });
 
-  test('of a ruling is for whom the dispute concerns, for who brought it up, and for everybody who joined', () => {
+  test('of a ruling goes to the people concerned, the person who opened the dispute, and everybody who joined it', () => {
     const claim = { proposal: P, dispute: 'd', affected: 1, reasons: 'sealed', until: CLOSES };
     const disputed = {
       type: 'DisputeOpened',
@@ -368,7 +368,7 @@ describe('a notice', () => {
   });
 });
 
-test('by name on record is who was told where validity hangs on it; of the rest there is a number', () => {
+test('records its recipients by name if validity depends on it, and otherwise only their number', () => {
   const body = {
     notice: 'n',
     subject: 's',
@@ -387,7 +387,7 @@ test('by name on record is who was told where validity hangs on it; of the rest 
   expect(types('vote-opens')).toEqual(['NoticeFailed', 'NoticesSent']);
 });
 
-test('a letter is known by its id, from which its kind and its address can be read, and nothing of what it is about', () => {
+test('a letter’s id reveals its kind and address, but not its subject', () => {
   const id = letterOf({ kind: 'vote-opens', subject: P, since: NOON }, CONTACT);
   expect(partsOfLetter(`<${id}@town.example>`)).toEqual({ letter: id, kind: 'vote-opens', contact: CONTACT });
   expect(id).not.toContain(P.slice(-4));
@@ -402,7 +402,7 @@ test('a letter is known by its id, from which its kind and its address can be re
 describe('a letter', () => {
   const place = { timeZone: 'Europe/Lisbon', url: 'https://commons.example' };
 
-  test('is in a language that there is, the first that is wanted', () => {
+  test('uses the first preferred language that is available', () => {
     expect(languageOf('de', 'en')).toBe('de');
     expect(languageOf(null, 'de-AT')).toBe('de');
     expect(languageOf(null, 'fi')).toBe('en');
@@ -410,7 +410,7 @@ describe('a letter', () => {
   });
 
   test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)(
-    'of %s has one line for a subject, a link, and says why one gets it',
+    'of %s has a one-line subject and a link, and says why it was sent',
     (kind) => {
       for (const language of NOTICE_LANGUAGES) {
         const { subject, text } = worded(
@@ -430,7 +430,7 @@ describe('a letter', () => {
     },
   );
 
-  test('of a result says how the vote went, and of disputes only where there can be one', () => {
+  test('of a result says how the vote went, and mentions disputes only if one is possible', () => {
     const certificate = certified(3, 4, 'NotApproved').data as Certificate;
     const said = (language: 'en' | 'de', when: object) =>
       worded('result', { title: 'Lamps', path: '/p', certificate, ...when }, language, place).text;
@@ -440,14 +440,14 @@ describe('a letter', () => {
     expect(said('de', {})).toMatch(/„Lamps“ ist ausgezählt: abgelehnt \(3 Ja, 4 Nein, 0 Enthaltungen\)\.\n/);
   });
 
-  test('tells instants as the clocks there show them', () => {
+  test('gives times in the community’s time zone', () => {
     expect(
       worded('vote-opens', { title: 'Lamps', at: '2026-06-21T12:00:00.000Z', path: '/p' }, 'en', place).text,
     ).toMatch(/June 21, 2026 at 1:00.PM \(Europe\/Lisbon\)/);
   });
 });
 
-describe('where nobody has an address', () => {
+describe('when nobody has an address', () => {
   /** What the postman puts on record, some days after noon. */
   async function posted(kind: NoticeKind, days: number, ...past: readonly Event[]): Promise<object[]> {
     const put: object[] = [];
@@ -478,11 +478,11 @@ describe('where nobody has an address', () => {
     return put;
   }
 
-  test('that a session was called off is owed no more once it is of no use', async () => {
+  test('the notice of a cancelled session is dropped once it is of no use', async () => {
     expect(await posted('session-off', 3)).toMatchObject([{ notice: 'n', sent: 0, rest: [] }]);
   });
 
-  test('a call to an emergency session says how many it has not reached; one to an ordinary session waits', async () => {
+  test('a call to an emergency session records how many it did not reach, and a call to an ordinary session waits', async () => {
     const past = [
       admitted(ILMARI),
       admitted(NOOR),

@@ -40,7 +40,7 @@ describe('when clocks go back', () => {
       expect(text).toContain(`${time} (Europe/Berlin)`);
   });
 
-  test('west of Greenwich or by half an hour, the offset is given too; when they go forward, it is not', () => {
+  test('the offset is also given west of Greenwich and for half-hour shifts, but not when clocks go forward', () => {
     expect(say('America/New_York').time('2026-11-01T06:30:00.000Z')).toBe('01:30 UTC-05:00');
     expect(say('Australia/Lord_Howe').time('2026-04-04T15:15:00.000Z')).toBe('01:45 UTC+10:30');
     expect(say().time('2026-03-29T01:00:00.000Z')).toBe('03:00');

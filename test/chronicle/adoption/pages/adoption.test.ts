@@ -38,9 +38,12 @@ const draftAt = ({ location }: PageSeen): string => (location ?? '').replace(/\/
 const fileOf = (protocol: string) => yard.reads<SharedProtocol>(yard.mara, `/protocols/${protocol}/file`);
 
 describe('a community without a protocol', () => {
-  test.each(['/proposals/new', '/proposals/new?rule=untouchable'])('is offered the models at %s', async (path) => {
-    expect((await zara.open(path)).text).toMatch(/Waste Sovereignty.*Two Pairs of Eyes.*No Hoarding/);
-  });
+  test.each(['/proposals/new', '/proposals/new?rule=untouchable'])(
+    'is offered the model protocols at %s',
+    async (path) => {
+      expect((await zara.open(path)).text).toMatch(/Waste Sovereignty.*Two Pairs of Eyes.*No Hoarding/);
+    },
+  );
 
   test.each(['waste-sovereignty', 'two-pairs-of-eyes', 'no-hoarding'])(
     'drafts %s with one button and an empty catalogue',
@@ -174,7 +177,7 @@ describe('another town’s file', () => {
   };
   const json = JSON.stringify(file);
 
-  test('adds its material to our catalogue, names the clause that is left out, and stays text', async () => {
+  test('adds its material to our catalogue, names the clause that is left out, and is shown as plain text', async () => {
     const matching = await uploads(zara, json);
     const answers = { ...fieldsOn(matching.html, '/adoption/matching'), 'material-0': ':add', 'party-0': ':none' };
     await zara.send('/adoption/matching', answers);

@@ -89,7 +89,7 @@ test('the report has the decisions and tonnage of its period, and of no other', 
   expect(before['report.html']).toContain('No material was recorded by weight.');
 });
 
-test('a steward downloads what a visitor does, and what authors wrote stays text', async () => {
+test('a steward gets the same download as a visitor, and what authors wrote stays plain text', async () => {
   const files = await textsOf(`${path}/zip`);
   expect(await textsOf(`${path}/zip`, { authorization: `Bearer ${town.zara.token}` })).toEqual(files);
   expect(files['chapter-2.html']).toContain(`src="media/${town.picture}.jpg"`);
@@ -148,7 +148,7 @@ test('a withdrawn picture and totals that are no longer public are gone, from pa
   }
 });
 
-test('a steward changes and then withdraws it, which reaches past moments too', async () => {
+test('a steward changes and then withdraws it, which also applies to past moments', async () => {
   expect((await zara.open(`${path}/change`)).text).toMatch(/<script>.*The copper stays/);
   const changed = await zara.send(`${path}/change`, { title: 'Shorter', [`stories.${second}`]: 'on' });
   expect(changed.location).toBe(path);

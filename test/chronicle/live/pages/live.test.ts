@@ -139,7 +139,7 @@ describe('a live page', () => {
     expect(await statusOf(medium)).toBe(404);
   });
 
-  test('counts from the start of its gathering to its own end, with the same delay', async () => {
+  test('counts from the start of its gathering until the page ends, with the same delay', async () => {
     const glass = await yard.material();
     await yard.lot(glass, 500);
     const { path } = await opened(10);
@@ -178,7 +178,7 @@ describe('a live page', () => {
 
 // It comes last, because it uses up the visitors' rate limit.
 describe('a crowd behind one address', () => {
-  test('is led to the shared copy from links that a social network has marked', async () => {
+  test('is led to the shared copy from links with a social network’s tracking parameters', async () => {
     const { path } = await opened(0);
     const leadsTo = async (query: string) => {
       const response = await fetch(yard.service.url + path + query, {

@@ -64,7 +64,7 @@ test('only writers get a file before it is published', async () => {
   expect(await statuses()).toEqual([200, 200, 200]);
 });
 
-test('a film is served in ranges, under its real type and without its position', async () => {
+test('a film is served in ranges, under its real type and without its GPS position', async () => {
   const film = newFilm();
   const medium = await addPicture(url, commons.zara, 'The parade.', film);
   expect((await visitor.open((await publish(medium)).story)).html).toContain(`<video src="/media/${medium}/file"`);

@@ -138,7 +138,7 @@ test('a neighbour that does not answer holds up neither another one nor a vote',
   await dyke.close();
 });
 
-test('a rewritten history is told once, even without a bulletin, and outlasts the neighbour’s removal', async () => {
+test('a rewritten history is reported once, even without a bulletin, and the report outlasts the neighbour’s removal', async () => {
   const path = await added();
   quay.head = { ...quay.head, root: randomBytes(32) };
   quay.manners.set('/bulletin', (response) => response.end('?'));

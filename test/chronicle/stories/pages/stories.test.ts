@@ -255,7 +255,7 @@ test('on a random history, a quoted total equals the books as of its moment', as
   }
 });
 
-test('what the charter stops releasing goes from stories, also from their past', async () => {
+test('data that the charter stops publishing disappears from stories, including their past versions', async () => {
   const spared = await yard.material('Wool');
   const clause = { kind: 'untouchable', id: 'wool', materials: [spared], parties: 'all-external' };
   await yard.commons.enacts('wool-stays', [{ ...clause, exceptions: [yard.meridian, yard.loom] }]);

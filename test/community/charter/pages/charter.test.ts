@@ -35,7 +35,7 @@ async function proposed(rule: string, fields: Record<string, string> = {}) {
   return { ...(await iva.open(location)), rules: (await commons.iva.reads(location)).body.measure.rules };
 }
 
-test('every rule is on the page once, and only members are offered to change it', async () => {
+test('every rule is on the page once, and only members get the option to change it', async () => {
   expect(Object.values(RULE_GROUPS).flat().toSorted()).toEqual(RULES.toSorted());
   const { text } = await iva.open('/charter');
   expect(text.match(/Propose a change/g)).toHaveLength(RULES.length);
@@ -46,7 +46,7 @@ test('every rule is on the page once, and only members are offered to change it'
 });
 
 test.each(RULES.filter((rule) => !UNSET_BY_DEFAULT.includes(rule)))(
-  'the form for %s begins as the rule is',
+  'the form for %s starts with the rule’s current values',
   async (rule) => {
     expect((await proposes(rule)).text).toContain(WORDS.en.refusals('RulesUnchanged'));
   },
@@ -62,7 +62,7 @@ test('the draft shows the rule as it is and as it would be', async () => {
   expect(text).toMatch(/Members have at least 7 days to vote\..*Members have at least 36 hours to vote\./);
 });
 
-test('a charter that says nothing of the public publishes nothing, until a vote changes that', async () => {
+test('a charter without a publicity rule publishes nothing, until a vote changes that', async () => {
   const { text, rules } = await proposed('publicity', { 'rules.publicity.pictures': 'on' });
   expect(rules).toEqual({ publicity: { totals: false, names: false, pictures: true } });
   expect(text).toMatch(/Pictures, sound and film are not published\..*Pictures, sound and film may be published/);
@@ -88,7 +88,7 @@ test.each([
   expect(fieldsOn(html, `/charter/rules/${rule}`)).toMatchObject({ ...fields, prose: 'It suits us better.' });
 });
 
-test('a wait for close results is promised only if voting lasts as long', () => {
+test('a wait after narrow results is promised only if voting lasts at least as long', () => {
   const told = (voting: Duration) => ruleInWords(reader(), { ...FOUNDING_RULES, voting }, 'contest');
   expect(told({ days: 2 })).toBe('A close result waits 2 days, so that it can be disputed.');
   expect(told({ minutes: 2 })).toMatch(/^No result waits for disputes\. .* if voting lasts at least 2 days\.$/);

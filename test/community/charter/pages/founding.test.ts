@@ -36,7 +36,7 @@ beforeAll(async () => {
 });
 afterAll(() => here.close());
 
-test('without the link nobody is offered to found', async () => {
+test('founding is not offered without the link', async () => {
   const passer = new Browser(here.url);
   expect((await passer.open('/founding')).text).toContain('There is no community here yet');
   expect((await passer.send('/founding', FOUNDING)).status).toBe(401);
@@ -49,7 +49,7 @@ test('the link signs the first founder in, once', async () => {
   expect([again.status, again.text]).toEqual([410, expect.stringContaining('has already been used')]);
 });
 
-test('a form that misses something comes back with what was typed', async () => {
+test('an incomplete form comes back with what was typed', async () => {
   const { status, html } = await zara.send('/founding', { ...FOUNDING, name: '' });
   expect(status).toBe(400);
   expect(html).toContain('value="Zara"');
@@ -61,7 +61,7 @@ test('a rule that is out of bounds is named beside its field', async () => {
   expect((await zara.send('/founding', form)).text).toContain('Time to vote : Enter 1 or more.');
 });
 
-test('founding leads to the invitations of the others, which another site cannot have had sent', async () => {
+test('founding leads to the other founders’ invitations, and cannot be submitted from another site', async () => {
   expect((await zara.send('/founding', FOUNDING, { 'sec-fetch-site': 'cross-site' })).status).toBe(403);
   const form = {
     ...fieldsOn((await zara.open('/founding')).html, '/founding'),
@@ -76,11 +76,11 @@ test('founding leads to the invitations of the others, which another site cannot
   expect(invitationsOn((await new Browser(here.url).open('/founding')).html)).toEqual([]);
 });
 
-test('what is left of printed links opens nothing once there is a community', async () => {
+test('unused founding links stop working once there is a community', async () => {
   expect((await new Browser(here.url).send('/sign-in', fieldsOfLink(left))).status).toBe(410);
 });
 
-test('an invitation that went astray is replaced, and opens nothing any more', async () => {
+test('a lost invitation is replaced, and the old one stops working', async () => {
   const [astray = ''] = invitationsOn((await zara.open('/founding')).html);
   const { path, code } = partsOf(astray);
   expect(
@@ -90,7 +90,7 @@ test('an invitation that went astray is replaced, and opens nothing any more', a
   expect((await new Browser(here.url).send(path, { name: 'Thief', code })).status).toBe(403);
 });
 
-test('with the last founder who agrees the community is in force', async () => {
+test('the community comes into force when the last founder agrees', async () => {
   const names = ['Oren', 'Iva'];
   for (const url of invitationsOn((await zara.open('/founding')).html)) {
     const [{ path, code }, name = ''] = [partsOf(url), names.pop()];

@@ -34,7 +34,7 @@ async function saying(browser: Browser, path: string, words: string): Promise<Pa
   throw new Error(`${path} never said: ${words}`);
 }
 
-test('a member is told to members, and to nobody else', async () => {
+test('a member’s details are shown only to members', async () => {
   expect((await oren.open(page)).text).toMatch(/Mara is a member\. .*Let in by Zara/);
   expect((await hers.open(page)).text).toContain('This is what other members see about you. Go to your own page');
   const stranger = await new Browser(here.url).open(page);
@@ -60,7 +60,7 @@ test('her page leads to proposing a role for her, or her expulsion', async () =>
 });
 
 describe('given a steward who says that she has moved away', () => {
-  test('when another one looks, then they can confirm it, and she can say that she is here', async () => {
+  test('when another steward looks, then they can confirm it, and she can say that she is still here', async () => {
     await zara.send(`${page}/striking`, { because: 'moved-away' });
     const [first, second, member] = [await zara.open(page), await oren.open(page), await hers.open(page)];
     for (const { text } of [first, second, member]) expect(text).toContain('Zara says that Mara has moved away.');
@@ -75,7 +75,7 @@ describe('given a steward who says that she has moved away', () => {
 describe('given a steward who wants her suspended', () => {
   const reasons = 'She shouted at the weigher.';
 
-  test('when a second one has read why, then they suspend her; a member reads no reasons', async () => {
+  test('when a second steward has read the reasons, then they suspend her; ordinary members cannot read the reasons', async () => {
     expect((await hers.open(`${page}/suspension`)).text).toContain('Mara is not suspended.');
     await zara.send(`${page}/suspension`, { ground: 'disruption', reasons });
     const seen = await oren.open(`${page}/suspension`);
@@ -89,7 +89,7 @@ describe('given a steward who wants her suspended', () => {
     expect((await hers.open(`${page}/suspension`)).text).toContain('Appeal on your page');
   });
 
-  test('when she appeals, then who is drawn reads her answer and judges, and she is back', async () => {
+  test('when she appeals, then the drawn judge reads her statement and rules, and she is reinstated', async () => {
     await hers.send('/my-page/appeal', { statement: 'He had cheated me.' });
     const iva = await browserOf(here, town.iva.person);
     const { text } = await saying(iva, `${page}/suspension`, 'You are one of the judges');
@@ -104,7 +104,7 @@ test('a steward is not suspended by stewards', async () => {
   expect((await zara.open(`/members/${town.oren.person}/suspension`)).text).toContain('Only a vote takes that away');
 });
 
-test('who holds a role lays it down, unless the community cannot do without', async () => {
+test('a role holder can resign, unless they are indispensable', async () => {
   const own = `/members/${town.oren.person}`;
   expect((await oren.open(own)).text).toContain('A steward');
   expect(await oren.send('/roles/steward/resignation')).toMatchObject({ status: 303, location: own });

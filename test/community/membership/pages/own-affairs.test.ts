@@ -82,7 +82,7 @@ test('people who left apply again, and a steward lets several in at once', async
   expect(after.text.match(/Let \w+ in(?= Refuse)/g)).toEqual(['Let Cem in']);
 });
 
-test('signing out is not offered without a warning where it would lock somebody out', async () => {
+test('signing out comes with a warning if it would lock the person out', async () => {
   expect((await hers.open('/my-page')).text).toContain('This is your only way in.');
   await browser(mara);
   expect((await hers.open('/my-page')).text).not.toContain('This is your only way in.');

@@ -24,7 +24,7 @@ test('a member reads what leaving means, and leaves', async () => {
   expect((await browser.open('/my-page')).html).not.toContain(FORM);
 });
 
-test('a steward who cannot be spared is told so, and gets no button', async () => {
+test('an indispensable steward is told that they cannot leave, and gets no button', async () => {
   const { text } = await (await browserOf(commons.place.service, commons.zara.id)).open(FORM);
   expect(text).toContain(WORDS.en.refusals('RoleMinimum'));
   expect(text).not.toContain('End my membership');

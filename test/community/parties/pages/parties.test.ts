@@ -29,7 +29,7 @@ test('a steward enters a buyer, and reads that nobody acts for it yet', async ()
   expect(text).toContain('Nobody does, so it cannot ask for material.');
 });
 
-test('by the link that the steward gets, somebody new comes in and acts for it', async () => {
+test('a new person joins through the steward’s link and acts for the party', async () => {
   const until = termIn((await zara.open(meridian)).html);
   const page = (await zara.send(`${meridian}/invitations`, { 'scope[]': 'requests', until })).location ?? '';
   const { html, text } = await zara.open(page);
@@ -46,7 +46,7 @@ test('by the link that the steward gets, somebody new comes in and acts for it',
   expect((await new Browser(here.url).open(meridian)).text).not.toContain('Rana');
 });
 
-test('an invitation that was taken back leads back to the party, and opens nothing', async () => {
+test('revoking an invitation returns to the party’s page, and the link stops working', async () => {
   const until = termIn((await zara.open(meridian)).html);
   const page = (await zara.send(`${meridian}/invitations`, { 'scope[]': 'transfers', until })).location ?? '';
   expect((await zara.open(meridian)).text).toContain('Open invitations Show the link again');
@@ -54,7 +54,7 @@ test('an invitation that was taken back leads back to the party, and opens nothi
   expect((await new Browser(here.url).open(page.replace('/invitations', '/join'))).status).toBe(410);
 });
 
-test('who ticks nothing is told so, and a member cannot end it; a steward can', async () => {
+test('an invitation needs at least one permission ticked, and only a steward can end an appointment', async () => {
   const { html } = await zara.open(meridian);
   const refused = await zara.send(`${meridian}/invitations`, { until: termIn(html) });
   expect([refused.status, refused.text]).toEqual([400, expect.stringContaining('What may they do for Meridian?')]);
@@ -65,7 +65,7 @@ test('who ticks nothing is told so, and a member cannot end it; a steward can', 
   expect((await rana.open('/my-page')).text).toContain('you do not represent anybody at the moment.');
 });
 
-test('"Add a facility" makes a facility, and tells a member that it takes a steward', async () => {
+test('“Add a facility” creates a facility, and tells a member that only a steward can do it', async () => {
   expect((await member.open('/parties/new-facility')).text).toContain('Only a steward can do this.');
   const { location } = await zara.send('/parties/new-facility', {
     name: 'Kiln',

@@ -48,14 +48,14 @@ const invitationsOn = (html: string): URL[] =>
   [...html.matchAll(/data-share="([^"]+)"/g)].map(([, url = '']) => new URL(url));
 
 describe('founding', () => {
-  test('is for who has the link that the service prints, and not for everybody with an account', async () => {
+  test('needs the link that the service prints, not just an account', async () => {
     const passer = new Browser(here.url);
     expect((await passer.open('/sign-in')).text).toContain('Sign in with Rivermouth ID');
     expect(await signsIn(passer, 'mallory')).toMatchObject({ status: 303, location: '/founding' });
     expect((await passer.open('/founding')).text).toContain('There is no community here yet');
   });
 
-  test('begins with the link, and goes on with the founder’s own account', async () => {
+  test('begins with the link, and continues with the founder’s own account', async () => {
     const link = fieldsOfLink(here.service.foundingUrl());
     expect(await zara.send('/sign-in', link)).toMatchObject({ status: 303, location: '/sign-in' });
     expect((await new Browser(here.url).send('/sign-in', link)).status).toBe(410);
@@ -72,7 +72,7 @@ describe('founding', () => {
     expect(await zara.send('/founding', founding)).toMatchObject({ status: 303, location: '/founding' });
   });
 
-  test('goes on with invitations, which others accept with theirs', async () => {
+  test('continues with invitations, which others accept with their own accounts', async () => {
     const names = ['Oren', 'Iva'];
     for (const { pathname, hash } of invitationsOn((await zara.open('/founding')).html)) {
       const [founder, name = ''] = [new Browser(here.url), names.pop()];
@@ -96,7 +96,7 @@ describe('founding', () => {
 });
 
 describe('signing in', () => {
-  test('leads back to the page that one wanted', async () => {
+  test('leads back to the page that was requested', async () => {
     const browser = new Browser(here.url, {
       'user-agent': 'Mozilla/5.0 (Android 15; Mobile; rv:140.0) Gecko/140.0 Firefox/140.0',
     });
@@ -114,7 +114,7 @@ describe('signing in', () => {
     expect(await browser.open(answer)).toMatchObject({ status: 303, location: '/' });
   });
 
-  test('makes one the person that a token of the same account names', async () => {
+  test('identifies the same person as a token for the same account', async () => {
     const browser = new Browser(here.url);
     await signsIn(browser, 'oren');
     const devices = await call(here.url, 'GET', '/sign-ins', { token: await issuer.token('oren') });
@@ -150,7 +150,7 @@ describe('signing in', () => {
     expect(ownPage('/proposals/a?asOf=7#ballot')).toBe('/proposals/a?asOf=7');
   });
 
-  test('works on the next device by a code on this one', async () => {
+  test('works on a second device with a code shown on the first', async () => {
     const [link = ''] = /http[^"<]+\/sign-in\/[^"<]+/.exec((await zara.open('/my-page/next-device')).html) ?? [];
     expect(await new Browser(here.url).send('/sign-in', fieldsOfLink(link))).toMatchObject({
       status: 303,
@@ -159,7 +159,7 @@ describe('signing in', () => {
   });
 });
 
-test('a member who has lost their account says by a steward’s link that another one is theirs', async () => {
+test('a member who has lost their account claims a new one through a steward’s link', async () => {
   const iva = new Browser(here.url);
   await signsIn(iva, 'iva');
   const person = iva.cookie.split('=')[1]?.split('.')[0] ?? '';
@@ -178,13 +178,13 @@ test('a member who has lost their account says by a steward’s link that anothe
   await zara.send(`/persons/${person}/relinking/end`);
 });
 
-test('what a browser keeps on the way is a cookie that no other site can set', async () => {
+test('the browser keeps its progress in a cookie that no other site can set', async () => {
   const browser = new Browser(here.url, { 'x-forwarded-proto': 'https' });
   await browser.open('/sign-in/issuer');
   expect(browser.cookie).toMatch(/^__Host-biolithic-errand-/);
 });
 
-test('signing out ends the session here, and says that the issuer’s goes on', async () => {
+test('signing out ends the session here, and says that the issuer’s session continues', async () => {
   const browser = new Browser(here.url);
   await signsIn(browser, 'iva');
   expect(await browser.send('/sign-out')).toMatchObject({ status: 303, location: '/sign-in?out' });
@@ -206,7 +206,7 @@ describe('nobody is signed in', () => {
     return [status, text];
   };
 
-  test('who declines at the issuer', async () => {
+  test('after declining at the issuer', async () => {
     const browser = new Browser(here.url);
     expect(await told(browser, await comesBack(browser, 'zara', { says: 'no' }))).toEqual([
       403,
@@ -222,7 +222,7 @@ describe('nobody is signed in', () => {
     ]);
   });
 
-  test('by an answer that another browser has asked for', async () => {
+  test('by a response that another browser requested', async () => {
     const [mallory, victim] = [new Browser(here.url), new Browser(here.url)];
     const answer = await comesBack(mallory, 'mallory');
     expect(await told(victim, answer)).toEqual([400, expect.stringContaining('in another browser')]);
@@ -239,7 +239,7 @@ describe('nobody is signed in', () => {
     expect(await told(browser, answer)).toEqual([503, expect.stringContaining('is not responding')]);
   });
 
-  test('by a cookie that the service has not made', async () => {
+  test('by a cookie that the service did not issue', async () => {
     const browser = new Browser(here.url);
     const answer = await comesBack(browser, 'zara');
     browser.cookie = browser.cookie.replace(
@@ -269,7 +269,7 @@ describe('nobody is signed in', () => {
     expect(await told(browser, answer)).toEqual([502, expect.stringContaining('Tell whoever runs this service')]);
   });
 
-  test('while the issuer is down; the service goes on, and so does signing in afterwards', async () => {
+  test('while the issuer is down; the service keeps running, and signing in works again afterwards', async () => {
     const browser = new Browser(here.url);
     const answer = await comesBack(browser, 'zara', { to: '/members' });
     issuer.faults.isDown = true;
@@ -282,7 +282,7 @@ describe('nobody is signed in', () => {
   });
 });
 
-test('who is on the town’s register answers the letter with the account that they have', async () => {
+test('a person on the town’s register answers their letter with their existing account', async () => {
   const [oren, iva, pia] = [new Browser(here.url), new Browser(here.url), new Browser(here.url)];
   await Promise.all([signsIn(oren, 'oren'), signsIn(iva, 'iva')]);
   const brought = await zara.send('/register', { kept: gzipSync('number,name\n1,Pia Lind\n').toString('base64') });
@@ -313,7 +313,7 @@ test('people with letters can sign in after a newer link for a lost device has e
   expect([8, 42].map((days) => isExpectedAt('/letter', people, after(NOON, { days })))).toEqual([true, false]);
 });
 
-test('while the issuer is down a service starts all the same', async () => {
+test('a service starts even while the issuer is down', async () => {
   issuer.faults.isDown = true;
   const other = await startTestService({ argv: issuer.argv });
   try {
@@ -325,7 +325,7 @@ test('while the issuer is down a service starts all the same', async () => {
   }
 });
 
-describe('at its start a service learns', () => {
+describe('at startup a service finds out', () => {
   const settings = () => ({ issuer: issuer.url, clientId: CLIENT, clientSecret: SECRET });
   const check = (different: object = {}): Promise<void> =>
     new OpenIdIssuer({ ...settings(), ...different }, { url: here.url }).check();

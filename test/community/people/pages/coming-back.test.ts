@@ -50,7 +50,7 @@ describe('an address', () => {
     expect((await zara.open('/my-page')).text).toContain(`They go to ${address}`);
   });
 
-  test('gets a link that signs in once, under the service’s own address, whatever the request says of it', async () => {
+  test('gets a single-use sign-in link to the service’s own URL, whatever host the request names', async () => {
     const lost = new Browser(here.url, PHONE);
     const asked = await lost.send(
       '/sign-in/letters',
@@ -80,7 +80,7 @@ describe('an address', () => {
   test.each([
     ['/members?status=left', '/members?status=left'],
     ['//elsewhere.example/members', '/'],
-  ])('gets a link that ends on the page that was wanted, if it is ours: %s', async (wanted, reached) => {
+  ])('gets a link that leads to the requested page, if the page is ours: %s', async (wanted, reached) => {
     const browser = new Browser(here.url);
     const before = lettersTo(address).length;
     const { html } = await browser.open(`/sign-in?to=${encodeURIComponent(wanted)}`);
@@ -102,7 +102,7 @@ describe('an address', () => {
     expect(lettersTo(address)).toHaveLength(6);
   });
 
-  test('can be asked for links so often only from one place', async () => {
+  test('sign-in links are rate-limited per client', async () => {
     const statuses: number[] = [];
     for (let i = 0; i < 30; i += 1)
       statuses.push(
@@ -113,7 +113,7 @@ describe('an address', () => {
 });
 
 describe('browsers', () => {
-  test('are signed in by a code on the one that is', async () => {
+  test('can be signed in with a code from a browser that is already signed in', async () => {
     const [link = ''] = /http[^"<]+\/sign-in\/[^"<]+/.exec((await zara.open('/my-page/next-device')).html) ?? [];
     const phone = new Browser(here.url, PHONE);
     expect((await phone.send('/sign-in', fieldsOfLink(link))).status).toBe(303);
@@ -122,7 +122,7 @@ describe('browsers', () => {
     );
   });
 
-  test('are ended one by one, or all but this one, and signed out', async () => {
+  test('can be signed out one by one, all except this one, or this one itself', async () => {
     const [one, two, three] = [
       await browserOf(here, town.oren.person),
       await browserOf(here, town.oren.person),
@@ -148,14 +148,14 @@ describe('browsers', () => {
     expect(one.cookie).toBe('');
   });
 
-  test('nobody ends those of somebody else', async () => {
+  test('nobody can sign out another person’s browsers', async () => {
     const iva = await browserOf(here, town.iva.person);
     const [ending = ''] = /\/my-page\/devices\/[0-9a-f-]{36}\/end/.exec((await zara.open('/my-page')).html) ?? [];
     expect((await iva.send(ending)).status).toBe(404);
   });
 });
 
-test('notices are chosen by ticking those that are wanted, and pages follow in their language', async () => {
+test('people tick the notices they want, and pages switch to the language chosen for them', async () => {
   const oren = await browserOf(here, town.oren.person);
   expect((await oren.send('/my-page/notices', { 'wanted[]': 'result', language: 'de' })).status).toBe(303);
   const { html, text } = await oren.open('/my-page/notices');
@@ -178,7 +178,7 @@ describe('a test letter', () => {
     server.answers.delete(address);
   });
 
-  test('is for stewards, and for nobody else’s address', async () => {
+  test('can be sent only by stewards, and only to their own address', async () => {
     const mara = await browserOf(here, (await town.member('Mara')).person);
     expect((await mara.send('/my-page/test-letter', { address: 'victim@commons.example' })).status).toBe(403);
     expect((await mara.open('/my-page/notices')).text).not.toContain('Do letters arrive?');
@@ -203,7 +203,7 @@ test('while letters go only to files, stewards are told, and others are not', as
   }
 });
 
-test('an address that was given while letters went only to files is asked for once they leave', async () => {
+test('an address given while letters went only to files must be confirmed once real mail is sent', async () => {
   const { path: data, remove } = temporaryDirectory();
   const address = 'oren@commons.example';
   const before = await startTestService({ data });
@@ -232,7 +232,7 @@ test('an address that was given while letters went only to files is asked for on
 });
 
 describe('another site', () => {
-  test('can send nothing in my name, and what it sent is not offered to be sent again', async () => {
+  test('cannot submit anything in my name, and its form is not offered for resending', async () => {
     const text = 'A long text that another site has put into a form of its own.';
     const refused = await zara.send('/my-page/contact', { address: text }, { 'sec-fetch-site': 'cross-site' });
     expect(refused.status).toBe(403);
@@ -241,7 +241,7 @@ describe('another site', () => {
   });
 });
 
-test('odd addresses are answered, never with an error of the service', async () => {
+test('odd URLs are answered, and never with a server error', async () => {
   const visitor = new Browser(here.url, PHONE);
   const id = '11111111-1111-4111-8111-111111111111';
   const paths = [

@@ -30,13 +30,13 @@ async function invites(
 }
 
 describe('a link for one person', () => {
-  test('is seen again by who made it, and by nobody else', async () => {
+  test('can be viewed again only by the person who made it', async () => {
     const { page, code } = await invites();
     expect((await zara.open(page)).html).toContain(code);
     for (const other of [oren, new Browser(here.url)]) expect((await other.open(page)).status).toBe(404);
   });
 
-  test('tells who invites to who has the code alone', async () => {
+  test('reveals the inviter only to somebody who has the code', async () => {
     const { path, code } = await invites();
     const seen = await new Browser(here.url).open(path);
     expect(seen.text).toContain('to Rivermouth. “What we reclaim is ours.”');
@@ -51,7 +51,7 @@ describe('a link for one person', () => {
     expect((await read('a'.repeat(43))).status).toBe(403);
   });
 
-  test('lets one apply, who is signed in from then on; then a steward lets them in', async () => {
+  test('lets a person apply and signs them in, and then a steward admits them', async () => {
     const { path, code } = await invites();
     const mara = new Browser(here.url);
     expect(await mara.send(path, { name: 'Mara', address: 'mara@example.org', code })).toMatchObject({
@@ -69,13 +69,13 @@ describe('a link for one person', () => {
     expect((await mara.open('/members')).text).toContain('Zara');
   });
 
-  test('is not for who is in already', async () => {
+  test('cannot be used by an existing member', async () => {
     const { path, code } = await invites();
     expect((await oren.open(path)).text).toContain('You are signed in here as Oren.');
     expect((await oren.send(path, { name: 'Oren', code })).status).toBe(409);
   });
 
-  test('opens nothing once it was taken back', async () => {
+  test('stops working once it is revoked', async () => {
     const { page, path, code } = await invites();
     expect((await zara.send(`${page}/revocation`)).location).toBe('/members');
     const late = await new Browser(here.url).send(path, { name: 'Late', code });
@@ -83,7 +83,7 @@ describe('a link for one person', () => {
   });
 });
 
-test('a poster lets several apply, each once, until it is taken down', async () => {
+test('a poster lets several people apply, each once, until it is taken down', async () => {
   const { page, path, code } = await invites({ 'several:boolean': 'true' });
   for (const name of ['Ada', 'Bo']) {
     const one = new Browser(here.url);

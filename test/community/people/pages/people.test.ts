@@ -22,9 +22,11 @@ test.each([
     'Chrome · Android',
   ],
   ['curl/8.5.0', undefined],
-])('a browser is known to its owner by %s', (userAgent, name) => expect(deviceOf(userAgent)).toBe(name));
+])('a browser’s display name is derived from the user agent %s', (userAgent, name) =>
+  expect(deviceOf(userAgent)).toBe(name),
+);
 
-test('links that people send lead to where others reach the service', () => {
+test('shared links use an address at which others can reach the service', () => {
   expect(reachedAt('http://192.168.1.5:2147', { url: 'http://0.0.0.0:2147' })).toBe('http://192.168.1.5:2147');
   expect(reachedAt('http://127.0.0.1:2147', { url: 'https://commons.example' })).toBe('https://commons.example');
   expect(
@@ -38,7 +40,7 @@ test('links that people send lead to where others reach the service', () => {
   ).toEqual([true, true, true, false, false]);
 });
 
-test('founders choose among languages by their own names, and among every time zone', () => {
+test('founders choose from languages listed by their native names, and from every time zone', () => {
   expect(languages()).toEqual(
     expect.arrayContaining([
       ['de', 'Deutsch'],
@@ -51,12 +53,12 @@ test('founders choose among languages by their own names, and among every time z
   expect(placeOf('America/Port_of_Spain')).toBe('Port of Spain');
 });
 
-test('who is let in now votes when the charter’s wait is over', () => {
+test('a newly admitted member can vote once the charter’s waiting period is over', () => {
   expect(votesFrom(NOON, {})).toBeUndefined();
   expect(votesFrom(NOON, { days: 7 })).toBe(after(NOON, { days: 7 }));
 });
 
-test('of the browsers of a person the one that asks stands first, then the newest', () => {
+test('a person’s browsers are listed with the current one first, then the newest', () => {
   const device = (signIn: string) => ({ signIn, identity: 'i', since: NOON, expiresAt: NOON });
   expect(
     devicesSeen([device('a'), device('b'), device('c')], 'b').map(({ signIn, isThis }) => [signIn, isThis]),

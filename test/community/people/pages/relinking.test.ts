@@ -34,7 +34,7 @@ test('a steward gets a link for her, which no other steward is shown', async () 
   expect((await lost.send(`/persons/${mara.id}/relinking`)).status).toBe(403);
 });
 
-test('her new device says that it is hers, and shows a number; a guess gets nowhere', async () => {
+test('her new device claims her identity and shows a number, and a guessed code fails', async () => {
   expect((await fresh.open(back)).text).toContain('Come back to');
   expect((await fresh.send(back, { code: 'x'.repeat(43) })).status).toBe(403);
   expect(await fresh.send(back, { code })).toMatchObject({ status: 303, location: back });
@@ -42,7 +42,7 @@ test('her new device says that it is hers, and shows a number; a guess gets nowh
   expect((await fresh.open('/my-page')).location).toBe(back);
 });
 
-test('another steward recognises her by that number, and not the one who gave the link', async () => {
+test('another steward recognises her by that number, but the one who gave the link cannot', async () => {
   const number = /number: (\w{4} \w{4})/.exec((await fresh.open(back)).text)?.[1] ?? '';
   expect((await zara.open('/relinkings')).text).not.toContain('I recognise them');
   const { html, text } = await oren.open('/relinkings');
@@ -54,7 +54,7 @@ test('another steward recognises her by that number, and not the one who gave th
   expect((await fresh.send(back)).status).toBe(403);
 });
 
-test('a week later her new device is signed in as her, and the lost one is nobody’s', async () => {
+test('a week later her new device is signed in as her, and the lost one is signed out', async () => {
   await commons.place.passes({ days: 7 });
   expect(await fresh.send(back)).toMatchObject({ status: 303, location: '/' });
   expect((await fresh.open('/my-page')).text).toContain('Mara, you are a member.');

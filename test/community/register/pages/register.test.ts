@@ -41,14 +41,14 @@ async function sends(
 const keptIn = (html: string): string => /name="kept" value="([^"]+)"/.exec(html)?.[1] ?? '';
 const many = `number,name\n${Array.from({ length: 5_000 }, (_, n) => `${n + 1},Person ${randomUUID()}`).join('\n')}`;
 
-test('only stewards bring one, and nobody who is not signed in', async () => {
+test('only signed-in stewards can import a register', async () => {
   expect((await (mara as Browser).open('/register')).text).toContain('Only stewards can bring in a register.');
   expect((await sends(mara, '/register/look', {}, many)).status).toBe(403);
   expect((await sends(undefined, '/register/look', {}, many)).status).toBe(401);
   expect((await sends(zara, '/members', {}, many)).status).toBeGreaterThanOrEqual(400);
 });
 
-test('a file that cannot be read is told about in words', async () => {
+test('an unreadable file is explained in plain words', async () => {
   expect(await sends(zara, '/register/look', {}, 'PK\u0003\u0004…')).toMatchObject({
     status: 422,
     html: expect.stringContaining('choose “Save as”, then “Excel (.xlsx)”'),
@@ -59,7 +59,7 @@ test('a file that cannot be read is told about in words', async () => {
   );
 });
 
-test('the page keeps a large file for the next step, and the service nothing', async () => {
+test('a large file is carried to the next step in the page, and the service stores nothing', async () => {
   const before = (await zara?.open('/register'))?.status;
   const looked = await sends(zara, '/register/look', {}, many);
   expect([before, looked.status]).toEqual([200, 200]);
@@ -104,7 +104,7 @@ test('a steward says which lines count, sees how the file was read, and is not a
   expect((await sends(zara, '/register/look', { show: 'columns' }, file)).html).toContain('What is in each column?');
 });
 
-test('a letter is seen by the steward who made it alone, and opens one place', async () => {
+test('a letter is visible only to the steward who made it, and admits one person', async () => {
   const looked = await sends(zara, '/register/look', {}, 'Nr.;Name\n1;Pia Lind\n2;Nils Berg\n');
   const { location } = await sends(zara, '/register', { kept: keptIn(looked.html) });
   const to = (location ?? '').replace('/persons', '');

@@ -93,7 +93,7 @@ const placeNamed = async (name: string) =>
     (place) => place.name === name,
   );
 
-describe('what a form needs and does not exist yet', () => {
+describe('adding something that a form needs', () => {
   test('a material is added with its first load, once, and a wrong waste code keeps what was typed', async () => {
     const typed = { ...load, owner: yard.community, place: yard.place, material: ':new', newMaterial: 'Lead pipe' };
     const wrong = await kim.send('/intakes', { ...typed, wasteCode: '17' });

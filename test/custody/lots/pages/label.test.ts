@@ -41,7 +41,7 @@ async function page(
   };
 }
 
-test('tells a stranger whose the lot is and whom to turn to; neither what it is, nor how much, nor where it has been', async () => {
+test('tells a stranger who owns the lot and whom to contact, but not its material, amount or history', async () => {
   const { status, text } = await page(`/lots/${lot}`);
   expect(status).toBe(200);
   expect(text).toContain('This belongs to a member of Rivermouth');
@@ -55,14 +55,14 @@ test('tells a stranger nothing of the past', async () => {
   expect(await page(`/lots/${lot}?asOf=5`)).toMatchObject({ status: 303, location: `/lots/${lot}` });
 });
 
-test('tells a member everything, and that there was no such lot before it came in', async () => {
+test('tells a member everything, including that the lot did not exist before its intake', async () => {
   const { text } = await page(`/lots/${lot}`, town.oren);
   for (const shown of ['377 kg of silk', 'held and owned by Kaito', 'Kaito weighed it in', 'Label'])
     expect(text).toContain(shown);
   expect((await page(`/lots/${lot}?asOf=5`, town.oren)).text).toContain('This lot was not here yet.');
 });
 
-test('lets who acts for a party ask, and shows the lot once it is offered', async () => {
+test('lets a party’s representative request the lot, and shows it once it is offered', async () => {
   expect((await page(`/lots/${lot}`, lucan)).text).toContain('You are asking on behalf of Meridian.');
   const asked = await done(service.url, 'POST', '/requests', {
     token: lucan.token,
@@ -89,7 +89,7 @@ test('lets who acts for a party ask, and shows the lot once it is offered', asyn
   expect([unknown.status, unknown.text]).toEqual([403, expect.stringContaining('Sign in to continue')]);
 });
 
-test('brings a refused form back to the lot, in words, and takes one that is right', async () => {
+test('returns a refused form to the lot’s page with an explanation, and accepts a valid one', async () => {
   const send = (path: string, fields: Readonly<Record<string, string>>, who: Townsperson): Promise<Response> =>
     fetch(service.url + path, {
       method: 'POST',
@@ -110,7 +110,7 @@ test('brings a refused form back to the lot, in words, and takes one that is rig
   expect((await page(`/lots/${lot}`, lucan)).text).toContain('You have asked for it');
 });
 
-test('leaves lists to those whose they are', async () => {
+test('shows each list only to the people entitled to see it', async () => {
   expect((await page('/lots')).text).toContain('Only members see what we have');
   expect((await page('/lots', lucan)).text).toContain('You are not holding anything');
   expect((await page('/lots', town.oren)).text).toContain('We have 377 kg in 1 lot.');

@@ -86,11 +86,11 @@ const link = (custodian: string, at: Instant, more: Partial<LinkRow> = {}): Link
 });
 const intake = link(COMMUNITY, NOON, { how: 'taken-in', from: null, by: 'zara' });
 
-describe('a lot is called', () => {
+describe('a lot is described', () => {
   const called = (row: Partial<LotRow>, viewer = MEMBER, more?: Reading) =>
     plain(headingOf(as(viewer, more), catalogue, { ...LOT, ...row })).replaceAll('\u00a0', ' ');
 
-  test('by what it is, who has it and who owns it, as the reader says that', () => {
+  test('by its material, holder and owner, from the reader’s point of view', () => {
     expect(called({})).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by all of us');
     expect(called({ owner: 'ground' })).toBe('4.3 tonnes of glass cullet, held and owned by Carnival Ground');
     expect(called({ custodian: 'tidal', owner: 'zara' })).toBe(
@@ -105,7 +105,7 @@ describe('a lot is called', () => {
     );
   });
 
-  test('by where it is from, and where it is if that is not said yet', () => {
+  test('by its source, and by its place if that was not already mentioned', () => {
     expect(originOf(as(MEMBER), LOT, intake).join(' ')).toBe(
       'From a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
     );
@@ -115,7 +115,7 @@ describe('a lot is called', () => {
   });
 });
 
-describe('who signed', () => {
+describe('the record of who signed', () => {
   const handover = link('ground', after(NOON, { hours: 2 }), {
     by: 'hana',
     offeredBy: 'zara',
@@ -125,25 +125,25 @@ describe('who signed', () => {
   });
   const said = (viewer: Viewer) => [handover, intake].map((one) => signedOf(as(viewer), one, 'weighed'));
 
-  test('is told by name to who may know it, the last handover first', () => {
+  test('shows names to readers who may see them, latest handover first', () => {
     expect(said(MEMBER)).toEqual([
       'Zara Okonkwo handed it to Hana Xu, for Carnival Ground. Hana Xu confirmed it. Ownership passed to Carnival Ground.',
       'Zara Okonkwo weighed it in, for all of us.',
     ]);
   });
 
-  test('is told to others by party alone', () => {
+  test('shows other readers only the party', () => {
     expect(said(OUTSIDER)).toEqual([
       'Rivermouth handed it to Carnival Ground. Ownership passed to Carnival Ground.',
       'Rivermouth weighed it in.',
     ]);
   });
 
-  test('marks the moments that the lot can be read as of', () => {
+  test('marks the past moments at which the lot can be viewed', () => {
     expect(marksOf(as(MEMBER), [intake, handover]).map(({ title }) => title)).toEqual(['Came in', 'Carnival Ground']);
   });
 
-  test('tells a reader of the past where it has gone since', () => {
+  test('tells a reader of the past where the lot has gone since', () => {
     const present = {
       chain: [
         { ...intake, since: 3 },
@@ -159,7 +159,7 @@ describe('who signed', () => {
   });
 });
 
-describe('the bar of hands', () => {
+describe('the custody bar', () => {
   const days = (n: number): Instant => after(NOON, { days: n });
   const until = msOf(days(100));
   const chain = [
@@ -169,7 +169,7 @@ describe('the bar of hands', () => {
     link('ground', after(days(80), { hours: 2 })),
   ];
 
-  test('has a part for each stay; who owns it has one for each owner', () => {
+  test('has a segment for each stay, and the ownership bar has one for each owner', () => {
     expect(
       staysOf(chain, 'custodian', until).map(({ party: who, at, part }) => [
         who,
@@ -186,13 +186,13 @@ describe('the bar of hands', () => {
     expect(staysOf([], 'owner', until)).toEqual([]);
   });
 
-  test('has labels above, and below it for what is too short', () => {
+  test('has labels above it, and below it for segments that are too short', () => {
     expect(
       placedLabels(staysOf(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label),
     ).toEqual(['above', 'above', 0, 'above']);
   });
 
-  test('leaves labels that would be too many to a list', () => {
+  test('uses a list instead when there are too many labels', () => {
     const many = Array.from({ length: 12 }, (_, n) => link(`party-${n}`, days(80 + n)));
     expect(
       placedLabels(staysOf([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
@@ -219,7 +219,7 @@ describe('the stock', () => {
   const headed = (asked: Parameters<typeof stockOf>[2], of = balances, viewer = MEMBER) =>
     plain(stockOf(as(viewer), catalogue, asked, of).heading);
 
-  test('is summed in a sentence, with what nobody weighs apart', () => {
+  test('is summed up in a sentence, with unweighed material listed separately', () => {
     expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
     expect(headed({ custodian: 'ground' })).toBe(
       'Carnival Ground holds 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.',
@@ -233,7 +233,7 @@ describe('the stock', () => {
     expect(headed({}, balances, OUTSIDER)).toMatch(/^Yours, or on offer to you: /);
   });
 
-  test('is compared by mass; litres by the thousand are cubic metres', () => {
+  test('is compared by mass, and thousands of litres are shown as cubic metres', () => {
     const { weighed, unweighed } = stockOf(as(MEMBER), catalogue, {}, balances);
     expect(weighed.map(({ name, part }) => [name, part])).toEqual([
       ['Glass cullet', 1],
@@ -242,7 +242,7 @@ describe('the stock', () => {
     expect(unweighed).toMatchObject([{ name: 'Biosilk, spun from bioplastic', amount: '12 m³', lots: 1 }]);
   });
 
-  test('is asked for by a form whose empty fields ask for nothing', () => {
+  test('is filtered by a form that ignores empty fields', () => {
     const query = { search: ' quay ', material: '', custodian: 'nobody', owner: COMMUNITY };
     expect(askedIn({ query })).toEqual({ search: 'quay', material: undefined, custodian: undefined, owner: COMMUNITY });
     expect(addressOf(as(MEMBER), askedIn({ query }), 'next')).toBe(`/lots?search=quay&owner=${COMMUNITY}&cursor=next`);

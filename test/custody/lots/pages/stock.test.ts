@@ -69,7 +69,7 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
     expect(await yard.reads(yard.kim, `/counts/${count}`)).toMatchObject({ lots: [{ booked: '200' }] });
   });
 
-  test('is only put to programs that ask for the question', async () => {
+  test('raises the question only for programs that opt in', async () => {
     const { heap, count, load } = await countedAs(1200);
     const { status, body } = await yard.tries(yard.kim, 'POST /intakes', { ...load, inCount: 'ask' });
     expect([status, body]).toMatchObject([409, { details: { count, counted: kg(1200) } }]);
@@ -105,7 +105,7 @@ test('materials whose names differ after a comma can be told apart', async () =>
     expect([page, (await kim.open(page)).text]).toEqual([page, expect.stringMatching(/glass, green/i)]);
 });
 
-test('what was sold is not counted as our stock, and is again when it comes back', async () => {
+test('sold material does not count as our stock until it comes back', async () => {
   const material = await yard.material('Zinc');
   const lot = await yard.lot(material, 80);
   const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;

@@ -56,7 +56,7 @@ describe('a refused request', () => {
 });
 
 describe('the first page', () => {
-  test('shows members refusals by party, visitors what is in force, and neither names to who may not know them', async () => {
+  test('shows refusals by party to members and the rules in force to visitors, and hides names from people who may not see them', async () => {
     const [member, visitor, outside, wall] = [
       await as('oren').open('/'),
       await as('visitor').open('/'),
@@ -73,7 +73,7 @@ describe('the first page', () => {
     expect(wall.text).not.toMatch(/Zara|Oren|Iva|Kim/);
   });
 
-  test('shows a past moment as it was, with nothing to do in it', async () => {
+  test('shows a past moment as it was, with no actions', async () => {
     const { text, html } = await as('oren').open('/?asOf=5');
     expect(text).toContain('The community is forming: none of three founders has accepted the charter.');
     expect(html).not.toContain('class="yours');
@@ -94,7 +94,7 @@ describe('a report of sabotage', () => {
     await as('oren').open(`${page}?waitFor=${body.position}`);
   });
 
-  test('is corroborated where it is read, once, and by others than who reported it', async () => {
+  test('can be corroborated from its page, once, by anybody but its reporter', async () => {
     expect((await as('zara').open(page)).text).toContain('You reported this. Others have to confirm it.');
     expect((await as('oren').open(page)).text).toContain('Did you see it, too?');
     const sent = await as('oren').send(`${page}/corroborations`, { statement: 'I heard it.' });
@@ -106,7 +106,7 @@ describe('a report of sabotage', () => {
     expect([again.status, again.text.includes('You have already confirmed this report.')]).toEqual([409, true]);
   });
 
-  test('offers next steps once it is confirmed, and the order of a barrier to guardians alone', async () => {
+  test('offers next steps once it is confirmed, and offers a barrier order only to guardians', async () => {
     expect((await as('zara').open(page)).text).not.toContain('What can be done now');
     await as('kim').send(`${page}/corroborations`);
     const [steward, guardian] = [await as('zara').open(page), await as('kim').open(page)];

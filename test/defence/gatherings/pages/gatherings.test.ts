@@ -144,7 +144,7 @@ describe('a call for help', () => {
     expect((await bo.open(link)).text).toContain('This call has ended');
   });
 
-  test('comes back with a mistake marked in its own row', async () => {
+  test('shows a mistake in the row where it was made', async () => {
     const { status, html, text } = await mara.send(`/calls-for-help/new/gathering/${await plans()}`, {
       title: 'Chairs',
       where: 'The hall',

@@ -53,7 +53,7 @@ describe('the map', () => {
     }
   });
 
-  test('says how it comes to life while there are no places or no loads', async () => {
+  test('explains how to get started while there are no places or no loads', async () => {
     const { rows } = await yard.reads<{ rows: [{ since: number }] }>(yard.mara, '/places');
     const founded = rows[0].since - 1;
     expect((await mara.open(`/network?asOf=${founded}`)).text).toContain('There are no places on the map yet');
@@ -131,7 +131,7 @@ describe('choosing places', () => {
 });
 
 describe('at a gate', () => {
-  test('a barrier says no, records nothing, and did not before it was raised', async () => {
+  test('a barrier stops a lot from when it is raised, and the check records nothing', async () => {
     const lot = await yard.lot('copper', 5);
     const before = head();
     const scope = { materials: ['copper'], parties: 'all-external', exceptions: [deepwell] };
@@ -161,7 +161,7 @@ describe('at a gate', () => {
     ]);
   });
 
-  test('a hold says no', async () => {
+  test('a hold stops a lot', async () => {
     const site = await addPlace('Cellar');
     const lot = await yard.lot('timber', 3, { location: 'Cellar' });
     const incident = await yard.makes(yard.kim, 'POST /incidents', { site, kind: 'break-in' });

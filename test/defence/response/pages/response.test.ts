@@ -128,7 +128,7 @@ describe('a hold', () => {
   };
   const offer = (lot: string) => refusalOf(yard.kim, `POST /lots/${lot}/offers`, { to: yard.loom, passes: 'custody' });
 
-  test('is on in both founding sets, and is a rule on the charter’s page', async () => {
+  test('is enabled in both founding presets, and is listed as a rule on the charter’s page', async () => {
     expect(PRESETS.map(({ rules }) => rules.holds)).toEqual([true, true]);
     expect((await mara.open('/charter')).text).toContain('a keeper or guardian can put the lots at its place on hold');
     expect((await mara.open('/charter/rules/holds')).status).toBe(200);

@@ -44,7 +44,7 @@ async function sells(material: string, amount: number, to: string, buyer: Somebo
 }
 
 describe('a member’s report', () => {
-  test('needs neither a party nor a catalogue, and is shown as that member’s word', async () => {
+  test('needs neither a party nor a catalogue, and is shown as that member’s own account', async () => {
     expect((await mara.open('/defence')).html).toContain('href="/reported-attempts/new"');
     expect((await mara.open('/reported-attempts/new')).text).not.toContain('Which material');
     const sent = await mara.send('/reported-attempts/new', {
@@ -83,7 +83,7 @@ describe('a member’s report', () => {
     expect(await refusal(yard.rana, {})).toBe('MayNotReportAttempt');
   });
 
-  test('shuts nobody out, enters no total, and stays hidden from the party', async () => {
+  test('shuts nobody out, counts in no total, and stays hidden from the party', async () => {
     glass = await yard.material('Glass');
     const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
     await yard.commons.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [glass], closes }]);

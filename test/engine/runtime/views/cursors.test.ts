@@ -19,7 +19,7 @@ const lotsNow = async () => (await live.read(yard, { waitFor: place.head })).tab
 const keysOf = (rows: readonly { readonly key: string }[]) => rows.map(({ key }) => key);
 
 describe('a cursor', () => {
-  test('goes on with what is in the list now: nothing comes twice, and what stays in the list is not missed', async () => {
+  test('continues with the current list: no row comes twice, and no remaining row is missed', async () => {
     const names = ['p', 'q', 'r', 's', 't', 'u', 'v', 'w'];
     const move = fc.oneof(
       fc
@@ -67,7 +67,7 @@ describe('a cursor', () => {
     );
   });
 
-  test('goes through the list as of one position, although everything in it has gone since', async () => {
+  test('pages through the list as of one position, even if every row has been removed since', async () => {
     const asOf = await place.happens(...Array.from({ length: 23 }, (_, n) => stored(`old ${n}`, 'rhea', n * 5)));
     const read = await live.read(yard, { asOf });
     const table = read.tables.lots as TableReader<Columns>;
@@ -86,7 +86,7 @@ describe('a cursor', () => {
     expect(pages).toEqual(whole.toReversed());
   });
 
-  test('goes on where it stood after a rebuild', async () => {
+  test('resumes at the same place after a rebuild', async () => {
     await place.happens(...Array.from({ length: 9 }, (_, n) => stored(`mid ${n}`, 'noor')));
     const options = { where: { owner: 'noor' }, limit: 4 };
     const first = (await lotsNow()).list(options);
@@ -95,7 +95,7 @@ describe('a cursor', () => {
     expect([...keysOf(first.rows), ...keysOf(rest.rows)]).toEqual(Array.from({ length: 9 }, (_, n) => `mid ${n}`));
   });
 
-  describe('is refused', () => {
+  describe('a cursor is refused', () => {
     const invalid = expect.objectContaining({ name: 'InvalidCursor', status: 400 });
     const list = { where: { heavy: false, owner: 'ilmari' }, limit: 2 };
     let lots: TableReader<(typeof yard)['tables']['lots']['columns']>;
@@ -133,7 +133,7 @@ describe('a cursor', () => {
       reader.close();
     });
 
-    test('when a single character of it is another, is missing or is one too many', () => {
+    test('when a single character is changed, missing or added', () => {
       const characters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_=+/. \0é';
       for (let i = 0; i < next.length; i++) {
         expect(() => lots.list({ ...list, after: next.slice(0, i) + next.slice(i + 1) })).toThrow(invalid);

@@ -156,7 +156,7 @@ describe('a projection', () => {
     );
   });
 
-  test('with a value of another type than the column is a mistake', () => {
+  test('with a value that does not match the column’s type is a mistake', () => {
     const isOf: Record<string, (value: unknown) => boolean> = {
       text: (value) => typeof value === 'string',
       maybe: (value) => typeof value === 'string' || value === null,
@@ -183,7 +183,7 @@ describe('a projection', () => {
     );
   });
 
-  test('that changes nothing makes no version', () => {
+  test('that changes nothing creates no new row version', () => {
     project(
       { act: 'open', row },
       { act: 'change', row: { ...row, instant: '2026-03-01T01:00:00.000+01:00', integer: -0 } },

@@ -28,7 +28,7 @@ async function untilAll(yard: YardProcess, hold: (statuses: Statuses) => boolean
 const until = (yard: YardProcess, state: string): Promise<Statuses> =>
   untilAll(yard, (statuses) => statuses.find(({ name }) => name === 'yard')?.state === state);
 
-test('a view whose file cannot be written stands still and says why, while the others go on, and recovers by itself', async () => {
+test('a view whose file cannot be written pauses and says why, while the others continue, and recovers by itself', async () => {
   child = await YardProcess.start(place.directory);
   const parts = Array.from({ length: 1_000 }, (_, n) => `part ${n}`);
   const bulky: YardEvent = {
@@ -71,7 +71,7 @@ test('a view whose file cannot be written stands still and says why, while the o
   await expectAgreement(place, await place.views(), 2);
 });
 
-test('a view whose file cannot even be made is made as soon as it can be', async () => {
+test('a view whose file cannot be created is created as soon as possible', async () => {
   await place.reopen();
   await place.fills(3);
   await place.shut();

@@ -153,7 +153,7 @@ async function lived(batches: readonly (readonly Happening[])[], restarts: (batc
 }
 
 describe('a view', () => {
-  test('kept up live in random batches and restarts is equal to one built from the log, and to what happened, as of every position', async () => {
+  test('updated live in random batches and across restarts equals a rebuild and the true history, as of every position', async () => {
     await fc.assert(
       fc.asyncProperty(histories(10), fc.infiniteStream(fc.boolean()), async (batches, coin) => {
         const restarts = [...coin.take(batches.length)];
@@ -188,7 +188,7 @@ describe('a view', () => {
     );
   });
 
-  test('is so after more than its caches hold, too', async () => {
+  test('still equals a rebuild after more data than its caches hold', async () => {
     const LOTS = 5_000;
     const owners = Array.from({ length: 40 }, (_, n) => `owner-${n}`);
     // Lots come in order, change hands at random, and most of them go again, long after nothing was heard of them.

@@ -14,7 +14,7 @@ beforeEach(async () => {
 afterEach(() => place.close());
 
 describe('views that follow the log', () => {
-  test('say what happened as of every position, whenever a service was restarted', async () => {
+  test('are correct as of every position, no matter when the service was restarted', async () => {
     await fc.assert(
       fc.asyncProperty(histories(4), async (batches) => {
         for (const batch of batches) {
@@ -31,7 +31,7 @@ describe('views that follow the log', () => {
     await expectVerified(place);
   });
 
-  test("are at the log's head as soon as asked to wait for it, however many events come at once", async () => {
+  test('reach the log’s head when a read waits for it, however many events come at once', async () => {
     const live = await place.views();
     const waits = Array.from({ length: 60 }, async (_, n) => {
       const position = await place.happens(
@@ -85,7 +85,7 @@ describe('views that follow the log', () => {
     expect((await live.read(diary, { asOf: position - 1 })).tables.entries.get(`${position}.1`)).toBeUndefined();
   });
 
-  test('remember what is owed, and when it is due', async () => {
+  test('remember open obligations and their due times', async () => {
     const live = await place.views();
     const sweep = await place.happens(owed('sweep', '2026-05-01T02:00:00+02:00'));
     await place.happens(owed('mend'), owed('paint', '2026-04-01T00:00:00.000Z'), {

@@ -177,7 +177,7 @@ describe('the history tree', () => {
       (i: number) => ({ list: 0, id: i % 160, step: i % 1600 ? 0 : 1 }),
     ],
     ['growing backwards, then leaving backwards', (i: number) => ({ list: 1, id: 5000 - (i % 5000), step: 1 })],
-  ])('holds up to 10,000 moves: %s', (_, move) => {
+  ])('stays correct for up to 10,000 moves: %s', (_, move) => {
     const history = grown(Array.from({ length: 10_000 }, (__, i) => move(i)));
     agree(history, 13, evenly(history.head, 30));
   });

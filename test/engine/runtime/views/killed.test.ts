@@ -16,7 +16,7 @@ afterEach(async () => {
   await place.close();
 });
 
-test('a killed build leaves a file that nobody reads, and the next service clears away', async () => {
+test('a killed build leaves a file that nobody reads, and that the next service removes', async () => {
   const gate = join(place.directory, 'gate');
   await place.happens(stored('a', 'ada'), gateMet(gate));
   const live = await place.views();
@@ -39,7 +39,7 @@ test('a killed build leaves a file that nobody reads, and the next service clear
   await expectAgreement(place, after);
 });
 
-test('views killed while they follow go on from what they had noted, and miss and repeat nothing', async () => {
+test('views killed while following resume from their saved position, and miss and repeat nothing', async () => {
   for (let round = 0; round < 3; round++) {
     await place.shut();
     child = await YardProcess.start(place.directory);

@@ -40,7 +40,7 @@ async function behindGate(live: LiveViews): Promise<{ open(): void }> {
 }
 
 describe('a rebuild', () => {
-  test('leaves the live views serving and following as long as it takes, and then takes their place', async () => {
+  test('keeps the live views serving and following until it finishes, and then replaces them', async () => {
     const live = await place.views();
     const gate = await behindGate(live);
     const rebuilt = live.rebuild();
@@ -96,7 +96,7 @@ describe('a rebuild', () => {
     await expectVerified(place);
   });
 
-  test('settles although nothing happens, also for one view, and also when several are asked for at once', async () => {
+  test('finishes on an idle log, also for a single view, and when several are requested at once', async () => {
     const live = await place.views();
     const head = await place.happens(stored('a', 'ada'));
     await live.read(yard, { waitFor: head });
@@ -110,7 +110,7 @@ describe('a rebuild', () => {
     await expectAgreement(place, live);
   });
 
-  test('tells how far it is', async () => {
+  test('reports its progress', async () => {
     const live = await place.views();
     const gate = await behindGate(live);
     const told: BuildProgress[] = [];
@@ -129,7 +129,7 @@ describe('a rebuild', () => {
     expect(live.status().every(({ progress }) => progress === undefined)).toBe(true);
   });
 
-  test('that fails says so, and what was there serves on; the others are swapped in', async () => {
+  test('that fails reports it and the old view keeps serving, while the others are swapped in', async () => {
     const live = await place.views();
     await place.happens(stored('a', 'ada'));
     const before = await place.happens(stored('b', 'ada'));
@@ -154,12 +154,12 @@ describe('a rebuild', () => {
     ]);
   });
 
-  test('of a view that there is not is a mistake', async () => {
+  test('of an unknown view is an error', async () => {
     const live = await place.views();
     expect(() => live.rebuild(['yards'])).toThrow('there is no view yards');
   });
 
-  test('ends with the service, which leaves nothing that the next one stumbles over', async () => {
+  test('stops with the service, and leaves nothing that hinders the next start', async () => {
     const live = await place.views();
     const gate = await behindGate(live);
     const rebuilt = settled(live.rebuild());
@@ -191,7 +191,7 @@ describe('a rebuild', () => {
 });
 
 describe('a rebuild without a service', () => {
-  test('builds all views, or those named, and puts them in the place of what was there', async () => {
+  test('builds all views, or those named, and replaces the old files', async () => {
     const live = await place.views();
     const head = await place.happens(stored('a', 'ada'), weighed('a', 70));
     await live.read(yard, { waitFor: head });

@@ -22,8 +22,8 @@ const counting = (
 ): View =>
   view<YardEvent>()({ name, version: 1, tables: { counted: facts({ a: 'text', b: 'text' }, lists) }, project }) as View;
 
-describe('shares', () => {
-  test('have every view once, however many threads there are, also of an empty log', async () => {
+describe('the threads’ shares of a rebuild', () => {
+  test('include every view once, for any number of threads, even with an empty log', async () => {
     const views = viewsOf(registry);
     for (let events = 0; events < 2; events++) {
       for (const threads of [1, 2, views.length, 9]) {
@@ -36,7 +36,7 @@ describe('shares', () => {
     }
   });
 
-  test('weigh what views have to write of this log: a view of rare events is no work, a list is', async () => {
+  test('are weighted by how much each view writes for this log: rare events cost little, and lists cost more', async () => {
     for (let n = 0; n < 200; n++)
       await place.happens(stored(`lot ${n}`, 'ada'), stored(`other ${n}`, 'ada'), weighed(`lot ${n}`, n));
     const often = counting('often', [['a']], { LotStored: nothing });

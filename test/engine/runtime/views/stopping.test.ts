@@ -19,7 +19,7 @@ const standingOf = (live: LiveViews, view: string) => live.status().find(({ name
 const theOthers = viewsOf(registry).filter(({ name }) => name !== fragile.name);
 
 describe('a view that cannot project an event', () => {
-  test('stops at the event before, also in the middle of an append, says why, and lets the others go on', async () => {
+  test('stops at the previous event, even in the middle of an append, says why, and lets the others continue', async () => {
     const failures: string[] = [];
     const live = await place.views({ onFailed: (view, reason) => failures.push(`${view}: ${reason}`) });
     await place.happens(stored('a', 'ada'));
@@ -45,7 +45,7 @@ describe('a view that cannot project an event', () => {
     expect(standingOf(live, 'fragile')).toMatchObject({ state: 'failed', position: head - 3, lag: 4 });
   });
 
-  test('stops at the event before, also when nothing comes before it in its append', async () => {
+  test('stops at the previous event, even when the failing one is first in its append', async () => {
     const live = await place.views();
     const before = await place.happens(stored('a', 'ada'));
     await live.read(fragile, { waitFor: before });
@@ -55,7 +55,7 @@ describe('a view that cannot project an event', () => {
     expect([position, ...tables.seen.scan()]).toEqual([before, { key: 'lots', at: before, since: before }]);
   });
 
-  test('keeps nobody waiting', async () => {
+  test('does not keep readers waiting', async () => {
     const live = await place.views({ patience: 60_000 });
     const head = await place.happens(stored('a', 'ada'), broken());
     const lagging = {
@@ -90,7 +90,7 @@ describe('a view that cannot project an event', () => {
     expect((await live.read(fragile)).tables.seen.get('lots')).toMatchObject({ at: head - 2 });
   });
 
-  test('goes on in the version in which the bug is mended', async () => {
+  test('continues in the version that fixes the bug', async () => {
     const before = await place.views();
     const head = await place.happens(stored('a', 'ada'), broken(), stored('b', 'ada'));
     await before.read(yard, { waitFor: head });
@@ -106,7 +106,7 @@ describe('a view that cannot project an event', () => {
     expect([...tables.lots.scan({ from: 'ada' })].map(({ key }) => key)).toEqual(['a', 'b']);
   });
 
-  test('and of which nothing is built yet has nothing to read, and keeps nobody waiting, while the others are built', async () => {
+  test('and has no file yet cannot be read, and keeps nobody waiting, while the others are built', async () => {
     await place.fills(2_100);
     await place.happens(broken());
     const live = await place.views({ patience: 60_000 });

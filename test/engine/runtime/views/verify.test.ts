@@ -45,7 +45,7 @@ function inFile(view: string, alter: (db: DatabaseSync) => void): void {
 }
 
 describe('verification', () => {
-  test('finds nothing where nothing was altered: every version of every row is as the log has it', async () => {
+  test('finds nothing if nothing was altered: every version of every row matches the log', async () => {
     // Lots a (three versions), b (two), c, d, d1, d2; owners ada (two versions) and zoë (three). Lots and owners that changed hands or went.
     const rows = { yard: 9 + 5, diary: 11, fragile: 4, obligations: 1 };
     expect(await verifyViews(place.offline)).toEqual(
@@ -120,7 +120,7 @@ describe('verification', () => {
       /^lots~text: word and document .*"amber",2.* in the file/,
     ],
     ['what is owed', 'obligations', `UPDATE owed SET due = due + 1`, /^owed: .*sweep/],
-  ])('tells of %s that was altered: in which view, table and row', async (_, view, sql, problem) => {
+  ])('reports %s that was altered, with its view, table and row', async (_, view, sql, problem) => {
     inFile(view, (db) => db.exec(sql.replace('_by_actor_what', '"_by_what~actor"')));
     expect(await verified(view)).toEqual({
       view,
@@ -133,7 +133,7 @@ describe('verification', () => {
 
   // Each has one leaf, whose last entry of list, id, from and to is of a row that is still there.
   test.each(['lots~by~', 'lots~by~owner', 'lots~by~owner~heavy', 'lots~by~note', 'lots~in-order-of~weighedAt'])(
-    'tells of a row that is missing in the list %s',
+    'reports a row that is missing from the list %s',
     async (tree) => {
       inFile('yard', (db) => {
         const { node, words } = db.prepare(`SELECT node, words FROM "${tree}"`).get() as {
@@ -161,12 +161,12 @@ describe('verification', () => {
       'UPDATE entries SET _by_what = _by_what + 1 WHERE _id = (SELECT max(_id) FROM entries)',
       /^entries: /,
     ],
-  ])('tells of %s altered', async (_, view, sql, problem) => {
+  ])('reports %s altered', async (_, view, sql, problem) => {
     inFile(view, (db) => db.exec(sql));
     expect(await verified(view)).toMatchObject({ problem: expect.stringMatching(problem) });
   });
 
-  test('tells of a page that makes no sense, whether a service would meet it or not', async () => {
+  test('reports a corrupt page, whether or not a service would read it', async () => {
     const file = place.fileOf('yard');
     const bytes = readFileSync(file);
     for (let page = 0; page < bytes.length; page += 8 * 4096) {
@@ -175,7 +175,7 @@ describe('verification', () => {
     }
   });
 
-  test('compares up to where a file is, while the service goes on', async () => {
+  test('compares up to a file’s position, while the service keeps running', async () => {
     const live = await place.views();
     const going = { on: true };
     const happening = (async () => {
@@ -200,7 +200,7 @@ describe('verification', () => {
     await expectAgreement(place, live, 2, [registry.diary]);
   });
 
-  test('tells why there is nothing to compare', async () => {
+  test('says why there is nothing to compare', async () => {
     truncateSync(place.fileOf('yard'), 10_000);
     rmSync(place.fileOf('diary'));
     const told = await verifyViews(place.offline);
@@ -215,7 +215,7 @@ describe('verification', () => {
     await expect(verifyViews(place.offline, ['yards'])).rejects.toThrow('there is no view yards');
   });
 
-  test('tells of a view that stands still because the log cannot be projected further', async () => {
+  test('reports a view that has stopped because it cannot project the next event', async () => {
     const live = await place.views();
     await expectAgreement(place, live, 1);
     await place.happens(broken());

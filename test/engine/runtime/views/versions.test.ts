@@ -18,7 +18,7 @@ beforeEach(async () => {
 afterEach(() => place.close());
 
 describe('a new version of a view', () => {
-  test('on a long log is built beside the old one, which serves what it covers, and then takes its place', async () => {
+  test('on a long log is built while the old one serves what it covers, and then replaces it', async () => {
     const gate = join(place.directory, 'gate');
     await place.happens(stored('first', 'zoë'), gateMet(gate));
     const old = await place.fills(2_100);
@@ -71,7 +71,7 @@ describe('a new version of a view', () => {
     expect(place.files('diary').concat(place.files('yard'))).toEqual(['diary-v2.2.sqlite', 'yard-v2.2.sqlite']);
   });
 
-  test('on a short log is there at once', async () => {
+  test('on a short log is available at once', async () => {
     await place.views();
     const head = await place.happens(stored('a', 'ada'), stored('b', 'zoë'));
     await place.shut();
@@ -82,7 +82,7 @@ describe('a new version of a view', () => {
     expect(place.files('yard')).toEqual(['yard-v2.2.sqlite']);
   });
 
-  test('is left for the old one again when the service goes back to it', async () => {
+  test('is replaced by the old version again when the service is downgraded', async () => {
     await place.views(NEXT);
     const head = await place.happens(stored('a', 'ada'));
     await place.shut();

@@ -58,7 +58,7 @@ async function expectBuiltAnew(live: LiveViews): Promise<void> {
 }
 
 describe('a view file', () => {
-  test('that is what it should be is taken up as it is', async () => {
+  test('that is valid is reused as it is', async () => {
     const before = statSync(place.fileOf('yard')).ino;
     const live = await place.views();
     expect(live.status().map(({ position, lag }) => [position, lag])).toEqual(live.status().map(() => [place.head, 0]));
@@ -85,13 +85,13 @@ describe('a view file', () => {
     ['does not say how far it is', () => inFile('yard', 'DELETE FROM "~checkpoint"')],
     ['is of another history', () => inFile('yard', `UPDATE "~checkpoint" SET chain = '${'0'.repeat(64)}'`)],
     ['is further than the log', () => inFile('yard', 'UPDATE "~checkpoint" SET position = position + 1')],
-  ])('that %s is built anew, and nothing is read from it', async (_, alter) => {
+  ])('that %s is rebuilt, and nothing is read from it', async (_, alter) => {
     inFile('yard', `UPDATE lots SET owner = 'intruder'`);
     alter();
     await expectBuiltAnew(await place.views());
   });
 
-  test('that is found damaged only when the view moves on is built anew, too', async () => {
+  test('that is found damaged only when the view is updated is rebuilt too', async () => {
     scribbleOver('yard', 'lots~hash');
     const failures: string[] = [];
     const live = await place.views({ onFailed: (view, reason) => failures.push(`${view}: ${reason}`) });
@@ -114,7 +114,7 @@ describe('a view file', () => {
     await expectBuiltAnew(live);
   });
 
-  test('that is found damaged only when it is read is built anew, too', async () => {
+  test('that is found damaged only when it is read is rebuilt too', async () => {
     scribbleOver('yard', 'lots~past~id');
     const live = await place.views();
     const { tables } = await live.read(yard, { asOf: place.head - 2 });
@@ -124,7 +124,7 @@ describe('a view file', () => {
     await expectBuiltAnew(live);
   });
 
-  test('of a long log is built anew while the service runs: until then its view has nothing to read', async () => {
+  test('for a long log is rebuilt while the service runs, and its view cannot be read until then', async () => {
     const gate = join(place.directory, 'gate');
     await place.happens(gateMet(gate));
     await place.fills(2_100, 'noor');
@@ -144,7 +144,7 @@ describe('a view file', () => {
     expect((await live.read(yard, { waitFor: place.head })).tables.lots.get('ada 3')).toMatchObject({ owner: 'zoë' });
   });
 
-  test('is the newest of its version where several lie, and the others go', async () => {
+  test('is the newest one of its version if there are several, and the others are deleted', async () => {
     copyFileSync(place.fileOf('yard'), join(place.directory, 'views', 'yard-v1.7.sqlite'));
     writeFileSync(join(place.directory, 'views', 'yard-v1.9.sqlite'), 'unfinished');
     writeFileSync(join(place.directory, 'views', 'yard-v0.8.sqlite'), 'outdated');
@@ -154,8 +154,8 @@ describe('a view file', () => {
   });
 });
 
-describe('after a log was put back from an older backup', () => {
-  test('views that had gone further are built anew, and say what happens in the new history', async () => {
+describe('after a log is restored from an older backup', () => {
+  test('views that were ahead of it are rebuilt, and follow the new history', async () => {
     const backup = join(place.directory, 'backup.sqlite');
     await backupLog(logFileIn(place.directory), backup);
     const kept = place.head;
@@ -180,7 +180,7 @@ describe('after a log was put back from an older backup', () => {
     );
   });
 
-  test('views that had not gone further are taken up', async () => {
+  test('views that were not ahead of it are reused', async () => {
     const backup = join(place.directory, 'backup.sqlite');
     const before = statSync(place.fileOf('yard')).ino;
     await place.happens(stored('not yet seen', 'ada'));
@@ -195,7 +195,7 @@ describe('after a log was put back from an older backup', () => {
 });
 
 describe('the directory of the views', () => {
-  test('is kept by one process: another is told, and so is a rebuild without a service', async () => {
+  test('is locked by one process, and another process or an offline rebuild is refused', async () => {
     const live = await place.views();
     const elsewhere = temporaryDirectory();
     const locked = {
@@ -215,7 +215,7 @@ describe('the directory of the views', () => {
     elsewhere.remove();
   });
 
-  test('tells, whether or not it is kept, how far its files are', async () => {
+  test('reports the positions of its files, whether or not it is locked', async () => {
     const later = await place.happens(stored('later', 'ada'));
     expect(viewFilesStatus(place.offline).map(({ state, position, lag }) => [state, position, lag])).toEqual(
       Array(4).fill(['there', later - 1, 1]),

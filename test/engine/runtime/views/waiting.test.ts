@@ -47,7 +47,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
     expect(tables.lots.get('b')?.since).toBe(position === head ? head : undefined);
   });
 
-  test('that its view does not reach in time says which, and how far it is', async () => {
+  test('that its view does not reach in time names the view and its position', async () => {
     live = await place.views({ patience: 80 });
     const { before, head } = await held();
     const start = performance.now();
@@ -62,7 +62,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
     expect((await live.read(yard, { asOf: before })).tables.lots.count()).toBe(1);
   });
 
-  test("beyond the log's head waits until it is there", async () => {
+  test('beyond the log’s head waits until the log reaches it', async () => {
     live = await place.views({ patienceBeyondHead: 20_000 });
     const { head } = place;
     const read = live.read(yard, at(head + 2));
@@ -87,7 +87,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
     }
   });
 
-  test('is let go when the views close', async () => {
+  test('is released when the views close', async () => {
     live = await place.views({ patience: 60_000, patienceBeyondHead: 60_000 });
     const { head } = await held();
     const reads = [settled(live.read(yard, at(head))), settled(live.read(yard, at(head + 1)))];
@@ -103,7 +103,7 @@ describe.each(kinds)('a read asked %s a position', (_, at) => {
   });
 });
 
-test('a read that lets its view catch up gets the head if it can, and otherwise what is there', async () => {
+test('a read that lets its view catch up gets the head if possible, and otherwise the current state', async () => {
   live = await place.views();
   const { before, head } = await held();
   const patient = live.read(yard, { catchUpFor: 60_000 });
@@ -112,7 +112,7 @@ test('a read that lets its view catch up gets the head if it can, and otherwise 
   expect((await patient).position).toBe(head);
 });
 
-test('as of the beginning there is nothing', async () => {
+test('a read as of the beginning finds nothing', async () => {
   live = await place.views();
   await live.read(yard, { waitFor: await place.happens(stored('a', 'ada')) });
   const { position, tables } = await live.read(yard, { asOf: 0 });
@@ -125,7 +125,7 @@ test('as of the beginning there is nothing', async () => {
   ]).toEqual([0, 0, undefined, { rows: [] }, []]);
 });
 
-test('what is owed is told as of no earlier position than asked for', async () => {
+test('obligations are reported as of the requested position or later', async () => {
   live = await place.views();
   const keys: string[] = [];
   for (let n = 0; n < 20; n++) {

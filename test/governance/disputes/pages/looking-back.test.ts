@@ -103,7 +103,7 @@ describe('a dispute', () => {
   });
 });
 
-describe('what was known', () => {
+describe('what was known at the time', () => {
   const NOTICE = 'Later entries change this picture';
   const LATE = 'Late entry: happened on 26 January, 14:00, recorded on 1 February, 09:00';
   let [glass, copper, lot] = ['', '', ''];
@@ -168,7 +168,7 @@ describe('what was known', () => {
     expect(await shown(at(`/movements?material=${copper}`, '2148-01-28'))).not.toContain(NOTICE);
   });
 
-  test('an outsider is not told of an entry that they may not see', async () => {
+  test('an outsider is not told about an entry that they may not see', async () => {
     const rana = await as(yard.rana);
     for (const path of ['/lots', '/movements']) {
       const { status, text } = await rana.open(at(path, '2148-01-28'));

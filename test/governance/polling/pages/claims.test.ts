@@ -39,7 +39,7 @@ test('somebody missing from the roll is offered a provisional ballot, which need
   expect((await steward.open(vote)).html).toContain(`href="${page}"`);
 });
 
-test('who has a part in the vote reads the claim, and others are asked to decide', async () => {
+test('people involved in the vote can read the claim, and others are asked to decide it', async () => {
   const texts = await Promise.all([zara, iva, oren].map(read));
   for (const text of texts)
     expect(text).toMatch(/One person claims a vote\. .*“I was admitted at the spring meeting\.”/);
@@ -47,7 +47,7 @@ test('who has a part in the vote reads the claim, and others are asked to decide
   expect(await read(hers)).toContain('Only a steward can do this');
 });
 
-test('without a reason nothing is decided; when two find the same, the vote counts', async () => {
+test('a decision needs a reason, and the ballot counts once two stewards agree', async () => {
   expect((await finds(zara, 'upheld', '')).status).toBe(400);
   expect((await finds(zara, 'upheld')).location).toBe(page);
   expect(await read(iva)).toContain('Zara: it should count. The minutes say so.');

@@ -139,7 +139,7 @@ describe('at the table', () => {
     expect(await read(at.bela, hall(ferry))).not.toContain('Waiting for you');
   });
 
-  test('a mark made by mistake is removed by two', async () => {
+  test('a mark made by mistake is removed by two officers', async () => {
     const removal = `${hall(ferry)}/voters/${commons.iva.id}/removal`;
     await bothMark(ferry, commons.iva.id);
     await at.bela.send(removal);
@@ -178,7 +178,7 @@ describe('the count', () => {
     expect((await counts(at.asta, batch(ferry), mended)).status).toBe(303);
   });
 
-  test('is hidden from the second officer, and both are told when theirs differs', async () => {
+  test('is hidden from the second officer, and both are told when their counts differ', async () => {
     expect(await read(at.bela, hall(ferry))).toContain('without asking for their figures. Count this batch');
     expect((await at.bela.open(batch(ferry))).html).not.toMatch(/value="4"|type="file"/);
     await counts(at.bela, batch(ferry), { 'papers.yes': '3', 'papers.no': '2' });
@@ -188,7 +188,7 @@ describe('the count', () => {
     expect(await read(at.joao, hall(ferry))).toContain('Batch 1 No 1 Yes 4 Papers in all 5 Counted by Asta and Bela.');
   });
 
-  test('can be corrected by two, and ended when nothing is left open', async () => {
+  test('can be corrected by two officers, and ended when nothing is left open', async () => {
     const correction = { 'papers.yes': '4', invalid: '1', reason: 'One was torn.' };
     await counts(at.bela, `${batch(ferry)}/correction`, correction);
     expect(await read(at.asta, hall(ferry))).toContain('Bela has entered a correction');
@@ -200,7 +200,7 @@ describe('the count', () => {
     expect(body.certificate).toMatchObject({ yes: 4, no: 0 });
   });
 
-  test('between options goes by piles; in a secret vote neither scan nor figures are published', async () => {
+  test('for a vote between options is entered by piles, and a secret vote publishes neither scan nor figures', async () => {
     const piles = {
       'pile.0.options.quay': 'on',
       'pile.0.papers': '2',

@@ -175,7 +175,7 @@ describe('the roll and the ballots', () => {
     expect((await visitor.open(`${at}/roll`)).location).toMatch(/^\/sign-in/);
   });
 
-  test('a long list goes on after a person, in the order of names, and can be searched', async () => {
+  test('a long list is paged in name order, and can be searched', async () => {
     const at = await voting();
     const namesOn = async (query: string) =>
       [...(await browsers.iva.open(`${at}/roll?${query}`)).html.matchAll(/href="\/members\/[^"]+">(\w+)/g)].map(

@@ -48,8 +48,8 @@ function seen(...events: readonly object[]) {
   return { tables, row: tables.proposal.get(P) as ProposalRow };
 }
 
-describe('what it would do', () => {
-  test('is said in the headline where it is one thing', () => {
+describe('a proposal’s effect', () => {
+  test('is stated in the headline if there is only one', () => {
     const { tables, row } = seen(...inVoting);
     expect(headlineOf(reader(), tables, row)).toBe('nobody from outside gets our moss.');
     expect(effectOf(reader(), tables, row).sentences).toEqual([
@@ -57,7 +57,7 @@ describe('what it would do', () => {
     ]);
   });
 
-  test('marks what is new beside what is in force', () => {
+  test('marks what is new compared with what is in force', () => {
     const wider: ProposalEvent = drafted(undefined, 2, {
       ...text,
       measure: { ...measure, clauses: [{ ...clause, materials: ['moss', 'glass-cullet'] }] },
@@ -70,7 +70,7 @@ describe('what it would do', () => {
     });
   });
 
-  test('is put side by side with the rules that there are', () => {
+  test('is shown side by side with the current rules', () => {
     const { tables, row } = seen(
       drafted(undefined, 1, {
         ...text,
@@ -90,8 +90,8 @@ describe('what it would do', () => {
   });
 });
 
-describe('how it stands', () => {
-  test('is told to members while the vote is open, and to everybody after it', () => {
+describe('the state of the vote', () => {
+  test('is shown to members while the vote is open, and to everybody afterwards', () => {
     const open = seen(...inVoting);
     const counted = { yes: 4, no: 1, abstain: 0, carried: 0 };
     expect(standingOf(reader({ viewer: member }), open.tables, open.row, counted)).toMatchObject({
@@ -121,7 +121,7 @@ describe('how it stands', () => {
     expect(whyClosed(reader(), seen(...inVoting).row)).toBeUndefined();
   });
 
-  test('is said to be unknown where too many delegate to look at each', () => {
+  test('is shown as unknown if there are too many delegations to check', () => {
     const { data, ...rest } = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
     const { tables, row } = seen(
       ...inDeliberation,
@@ -147,7 +147,7 @@ describe('what comes next', () => {
     ]);
   });
 
-  test('includes the wait that a close result has', () => {
+  test('includes the wait after a narrow result', () => {
     expect(ahead(frozenWith({ close: { days: 2 } })).at(-1)?.text).toContain('A close result first waits 2 days');
   });
 
@@ -158,7 +158,7 @@ describe('what comes next', () => {
     });
   });
 
-  test('says why 3 to 0 of 9 has to wait', () => {
+  test('explains why a vote of 3 to 0 on a roll of 9 has to wait', () => {
     const until = after(CLOSES, { days: 2 });
     const { row } = seen(...frozenWith(DISPUTABLE), pollsClosed, votingClosed(7), certified(3, 0, 'passed'), {
       type: 'ProposalContestable',
@@ -170,7 +170,7 @@ describe('what comes next', () => {
   });
 });
 
-describe('its state', () => {
+describe('a proposal’s status', () => {
   const concluded = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
   const inForce = [...passed, enacted(P, 2), concluded];
   const end = { protocol: measure.protocol, proposal: 'later', charterRevision: 3 };
@@ -209,7 +209,7 @@ describe('its state', () => {
   });
 });
 
-test('a large town’s ballots come a hundred at a time', async () => {
+test('a large town’s ballots are listed a hundred at a time', async () => {
   const members = Array.from({ length: 101 }, (_, n) => ({ person: `voter-${n + 1}`, name: `Voter ${n + 1}` }));
   const { tables, row } = seen(...inVoting, ...members.map(({ person }) => cast(person, 'yes')));
   const events = [{ type: 'MembersEntered', data: { members } }];

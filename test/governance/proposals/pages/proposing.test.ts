@@ -57,7 +57,7 @@ const partyNamed = async (name: string): Promise<string> => {
 };
 
 describe('a community with nothing in it', () => {
-  test('is asked what it wants to decide, and told what there is none of', async () => {
+  test('is asked what it wants to decide, and told what it does not have yet', async () => {
     const { text, html } = await member.open('/proposals/new');
     expect(text).toMatch(/What do you want to decide\? Keep a material here.*Give somebody a role.*Make a statement/);
     expect(html).toContain('href="/charter">Change how we decide');
@@ -81,7 +81,7 @@ describe('a community with nothing in it', () => {
     expect((await member.send('/proposals', sent)).status).toBe(403);
   });
 
-  test('keeps copper with one form, which adds it to the catalogue', async () => {
+  test('proposes keeping copper in town with one form, which also adds copper to the catalogue', async () => {
     const fields = { ...WORDS, title: 'Copper stays here', 'clauses.0.materials._material.name': 'Copper' };
     const sent = await send(await form('rule=untouchable'), fields);
     expect((await stored(sent)).measure).toEqual({
@@ -168,7 +168,7 @@ describe('clauses', () => {
     expect(await clauseOf(await form('rule=reporting'), reports)).toMatchObject({ closes: true, exceptions: [cafe] });
   });
 
-  test('answer attempts to get a material out, and must say how', async () => {
+  test('respond to attempts to get a material out, and must say how', async () => {
     const page = await form('rule=barrier-response');
     expect((await send(page, { ...WORDS, 'clauses.0.materials.copper': 'true' })).text).toContain(
       'tick a role, or do both',
@@ -187,7 +187,7 @@ describe('clauses', () => {
   test.each([
     ['soon', 'Enter a whole number.'],
     ['400', 'between one minute and 366 days'],
-  ])('refuse "%s" days, and keep it', async (days, fault) => {
+  ])('refuse “%s” as a number of days, and keep what was typed', async (days, fault) => {
     const typed = { ...WORDS, 'clauses.0.materials.copper': 'true', 'clauses.0.longest.amount': days };
     const { text, html } = await send(await form('rule=dwell'), typed);
     expect(text).toContain(fault);
@@ -208,7 +208,7 @@ describe('a proposal about a member', () => {
     expect(body.title).toBe('A member becomes a keeper');
   });
 
-  test('recalls or expels whom its address names', async () => {
+  test('recalls or expels the person named in its URL', async () => {
     const person = commons.oren.id;
     const recall = await proposed(await form(`kind=recall-role&person=${person}&role=steward`), {});
     expect(recall.measure).toEqual({ kind: 'recall-role', person, role: 'steward' });
@@ -267,7 +267,7 @@ test('parties are registered, allied and expelled, and rallies are called', asyn
   });
 });
 
-test('a barrier is proposed, and what a guardian has done is lifted or confirmed by its name', async () => {
+test('a barrier is proposed, and a guardian’s order is picked by name to be lifted or ratified', async () => {
   const fields = { 'scope.materials.copper': 'true', transit: 'finish', reasons: 'Raids.', until: '2147-12-01' };
   const scope = { materials: ['copper'], parties: 'all-external', exceptions: [] };
   expect((await proposed(await form('kind=raise-barrier'), { ...WORDS, ...fields })).measure).toMatchObject({
@@ -340,7 +340,7 @@ describe('a choice between options', () => {
   });
 });
 
-test('a rule names a material as the catalogue does now, and a protocol by its title', async () => {
+test('a rule shows a material by its current catalogue name, and a protocol by its title', async () => {
   await commons.town.material('pet');
   await commons.zara.puts('/materials/pet/name', { name: 'PET flakes' });
   await commons.enacts('loan-terms', [{ kind: 'two-person', id: 'pair', materials: ['pet'], second: 'keeper' }]);

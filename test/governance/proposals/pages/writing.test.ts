@@ -22,8 +22,8 @@ afterAll(() => commons.close());
 const silk = { kind: 'adopt-protocol', 'clauses.0.kind': 'untouchable', 'clauses.0.materials.silk': 'true' };
 const draft = { title: 'Silk stays', prose: 'We weave it ourselves.', ...silk };
 
-describe('a proposal of several rules', () => {
-  test('gets one more by a button, with what was typed so far, and loses it by another', async () => {
+describe('a proposal with several rules', () => {
+  test('has buttons to add and remove a rule, which keep what was typed', async () => {
     const { status, html, text } = await (atMara as Browser).send('/proposals', {
       ...silk,
       title: 'Silk stays',
@@ -89,7 +89,7 @@ describe('a proposal of several rules', () => {
   });
 });
 
-test('words alone can be changed, too', async () => {
+test('a proposal with only text can be changed too', async () => {
   const { location: preview } = await (atMara as Browser).send('/proposals', {
     title: 'Thanks',
     prose: 'To all.',
@@ -120,7 +120,7 @@ test('a change that comes too late is refused, and what was typed is kept', asyn
   expect(html).toMatch(/role="alert".*An hour of work\./s);
 });
 
-describe('a text that is talked about', () => {
+describe('a text under discussion', () => {
   let at = '';
 
   beforeAll(async () => {
@@ -130,7 +130,7 @@ describe('a text that is talked about', () => {
     await (atZara as Browser).send(`${at}/admission`, { 'textRevision:number': '1' });
   });
 
-  test('is amended by another member, in words and rules; its proposer is led to it, sees what would change, and takes it over', async () => {
+  test('is amended by another member, in wording and rules; its proposer is led to the amendment, sees the changes and accepts it', async () => {
     const { html } = await (atNils as Browser).open(`${at}/amendments`);
     const suggested = await (atNils as Browser).send(`${at}/amendments`, {
       ...fieldsOn(html, `${at}/amendments`),
@@ -151,7 +151,7 @@ describe('a text that is talked about', () => {
     expect(text).toContain('Mara accepted it on 1 March.');
   });
 
-  test('keeps its words when its proposer declines, and everybody reads why', async () => {
+  test('stays unchanged when its proposer declines an amendment, and everybody can read why', async () => {
     const { html } = await (atNils as Browser).open(`${at}/amendments`);
     const fields = fieldsOn(html, `${at}/amendments`);
     expect((await (atNils as Browser).send(`${at}/amendments`, fields)).text).toContain(
@@ -164,7 +164,7 @@ describe('a text that is talked about', () => {
   });
 });
 
-test('a text that a vote has overtaken is written anew, with what is in force beside it', async () => {
+test('a text made outdated by another vote is rewritten, with the text in force beside it', async () => {
   await commons.enacts('sovereignty', [
     { kind: 'untouchable', id: 'all', materials: ['silk'], parties: 'all-external', exceptions: [] },
   ]);
@@ -222,7 +222,7 @@ describe('a protocol that is in force', () => {
     await commons.enacts('second-hands', [glass, silk, ours]);
   });
 
-  test('is proposed otherwise: what is left alone stays as it is', async () => {
+  test('can get a proposed change, which keeps the untouched parts as they are', async () => {
     expect((await (atNils as Browser).open('/protocols/second-hands')).html).toContain(
       'href="/protocols/second-hands/change"',
     );
@@ -238,7 +238,7 @@ describe('a protocol that is in force', () => {
     });
   });
 
-  test('is proposed to end', async () => {
+  test('can be proposed for repeal', async () => {
     const form = (await (atNils as Browser).open('/protocols/second-hands/end')).location as string;
     const { location } = await (atNils as Browser).send('/proposals', {
       ...fieldsOn((await (atNils as Browser).open(form)).html, '/proposals'),
@@ -309,7 +309,7 @@ describe('shares', () => {
     }).toMatchObject(purposes(...lines));
   });
 
-  test('get more lines by a button', async () => {
+  test('have a button that adds more lines', async () => {
     const typed = [
       ['Repairs', '10'],
       ['Clinic', '20'],
@@ -322,7 +322,7 @@ describe('shares', () => {
     expect(fieldsOn(html, '/proposals')).toMatchObject(purposes(...typed, [], []));
   });
 
-  test('lead from the empty Yields page through a vote to a district’s account, and a change keeps what it leaves alone', async () => {
+  test('lead from the empty Yields page through a vote to a district’s account, and a change keeps the untouched shares', async () => {
     const [mara, zara] = [atMara, atZara] as [Browser, Browser];
     const [, form = ''] = /href="([^"]+)">Propose shares/.exec((await mara.open('/yields')).html) ?? [];
     const share = `clauses.0.shares.${district}.percent`;

@@ -47,7 +47,7 @@ afterAll(() => commons.close());
 describe('an ordinary session', () => {
   let at = '';
 
-  test('is called by stewards, as everybody reads where there is none', async () => {
+  test('is called by stewards, and the page says so when none is scheduled', async () => {
     expect((await (member as Browser).open('/sessions')).text).toMatch(
       /No session is scheduled\. .*Zara.* can call one\./,
     );
@@ -86,7 +86,7 @@ describe('an ordinary session', () => {
     at = called.location as string;
   });
 
-  test('has a page, to which letters, lists and calendars lead, with every sign that was typed', async () => {
+  test('has a page that letters, lists and calendars link to, and that keeps every character typed', async () => {
     const { text } = await (member as Browser).open(`${at}/agenda`);
     for (const shown of [
       'Spring council',
@@ -108,7 +108,7 @@ describe('an ordinary session', () => {
     ]);
   });
 
-  test('gets another agenda while there is time', async () => {
+  test('can have its agenda changed while there is time', async () => {
     const { html } = await (steward as Browser).open(`${at}/agenda/revision`);
     expect(html).toContain('- 5 % on the waste fee\n# 12 of last year</textarea>');
     expect((await (member as Browser).open(`${at}/agenda/revision`)).text).toContain(
@@ -124,7 +124,7 @@ describe('an ordinary session', () => {
     expect((await (member as Browser).open(at)).text).toContain('Soup');
   });
 
-  test('is opened when it is time; members check in, and what came of each item is written down', async () => {
+  test('is opened on time; members check in, and the outcome of each item is recorded', async () => {
     await commons.place.passes({ days: 3, minutes: 1 });
     expect((await (member as Browser).open('/')).text).toContain('Spring council, Main hall It has begun');
     expect((await (member as Browser).open(at)).text).toContain('I am here');
@@ -240,14 +240,14 @@ describe('the time of a session', () => {
       NOW,
     ).beginsAt;
 
-  test('is the community’s, summer and winter', () => {
+  test('is in the community’s time zone, in summer and winter', () => {
     expect([begins('2147-03-02T18:00'), begins('2147-07-02T18:00')]).toEqual([
       '2147-03-02T18:00:00.000Z',
       '2147-07-02T17:00:00.000Z',
     ]);
   });
 
-  test('is at once where it has just passed, as it takes time to fill in a form', () => {
+  test('is treated as now if it has only just passed, since filling in a form takes time', () => {
     expect([begins('2147-03-01T12:00'), begins('2147-03-01T11:10'), begins()]).toEqual([
       undefined,
       undefined,

@@ -43,7 +43,7 @@ test('the browser seals it as the service does, and as the documented vector say
   expect(await sealWith(key, alone, { vote, voter }, 'no')).toBe(await sealBallot(alone, { vote, voter }, 'no', key));
 });
 
-describe('given a browser whose cryptography fails', () => {
+describe('when the browser’s cryptography fails', () => {
   const sealing = { length: 8, threshold: 1, trustees: [{ key: Buffer.alloc(32, 9).toString('base64url') }] };
   const whose = { vote: 'ferry', voter: 'mara' };
   afterEach(() => void Reflect.deleteProperty(crypto.subtle, 'importKey'));

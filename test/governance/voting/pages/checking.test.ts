@@ -44,7 +44,7 @@ describe('a closed vote', () => {
       expect(text).toContain(said);
   });
 
-  test('is told to everybody else as it was announced', async () => {
+  test('is shown to everybody else as it was announced', async () => {
     const { text } = await new Browser(commons.place.service.url).open(path);
     expect(text).toContain('This is how it was counted.');
     expect(text).toContain('A bench 2 A tree 1');
@@ -68,7 +68,7 @@ describe('a closed vote', () => {
   });
 });
 
-test('a count that is not what was announced is called that, with the figure that differs', () => {
+test('a recount that differs from the announced result says so, with the figure that differs', () => {
   const row = tablesAfter(protocolStatus, recorded(passed as Past[]) as never).proposal.get(P) as ProposalRow;
   const certificate = row.certificate as Certificate & { yes: number };
   const recount: Recount = {
@@ -84,7 +84,7 @@ test('a count that is not what was announced is called that, with the figure tha
   expect(html).toContain('<td class="n">5</td><td class="n"><b class="differs">4</b></td>');
 });
 
-test('options are compared two by two, and a circle is found', () => {
+test('options are compared in pairs, and a cycle is found', () => {
   const order = [['a'], ['b'], ['c']];
   const ranked = (pairwise: number[][]) => ({
     method: 'ranked' as const,

@@ -173,7 +173,7 @@ test('a subject has one case at a time, and opening it again brings the same jud
   expect(await judges(second)).toEqual(await judges(first));
 });
 
-test('a member who has no part in the matter is told who can open a case', async () => {
+test('a member who is not involved is told who can open a case', async () => {
   const { status, text } = await mara.open(formFor(await sale()));
   expect([status, text]).toEqual([403, expect.stringContaining('Keepers and stewards can open one')]);
 });

@@ -42,7 +42,7 @@ describe('a history', () => {
     expect((await mara.open(linkTo(html, '3 ballots'))).text).toMatch(/Iva voted no.* Oren voted no.* Zara voted yes/);
   });
 
-  test('can be stepped through on the thing’s own page', async () => {
+  test('can be stepped through on its subject’s own page', async () => {
     const accepted = await mara.open(linkTo((await mara.open(`/record?about=${sold}`)).html, 'See it as it was'));
     expect(accepted.text).not.toContain('Step forward');
     const offered = await mara.open(linkTo(accepted.html, 'Step back'));
@@ -60,7 +60,7 @@ describe('a history', () => {
     expect((await mara.open('/record/compare')).location).toBe('/record');
   });
 
-  test('ends at the moment that is read', async () => {
+  test('ends at the moment being viewed', async () => {
     const { text, html } = await mara.open(`/record?about=${sold}&asOf=2147-03-02`);
     expect(linkTo(html, 'Back to now')).toBe(`/record?about=${sold}`);
     expect(text).toContain('offered');
@@ -69,7 +69,7 @@ describe('a history', () => {
 });
 
 describe('filters', () => {
-  test('take names, and ask when a name fits several things', async () => {
+  test('accept names, and ask when a name matches several things', async () => {
     expect((await mara.open('/record?thing=told&person=oren&from=')).location).toBe(
       `/record?about=${proposal}&by=${yard.commons.oren.id}`,
     );
@@ -79,7 +79,7 @@ describe('filters', () => {
     expect((await mara.open('/record?person=Nobody')).text).toContain('Nothing that you can see matches “Nobody”');
   });
 
-  test('take days', async () => {
+  test('accept dates', async () => {
     const { text } = await mara.open(`/record?about=${sold}&from=2147-03-02&to=2147-03-04`);
     expect(text).toContain('accepted');
     expect(text).not.toContain('offered');

@@ -38,7 +38,7 @@ beforeAll(async () => {
 });
 afterAll(() => commons.close());
 
-describe('a member who asks', () => {
+describe('a member who asks for erasure', () => {
   let marisol: Person;
   let phone: Browser;
   let proposal: string;
@@ -110,7 +110,7 @@ describe('a member who asks', () => {
       expect([path, (await zara.open(path)).text]).toEqual([path, expect.stringContaining('Marisol')]);
   });
 
-  test('reads what remains, and asks; only stewards learn of it', async () => {
+  test('reads what will remain before asking, and only stewards learn of the request', async () => {
     expect((await phone.open('/my-page')).html).toContain(`href="${pageOf(marisol.id)}"`);
     expect((await phone.open(pageOf(marisol.id))).text).toMatch(/What remains.*Leave and ask for erasure/);
     expect((await phone.send(`${pageOf(marisol.id)}-request`)).location).toBe(pageOf(marisol.id));
@@ -142,7 +142,7 @@ describe('a member who asks', () => {
     expect(await roundsChecked(commons.zara, proposal)).toEqual(['turnout']);
   });
 
-  test('has no way in left', async () => {
+  test('can no longer sign in', async () => {
     expect(told(await marisol.puts('/my-page/contact', { address: ADDRESS }))).toBe('401 InvalidToken');
     expect((await phone.open('/my-page')).location).toMatch(/^\/sign-in/);
     expect((await commons.place.anybody.reads(calendar)).status).toBe(404);
