@@ -1,6 +1,6 @@
 // The command line: `biolithic COMMAND`.
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
-import { EXIT, failureOf } from '#cli/failure.ts';
+import { EXIT, toFailure } from '#cli/failure.ts';
 import { addBackupCommands } from '#cli/backup.command.ts';
 import { addBallotCommands } from '#cli/ballot.command.ts';
 import { addCustodyCommand } from '#cli/custody.command.ts';
@@ -12,7 +12,7 @@ import { addServiceCommands } from '#cli/service.command.ts';
 import { addSignInCommand } from '#cli/sign-in.command.ts';
 import { addStartCommand } from '#cli/start.command.ts';
 import { addStoryCommand } from '#cli/story/story.command.ts';
-import { note } from '#cli/terminal.ts';
+import { printNote } from '#cli/terminal.ts';
 import { addVerifyDocumentaryCommand } from '#cli/verify-documentary.command.ts';
 import { addVerifyFileCommand } from '#cli/verify-file.command.ts';
 import { addViewCommands } from '#cli/views.command.ts';
@@ -58,7 +58,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) =>
 try {
   await program.parseAsync();
 } catch (error) {
-  process.exitCode = told(error);
+  process.exitCode = reportError(error);
 }
 
 function* everyCommand(of: Command): Generator<Command> {
@@ -69,18 +69,18 @@ function* everyCommand(of: Command): Generator<Command> {
 }
 
 /** Prints the error. @returns the exit code */
-function told(error: unknown): number {
+function reportError(error: unknown): number {
   if (error instanceof InvalidArgumentError) {
-    note(`biolithic: ${error.message}`);
+    printNote(`biolithic: ${error.message}`);
     return EXIT.usage;
   }
   // Commander has already printed its own message.
   if (error instanceof CommanderError) return error.exitCode === 0 ? EXIT.ok : EXIT.usage;
-  const failure = failureOf(error);
+  const failure = toFailure(error);
   if (!failure) {
-    note(`biolithic: a bug, please report it with this:\n${error instanceof Error ? error.stack : String(error)}`);
+    printNote(`biolithic: a bug, please report it with this:\n${error instanceof Error ? error.stack : String(error)}`);
     return EXIT.failed;
   }
-  note(failure.exitCode === EXIT.interrupted ? 'Stopped.' : `biolithic: ${failure.name}: ${failure.message}`);
+  printNote(failure.exitCode === EXIT.interrupted ? 'Stopped.' : `biolithic: ${failure.name}: ${failure.message}`);
   return failure.exitCode;
 }

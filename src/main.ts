@@ -26,7 +26,7 @@ export async function start(argv: readonly string[]): Promise<ExitCode> {
 }
 
 async function serve(config: Config): Promise<ExitCode> {
-  const stop = stopSignal();
+  const stop = listenForStopSignal();
   // The compile cache saves about a fifth of the startup time.
   enableCompileCache();
   let service: Service;
@@ -42,7 +42,7 @@ async function serve(config: Config): Promise<ExitCode> {
     );
     return error instanceof ConfigError ? 2 : 1;
   }
-  process.stdout.write(greeting(service));
+  process.stdout.write(formatStartupMessage(service));
   const signal = await stop.told();
   service.logger.info({ signal }, 'stopping');
   await service.close();
@@ -53,7 +53,7 @@ async function serve(config: Config): Promise<ExitCode> {
  * `told()` resolves at the first stop signal, and a second signal exits at once. A signal during startup also exits at
  * once, which is safe because no command has been accepted yet.
  */
-function stopSignal(): { told(): Promise<NodeJS.Signals> } {
+function listenForStopSignal(): { told(): Promise<NodeJS.Signals> } {
   let settle: (signal: NodeJS.Signals) => void = () => process.exit(1);
   for (const name of ['SIGTERM', 'SIGINT'] as const) {
     process.on(name, () => {
@@ -70,7 +70,7 @@ function stopSignal(): { told(): Promise<NodeJS.Signals> } {
   };
 }
 
-function greeting(service: Service): string {
+function formatStartupMessage(service: Service): string {
   const { url, config, isFounded } = service;
   if (config.example)
     return `Open ${url}/ to look around in the example: a community with a year behind it, kept in ${config.data}\n`;
@@ -83,11 +83,11 @@ function greeting(service: Service): string {
     lines.push(
       `People sign in with ${service.openIdIssuer.name}, which has to lead them back to ${service.openIdIssuer.returnUrl}`,
     );
-  if (!isFounded) lines.push('', ...wayToFound(service));
+  if (!isFounded) lines.push('', ...foundingInstructions(service));
   return `${lines.join('\n')}\n`;
 }
 
-const wayToFound = (service: Service): string[] =>
+const foundingInstructions = (service: Service): string[] =>
   service.config.issuer === undefined || service.openIdIssuer
     ? [
         'There is no community here yet. To start one, open this link. It works once, until tomorrow:',

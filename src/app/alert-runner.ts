@@ -1,20 +1,20 @@
 // Sends push messages and webhooks. They have their own runner, so that sending mail or counting votes never delays an
 // alarm.
 import { Dispatcher } from '#personal/alerts/dispatch';
-import { alerting } from '#personal/alerts';
-import type { SendingParts, Timed } from './mail-runner.ts';
+import { alertingProcess } from '#personal/alerts';
+import type { SendingParts, TimedRunner } from './mail-runner.ts';
 import { catalogue } from '#registry.ts';
 import { ObligationsRunner, type Process } from '#runtime';
 
-export interface AlertDesk extends Timed {
+export interface AlertRunner extends TimedRunner {
   start(): Promise<void>;
   /** Waits for the responses to alerts that are being sent, and records them. */
   stop(): Promise<void>;
 }
 
-export const byAlert = (process: Process): boolean => process.name === alerting.name;
+export const isAlertProcess = (process: Process): boolean => process.name === alertingProcess.name;
 
-export function openAlertDesk(parts: SendingParts): AlertDesk {
+export function createAlertRunner(parts: SendingParts): AlertRunner {
   const { config, log, views, clock, clockWatch, logger } = parts;
   // Log only the error's name, because its message may contain an endpoint URL.
   const failed = (error: unknown) => logger.warn({ reason: (error as Error).name }, 'an alert could not be sent');
@@ -22,7 +22,7 @@ export function openAlertDesk(parts: SendingParts): AlertDesk {
   const runner = new ObligationsRunner({
     log,
     catalogue,
-    processes: [alerting],
+    processes: [alertingProcess],
     clock,
     clockWatch,
     executor: dispatcher,

@@ -2,7 +2,7 @@
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { parseArgs } from 'node:util';
-import { isLoopback, isUnalterable, OPTIONS, type Option } from './options.ts';
+import { isLoopback, isTamperProofUrl, OPTIONS, type Option } from './options.ts';
 
 type Table = typeof OPTIONS;
 type Optional =
@@ -39,7 +39,7 @@ export interface Config extends Omit<Values, 'secrets' | 'evidence' | 'audience'
 const EXAMPLE_DATA = './data-example';
 
 /** Options that cannot be combined with --example, each with the reason. */
-const SETTLED_IN_THE_EXAMPLE: Partial<Record<keyof Table, string>> = {
+const FIXED_BY_EXAMPLE: Partial<Record<keyof Table, string>> = {
   eventLog: 'the example has a local log of its own',
   namespace: "the example's log has its name already",
   clock: "the example's clock goes on from where its story ends",
@@ -64,7 +64,7 @@ const entries = Object.entries(OPTIONS) as [keyof Table, Option<unknown>][];
 
 const isSwitch = (o: Option<unknown>): boolean => o.takes === '';
 
-function textsFromFlags(argv: readonly string[], problems: string[]): Map<string, string> {
+function parseFlags(argv: readonly string[], problems: string[]): Map<string, string> {
   const texts = new Map<string, string>();
   const options = Object.fromEntries(
     entries.map(([, o]) => [o.flag, { type: isSwitch(o) ? ('boolean' as const) : ('string' as const) }]),
@@ -89,7 +89,7 @@ function textsFromFlags(argv: readonly string[], problems: string[]): Map<string
  */
 export function readConfig(argv: readonly string[], env: Readonly<Record<string, string | undefined>>): Config {
   const problems: string[] = [];
-  const flags = textsFromFlags(argv, problems);
+  const flags = parseFlags(argv, problems);
   const known = new Set<string>(entries.map(([, o]) => o.env));
   for (const name of Object.keys(env)) {
     // BIOLITHIC_TEST_ and BIOLITHIC_CLIENT_ variables belong to the tests and the command line.
@@ -110,16 +110,16 @@ export function readConfig(argv: readonly string[], env: Readonly<Record<string,
     }
   }
   if (problems.length === 0 && values['example'])
-    problems.push(...problemsOfExample(values as unknown as Values, given));
+    problems.push(...checkExampleOptions(values as unknown as Values, given));
   if (problems.length > 0) throw new ConfigError(problems);
-  return settled(values as unknown as Values, given);
+  return finaliseConfig(values as unknown as Values, given);
 }
 
 /** The options that the user set, each with the flag or variable that set it. */
 type Given = ReadonlyMap<keyof Table, string>;
 
-function problemsOfExample({ host }: Values, given: Given): string[] {
-  const problems = Object.entries(SETTLED_IN_THE_EXAMPLE).flatMap(([name, why]) => {
+function checkExampleOptions({ host }: Values, given: Given): string[] {
+  const problems = Object.entries(FIXED_BY_EXAMPLE).flatMap(([name, why]) => {
     const source = given.get(name as keyof Table);
     return source === undefined ? [] : [`${source} does not go with --example, since ${why}: leave one of them out`];
   });
@@ -130,12 +130,20 @@ function problemsOfExample({ host }: Values, given: Given): string[] {
   ];
 }
 
-function problemsOfIssuer({ issuer, clientId, clientSecret, issuerName, jwks, audience, operator }: Values): string[] {
+function checkIssuerOptions({
+  issuer,
+  clientId,
+  clientSecret,
+  issuerName,
+  jwks,
+  audience,
+  operator,
+}: Values): string[] {
   const problems: string[] = [];
   if (clientId !== undefined) {
     if (issuer === undefined)
       problems.push('--client-id is what another issuer knows this service by: give --issuer, too');
-    else if (!isUnalterable(issuer))
+    else if (!isTamperProofUrl(issuer))
       problems.push('--issuer must be an https URL (http on loopback only) where people sign in by it');
     return problems;
   }
@@ -151,13 +159,13 @@ function problemsOfIssuer({ issuer, clientId, clientSecret, issuerName, jwks, au
   return problems;
 }
 
-function settled(values: Values, given: Given): Config {
+function finaliseConfig(values: Values, given: Given): Config {
   const problems: string[] = [];
   const loopback = isLoopback(values.host);
   const onServer = values.eventLog !== 'sqlite';
   const external = values.issuer !== undefined || values.jwks !== undefined;
   const signsIn = !external || values.clientId !== undefined;
-  problems.push(...problemsOfIssuer(values));
+  problems.push(...checkIssuerOptions(values));
   if ((values.tlsCert === undefined) !== (values.tlsKey === undefined))
     problems.push('--tls-cert and --tls-key go together');
   // Tokens and cookies must not travel over a connection that others can read.

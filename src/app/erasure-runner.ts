@@ -6,10 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { contactEvents, contactStream, erasureEvents, type ContactEvent, type PersonErased } from '#community';
 import { erasuresView, removeLetters } from '#personal/erasure';
-import { followSurely, type Following, type StoredEvent } from '#event-log';
+import { followWithRetry, type Following, type StoredEvent } from '#event-log';
 import { isUuid, Rejection, SYSTEM_ACTOR } from '#kernel';
 import type { SendingParts } from './mail-runner.ts';
-import { peopleErasedIn } from '#runtime';
+import { listErasedPeople } from '#runtime';
 
 type Entered = Extract<ContactEvent, { type: 'ContactEntered' }>;
 
@@ -17,9 +17,9 @@ const ERASED = erasureEvents.PersonErased.wire;
 /** The delay before a retry, in ms. */
 const AGAIN_AFTER = 1_000;
 
-const personIn = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
+const erasedPersonOf = ({ data }: { readonly data: unknown }): string => (data as PersonErased['data']).person;
 
-export class Shredder {
+export class ErasureRunner {
   private readonly parts: SendingParts;
   private following: Following | undefined;
   private isStopped = false;
@@ -34,12 +34,12 @@ export class Shredder {
       if (!this.isStopped) logger.error({ err: error }, 'an erasure is not complete');
     };
     const shred = (events: readonly StoredEvent[]): Promise<void> => {
-      const people = events.filter((event) => event.type === ERASED && !event.void).map(personIn);
+      const people = events.filter((event) => event.type === ERASED && !event.void).map(erasedPersonOf);
       for (const person of people) secrets.destroy(person);
       return this.removeLettersTo(people);
     };
     const { position } = log.head();
-    this.following = followSurely(log, position, shred, failed);
+    this.following = followWithRetry(log, position, shred, failed);
     this.catchUp(position).catch(failed);
   }
 
@@ -55,11 +55,11 @@ export class Shredder {
    */
   private async catchUp(position: number): Promise<void> {
     const { config, views, secrets } = this.parts;
-    const destroyed = new Set(peopleErasedIn(config.secrets));
-    const { tables } = await this.whenPossible(() => views.read(erasuresView, { waitFor: position }));
+    const destroyed = new Set(listErasedPeople(config.secrets));
+    const { tables } = await this.retryWhileUnavailable(() => views.read(erasuresView, { waitFor: position }));
     const onRecord = new Set([...tables.erasure.scan({ state: 'erased' })].map(({ key }) => key));
     for (const person of onRecord) if (!destroyed.has(person)) secrets.destroy(person);
-    for (const person of destroyed) if (!onRecord.has(person) && isUuid(person)) await this.putOnRecord(person);
+    for (const person of destroyed) if (!onRecord.has(person) && isUuid(person)) await this.recordErasure(person);
     await this.removeLettersTo([...onRecord]);
   }
 
@@ -67,17 +67,17 @@ export class Shredder {
    * Records an erasure that the log lacks. It may be refused if the backup predates the person, or another replica got
    * there first.
    */
-  private async putOnRecord(person: string): Promise<void> {
+  private async recordErasure(person: string): Promise<void> {
     const { executor } = this.parts;
     const command = executor.commandNamed('OrderErasure', { person });
     const submission = { command, actor: SYSTEM_ACTOR, commandId: randomUUID() };
-    await this.whenPossible(() => executor.execute(submission)).catch((error: unknown) => {
+    await this.retryWhileUnavailable(() => executor.execute(submission)).catch((error: unknown) => {
       if (!(error instanceof Rejection && ['NobodyToErase', 'AlreadyErased'].includes(error.name))) throw error;
     });
   }
 
   /** Retries on a 503, because the views take a while to build after a restore. */
-  private async whenPossible<T>(attempt: () => Promise<T>): Promise<T> {
+  private async retryWhileUnavailable<T>(attempt: () => Promise<T>): Promise<T> {
     for (;;) {
       try {
         return await attempt();

@@ -2,7 +2,7 @@
 // there.
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { exampleIn, makeExample } from '#cli/story/example.ts';
+import { readExample, makeExample } from '#cli/story/example.ts';
 import type { Config } from './config.ts';
 import { logFileIn, openLogReader } from '#event-log';
 import type { ExampleCast } from '#http';
@@ -11,12 +11,12 @@ import { startService, type Service } from './service.ts';
 
 /** @throws ConfigError, LogLocked, and what `startService` throws */
 export async function startExample(config: Config): Promise<Service> {
-  const example = exampleIn(config.data) ?? (await newExample(config));
-  return startService(config, undefined, new StoryClock(lastTimeIn(config.data)), example);
+  const example = readExample(config.data) ?? (await createExample(config));
+  return startService(config, undefined, new StoryClock(readLastEventTime(config.data)), example);
 }
 
-async function newExample(config: Config): Promise<ExampleCast> {
-  await assertFree(config);
+async function createExample(config: Config): Promise<ExampleCast> {
+  await assertPortIsFree(config);
   return makeExample(config.data);
 }
 
@@ -24,14 +24,14 @@ async function newExample(config: Config): Promise<ExampleCast> {
  * Checks the port first, so that nobody waits for the example to be created only to find the port taken. @throws
  * EADDRINUSE
  */
-async function assertFree({ host, port }: Config): Promise<void> {
+async function assertPortIsFree({ host, port }: Config): Promise<void> {
   const server = createServer().listen(port, host);
   await once(server, 'listening');
   server.close();
   await once(server, 'close');
 }
 
-function lastTimeIn(directory: string): number {
+function readLastEventTime(directory: string): number {
   const reader = openLogReader(logFileIn(directory));
   try {
     return reader.head().time;

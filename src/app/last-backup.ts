@@ -3,16 +3,16 @@ import { readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { INSTANT, type Instant } from '#kernel';
 
-const fileIn = (data: string): string => join(data, 'last-backup');
+const lastBackupFileIn = (data: string): string => join(data, 'last-backup');
 
 export async function recordBackup(data: string, at: Instant): Promise<void> {
-  const draft = `${fileIn(data)}.${process.pid}`;
+  const draft = `${lastBackupFileIn(data)}.${process.pid}`;
   await writeFile(draft, `${at}\n`);
-  await rename(draft, fileIn(data));
+  await rename(draft, lastBackupFileIn(data));
 }
 
 /** A record that cannot be read counts as none, so that stewards are warned. */
 export async function lastBackup(data: string): Promise<Instant | undefined> {
-  const text = (await readFile(fileIn(data), 'utf8').catch(() => '')).trim();
+  const text = (await readFile(lastBackupFileIn(data), 'utf8').catch(() => '')).trim();
   return INSTANT.test(text) ? text : undefined;
 }

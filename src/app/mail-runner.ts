@@ -3,7 +3,7 @@ import type { Config } from './config.ts';
 import type { Post, PublicUrl } from '#http';
 import type { Logger } from '#engine/http/opening';
 import type { Instant } from '#kernel';
-import { Postman, telling } from '#personal/notices';
+import { NoticeMailer, noticesProcess } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import {
   ObligationsRunner,
@@ -16,16 +16,16 @@ import {
 import type { Stores } from './stores.ts';
 
 /** A runner that a simulated clock can drive. */
-export type Timed = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
+export type TimedRunner = Pick<ObligationsRunner, 'clockMoved' | 'nextDue'>;
 
-export interface PostOffice extends Timed, Post {
+export interface MailRunner extends TimedRunner, Post {
   start(): Promise<void>;
   /** Records what has been sent so far, then stops. */
   stop(): Promise<void>;
 }
 
 /** Whether a process sends mail, instead of only running commands. */
-export const byLetter = (process: Process): boolean => process.name === telling.name;
+export const isMailProcess = (process: Process): boolean => process.name === noticesProcess.name;
 
 export interface SendingParts extends Pick<Stores, 'log' | 'views' | 'secrets' | 'clock'> {
   readonly config: Config;
@@ -38,7 +38,7 @@ export interface SendingParts extends Pick<Stores, 'log' | 'views' | 'secrets' |
   readonly run: string;
 }
 
-export function openPostOffice({
+export function createMailRunner({
   config,
   log,
   views,
@@ -50,12 +50,12 @@ export function openPostOffice({
   site,
   written,
   run,
-}: SendingParts & { readonly written: (outcome: string) => void }): PostOffice {
+}: SendingParts & { readonly written: (outcome: string) => void }): MailRunner {
   const mail = openMail(config.mail);
   for (const option of unknownMailOptions(config.mail)) {
     logger.warn({ option }, 'an option of the mail URL is ignored: it takes from=ADDRESS and certificate=self-signed');
   }
-  const postman = new Postman({
+  const postman = new NoticeMailer({
     executor,
     views,
     log,
@@ -70,7 +70,7 @@ export function openPostOffice({
   const runner = new ObligationsRunner({
     log,
     catalogue,
-    processes: [telling],
+    processes: [noticesProcess],
     clock,
     clockWatch,
     executor: postman,
@@ -104,7 +104,7 @@ export function openPostOffice({
 }
 
 /** Combines several runners into one, which runs them in the order given. */
-export const together = (...all: readonly Timed[]): Timed => ({
+export const combineRunners = (...all: readonly TimedRunner[]): TimedRunner => ({
   async clockMoved() {
     for (const one of all) await one.clockMoved();
   },

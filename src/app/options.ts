@@ -19,9 +19,9 @@ export interface Option<T> {
   readonly parse: (text: string) => T;
 }
 
-const option = <T>(definition: Option<T>): Option<T> => definition;
+const defineOption = <T>(definition: Option<T>): Option<T> => definition;
 
-const wholeNumber =
+const wholeNumberParser =
   (least: number, most: number) =>
   (text: string): number => {
     const value = /^(0|[1-9][0-9]{0,14})$/.test(text) ? Number(text) : Number.NaN;
@@ -29,7 +29,7 @@ const wholeNumber =
     return value;
   };
 
-const oneOf =
+const choiceParser =
   <const V extends string>(...values: readonly V[]) =>
   (text: string): V => {
     const found = values.find((value) => value === text);
@@ -37,18 +37,18 @@ const oneOf =
     return found;
   };
 
-const yesOrNo = (text: string): boolean => {
+const parseBoolean = (text: string): boolean => {
   if (text === 'true' || text === 'yes' || text === '1') return true;
   if (text === 'false' || text === 'no' || text === '0') return false;
   throw new Error('must be true or false');
 };
 
-const nonEmpty = (text: string): string => {
+const parseNonEmpty = (text: string): string => {
   if (text.trim() === '' || text.includes('\0')) throw new Error('must not be empty');
   return text;
 };
 
-const matching =
+const patternParser =
   (pattern: RegExp, description: string) =>
   (text: string): string => {
     if (!pattern.test(text)) throw new Error(`must be ${description}`);
@@ -57,7 +57,7 @@ const matching =
 
 const SIZES: Record<string, number> = { '': 1, KiB: 1024, MiB: 1024 ** 2, GiB: 1024 ** 3 };
 
-const bytes =
+const sizeParser =
   (least: number, most: number) =>
   (text: string): number => {
     const [, amount, unit] = /^([1-9][0-9]{0,11})(|KiB|MiB|GiB)$/.exec(text) ?? [];
@@ -70,25 +70,25 @@ const bytes =
 /**
  * Accepts https anywhere, and http only on loopback, so that an issuer's responses cannot be tampered with in transit.
  */
-export function isUnalterable(text: string): boolean {
+export function isTamperProofUrl(text: string): boolean {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   return url?.protocol === 'https:' || (url?.protocol === 'http:' && isLoopback(url.hostname));
 }
 
-const keySetUrl = (text: string): URL => {
+const parseKeySetUrl = (text: string): URL => {
   if (!URL.canParse(text)) throw new Error('must be a URL');
-  if (!isUnalterable(text)) throw new Error('must be an https URL (http on loopback only)');
+  if (!isTamperProofUrl(text)) throw new Error('must be an https URL (http on loopback only)');
   return new URL(text);
 };
 
-const eventLog = (text: string): string => {
+const parseEventLog = (text: string): string => {
   if (text === 'sqlite' || /^esdb(\+discover)?:\/\/\S+$/.test(text)) return text;
   throw new Error('must be sqlite or an EventStoreDB connection string (esdb://…)');
 };
 
 const SENDER = /^[^<>\r\n]*<[^\s<>@]+@[^\s<>@]+>$|^[^\s<>@]+@[^\s<>@]+$/;
 
-const mailUrl = (text: string): URL => {
+const parseMailUrl = (text: string): URL => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   const isFile = url?.protocol === 'file:' && url.host === '' && url.pathname.length > 1;
   if (!url || !(isFile || (/^smtps?:$/.test(url.protocol) && url.hostname !== '')))
@@ -100,7 +100,7 @@ const mailUrl = (text: string): URL => {
 };
 
 /** @returns the URL without a trailing slash */
-const publicUrl = (text: string): string => {
+const parsePublicUrl = (text: string): string => {
   const url = URL.canParse(text) ? new URL(text) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.search !== '' || url.hash !== '' || url.username !== '')
     throw new Error('must be an http or https URL without query');
@@ -108,7 +108,7 @@ const publicUrl = (text: string): string => {
 };
 
 /** @returns one entry for each address or network */
-const networks = (text: string): readonly string[] => {
+const parseNetworks = (text: string): readonly string[] => {
   const listed = text.split(',').map((one) => one.trim());
   for (const one of listed) {
     const [address = '', prefix, ...rest] = one.split('/');
@@ -120,177 +120,177 @@ const networks = (text: string): readonly string[] => {
   return listed;
 };
 
-const ipAddresses = (text: string): readonly string[] => {
+const parseIpAddresses = (text: string): readonly string[] => {
   const listed = text.split(',').map((one) => one.trim());
   if (listed.some((one) => isIP(one) === 0)) throw new Error('must be IP addresses, separated by commas');
   return listed;
 };
 
 export const OPTIONS = {
-  host: option({
+  host: defineOption({
     env: 'BIOLITHIC_HOST',
     flag: 'host',
     takes: 'ADDRESS',
     default: '127.0.0.1',
     help: 'Address to listen on.',
-    parse: matching(/^[A-Za-z0-9.:_-]{1,253}$/, 'a host name or an IP address'),
+    parse: patternParser(/^[A-Za-z0-9.:_-]{1,253}$/, 'a host name or an IP address'),
   }),
-  port: option({
+  port: defineOption({
     env: 'BIOLITHIC_PORT',
     flag: 'port',
     takes: 'PORT',
     default: '2147',
     help: 'Port to listen on; 0 picks a free one.',
-    parse: wholeNumber(0, 65_535),
+    parse: wholeNumberParser(0, 65_535),
   }),
-  data: option({
+  data: defineOption({
     env: 'BIOLITHIC_DATA',
     flag: 'data',
     takes: 'DIRECTORY',
     default: './data',
     help: 'Directory for the log, views, keys and evidence.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  example: option({
+  example: defineOption({
     env: 'BIOLITHIC_EXAMPLE',
     flag: 'example',
     takes: '',
     default: 'false',
     help: 'Serve an example town, on loopback only. Its data goes in `./data-example` unless `--data` is set.',
-    parse: yesOrNo,
+    parse: parseBoolean,
   }),
-  eventLog: option({
+  eventLog: defineOption({
     env: 'BIOLITHIC_EVENT_LOG',
     flag: 'event-log',
     takes: 'sqlite | esdb://…',
     default: 'sqlite',
     secret: true,
     help: 'Where events are stored: `sqlite` for a local file, or an EventStoreDB connection string.',
-    parse: eventLog,
+    parse: parseEventLog,
   }),
-  namespace: option({
+  namespace: defineOption({
     env: 'BIOLITHIC_NAMESPACE',
     flag: 'namespace',
     takes: 'NAME',
     default: 'biolithic',
     help: 'Name of the log and prefix of its EventStoreDB streams. Cannot be changed later.',
-    parse: matching(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first'),
+    parse: patternParser(/^[a-z][a-z0-9-]{0,62}$/, '1 to 63 lower-case letters, digits and dashes, a letter first'),
   }),
-  secrets: option({
+  secrets: defineOption({
     env: 'BIOLITHIC_SECRETS',
     flag: 'secrets',
     takes: 'DIRECTORY',
     default: undefined,
     help: 'Directory for keys. Defaults to `secrets` in the data directory.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  evidence: option({
+  evidence: defineOption({
     env: 'BIOLITHIC_EVIDENCE',
     flag: 'evidence',
     takes: 'DIRECTORY',
     default: undefined,
     help: 'Directory for evidence. Defaults to `evidence` in the data directory.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  shared: option({
+  shared: defineOption({
     env: 'BIOLITHIC_SHARED',
     flag: 'shared',
     takes: '',
     default: 'false',
     help: 'Confirm that all replicas share keys and evidence. Required with EventStoreDB.',
-    parse: yesOrNo,
+    parse: parseBoolean,
   }),
-  issuer: option({
+  issuer: defineOption({
     env: 'BIOLITHIC_ISSUER',
     flag: 'issuer',
     takes: 'TEXT',
     default: undefined,
     help: 'External token issuer (`iss`). Without one, the service signs its own tokens.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  clientId: option({
+  clientId: defineOption({
     env: 'BIOLITHIC_CLIENT_ID',
     flag: 'client-id',
     takes: 'TEXT',
     default: undefined,
     help: 'OpenID Connect client ID, for signing in to pages. Needs `--issuer` as a URL.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  clientSecret: option({
+  clientSecret: defineOption({
     env: 'BIOLITHIC_CLIENT_SECRET',
     flag: 'client-secret',
     takes: 'TEXT',
     default: undefined,
     secret: true,
     help: 'OpenID Connect client secret, if there is one.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  issuerName: option({
+  issuerName: defineOption({
     env: 'BIOLITHIC_ISSUER_NAME',
     flag: 'issuer-name',
     takes: 'TEXT',
     default: undefined,
     help: "Name on the sign-in button. Defaults to the issuer's host.",
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  jwks: option({
+  jwks: defineOption({
     env: 'BIOLITHIC_JWKS',
     flag: 'jwks',
     takes: 'URL',
     default: undefined,
     help: "The issuer's key set. Needs `--issuer` and `--audience`; discovered automatically with `--client-id`.",
-    parse: keySetUrl,
+    parse: parseKeySetUrl,
   }),
-  audience: option({
+  audience: defineOption({
     env: 'BIOLITHIC_AUDIENCE',
     flag: 'audience',
     takes: 'TEXT',
     default: undefined,
     help: 'Required `aud` of tokens. Defaults to the client ID, or `urn:biolithic:` plus the namespace.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  operator: option({
+  operator: defineOption({
     env: 'BIOLITHIC_OPERATOR',
     flag: 'operator',
     takes: 'SUBJECT',
     default: undefined,
     help: 'Subject (`sub`) allowed to inspect and rebuild views. Needs `--issuer`.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  allowLocalIssuer: option({
+  allowLocalIssuer: defineOption({
     env: 'BIOLITHIC_ALLOW_LOCAL_ISSUER',
     flag: 'allow-local-issuer',
     takes: '',
     default: 'false',
     help: 'Allow sign-ins and local tokens over plain HTTP beyond loopback. Eavesdroppers could then impersonate people.',
-    parse: yesOrNo,
+    parse: parseBoolean,
   }),
-  tlsCert: option({
+  tlsCert: defineOption({
     env: 'BIOLITHIC_TLS_CERT',
     flag: 'tls-cert',
     takes: 'FILE',
     default: undefined,
     help: 'PEM certificate chain for HTTPS, reloaded when renewed. Needs `--tls-key`.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  tlsKey: option({
+  tlsKey: defineOption({
     env: 'BIOLITHIC_TLS_KEY',
     flag: 'tls-key',
     takes: 'FILE',
     default: undefined,
     help: 'PEM private key for the certificate.',
-    parse: nonEmpty,
+    parse: parseNonEmpty,
   }),
-  mail: option({
+  mail: defineOption({
     env: 'BIOLITHIC_MAIL',
     flag: 'mail',
     takes: 'URL',
     default: undefined,
     secret: true,
     help: '`smtps://USER:PASSWORD@HOST?from=ADDRESS`, `smtp://…` or `file:///DIRECTORY`. Add `&certificate=self-signed` to skip certificate checks. Defaults to `mail` in the data directory.',
-    parse: mailUrl,
+    parse: parseMailUrl,
   }),
-  webhooks: option({
+  webhooks: defineOption({
     env: 'BIOLITHIC_WEBHOOKS',
     flag: 'webhooks',
     takes: 'URLS',
@@ -299,85 +299,85 @@ export const OPTIONS = {
     help: 'Where to post alerts, separated by spaces: `https://HOST/PATH#secret=whsec_…`. Add `&only=alarm` to choose among `alarm`, `call-for-help` and `vote-closes`.',
     parse: parseWebhooks,
   }),
-  privateNeighbours: option({
+  privateNeighbours: defineOption({
     env: 'BIOLITHIC_PRIVATE_NEIGHBOURS',
     flag: 'private-neighbours',
     takes: 'ADDRESSES',
     default: undefined,
     help: 'Comma-separated private IP addresses of other communities that this service may contact, even over plain HTTP. By default it contacts only public HTTPS addresses.',
-    parse: ipAddresses,
+    parse: parseIpAddresses,
   }),
-  publicUrl: option({
+  publicUrl: defineOption({
     env: 'BIOLITHIC_PUBLIC_URL',
     flag: 'public-url',
     takes: 'URL',
     default: undefined,
     help: 'Base URL for links. Defaults to the listening address.',
-    parse: publicUrl,
+    parse: parsePublicUrl,
   }),
-  clock: option({
+  clock: defineOption({
     env: 'BIOLITHIC_CLOCK',
     flag: 'clock',
     takes: 'system | simulated',
     default: 'system',
     help: 'A simulated clock moves only on request. It needs a new log and a single service on loopback.',
-    parse: oneOf('system', 'simulated'),
+    parse: choiceParser('system', 'simulated'),
   }),
-  bodyLimit: option({
+  bodyLimit: defineOption({
     env: 'BIOLITHIC_BODY_LIMIT',
     flag: 'body-limit',
     takes: 'SIZE',
     default: '256KiB',
     help: 'Largest JSON body.',
-    parse: bytes(1024, 1024 ** 2),
+    parse: sizeParser(1024, 1024 ** 2),
   }),
-  evidenceLimit: option({
+  evidenceLimit: defineOption({
     env: 'BIOLITHIC_EVIDENCE_LIMIT',
     flag: 'evidence-limit',
     takes: 'SIZE',
     default: '25MiB',
     help: 'Largest evidence file.',
-    parse: bytes(1024, 64 * 1024 ** 3),
+    parse: sizeParser(1024, 64 * 1024 ** 3),
   }),
-  rateLimit: option({
+  rateLimit: defineOption({
     env: 'BIOLITHIC_RATE_LIMIT',
     flag: 'rate-limit',
     takes: 'NUMBER',
     default: '200',
     help: 'Requests per second per person, or per address without a valid token. Bursts may be ten times that; 0 turns it off.',
-    parse: wholeNumber(0, 1_000_000),
+    parse: wholeNumberParser(0, 1_000_000),
   }),
-  trustProxy: option({
+  trustProxy: defineOption({
     env: 'BIOLITHIC_TRUST_PROXY',
     flag: 'trust-proxy',
     takes: 'ADDRESSES',
     default: undefined,
     help: 'Comma-separated addresses or networks whose X-Forwarded-For and X-Forwarded-Proto headers are trusted.',
-    parse: networks,
+    parse: parseNetworks,
   }),
-  maxLag: option({
+  maxLag: defineOption({
     env: 'BIOLITHIC_MAX_LAG',
     flag: 'max-lag',
     takes: 'MILLISECONDS',
     default: '5000',
     help: 'How far a view or the local copy of the log may lag while the service counts as ready.',
-    parse: wholeNumber(100, 3_600_000),
+    parse: wholeNumberParser(100, 3_600_000),
   }),
-  cacheBytes: option({
+  cacheBytes: defineOption({
     env: 'BIOLITHIC_CACHE',
     flag: 'cache',
     takes: 'SIZE',
     default: '32MiB',
     help: 'Memory for cached stream states.',
-    parse: bytes(1024 ** 2, 64 * 1024 ** 3),
+    parse: sizeParser(1024 ** 2, 64 * 1024 ** 3),
   }),
-  logLevel: option({
+  logLevel: defineOption({
     env: 'BIOLITHIC_LOG_LEVEL',
     flag: 'log-level',
     takes: 'LEVEL',
     default: 'info',
     help: 'One of trace, debug, info, warn, error, fatal, silent.',
-    parse: oneOf('trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'),
+    parse: choiceParser('trace', 'debug', 'info', 'warn', 'error', 'fatal', 'silent'),
   }),
 };
 

@@ -34,7 +34,7 @@ export class OutageWatch {
     this.timer = setInterval(() => this.look(), LOOK_EVERY_MS).unref();
     this.log.onOutcome((failure) => {
       this.failsUnnoticed = failure !== undefined;
-      if (failure && this.timer) this.failed(failure.message);
+      if (failure && this.timer) this.noteFailure(failure.message);
     });
   }
 
@@ -49,20 +49,20 @@ export class OutageWatch {
     const { state, reason = state } = this.log.status();
     if (state === 'ok') {
       this.hasBeenOk = true;
-      if (!this.failsUnnoticed) this.works(steadyMs);
+      if (!this.failsUnnoticed) this.noteSuccess(steadyMs);
     } else if (state !== 'catching-up' || this.hasBeenOk) {
       // The status now shows the failure, so it will also show the recovery.
       this.failsUnnoticed = false;
-      this.failed(reason);
+      this.noteFailure(reason);
     }
   }
 
-  private failed(reason: string): void {
+  private noteFailure(reason: string): void {
     if (!this.outage) this.logger.error({ reason }, 'the event log is unavailable');
     this.outage = { since: this.outage?.since ?? this.clock.monotonic(), workingSince: undefined };
   }
 
-  private works(steadyMs: number): void {
+  private noteSuccess(steadyMs: number): void {
     const { outage } = this;
     if (!outage) return;
     const now = this.clock.monotonic();

@@ -1,7 +1,7 @@
 // Assembles the service from its stores, runtime and HTTP server, starts it, and shuts it down in order.
 import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { byAlert, openAlertDesk } from './alert-runner.ts';
+import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import type { Config } from './config.ts';
 import { charter, CHARTER_STREAM, foundingLink, signInPath } from '#community';
@@ -29,11 +29,11 @@ import { lastBackup } from './last-backup.ts';
 import { OutageWatch } from './outage-watch.ts';
 import { Outbound } from '#outbound';
 import { eventMeanings } from '#web/meanings';
-import { byLetter, openPostOffice, together, type SendingParts } from './mail-runner.ts';
+import { isMailProcess, createMailRunner, combineRunners, type SendingParts } from './mail-runner.ts';
 import { catalogue, processes } from '#registry.ts';
 import { ClockWatch, CommandExecutor, ObligationsRunner, passTime, type ObligationsObserver } from '#runtime';
 import { ServiceReadiness } from './service-readiness.ts';
-import { Shredder } from './erasure-runner.ts';
+import { ErasureRunner } from './erasure-runner.ts';
 import { openStores, type Stores } from './stores.ts';
 
 /**
@@ -139,11 +139,11 @@ async function assemble(
     },
   };
   const sending = { ...stores, config, executor, clockWatch, logger, site, run: randomUUID() };
-  const obligations = runnerOf(sending);
-  const post = openPostOffice({ ...sending, written: (outcome) => metrics.written(outcome) });
+  const obligations = createMainRunner(sending);
+  const post = createMailRunner({ ...sending, written: (outcome) => metrics.written(outcome) });
   const outbound = new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined });
-  const alerts = openAlertDesk(sending);
-  const shredder = new Shredder(sending);
+  const alerts = createAlertRunner(sending);
+  const shredder = new ErasureRunner(sending);
   const issuer =
     config.issuer === undefined ? new SigningIssuer(secrets, config.namespace, config.audience) : undefined;
   const feed = new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription'));
@@ -151,7 +151,7 @@ async function assemble(
   const readiness = new ServiceReadiness({ log, views, obligations, clockWatch, maxLag: config.maxLag });
   const move =
     clock instanceof SimulatedClock
-      ? (to: string) => passTime(clock, together(obligations, alerts, post), to)
+      ? (to: string) => passTime(clock, combineRunners(obligations, alerts, post), to)
       : undefined;
   let edge: Edge | undefined;
   let url = '';
@@ -170,7 +170,7 @@ async function assemble(
     metrics,
     readiness,
     standing: new Standing(log, executor.folds, clock),
-    ...issuersOf(config, clock, site, issuer),
+    ...createIssuers(config, clock, site, issuer),
     document: new ApiDocument(
       () => (edge as Edge).app,
       () => eventMeanings(catalogue),
@@ -205,7 +205,7 @@ async function assemble(
     timeline: {
       positionAt: (time) => log.positionAt(time),
       now: () => clock.now(),
-      timeZone: () => timeZoneOf(executor),
+      timeZone: () => readCommunityTimeZone(executor),
     },
     onProblem: (name) => metrics.refused(name),
   });
@@ -263,12 +263,12 @@ async function assemble(
     get isFounded() {
       return log.streamHead(CHARTER_STREAM) !== undefined;
     },
-    foundingUrl: () => site.url + foundingPath(stores, founderOf(config, issuer)),
+    foundingUrl: () => site.url + foundingPath(stores, founderIdOf(config, issuer)),
     passTime: move ?? (() => Promise.reject(new Error('only a simulated clock can be moved'))),
   };
 }
 
-const obligationsLog = (logger: Logger): ObligationsObserver => ({
+const createObligationsLogger = (logger: Logger): ObligationsObserver => ({
   refused: ({ process, openedAt }, error) =>
     logger.warn({ process, openedAt, refusal: error.name }, 'an obligation was refused'),
   paused: ({ name }) => {
@@ -277,26 +277,26 @@ const obligationsLog = (logger: Logger): ObligationsObserver => ({
 });
 
 /** Creates the runner for all obligations except mail and alerts, which have their own. */
-function runnerOf({ log, views, clock, clockWatch, executor, logger }: SendingParts): ObligationsRunner {
+function createMainRunner({ log, views, clock, clockWatch, executor, logger }: SendingParts): ObligationsRunner {
   return new ObligationsRunner({
     log,
     catalogue,
-    processes: processes.filter((one) => !byLetter(one) && !byAlert(one)),
+    processes: processes.filter((one) => !isMailProcess(one) && !isAlertProcess(one)),
     clock,
     clockWatch,
     executor,
     owed: (atLeast) => views.owed(atLeast),
-    observer: obligationsLog(logger),
+    observer: createObligationsLogger(logger),
   });
 }
 
-function timeZoneOf({ folds }: CommandExecutor): string {
+function readCommunityTimeZone({ folds }: CommandExecutor): string {
   const { state } = folds.load(charter, CHARTER_STREAM);
   return state.status === 'absent' ? 'UTC' : state.timeZone;
 }
 
 /** Sets up token verification and sign-in, with either the local issuer or an external one. */
-function issuersOf(
+function createIssuers(
   config: Config,
   clock: Clock,
   site: PublicUrl,
@@ -322,7 +322,7 @@ function issuersOf(
  * The person id in the founding link. With an OpenID provider it is a placeholder, and whoever opens the link founds
  * with their own account.
  */
-function founderOf({ clientId, namespace }: Config, issuer: SigningIssuer | undefined): string {
+function founderIdOf({ clientId, namespace }: Config, issuer: SigningIssuer | undefined): string {
   if (issuer) return issuer.firstFounder;
   if (clientId === undefined) throw new Error('the first founder comes with a token of another issuer');
   return personIdOf(`urn:biolithic:${namespace}:founding`, 'first-founder');

@@ -80,7 +80,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
   const blobs = await openBlobsDirectory(config.evidence);
   const log = await openLog(config, clock, observer);
   try {
-    const isFresh = await isNew(log);
+    const isFresh = await isLogEmpty(log);
     if (simulated && !isFresh)
       throw new ConfigError([
         '--clock simulated needs a new log; the cluster has one under this name. Give another --namespace',
@@ -111,7 +111,7 @@ export async function openStores(config: Config, observer: StoresObserver = {}, 
  * Whether the log is still empty, which is the only time to create new secrets. For a used log, new keys could not
  * verify its tokens or decrypt its texts.
  */
-async function isNew(log: EventLog): Promise<boolean> {
+async function isLogEmpty(log: EventLog): Promise<boolean> {
   const { monotonic } = systemClock;
   for (
     const until = monotonic() + CATCHING_UP;

@@ -16,7 +16,7 @@ export interface Manifest {
   readonly hashes: ReadonlyMap<string, string>;
 }
 
-export async function hashOf(file: string): Promise<string> {
+export async function hashFile(file: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(file)) hash.update(chunk as Buffer);
   return hash.digest('hex');
@@ -51,11 +51,11 @@ export async function writeManifest(backup: string, { at, hashes }: Manifest): P
   await syncDirectory(backup);
 }
 
-const damaged = (file: string): Failure =>
+const backupDamagedFailure = (file: string): Failure =>
   new Failure('BackupDamaged', `${file} is missing or damaged; restore another backup`);
 
 /** Reads the manifest and checks every file against it. @throws Failure NoBackup, BackupDamaged */
-export async function checkedManifest(backup: string): Promise<Manifest> {
+export async function readAndVerifyManifest(backup: string): Promise<Manifest> {
   const manifest = join(backup, MANIFEST);
   if (!existsSync(manifest)) {
     throw new Failure(
@@ -65,13 +65,14 @@ export async function checkedManifest(backup: string): Promise<Manifest> {
     );
   }
   const [format, at = '', count, ...entries] = (await readFile(manifest, 'utf8')).trimEnd().split('\n');
-  if (format !== FORMAT || !INSTANT.test(at) || count !== `${entries.length} files`) throw damaged(manifest);
+  if (format !== FORMAT || !INSTANT.test(at) || count !== `${entries.length} files`)
+    throw backupDamagedFailure(manifest);
   const hashes = new Map<string, string>();
   for (const entry of entries) {
     const [, hash, path] = ENTRY.exec(entry) ?? [];
-    if (hash === undefined || path === undefined) throw damaged(manifest);
+    if (hash === undefined || path === undefined) throw backupDamagedFailure(manifest);
     const file = join(backup, path);
-    if (!existsSync(file) || (await hashOf(file)) !== hash) throw damaged(file);
+    if (!existsSync(file) || (await hashFile(file)) !== hash) throw backupDamagedFailure(file);
     hashes.set(path, hash);
   }
   return { at, hashes };

@@ -4,30 +4,30 @@ import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { backupLog, logFileIn, type VerificationProgress } from '#event-log';
-import { erasuresIn, reapplyErasures } from './erasures.ts';
+import { readErasureList, reapplyErasures } from './erasures.ts';
 import { Failure } from './failure.ts';
 import { backUpAll, restoreAll } from './full-backup.ts';
-import { openLogOf } from './log.ts';
-import { configOf, LOG, takes } from './options.ts';
-import { restoreEitherLog } from './restore-log.ts';
-import { note, Progress, say } from './terminal.ts';
+import { openConfiguredLog } from './log.ts';
+import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
+import { restoreConfiguredLog } from './restore-log.ts';
+import { printNote, Progress, printLine } from './terminal.ts';
 
-const MOST_NAMED = 20;
-const BACKED_UP = [...LOG, 'secrets', 'evidence'] as const;
-const RESTORED = [...BACKED_UP, 'eventLog'] as const;
+const MAX_PEOPLE_LISTED = 20;
+const BACKUP_OPTIONS = [...LOG_OPTIONS, 'secrets', 'evidence'] as const;
+const RESTORE_OPTIONS = [...BACKUP_OPTIONS, 'eventLog'] as const;
 
 export function addBackupCommands(program: Command): void {
-  takes(program.command('backup'), BACKED_UP)
+  addConfigOptions(program.command('backup'), BACKUP_OPTIONS)
     .description('Back up the log, or everything with --all, and check the copy. Safe while the service runs')
     .argument('<target>', 'directory for the backup; without --all, this may also be a new file')
     .option('--all', 'back up log, keys and evidence into a new, dated directory')
     .action(async (target: string, { all }: { readonly all?: true }, command: Command) => {
-      const config = configOf(command, BACKED_UP);
-      openLogOf(config).close();
+      const config = readCommandConfig(command, BACKUP_OPTIONS);
+      openConfiguredLog(config).close();
       await (all ? saveEverything : saveLog)(config, target, new Progress('Checking the copy', 'events'));
     });
 
-  takes(program.command('restore'), RESTORED)
+  addConfigOptions(program.command('restore'), RESTORE_OPTIONS)
     .description(
       'Restore a backup into a data directory that has no log. With --event-log esdb://…, also fill an empty namespace',
     )
@@ -37,23 +37,24 @@ export function addBackupCommands(program: Command): void {
       'the output of biolithic erase --list, so that people erased since the backup stay erased',
     )
     .action((backup: string, { erasures }: { readonly erasures?: string }, command: Command) =>
-      restore(configOf(command, RESTORED), backup, erasuresIn(erasures)),
+      restore(readCommandConfig(command, RESTORE_OPTIONS), backup, readErasureList(erasures)),
     );
 }
 
-const shownBy =
+const reportProgressTo =
   (progress: Progress) =>
   ({ position, of }: VerificationProgress) =>
     progress.update(position, of);
 
 async function saveEverything(config: Config, target: string, progress: Progress): Promise<void> {
-  const { directory, position, chain, damaged, keyless } = await backUpAll(config, target, shownBy(progress));
-  say(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
+  const { directory, position, chain, damaged, keyless } = await backUpAll(config, target, reportProgressTo(progress));
+  printLine(`${directory}: keys, evidence and ${progress.end(position)}, checked. Chain ${chain}`);
   if (keyless.length > 0) {
     const named =
-      keyless.slice(0, MOST_NAMED).join(', ') + (keyless.length > MOST_NAMED ? `, … (${keyless.length})` : '');
+      keyless.slice(0, MAX_PEOPLE_LISTED).join(', ') +
+      (keyless.length > MAX_PEOPLE_LISTED ? `, … (${keyless.length})` : '');
     const advice = `keep your older backups, and copy the keys from one into ${join(config.secrets, 'person')}`;
-    note(`The keys of these people are missing or wrong; ${advice}: ${named}`);
+    printNote(`The keys of these people are missing or wrong; ${advice}: ${named}`);
   }
   if (damaged.length > 0) {
     const advice = 'check --evidence, or copy them from an older backup';
@@ -66,17 +67,17 @@ async function saveEverything(config: Config, target: string, progress: Progress
 }
 
 async function saveLog(config: Config, target: string, progress: Progress): Promise<void> {
-  const { file, position, chain } = await backupLog(logFileIn(config.data), target, shownBy(progress));
-  say(`${file}: ${progress.end(position)}, checked. Chain ${chain}`);
-  note(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
-  note('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
+  const { file, position, chain } = await backupLog(logFileIn(config.data), target, reportProgressTo(progress));
+  printLine(`${file}: ${progress.end(position)}, checked. Chain ${chain}`);
+  printNote(`Not in it, on purpose: the keys in ${config.secrets} and the evidence in ${config.evidence}.`);
+  printNote('The service cannot start without its keys. To back up everything: biolithic backup --all DIRECTORY');
 }
 
 async function restore(config: Config, backup: string, erased: readonly string[]): Promise<void> {
   const isFull = statSync(backup, { throwIfNoEntry: false })?.isDirectory();
   const { summary, chain } = isFull
     ? await restoreAll(config, backup, erased)
-    : await restoreEitherLog(config, backup, async () => reapplyErasures(config, erased));
-  say(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
-  note('The views are built from it when the service starts.');
+    : await restoreConfiguredLog(config, backup, async () => reapplyErasures(config, erased));
+  printLine(`${config.data}: ${isFull ? 'keys, evidence and ' : ''}${summary}, checked. Chain ${chain}`);
+  printNote('The views are built from it when the service starts.');
 }

@@ -8,59 +8,59 @@ import {
   isElection,
   newPrivateKey,
   publicKeyOf,
-  sayable,
+  allowedChoicesFor,
   sealBallot,
   type Measure,
   type Sealing,
 } from '#governance';
 import { isUuid } from '#kernel';
 import { EXIT, Failure } from './failure.ts';
-import { serviceOf, takesService } from './service.command.ts';
+import { createServiceClient, addServiceOptions } from './service.command.ts';
 import type { ServiceClient } from './service-client.ts';
-import { note, say } from './terminal.ts';
+import { printNote, printLine } from './terminal.ts';
 
-interface Acting {
+interface TokenOptions {
   readonly token?: string;
 }
 
 /** The response of `GET /proposals/{proposal}/sealing`. */
-interface Shown {
+interface SealingResponse {
   readonly vote: string;
   readonly sealing: Sealing | null;
   readonly keys: readonly { readonly key: string }[];
 }
 
 /** Ballot requests are padded to a multiple of this length, so that their size does not reveal the choice. */
-const EVEN = 256;
+const PADDING_BLOCK = 256;
 
-const proposalId = (text: string): string => {
+const parseProposalId = (text: string): string => {
   if (!isUuid(text)) throw new InvalidArgumentError('It must be a ProposalId.');
   return text;
 };
 
 /** Adds the options for calling the running service with a person's token. */
-const acting = (command: Command): Command =>
-  takesService(command).addOption(
+const addTokenOptions = (command: Command): Command =>
+  addServiceOptions(command).addOption(
     new Option(
       '--token <token>',
       'your token; prefer the environment variable, which other users of this machine cannot see',
     ).env('BIOLITHIC_CLIENT_TOKEN'),
   );
 
-function tokenOf({ token }: Acting): string {
+function requireToken({ token }: TokenOptions): string {
   if (token === undefined)
     throw new Failure('ConfigError', 'say who you are: put your token in BIOLITHIC_CLIENT_TOKEN', EXIT.usage);
   return token;
 }
 
-const sealingOf = (service: ServiceClient, proposal: string, token: string): Promise<Shown> =>
-  service.ask<Shown>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
+const fetchSealing = (service: ServiceClient, proposal: string, token: string): Promise<SealingResponse> =>
+  service.ask<SealingResponse>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
 
 export function addBallotCommands(program: Command): void {
-  const ballot = acting(
+  const ballot = addTokenOptions(
     program
       .command('ballot')
-      .argument('<proposal>', 'ProposalId', proposalId)
+      .argument('<proposal>', 'ProposalId', parseProposalId)
       .argument(
         '<choice>',
         "yes, no or abstain; a list of options such as shed,garden; or a ranking such as 'garden>shed' (in quotes)",
@@ -68,15 +68,18 @@ export function addBallotCommands(program: Command): void {
       .description('Cast your ballot. In a sealed vote, it is sealed on this machine before it is sent'),
   )
     .option('--print', 'print the ballot instead of casting it')
-    .action(async (proposal: string, choice: string, { print, ...who }: Acting & { readonly print?: true }) => {
-      const token = tokenOf(who);
-      const { service } = serviceOf(ballot);
-      const { vote, sealing } = await sealingOf(service, proposal, token);
+    .action(async (proposal: string, choice: string, { print, ...who }: TokenOptions & { readonly print?: true }) => {
+      const token = requireToken(who);
+      const { service } = createServiceClient(ballot);
+      const { vote, sealing } = await fetchSealing(service, proposal, token);
       if (sealing) await checkChoice(service, proposal, token, choice);
-      const said = sealing ? await sealedAs(service, token, { vote, sealing, choice }) : choice;
-      if (print) return say(said);
+      const said = sealing ? await sealChoice(service, token, { vote, sealing, choice }) : choice;
+      if (print) return printLine(said);
       const text = JSON.stringify({ choice: said });
-      const file = { type: 'application/json', content: text.padEnd(Math.ceil(text.length / EVEN) * EVEN) };
+      const file = {
+        type: 'application/json',
+        content: text.padEnd(Math.ceil(text.length / PADDING_BLOCK) * PADDING_BLOCK),
+      };
       await service.ask({
         method: 'PUT',
         path: `/proposals/${proposal}/ballot`,
@@ -86,30 +89,30 @@ export function addBallotCommands(program: Command): void {
       });
       // Confirm on stderr. An unquoted ranking such as a>b redirects stdout to a file and casts only "a", which the
       // voter must see.
-      note(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);
+      printNote(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);
     });
 
   const trustee = program
     .command('trustee')
     .description('Act as a trustee of a sealed vote: provide a key, and release it after the vote closes');
   const keys = ['--keys <directory>', 'where your private keys are kept', 'trustee-keys'] as const;
-  const bring = acting(
+  const bring = addTokenOptions(
     trustee
       .command('bring')
-      .argument('<proposal>', 'ProposalId', proposalId)
+      .argument('<proposal>', 'ProposalId', parseProposalId)
       .description(
         'Create a key pair for this vote. The private key stays on this machine; the public key is submitted',
       ),
   )
     .option(...keys)
-    .action(async (proposal: string, { keys: directory, ...who }: Acting & { readonly keys: string }) => {
-      const token = tokenOf(who);
-      const { service } = serviceOf(bring);
+    .action(async (proposal: string, { keys: directory, ...who }: TokenOptions & { readonly keys: string }) => {
+      const token = requireToken(who);
+      const { service } = createServiceClient(bring);
       const privateKey = newPrivateKey();
       const key = publicKeyOf(privateKey);
       // Save the private key before publishing the public one.
       mkdirSync(directory, { recursive: true, mode: 0o700 });
-      writeFileSync(fileOf(directory, key), `${privateKey}\n`, { mode: 0o600, flag: 'wx' });
+      writeFileSync(keyFilePath(directory, key), `${privateKey}\n`, { mode: 0o600, flag: 'wx' });
       await service.ask({
         method: 'POST',
         path: `/proposals/${proposal}/trustee-keys`,
@@ -117,32 +120,32 @@ export function addBallotCommands(program: Command): void {
         key: crypto.randomUUID(),
         body: { key },
       });
-      say(key);
-      note(
-        `Keep ${fileOf(directory, key)} until the vote is closed, and show it to nobody. The freeze names this key.`,
+      printLine(key);
+      printNote(
+        `Keep ${keyFilePath(directory, key)} until the vote is closed, and show it to nobody. The freeze names this key.`,
       );
     });
-  const release = acting(
+  const release = addTokenOptions(
     trustee
       .command('release')
-      .argument('<proposal>', 'ProposalId', proposalId)
+      .argument('<proposal>', 'ProposalId', parseProposalId)
       .description(
         'Release your private key after the vote closes. The ballots are opened once enough trustees have done so',
       ),
   )
     .option(...keys)
-    .action(async (proposal: string, { keys: directory, ...who }: Acting & { readonly keys: string }) => {
-      const token = tokenOf(who);
-      const { service } = serviceOf(release);
-      const { sealing } = await sealingOf(service, proposal, token);
-      const held = sealing?.trustees.find(({ key }) => existsSync(fileOf(directory, key)));
+    .action(async (proposal: string, { keys: directory, ...who }: TokenOptions & { readonly keys: string }) => {
+      const token = requireToken(who);
+      const { service } = createServiceClient(release);
+      const { sealing } = await fetchSealing(service, proposal, token);
+      const held = sealing?.trustees.find(({ key }) => existsSync(keyFilePath(directory, key)));
       if (!held)
         throw new Failure(
           'NoKey',
           `${directory} has none of the keys that this vote is sealed for; say where yours is with --keys`,
           EXIT.usage,
         );
-      const privateKey = readFileSync(fileOf(directory, held.key), 'utf8').trim();
+      const privateKey = readFileSync(keyFilePath(directory, held.key), 'utf8').trim();
       await service.ask({
         method: 'POST',
         path: `/proposals/${proposal}/trustee-keys/release`,
@@ -150,11 +153,11 @@ export function addBallotCommands(program: Command): void {
         key: crypto.randomUUID(),
         body: { privateKey },
       });
-      say('Your key is released.');
+      printLine('Your key is released.');
     });
 }
 
-const fileOf = (directory: string, key: string): string => join(directory, `${key}.key`);
+const keyFilePath = (directory: string, key: string): string => join(directory, `${key}.key`);
 
 /**
  * Validates the choice before sealing it. Nobody else can check it until the close, when it is too late. @throws
@@ -169,7 +172,7 @@ async function checkChoice(service: ServiceClient, proposal: string, token: stri
   // A vote to override a veto is always yes or no, even if the original vote was an election.
   const election = state !== 'override-voting' && isElection(measure) ? measure : undefined;
   if (canonicalChoice(election, choice) !== undefined) return;
-  const { method, options } = sayable(election);
+  const { method, options } = allowedChoicesFor(election);
   throw new Failure(
     'InvalidChoice',
     `${choice} would be spoiled; what can be said${method ? ` (${method})` : ''} is: ${options.join(', ')}`,
@@ -177,7 +180,7 @@ async function checkChoice(service: ServiceClient, proposal: string, token: stri
   );
 }
 
-async function sealedAs(
+async function sealChoice(
   service: ServiceClient,
   token: string,
   { vote, sealing, choice }: { readonly vote: string; readonly sealing: Sealing; readonly choice: string },

@@ -3,30 +3,32 @@ import type { Command } from 'commander';
 import { lotFold, lotStream } from '#custody';
 import { checkCustody, LEDGER_EVENTS } from '#custody/ledger';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { Failure } from './failure.ts';
-import { logOrBackup, openLogOf } from './log.ts';
-import { configOf, LOG, takes } from './options.ts';
-import { grouped, say } from './terminal.ts';
+import { resolveLogFile, openConfiguredLog } from './log.ts';
+import { readCommandConfig, LOG_OPTIONS, addConfigOptions } from './options.ts';
+import { formatNumber, printLine } from './terminal.ts';
 
 export function addCustodyCommand(verify: Command): void {
   const command = verify
     .command('custody')
     .description('Check that every material adds up for every owner, at every position of the log');
-  takes(command, LOG).action(() => {
-    const config = configOf(command, LOG);
-    const reader = openLogOf(config, logOrBackup(config));
+  addConfigOptions(command, LOG_OPTIONS).action(() => {
+    const config = readCommandConfig(command, LOG_OPTIONS);
+    const reader = openConfiguredLog(config, resolveLogFile(config));
     try {
       const { position } = reader.head();
-      const log = wholeLog(reader, catalogue, position);
+      const log = readLogAsOf(reader, catalogue, position);
       const foldOf = (lot: string) => log.fold(lotFold, lotStream(lot));
       const { events, lots, accounts, fault } = checkCustody(log.events(LEDGER_EVENTS, 0, position), foldOf);
       if (fault) {
         const advice = 'Run biolithic verify log to see whether the file was damaged or altered';
         throw new Failure('DoesNotAddUp', `at position ${fault.position}, ${fault.problem}. ${advice}`);
       }
-      say(`It adds up at every position up to ${grouped(position)}.`);
-      say(`Events: ${grouped(events)}. Lots: ${grouped(lots)}. Accounts: ${grouped(accounts.length)}.`);
+      printLine(`It adds up at every position up to ${formatNumber(position)}.`);
+      printLine(
+        `Events: ${formatNumber(events)}. Lots: ${formatNumber(lots)}. Accounts: ${formatNumber(accounts.length)}.`,
+      );
     } finally {
       reader.close();
     }

@@ -1,14 +1,14 @@
 // The `erase` command: removes a person's name and personal texts, or lists who was erased.
 import type { Command } from 'commander';
-import { openSecretsDirectory, peopleErasedIn } from '#runtime';
+import { openSecretsDirectory, listErasedPeople } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
-import { namesIn, personCalled } from './names.ts';
+import { readPersonNames, findPerson } from './names.ts';
 import { Operator } from './operator.ts';
-import { serviceOf, takesService } from './service.command.ts';
-import { note, say } from './terminal.ts';
+import { createServiceClient, addServiceOptions } from './service.command.ts';
+import { printNote, printLine } from './terminal.ts';
 
 export function addEraseCommand(program: Command): void {
-  const command = takesService(
+  const command = addServiceOptions(
     program
       .command('erase')
       .argument('[person...]', 'name or PersonId')
@@ -22,15 +22,15 @@ export function addEraseCommand(program: Command): void {
       async (words: readonly string[], { yes, list = false }: { readonly yes?: true; readonly list?: boolean }) => {
         const text = words.join(' ').trim();
         if ((text === '') !== list) throw new Failure('ConfigError', 'give a name, a PersonId, or --list', EXIT.usage);
-        const { config, service } = serviceOf(command);
+        const { config, service } = createServiceClient(command);
         if (list) {
           // Fails if the directory is wrong, so that a mistyped --data does not look like an empty list.
           openSecretsDirectory(config.secrets, { create: false });
-          return peopleErasedIn(config.secrets).forEach((person) => say(person));
+          return listErasedPeople(config.secrets).forEach((person) => printLine(person));
         }
         const operator = new Operator(config, service);
-        const names = await namesIn(config, (sealed) => operator.secrets.open(sealed), { withRegister: true });
-        const person = personCalled(text, names);
+        const names = await readPersonNames(config, (sealed) => operator.secrets.open(sealed), { withRegister: true });
+        const person = findPerson(text, names);
         // A partial name can match the wrong person, so erasing needs the exact id, which the first run prints with the
         // name.
         if (!yes || text !== person) {
@@ -41,8 +41,10 @@ export function addEraseCommand(program: Command): void {
         await service.ask({ method: 'POST', path: '/erasures', token, key: crypto.randomUUID(), body: { person } });
         // The service also destroys the key, but a moment later.
         operator.secrets.destroy(person);
-        say(`${person} is erased.`);
-        note('Older full backups still hold the key. Keep the output of biolithic erase --list, to restore them with.');
+        printLine(`${person} is erased.`);
+        printNote(
+          'Older full backups still hold the key. Keep the output of biolithic erase --list, to restore them with.',
+        );
       },
     );
 }

@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import type { Config } from '#app/config.ts';
 import { isUuid } from '#kernel';
-import { isPackAfterErasures, isTombstone, openSecretsDirectory, peopleErasedIn } from '#runtime';
+import { isPackAfterErasures, isTombstone, openSecretsDirectory, listErasedPeople } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
-import { note } from './terminal.ts';
+import { printNote } from './terminal.ts';
 
 /** Reads the person ids from a file written by `biolithic erase --list`. @throws Failure FileNotRead */
-export function erasuresIn(file: string | undefined): string[] {
+export function readErasureList(file: string | undefined): string[] {
   if (file === undefined) return [];
   let lines: string[];
   try {
@@ -33,9 +33,9 @@ export const differsByErasure = (file: string, backup: string): boolean =>
 
 /** Destroys the keys of the listed people, and of everybody whom the secrets directory already marks as erased. */
 export function reapplyErasures(config: Config, listed: readonly string[]): void {
-  const people = new Set([...listed, ...peopleErasedIn(config.secrets)]);
+  const people = new Set([...listed, ...listErasedPeople(config.secrets)]);
   if (people.size === 0) return;
   const secrets = openSecretsDirectory(config.secrets, { create: false });
   for (const person of people) secrets.destroy(person);
-  note(`People who stay erased: ${people.size}. When the service starts, it records any that the log lacks.`);
+  printNote(`People who stay erased: ${people.size}. When the service starts, it records any that the log lacks.`);
 }

@@ -32,20 +32,20 @@ export class Failure extends Error {
 const BROKEN: ReadonlySet<string> = new Set<LogFileRejected['why']>(['damaged', 'truncated']);
 
 /** Converts an expected error to a `Failure`. Returns undefined for a bug, whose stack trace should be shown. */
-export function failureOf(error: unknown): Failure | undefined {
+export function toFailure(error: unknown): Failure | undefined {
   if (error instanceof Failure) return error;
   if (error instanceof ConfigError) return new Failure('ConfigError', error.problems.join('\n  '), EXIT.usage);
   if (error instanceof LogFileRejected && BROKEN.has(error.why)) return new Failure(error.name, error.message);
   if (error instanceof ViewsLocked || error instanceof SecretsMissing)
     return new Failure(error.name, error.message, EXIT.unreachable);
   if (error instanceof LogError) return new Failure(error.name, error.message, EXIT.unreachable);
-  if (error instanceof Rejection) return new Failure(error.name, [error.message, ...factsOf(error)].join(': '));
+  if (error instanceof Rejection) return new Failure(error.name, [error.message, ...formatDetails(error)].join(': '));
   if (error instanceof Error && isSystemError(error)) return systemFailure(error);
   return undefined;
 }
 
 /** Formats a rejection's details, if it has any. */
-const factsOf = ({ details }: Rejection): string[] => {
+const formatDetails = ({ details }: Rejection): string[] => {
   const facts = Object.entries(details).map(([name, fact]) =>
     name === 'fault' ? String(fact) : `${name} ${typeof fact === 'string' ? fact : JSON.stringify(fact)}`,
   );

@@ -9,11 +9,11 @@ import { instantOf, systemClock } from '#kernel';
 import { recordBackup } from '#app/last-backup.ts';
 import { mediaEvents } from '#chronicle/media';
 import { KeyFileDamaged, KeyMissing, openSecretsDirectory, PUBLISHED, removalMarkOf, SealBroken } from '#runtime';
-import { checkedManifest, copyDurably, hashOf, syncDirectory, writeManifest } from './backup-files.ts';
+import { readAndVerifyManifest, copyDurably, hashFile, syncDirectory, writeManifest } from './backup-files.ts';
 import { differsByErasure, reapplyErasures } from './erasures.ts';
 import { EXIT, Failure } from './failure.ts';
-import { openLogOf } from './log.ts';
-import { restoreEitherLog, type RestoredLog } from './restore-log.ts';
+import { openConfiguredLog } from './log.ts';
+import { restoreConfiguredLog, type RestoredLog } from './restore-log.ts';
 
 const STORES = ['secrets', 'evidence'] as const;
 const NAMED_BY_HASH = /^evidence\/(..|published)\/[0-9a-f]{64}$/;
@@ -41,21 +41,21 @@ export async function backUpAll(config: Config, target: string, onProgress: OnPr
     // Copy the log first. Keys and evidence are stored before the events that need them, so copying them afterwards
     // misses nothing.
     const { file: log, ...verified } = await backupLog(logFileIn(config.data), logFileIn(draft), onProgress);
-    const hashes = new Map([[basename(log), await hashOf(log)]]);
+    const hashes = new Map([[basename(log), await hashFile(log)]]);
     const damaged: string[] = [];
     for (const store of STORES) {
-      for await (const file of filesIn(config[store])) {
+      for await (const file of walkFiles(config[store])) {
         const path = join(store, relative(config[store], file));
         if (!(await copyUnlessWithdrawn(file, join(draft, path)))) continue;
-        hashes.set(path, await hashOf(join(draft, path)));
+        hashes.set(path, await hashFile(join(draft, path)));
         if (NAMED_BY_HASH.test(path) && hashes.get(path) !== basename(path)) damaged.push(file);
       }
     }
-    for (const path of filesOnRecord(config, log)) {
+    for (const path of listFilesInLog(config, log)) {
       const file = join(config.evidence, path);
       if (!hashes.has(join('evidence', path)) && !isWithdrawn(file)) damaged.push(file);
     }
-    const keyless = peopleWithoutKeys(config, log, join(draft, 'secrets'));
+    const keyless = findPeopleWithoutKeys(config, log, join(draft, 'secrets'));
     await writeManifest(draft, { at, hashes });
     await rename(draft, directory);
     await syncDirectory(target);
@@ -79,8 +79,8 @@ async function copyUnlessWithdrawn(file: string, copy: string): Promise<boolean>
 }
 
 /** The evidence and the media that a log says are stored, as paths within the evidence directory. */
-function filesOnRecord(config: Config, file: string): string[] {
-  const log = openLogOf(config, file);
+function listFilesInLog(config: Config, file: string): string[] {
+  const log = openConfiguredLog(config, file);
   const dataOf = <T>({ wire }: { readonly wire: string }): T[] =>
     log.readFacts([wire], 0, log.head().position).map(({ data }) => data as T);
   const mediaOf = (event: { readonly wire: string }) =>
@@ -99,16 +99,16 @@ function filesOnRecord(config: Config, file: string): string[] {
  * Matches a JSON string that holds an encrypted text. Captures the whole text, the header that names its key, and the
  * person.
  */
-const SEALED = /"((sealed\.[12]\.([\w-]+)(?:\.[\w-]+)?)\.[\w-]+)"/g;
+const ENCRYPTED_TEXT = /"((sealed\.[12]\.([\w-]+)(?:\.[\w-]+)?)\.[\w-]+)"/g;
 
 /** Finds missing keys by decrypting one text for each key that the log uses. */
-function peopleWithoutKeys(config: Config, file: string, keys: string): string[] {
+function findPeopleWithoutKeys(config: Config, file: string, keys: string): string[] {
   const secrets = openSecretsDirectory(keys, { create: false });
   const [tried, keyless] = [new Set<string>(), new Set<string>()];
-  const log = openLogOf(config, file);
+  const log = openConfiguredLog(config, file);
   try {
     for (let batch = log.readAll(0); batch.length > 0; batch = log.readAll(batch.at(-1)?.position ?? 0)) {
-      const texts = JSON.stringify(batch.map(({ data }) => data)).matchAll(SEALED);
+      const texts = JSON.stringify(batch.map(({ data }) => data)).matchAll(ENCRYPTED_TEXT);
       for (const [, sealed = '', key = '', person = ''] of texts) {
         if (tried.has(key)) continue;
         tried.add(key);
@@ -144,11 +144,11 @@ function assertCanBackUp(config: Config, target: string): void {
   }
 }
 
-async function* filesIn(directory: string): AsyncGenerator<string> {
+async function* walkFiles(directory: string): AsyncGenerator<string> {
   for (const name of await readdir(directory)) {
     if (LEFT_OUT.test(name)) continue;
     const path = join(directory, name);
-    if (!isWithdrawn(path) && (await stat(path)).isDirectory()) yield* filesIn(path);
+    if (!isWithdrawn(path) && (await stat(path)).isDirectory()) yield* walkFiles(path);
     else yield path;
   }
 }
@@ -159,8 +159,8 @@ async function* filesIn(directory: string): AsyncGenerator<string> {
  */
 export async function restoreAll(config: Config, backup: string, erased: readonly string[]): Promise<RestoredLog> {
   if (existsSync(logFileIn(config.data))) throw new TargetExists(logFileIn(config.data));
-  const { at, hashes } = await checkedManifest(backup);
-  openLogOf(config, logFileIn(backup)).close();
+  const { at, hashes } = await readAndVerifyManifest(backup);
+  openConfiguredLog(config, logFileIn(backup)).close();
   const missing = new Map<string, string>();
   for (const [path, hash] of hashes) {
     const store = STORES.find((name) => path.startsWith(name + sep));
@@ -168,7 +168,7 @@ export async function restoreAll(config: Config, backup: string, erased: readonl
     const file = join(config[store], relative(store, path));
     if (isWithdrawn(file)) continue;
     if (!existsSync(file)) missing.set(path, file);
-    else if ((await hashOf(file)) !== hash && !differsByErasure(file, join(backup, path))) {
+    else if ((await hashFile(file)) !== hash && !differsByErasure(file, join(backup, path))) {
       throw new Failure(
         'TargetExists',
         `${file} differs from the backup; move it away, or restore into an empty directory`,
@@ -176,7 +176,7 @@ export async function restoreAll(config: Config, backup: string, erased: readonl
       );
     }
   }
-  return restoreEitherLog(config, logFileIn(backup), async () => {
+  return restoreConfiguredLog(config, logFileIn(backup), async () => {
     for (const [path, file] of missing) await copyDurably(join(backup, path), file);
     reapplyErasures(config, erased);
     await recordBackup(config.data, at);

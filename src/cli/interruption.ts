@@ -3,7 +3,7 @@
 let controller: AbortController | undefined;
 
 /** Returns a signal that aborts at the first SIGINT or SIGTERM. */
-export function interruption(): AbortSignal {
+export function getInterruptSignal(): AbortSignal {
   if (controller) return controller.signal;
   const first = new AbortController();
   controller = first;

@@ -3,12 +3,12 @@ import type { Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { verifyLog } from '#event-log';
 import { Failure } from './failure.ts';
-import { interruption } from './interruption.ts';
-import { eventsOf, lineOf, logOrBackup, openLogOf } from './log.ts';
-import { configOf, LOG, position, takes } from './options.ts';
-import { grouped, Progress, say } from './terminal.ts';
+import { getInterruptSignal } from './interruption.ts';
+import { readMatchingEvents, formatEventLine, resolveLogFile, openConfiguredLog } from './log.ts';
+import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions } from './options.ts';
+import { formatNumber, Progress, printLine } from './terminal.ts';
 
-const VERIFIED = [...LOG, 'eventLog'] as const;
+const VERIFY_OPTIONS = [...LOG_OPTIONS, 'eventLog'] as const;
 
 interface LogOptions {
   readonly follow?: true;
@@ -21,9 +21,9 @@ interface LogOptions {
 
 /** Adds `log` to the program, and `verify log` to the `verify` command. */
 export function addLogCommands(program: Command, verify: Command): void {
-  const log = takes(
+  const log = addConfigOptions(
     program.command('log').description('Print the log’s events as JSON lines. Safe while the service runs'),
-    LOG,
+    LOG_OPTIONS,
   )
     .option('-f, --follow', 'keep printing new events until Ctrl-C')
     .option('--stream <name>', 'only events of this stream, such as lot-5d1c…')
@@ -31,25 +31,25 @@ export function addLogCommands(program: Command, verify: Command): void {
       '--type <name...>',
       'only events with these types or type prefixes, such as custody or custody.lot-registered',
     )
-    .option('--from <position>', 'first position to print', position)
-    .option('--to <position>', 'last position to print', position)
-    .option('--last <n>', 'start at the last n events of the log', position)
+    .option('--from <position>', 'first position to print', parsePositionArgument)
+    .option('--to <position>', 'last position to print', parsePositionArgument)
+    .option('--last <n>', 'start at the last n events of the log', parsePositionArgument)
     .action(async (options: LogOptions) => printLog(log, options));
 
-  const verifyLogCommand = takes(
+  const verifyLogCommand = addConfigOptions(
     verify
       .command('log')
       .description(
         'Check the log’s hash chain, order and indexes. With --event-log esdb://…, also compare the local copy with the cluster',
       ),
-    VERIFIED,
+    VERIFY_OPTIONS,
   ).action(async () => {
-    const config = configOf(verifyLogCommand, VERIFIED);
-    const file = logOrBackup(config);
-    openLogOf(config, file).close();
+    const config = readCommandConfig(verifyLogCommand, VERIFY_OPTIONS);
+    const file = resolveLogFile(config);
+    openConfiguredLog(config, file).close();
     const progress = new Progress('Checking the log', 'events');
     const { position, chain } = await verifyLog(file, ({ position: done, of }) => progress.update(done, of));
-    say(`The log is whole: ${progress.end(position)}. Head ${grouped(position)}, chain ${chain}`);
+    printLine(`The log is whole: ${progress.end(position)}. Head ${formatNumber(position)}, chain ${chain}`);
     if (config.eventLog !== 'sqlite') await compareCopy(config);
   });
 }
@@ -57,7 +57,7 @@ export function addLogCommands(program: Command, verify: Command): void {
 /** @throws Failure CopyDiffers; LogUnavailable */
 async function compareCopy(config: Config): Promise<void> {
   const { compareWithCluster } = await import('#engine/event-log/eventstoredb');
-  const reader = openLogOf(config);
+  const reader = openConfiguredLog(config);
   const progress = new Progress('Comparing with the cluster', 'events');
   try {
     const { compared, difference } = await compareWithCluster(config.eventLog, reader, (done, of) =>
@@ -68,28 +68,28 @@ async function compareCopy(config: Config): Promise<void> {
         'CopyDiffers',
         `position ${difference.position}, stream ${difference.stream}: ${difference.what}. Stop the service, remove its data directory's log and views, and start it: they are taken again`,
       );
-    say(`The copy is what the cluster holds: ${progress.end(compared)}.`);
+    printLine(`The copy is what the cluster holds: ${progress.end(compared)}.`);
   } finally {
     reader.close();
   }
 }
 
 async function printLog(command: Command, { follow, stream, type, from, to, last }: LogOptions): Promise<void> {
-  const config = configOf(command, LOG);
-  const reader = openLogOf(config, logOrBackup(config));
-  const signal = interruption();
+  const config = readCommandConfig(command, LOG_OPTIONS);
+  const reader = openConfiguredLog(config, resolveLogFile(config));
+  const signal = getInterruptSignal();
   try {
     const first = last === undefined ? (from ?? 1) : Math.max(1, reader.head().position - last + 1);
     const filter = { stream, types: type ?? [], from: Math.max(1, first), to: to ?? Number.MAX_SAFE_INTEGER };
-    for await (const event of eventsOf(reader, filter, follow ?? false, signal)) {
-      if (!process.stdout.write(`${lineOf(event)}\n`)) await drained(signal);
+    for await (const event of readMatchingEvents(reader, filter, follow ?? false, signal)) {
+      if (!process.stdout.write(`${formatEventLine(event)}\n`)) await waitForStdoutDrain(signal);
     }
   } finally {
     reader.close();
   }
 }
 
-const drained = (signal: AbortSignal): Promise<void> =>
+const waitForStdoutDrain = (signal: AbortSignal): Promise<void> =>
   new Promise((resolve) => {
     process.stdout.once('drain', resolve);
     signal.addEventListener('abort', () => resolve(), { once: true });

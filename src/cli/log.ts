@@ -7,7 +7,7 @@ import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
 
 /** How often `--follow` polls for new events, in ms. */
-const LOOK_AGAIN = 200;
+const POLL_MS = 200;
 const PAGE = 1_000;
 
 export interface LogFilter {
@@ -21,11 +21,11 @@ export interface LogFilter {
 }
 
 /** The log file that `--data` refers to: either a backup file itself, or the log in a data directory. */
-export const logOrBackup = ({ data }: Pick<Config, 'data'>): string =>
+export const resolveLogFile = ({ data }: Pick<Config, 'data'>): string =>
   existsSync(data) && statSync(data).isFile() ? data : logFileIn(data);
 
 /** Opens a log file for reading, by default the one in the data directory. @throws Failure NoLog, LogFileRejected */
-export function openLogOf(
+export function openConfiguredLog(
   { data, namespace }: Config,
   file = logFileIn(data),
 ): LogReader & { readonly namespace: string } {
@@ -39,7 +39,7 @@ export function openLogOf(
 }
 
 /** Yields the matching events. With `follow`, keeps waiting for new ones until the signal aborts. */
-export async function* eventsOf(
+export async function* readMatchingEvents(
   reader: LogReader,
   filter: LogFilter,
   follow: boolean,
@@ -47,19 +47,19 @@ export async function* eventsOf(
 ): AsyncGenerator<StoredEvent> {
   let after = filter.from - 1;
   while (!signal.aborted) {
-    const { page, last } = pageOf(reader, filter, after);
+    const { page, last } = readPage(reader, filter, after);
     for (const event of page) {
       if (event.position > filter.to) return;
-      if (matches(event, filter)) yield event;
+      if (matchesTypeFilter(event, filter)) yield event;
     }
     if (last !== undefined && last < filter.to) after = last;
     else if (last !== undefined || !follow) return;
-    else await sleep(LOOK_AGAIN, undefined, { signal }).catch(() => {});
+    else await sleep(POLL_MS, undefined, { signal }).catch(() => {});
   }
 }
 
 /** `last` is the position of the page's last event, or undefined if there are no more events. */
-function pageOf(
+function readPage(
   reader: LogReader,
   { stream }: LogFilter,
   after: number,
@@ -87,11 +87,11 @@ function revisionAfter(reader: LogReader, stream: string, after: number, last: n
   return low;
 }
 
-const matches = ({ type }: StoredEvent, { types }: LogFilter): boolean =>
+const matchesTypeFilter = ({ type }: StoredEvent, { types }: LogFilter): boolean =>
   types.length === 0 || types.some((wanted) => type === wanted || type.startsWith(`${wanted}.`));
 
 /** Formats an event as one line of JSON. Personal texts stay encrypted. */
-export function lineOf(event: StoredEvent): string {
+export function formatEventLine(event: StoredEvent): string {
   const { position, time, stream, revision, type, commandId, metadata, data } = event;
   const { actor, onBehalfOf, refusal } = metadata;
   return JSON.stringify({

@@ -2,9 +2,9 @@
 import type { PersonEvent, RegisterEvent } from '#community';
 import type { Config } from '#app/config.ts';
 import { isUuid } from '#kernel';
-import { wholeLog, wordsOf } from '#runtime';
+import { readLogAsOf, wordsOf } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
-import { openLogOf } from './log.ts';
+import { openConfiguredLog } from './log.ts';
 
 type Naming = Extract<PersonEvent | RegisterEvent, { type: 'PersonLinked' | 'NameCorrected' | 'MembersEntered' }>;
 
@@ -12,13 +12,13 @@ type Naming = Extract<PersonEvent | RegisterEvent, { type: 'PersonLinked' | 'Nam
  * Maps person ids to current names, for everybody who accepted an invitation and was not erased.
  * @param withRegister also include members who were imported from a register
  */
-export async function namesIn(
+export async function readPersonNames(
   config: Config,
   open: (sealed: string) => string | undefined,
   { withRegister = false } = {},
 ): Promise<ReadonlyMap<string, string>> {
   const { catalogue } = await import('#registry.ts');
-  const reader = openLogOf(config);
+  const reader = openConfiguredLog(config);
   try {
     const head = reader.head().position;
     const types: Naming['type'][] = [
@@ -27,7 +27,7 @@ export async function namesIn(
       ...(withRegister ? (['MembersEntered'] as const) : []),
     ];
     const names = new Map<string, string>();
-    for (const { type, data } of wholeLog(reader, catalogue, head).facts<Naming>(types, 0, head)) {
+    for (const { type, data } of readLogAsOf(reader, catalogue, head).facts<Naming>(types, 0, head)) {
       if (type === 'NameCorrected' && !names.has(data.person)) continue;
       for (const { person, name } of type === 'MembersEntered' ? [...data.members, ...(data.renamed ?? [])] : [data]) {
         const opened = open(name);
@@ -41,7 +41,7 @@ export async function namesIn(
 }
 
 /** Resolves a name or a person id to exactly one person. @throws Failure NoSuchPerson, SeveralPersons */
-export function personCalled(text: string, names: ReadonlyMap<string, string>): string {
+export function findPerson(text: string, names: ReadonlyMap<string, string>): string {
   const wanted = wordsOf(text);
   const found = isUuid(text)
     ? [...names.keys()].filter((person) => person === text)

@@ -108,12 +108,12 @@ export class Operator {
   }
 
   private async now(): Promise<number> {
-    const simulated = await this.service.simulatedNow().catch(ifNotReached);
+    const simulated = await this.service.simulatedNow().catch(ignoreServiceNotReached);
     return simulated === undefined ? systemClock.now() : msOf(simulated);
   }
 }
 
 /** If no service is running, there is no simulated clock to ask, so that error is ignored. */
-function ifNotReached(error: unknown): undefined {
+function ignoreServiceNotReached(error: unknown): undefined {
   if (!(error instanceof Failure) || error.name !== 'ServiceNotReached') throw error;
 }

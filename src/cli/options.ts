@@ -6,11 +6,11 @@ import { OPTIONS } from '#app/options.ts';
 export type OptionName = keyof typeof OPTIONS;
 
 /** The options of every command that opens a data directory's log. */
-export const LOG: readonly OptionName[] = ['data', 'namespace'];
-const EVERY = Object.keys(OPTIONS) as OptionName[];
+export const LOG_OPTIONS: readonly OptionName[] = ['data', 'namespace'];
+const ALL_OPTIONS = Object.keys(OPTIONS) as OptionName[];
 
 /** Adds service options to a command, with the same flags, variables, defaults and validation. */
-export function takes(command: Command, names: readonly OptionName[]): Command {
+export function addConfigOptions(command: Command, names: readonly OptionName[]): Command {
   for (const name of names) {
     const { flag, takes: value, help, env, default: byDefault } = OPTIONS[name];
     const flags = value === '' ? `--${flag}` : `--${flag} <${value.replace(/ \| .*/, '…')}>`;
@@ -27,8 +27,8 @@ const NOT_SERVING = ['allowLocalIssuer', 'shared'] as const satisfies readonly O
  * Reads the configuration from this command's flags and variables, considering only the named options. @throws
  * ConfigError
  */
-export function configOf(command: Command, names: readonly OptionName[]): Config {
-  const others = new Set<string>(EVERY.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));
+export function readCommandConfig(command: Command, names: readonly OptionName[]): Config {
+  const others = new Set<string>(ALL_OPTIONS.filter((name) => !names.includes(name)).map((name) => OPTIONS[name].env));
   const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !others.has(name)));
   const argv = names.flatMap((name) => {
     const { flag } = OPTIONS[name];
@@ -42,7 +42,7 @@ export function configOf(command: Command, names: readonly OptionName[]): Config
 }
 
 /** Parses a log position from the command line. @throws InvalidArgumentError */
-export function position(text: string): number {
+export function parsePositionArgument(text: string): number {
   if (!/^[0-9]{1,15}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
   return Number(text);
 }

@@ -2,9 +2,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import type { Command } from 'commander';
 import { APPEND_LIMIT } from '#event-log';
-import { NotProven, openProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
+import { NotProven, verifyProof, type ProvenEntry, type VerifierKey } from '#history/proofs';
 import { Failure } from './failure.ts';
-import { grouped, say } from './terminal.ts';
+import { formatNumber, printLine } from './terminal.ts';
 import { publicKey } from './witness.command.ts';
 
 /** The largest entry in base64, with room for its path and checkpoint. */
@@ -17,16 +17,16 @@ export function addProofCommand(verify: Command): void {
     .description('Check offline that an entry is in a community’s signed history')
     .requiredOption('--key <key>', 'the community’s public key, from its minutes or from /record/key', publicKey)
     .action((file: string, { key }: { readonly key: VerifierKey }) => {
-      const { position, size, event } = provenBy(file, key);
-      say(`Entry ${grouped(position)} is among the ${grouped(size)} entries that this key signed for.`);
-      say(event ? JSON.stringify(event, undefined, 2) : 'The proof does not show what the entry says.');
+      const { position, size, event } = verifyProofFile(file, key);
+      printLine(`Entry ${formatNumber(position)} is among the ${formatNumber(size)} entries that this key signed for.`);
+      printLine(event ? JSON.stringify(event, undefined, 2) : 'The proof does not show what the entry says.');
     });
 }
 
-function provenBy(file: string, key: VerifierKey): ProvenEntry {
+function verifyProofFile(file: string, key: VerifierKey): ProvenEntry {
   const stats = statSync(file);
   try {
-    return openProof(stats.isFile() && stats.size <= LONGEST_PROOF ? readFileSync(file, 'utf8') : '', key);
+    return verifyProof(stats.isFile() && stats.size <= LONGEST_PROOF ? readFileSync(file, 'utf8') : '', key);
   } catch (error) {
     throw error instanceof NotProven ? new Failure(error.name, `${file}: ${error.message}`) : error;
   }

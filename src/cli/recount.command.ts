@@ -7,26 +7,26 @@ import {
   BALLOTS_KEY,
   ELECTION_METHODS,
   FRACTION,
-  partsOf,
-  recount,
+  parseRuleParts,
+  recountInquiry,
   THRESHOLD,
   type Counted,
   type Election,
   type ElectionMethod,
   type Extended,
   type Recount,
-  type RecountAsked,
+  type RecountQuery,
 } from '#governance';
 import { isUuid, Rejection } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { openSecretsDirectory, wholeLog, type WholeLog } from '#runtime';
+import { openSecretsDirectory, readLogAsOf, type WholeLog } from '#runtime';
 import { Failure } from './failure.ts';
-import { logOrBackup, openLogOf } from './log.ts';
-import { configOf, LOG, position, takes, type OptionName } from './options.ts';
-import { grouped, say, table } from './terminal.ts';
+import { resolveLogFile, openConfiguredLog } from './log.ts';
+import { readCommandConfig, LOG_OPTIONS, parsePositionArgument, addConfigOptions, type OptionName } from './options.ts';
+import { formatNumber, printLine, formatTable } from './terminal.ts';
 
 /** Includes the secrets directory, because reading secret ballots needs one of the service's keys. */
-const TAKEN: readonly OptionName[] = [...LOG, 'secrets'];
+const RECOUNT_OPTIONS: readonly OptionName[] = [...LOG_OPTIONS, 'secrets'];
 
 const EXTENDED: Readonly<Record<Extended, string>> = {
   LateSwing: 'a late swing',
@@ -43,13 +43,13 @@ interface RecountOptions {
   readonly asOf?: number;
 }
 
-const matching = (pattern: RegExp, example: string) => (text: string) => {
+const fractionParser = (pattern: RegExp, example: string) => (text: string) => {
   if (!pattern.test(text)) throw new InvalidArgumentError(`It must be a fraction of whole numbers, as in ${example}.`);
   return text;
 };
 
 export function addRecountCommand(program: Command): void {
-  const command = takes(
+  const command = addConfigOptions(
     program
       .command('recount')
       .argument('<proposal>', 'ProposalId', (text) => {
@@ -59,40 +59,52 @@ export function addRecountCommand(program: Command): void {
       .description(
         'Recount a certified vote from the log, optionally under another rule. Works while the service runs, or on a backup with --data FILE',
       ),
-    TAKEN,
+    RECOUNT_OPTIONS,
   )
     .option(
       '--quorum <n/d>',
       'try another quorum: the share of the roll that must vote, not counting abstentions',
-      matching(FRACTION, '1/3'),
+      fractionParser(FRACTION, '1/3'),
     )
     .option(
       '--turnout <n/d>',
       'try another turnout: the share of the roll that must vote, counting abstentions',
-      matching(FRACTION, '1/2'),
+      fractionParser(FRACTION, '1/2'),
     )
     .option(
       '--threshold <n/d>',
       "try another threshold: the share of yes votes, not counting abstentions. 2/3 means at least two thirds; '>1/2' (in quotes) means more than half",
-      matching(THRESHOLD, '>1/2 or 2/3'),
+      fractionParser(THRESHOLD, '>1/2 or 2/3'),
     )
-    .option('--floor <n/d>', 'try another floor: the share of the roll that must vote yes', matching(FRACTION, '1/4'))
+    .option(
+      '--floor <n/d>',
+      'try another floor: the share of the roll that must vote yes',
+      fractionParser(FRACTION, '1/4'),
+    )
     .addOption(new Option('--method <method>', 'count a vote between options by this method').choices(ELECTION_METHODS))
-    .option('--as-of <position>', 'read the log only up to this position, to recount an earlier round', position)
+    .option(
+      '--as-of <position>',
+      'read the log only up to this position, to recount an earlier round',
+      parsePositionArgument,
+    )
     .action(async (proposal: string, options: RecountOptions) => {
-      const config = configOf(command, TAKEN);
-      const reader = openLogOf(config, logOrBackup(config));
+      const config = readCommandConfig(command, RECOUNT_OPTIONS);
+      const reader = openConfiguredLog(config, resolveLogFile(config));
       try {
         const asOf = Math.min(options.asOf ?? Infinity, reader.head().position);
-        const asked = { proposal, under: partsOf(options), ...(options.method ? { method: options.method } : {}) };
-        const { certificate, certificateHash, round, recounted, agrees, leftOut, otherwise } = await counted(
-          wholeLog(reader, catalogue, asOf),
+        const asked = {
+          proposal,
+          under: parseRuleParts(options),
+          ...(options.method ? { method: options.method } : {}),
+        };
+        const { certificate, certificateHash, round, recounted, agrees, leftOut, otherwise } = await runRecount(
+          readLogAsOf(reader, catalogue, asOf),
           asked,
           config,
         );
-        const [stated, found] = [cells(certificate), cells(recounted)];
-        say(
-          table(
+        const [stated, found] = [toTableCells(certificate), toTableCells(recounted)];
+        printLine(
+          formatTable(
             ['', ...Object.keys(stated)],
             [
               ['certificate', ...Object.values(stated)],
@@ -100,28 +112,29 @@ export function addRecountCommand(program: Command): void {
             ],
           ),
         );
-        for (const line of 'election' in recounted ? fared(recounted.election) : []) say(line);
+        for (const line of 'election' in recounted ? describeElection(recounted.election) : []) printLine(line);
         const { frozenAt, pollsClosedAt, rule, extended } = certificate;
-        say(
-          `Round ${round}, frozen at ${grouped(frozenAt)}, closed at ${grouped(pollsClosedAt)}${extended === undefined ? '' : `, after ${EXTENDED[extended]}`}, by ${inWords(rule)}`,
+        printLine(
+          `Round ${round}, frozen at ${formatNumber(frozenAt)}, closed at ${formatNumber(pollsClosedAt)}${extended === undefined ? '' : `, after ${EXTENDED[extended]}`}, by ${describeRule(rule)}`,
         );
-        say(`Certificate ${certificateHash}`);
-        say(`Ballots     ${recounted.ballotsHash}`);
-        for (const line of beside(recounted)) say(line);
+        printLine(`Certificate ${certificateHash}`);
+        printLine(`Ballots     ${recounted.ballotsHash}`);
+        for (const line of describePaperAndProvisional(recounted)) printLine(line);
         if (leftOut)
           throw new Failure(
             'RecountDiffers',
             `ballots were left out as spoiled that the keys on record open: those of ${leftOut.join(', ')}`,
           );
-        if (recounted.spoiled) say(`Spoiled     ${grouped(recounted.spoiled)}: the keys on record open none of them`);
+        if (recounted.spoiled)
+          printLine(`Spoiled     ${formatNumber(recounted.spoiled)}: the keys on record open none of them`);
         if (otherwise) {
           const { rule: asked, outcome, election } = otherwise;
-          say(
-            `By ${inWords(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${election?.elected === undefined ? '' : `, ${election.elected}`}`,
+          printLine(
+            `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${election?.elected === undefined ? '' : `, ${election.elected}`}`,
           );
         }
         if (!agrees) throw new Failure('RecountDiffers', 'the certificate does not say what the ballots on record say');
-        say('The certificate agrees.');
+        printLine('The certificate agrees.');
       } finally {
         reader.close();
       }
@@ -129,56 +142,60 @@ export function addRecountCommand(program: Command): void {
 }
 
 /** Describes the paper ballots and the provisional ballots. */
-function* beside({ paper, provisional }: Recount['recounted']): Generator<string> {
+function* describePaperAndProvisional({ paper, provisional }: Recount['recounted']): Generator<string> {
   if (paper) {
-    yield `On paper    ${grouped(paper.papers)} of ${grouped(paper.marked)} who were marked as having voted so, and ${grouped(paper.invalid)} invalid`;
+    yield `On paper    ${formatNumber(paper.papers)} of ${formatNumber(paper.marked)} who were marked as having voted so, and ${formatNumber(paper.invalid)} invalid`;
     for (const { station, marked, papers, drawn } of paper.differences)
-      yield `            ${station}: ${grouped(marked)} marked, ${grouped(papers)} papers, ${grouped(drawn)} more drawn by lot`;
+      yield `            ${station}: ${formatNumber(marked)} marked, ${formatNumber(papers)} papers, ${formatNumber(drawn)} more drawn by lot`;
   }
-  if (provisional) yield `Provisional ${grouped(provisional.upheld)} of ${grouped(provisional.claimed)} claims upheld`;
+  if (provisional)
+    yield `Provisional ${formatNumber(provisional.upheld)} of ${formatNumber(provisional.claimed)} claims upheld`;
 }
 
 /**
  * Loads the service's key only if the ballots are secret. @throws Rejection BallotsKeyNeeded if the secrets are not
  * available
  */
-async function counted(log: WholeLog, asked: RecountAsked, { secrets }: Config): Promise<Recount> {
+async function runRecount(log: WholeLog, asked: RecountQuery, { secrets }: Config): Promise<Recount> {
   try {
-    return await recount.answer(log, asked);
+    return await recountInquiry.answer(log, asked);
   } catch (error) {
     if (!(error instanceof Rejection) || error.name !== 'BallotsKeyNeeded' || !existsSync(secrets)) throw error;
-    return recount.answer(log, { ...asked, key: openSecretsDirectory(secrets, { create: false }).key(BALLOTS_KEY) });
+    return recountInquiry.answer(log, {
+      ...asked,
+      key: openSecretsDirectory(secrets, { create: false }).key(BALLOTS_KEY),
+    });
   }
 }
 
 /** The cells of one row in the table of results. */
-function cells(found: Counted & { readonly roll: number; readonly outcome: Outcome }): Record<string, string> {
+function toTableCells(found: Counted & { readonly roll: number; readonly outcome: Outcome }): Record<string, string> {
   const { roll, outcome } = found;
-  if ('unopened' in found) return { unopened: grouped(found.unopened), roll: grouped(roll), outcome };
+  if ('unopened' in found) return { unopened: formatNumber(found.unopened), roll: formatNumber(roll), outcome };
   const { abstain } = found;
-  const rest = { abstain: grouped(abstain), roll: grouped(roll), outcome };
-  if (!('election' in found)) return { yes: grouped(found.yes), no: grouped(found.no), ...rest };
-  return { ballots: grouped(found.ballots), ...rest, elected: found.election.elected ?? '—' };
+  const rest = { abstain: formatNumber(abstain), roll: formatNumber(roll), outcome };
+  if (!('election' in found)) return { yes: formatNumber(found.yes), no: formatNumber(found.no), ...rest };
+  return { ballots: formatNumber(found.ballots), ...rest, elected: found.election.elected ?? '—' };
 }
 
 const METHODS: Readonly<Record<ElectionMethod, string>> = { approval: 'by approval', ranked: 'as a ranking' };
 
 /** Describes how each option did in an election. */
-function* fared(election: Election): Iterable<string> {
+function* describeElection(election: Election): Iterable<string> {
   const { eligible, tied } = election;
   if (election.method === 'approval')
-    yield `Approvals   ${election.options.map((option, i) => `${option} ${grouped(election.approvals[i] ?? 0)}`).join(', ')}`;
+    yield `Approvals   ${election.options.map((option, i) => `${option} ${formatNumber(election.approvals[i] ?? 0)}`).join(', ')}`;
   else yield `Order       ${election.order.map((group) => group.join(' = ')).join(' > ')}`;
   yield `Eligible    ${eligible.join(', ') || 'none'}`;
   if (tied) yield `Tied        ${tied.join(', ')}`;
 }
 
-const part = ({ n, d }: { readonly n: number; readonly d: number }): string => `${n}/${d}`;
+const formatFraction = ({ n, d }: { readonly n: number; readonly d: number }): string => `${n}/${d}`;
 
-const inWords = ({ quorum, turnout, threshold, floor }: DecisionRule): string =>
+const describeRule = ({ quorum, turnout, threshold, floor }: DecisionRule): string =>
   [
-    `quorum ${part(quorum)}`,
-    ...(turnout ? [`turnout ${part(turnout)}`] : []),
-    `threshold ${threshold.strict ? '>' : ''}${part(threshold)}`,
-    `floor ${part(floor)}`,
+    `quorum ${formatFraction(quorum)}`,
+    ...(turnout ? [`turnout ${formatFraction(turnout)}`] : []),
+    `threshold ${threshold.strict ? '>' : ''}${formatFraction(threshold)}`,
+    `floor ${formatFraction(floor)}`,
   ].join(', ');

@@ -1,7 +1,7 @@
 // Restores a backup's log to SQLite or EventStoreDB, whichever is configured, and shows progress.
 import type { Config } from '#app/config.ts';
 import { restoreLog, type RestoreOptions } from '#event-log';
-import { grouped, note, Progress } from './terminal.ts';
+import { formatNumber, printNote, Progress } from './terminal.ts';
 
 export interface RestoredLog {
   /** How many events there were, and how long they took. */
@@ -10,7 +10,7 @@ export interface RestoredLog {
 }
 
 /** @param prepare restores the files that the log depends on. It runs once all checks have passed. */
-export async function restoreEitherLog(
+export async function restoreConfiguredLog(
   config: Config,
   file: string,
   prepare: () => Promise<void>,
@@ -33,15 +33,15 @@ async function fillCluster({ eventLog, data, namespace }: Config, file: string, 
   const restored = await restoreToCluster(file, data, eventLog, {
     ...options,
     onStep: (step, from) => {
-      if (step === 'writing' && from > 0) note(`Resuming after event ${grouped(from)}.`);
+      if (step === 'writing' && from > 0) printNote(`Resuming after event ${formatNumber(from)}.`);
       const title = step === 'writing' ? 'Writing to the cluster' : 'Comparing with the cluster';
       const progress = new Progress(title, 'events', from);
       return ({ position, of }) => progress.update(position, of);
     },
   });
   const { written, held, position } = restored;
-  const later = held > position ? `, and ${grouped(held - position)} later events, which stay` : '';
-  note(
+  const later = held > position ? `, and ${formatNumber(held - position)} later events, which stay` : '';
+  printNote(
     written > 0
       ? `Namespace ${namespace} now holds the backup's history. Start the service with the same --event-log, and --shared.`
       : `Namespace ${namespace} already holds the backup's history${later}.`,

@@ -25,7 +25,7 @@ export interface Reply {
 }
 
 /** How long to keep retrying while the service is busy, starting or rate-limiting, in ms. */
-const PATIENCE = 60_000;
+const RETRY_FOR_MS = 60_000;
 /** How many times to reconnect after a broken connection. */
 const RECONNECTS = 5;
 const TIMEOUT = 120_000;
@@ -46,7 +46,7 @@ export class ServiceClient {
    * @throws Failure ServiceNotReached, Interrupted
    */
   async send(request: Request): Promise<Reply> {
-    const giveUp = systemClock.monotonic() + PATIENCE;
+    const giveUp = systemClock.monotonic() + RETRY_FOR_MS;
     for (let broken = 0; ;) {
       let response: Response;
       let text: string;
@@ -54,12 +54,12 @@ export class ServiceClient {
         response = await this.fetch(request);
         text = await response.text();
       } catch (error) {
-        if (this.signal?.aborted) throw interrupted();
-        if (++broken > RECONNECTS || isRefused(error)) throw this.notReached(error);
+        if (this.signal?.aborted) throw interruptedFailure();
+        if (++broken > RECONNECTS || isHostUnreachable(error)) throw this.toNotReachedFailure(error);
         await this.pause(100 * 2 ** broken);
         continue;
       }
-      const wait = waitOf(response);
+      const wait = retryDelayOf(response);
       if (wait !== undefined && systemClock.monotonic() + wait < giveUp) {
         await this.pause(wait);
         continue;
@@ -67,7 +67,7 @@ export class ServiceClient {
       const position = response.headers.get('biolithic-position');
       return {
         status: response.status,
-        body: parsed(text),
+        body: parseBody(text),
         position: position === null ? undefined : Number(position),
       };
     }
@@ -77,7 +77,7 @@ export class ServiceClient {
   async ask<T>(request: Request): Promise<T> {
     const reply = await this.send(request);
     if (reply.status >= 200 && reply.status < 300) return reply.body as T;
-    throw refusalOf(reply, `${request.method} ${request.path}`);
+    throw replyToFailure(reply, `${request.method} ${request.path}`);
   }
 
   /** The simulated clock's time, or undefined if the service uses the system clock. */
@@ -105,11 +105,11 @@ export class ServiceClient {
 
   private async pause(ms: number): Promise<void> {
     await sleep(ms, undefined, this.signal ? { signal: this.signal } : {}).catch(() => {
-      throw interrupted();
+      throw interruptedFailure();
     });
   }
 
-  private notReached(error: unknown): Failure {
+  private toNotReachedFailure(error: unknown): Failure {
     const cause = error instanceof Error && error.cause instanceof Error ? error.cause : (error as Error);
     const reason = 'code' in cause ? String(cause.code) : cause.message;
     return new Failure(
@@ -120,10 +120,10 @@ export class ServiceClient {
   }
 }
 
-export const interrupted = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
+export const interruptedFailure = (): Failure => new Failure('Interrupted', 'stopped', EXIT.interrupted);
 
 /** Converts an error response to a `Failure` with the service's name and reasons for it. */
-export function refusalOf({ status, body }: Reply, request: string): Failure {
+export function replyToFailure({ status, body }: Reply, request: string): Failure {
   const problem = (typeof body === 'object' && body !== null ? body : {}) as Readonly<Record<string, unknown>>;
   const name = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
   return new Failure(name, `${request} was answered ${status}${problemText(problem)}`);
@@ -136,19 +136,19 @@ export function problemText(problem: Readonly<Record<string, unknown>>): string 
   return `${typeof detail === 'string' ? `: ${detail}.` : ''}${typeof rule === 'string' ? ` ${rule}` : ''}${facts}`;
 }
 
-function waitOf(response: Response): number | undefined {
+function retryDelayOf(response: Response): number | undefined {
   if (response.status !== 429 && response.status !== 503) return undefined;
   const after = Number(response.headers.get('retry-after'));
   return Math.max(50, Number.isFinite(after) && after > 0 ? after * 1000 : 500);
 }
 
-const isRefused = (error: unknown): boolean =>
+const isHostUnreachable = (error: unknown): boolean =>
   error instanceof Error &&
   error.cause instanceof Error &&
   'code' in error.cause &&
   ['ECONNREFUSED', 'ENOTFOUND', 'EAI_AGAIN'].includes(String(error.cause.code));
 
-function parsed(text: string): unknown {
+function parseBody(text: string): unknown {
   if (text === '') return undefined;
   try {
     return JSON.parse(text);

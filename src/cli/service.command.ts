@@ -4,16 +4,16 @@ import { basename } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
-import { interruption } from './interruption.ts';
+import { getInterruptSignal } from './interruption.ts';
 import { Operator } from './operator.ts';
-import { configOf, takes, type OptionName } from './options.ts';
+import { readCommandConfig, addConfigOptions, type OptionName } from './options.ts';
 import { parsePlay } from './play/line.ts';
 import { Player } from './play/player.ts';
 import { ServiceClient } from './service-client.ts';
-import { grouped, note, Progress, say } from './terminal.ts';
+import { formatNumber, printNote, Progress, printLine } from './terminal.ts';
 
 /** The options that locate the service and its signing keys. */
-export const SERVICE: readonly OptionName[] = [
+export const SERVICE_OPTIONS: readonly OptionName[] = [
   'host',
   'port',
   'data',
@@ -26,21 +26,21 @@ export const SERVICE: readonly OptionName[] = [
 ];
 
 /** Further settings that affect the service's URL, read from the environment if they are set. */
-const REACHED: readonly OptionName[] = ['publicUrl', 'tlsCert', 'tlsKey'];
+const URL_OPTIONS: readonly OptionName[] = ['publicUrl', 'tlsCert', 'tlsKey'];
 
 const URL_VARIABLE = 'BIOLITHIC_CLIENT_URL';
 
-export const takesService = (command: Command): Command =>
-  takes(
+export const addServiceOptions = (command: Command): Command =>
+  addConfigOptions(
     command,
-    SERVICE.filter((name) => name !== 'jwks' && name !== 'issuer' && name !== 'clientId'),
+    SERVICE_OPTIONS.filter((name) => name !== 'jwks' && name !== 'issuer' && name !== 'clientId'),
   ).option('--url <url>', `the service’s URL, if it differs from --host and --port [${URL_VARIABLE}]`);
 
-export function serviceOf(
+export function createServiceClient(
   command: Command,
-  names = SERVICE,
+  names = SERVICE_OPTIONS,
 ): { readonly config: Config; readonly service: ServiceClient } {
-  const config = configOf(command, [...new Set([...names, ...REACHED])]);
+  const config = readCommandConfig(command, [...new Set([...names, ...URL_OPTIONS])]);
   const url = (command.getOptionValue('url') as string | undefined) ?? process.env[URL_VARIABLE];
   if (url !== undefined && !/^https?:\/\/[^/]/.test(url))
     throw new Failure('ConfigError', `--url: must be an http or https URL, not "${url}"`, EXIT.usage);
@@ -57,11 +57,11 @@ export function serviceOf(
     config.tlsCert === undefined
       ? `http://${host}:${config.port}`
       : (config.publicUrl ?? `https://localhost:${config.port}`);
-  return { config, service: new ServiceClient(url ?? own, interruption()) };
+  return { config, service: new ServiceClient(url ?? own, getInterruptSignal()) };
 }
 
 export function addServiceCommands(program: Command): void {
-  const token = takesService(
+  const token = addServiceOptions(
     program
       .command('token')
       .argument('[person]', 'PersonId of somebody in the community')
@@ -76,19 +76,19 @@ export function addServiceCommands(program: Command): void {
         if ([person, firstFounder, own].filter((one) => one !== undefined).length !== 1) {
           throw new Failure('ConfigError', 'say for whom: a PersonId, --first-founder or --operator', EXIT.usage);
         }
-        const { config, service } = serviceOf(token);
+        const { config, service } = createServiceClient(token);
         const operator = new Operator(config, service);
         const { token: text, expiresAt } = await (own
           ? operator.ownToken()
           : person === undefined
             ? operator.founderToken()
             : operator.tokenFor(person, crypto.randomUUID()));
-        say(text);
-        note(`Valid until ${expiresAt}. Send it as: Authorization: Bearer …`);
+        printLine(text);
+        printNote(`Valid until ${expiresAt}. Send it as: Authorization: Bearer …`);
       },
     );
 
-  const play = takesService(
+  const play = addServiceOptions(
     program
       .command('play')
       .argument('<file>', 'commands, one JSON object per line; - reads standard input')
@@ -100,10 +100,10 @@ export function addServiceCommands(program: Command): void {
     )
     .option('--dry-run', 'check the file without sending anything')
     .action(async (file: string, { token: given = [], dryRun }: { token?: readonly string[]; dryRun?: true }) => {
-      const lines = parsePlay(textOf(file), file === '-' ? 'stdin' : basename(file));
-      if (dryRun) return say(`${file}: ${grouped(lines.length)} lines, well-formed`);
-      const { config, service } = serviceOf(play);
-      const tokens = new Map(given.map(namedToken));
+      const lines = parsePlay(readFileOrStdin(file), file === '-' ? 'stdin' : basename(file));
+      if (dryRun) return printLine(`${file}: ${formatNumber(lines.length)} lines, well-formed`);
+      const { config, service } = createServiceClient(play);
+      const tokens = new Map(given.map(parseNamedToken));
       const progress = new Progress(basename(file), 'lines');
       const player = new Player({
         service,
@@ -111,13 +111,13 @@ export function addServiceCommands(program: Command): void {
         file: file === '-' ? 'stdin' : basename(file),
         tokens,
         onPlayed: ({ tell }, index, names) => {
-          if (tell !== undefined) say(names.text(tell));
+          if (tell !== undefined) printLine(names.text(tell));
           progress.update(index + 1, lines.length);
         },
       });
       const { sent, refused } = await player.play(lines);
-      say(
-        `Played ${progress.end(lines.length)}: ${grouped(sent)} requests, ${grouped(refused)} of them refused as expected.`,
+      printLine(
+        `Played ${progress.end(lines.length)}: ${formatNumber(sent)} requests, ${formatNumber(refused)} of them refused as expected.`,
       );
     });
 }
@@ -133,7 +133,7 @@ function operatorIfAny(config: Config, service: ServiceClient): Operator | undef
   }
 }
 
-function textOf(file: string): string {
+function readFileOrStdin(file: string): string {
   try {
     return readFileSync(file === '-' ? 0 : file, 'utf8');
   } catch (error) {
@@ -141,7 +141,7 @@ function textOf(file: string): string {
   }
 }
 
-function namedToken(text: string): [name: string, token: string] {
+function parseNamedToken(text: string): [name: string, token: string] {
   const [, name, token] = /^([a-z0-9][a-z0-9-]*)=(\S+)$/.exec(text) ?? [];
   if (name === undefined || token === undefined) throw new InvalidArgumentError('It must be NAME=TOKEN.');
   return [name, token];

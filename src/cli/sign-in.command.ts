@@ -3,16 +3,16 @@ import type { Command } from 'commander';
 import { CHARTER_STREAM } from '#community';
 import type { Config } from '#app/config.ts';
 import { EXIT, Failure } from './failure.ts';
-import { openLogOf } from './log.ts';
-import { namesIn, personCalled } from './names.ts';
+import { openConfiguredLog } from './log.ts';
+import { readPersonNames, findPerson } from './names.ts';
 import { Operator } from './operator.ts';
-import { takes } from './options.ts';
-import { SERVICE, serviceOf, takesService } from './service.command.ts';
-import { note, say } from './terminal.ts';
+import { addConfigOptions } from './options.ts';
+import { SERVICE_OPTIONS, createServiceClient, addServiceOptions } from './service.command.ts';
+import { printNote, printLine } from './terminal.ts';
 
 /** @throws Failure CommunityAlreadyFounded, because from then on the founder signs in by name like everybody else */
 function assertNotFounded(config: Config): void {
-  const reader = openLogOf(config);
+  const reader = openConfiguredLog(config);
   const isFounded = reader.streamHead(CHARTER_STREAM) !== undefined;
   reader.close();
   if (isFounded)
@@ -23,8 +23,8 @@ function assertNotFounded(config: Config): void {
 }
 
 export function addSignInCommand(program: Command): void {
-  const command = takes(
-    takesService(
+  const command = addConfigOptions(
+    addServiceOptions(
       program
         .command('sign-in')
         .argument('[person...]', 'name or PersonId of somebody who has joined')
@@ -37,16 +37,16 @@ export function addSignInCommand(program: Command): void {
       const text = words.join(' ').trim();
       if ((text === '') !== firstFounder)
         throw new Failure('ConfigError', 'say for whom: a name, a PersonId, or --first-founder', EXIT.usage);
-      const { config, service } = serviceOf(command, [...SERVICE, 'publicUrl']);
+      const { config, service } = createServiceClient(command, [...SERVICE_OPTIONS, 'publicUrl']);
       const operator = new Operator(config, service);
       if (firstFounder) assertNotFounded(config);
       const names = firstFounder
         ? new Map<string, string>()
-        : await namesIn(config, (sealed) => operator.secrets.open(sealed));
-      const person = firstFounder ? undefined : personCalled(text, names);
+        : await readPersonNames(config, (sealed) => operator.secrets.open(sealed));
+      const person = firstFounder ? undefined : findPerson(text, names);
       const { path, until } = await operator.signInLink(person);
-      say((config.publicUrl ?? service.url) + path);
-      note(
+      printLine((config.publicUrl ?? service.url) + path);
+      printNote(
         `It signs ${person === undefined ? 'the first founder' : names.get(person)} in, once, until ${until}. Whoever has it can use it: hand it to nobody else.`,
       );
     });

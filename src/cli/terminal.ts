@@ -6,22 +6,22 @@ const REDRAW = 100;
 /** The least time between progress lines when stderr is not a terminal, in ms. */
 const REPORT = 5_000;
 
-const watched = (): boolean => process.stderr.isTTY === true;
+const isTerminal = (): boolean => process.stderr.isTTY === true;
 
 /** Prints a line of the result to stdout. */
-export const say = (line = ''): void => {
+export const printLine = (line = ''): void => {
   clearProgress();
   process.stdout.write(`${line}\n`);
 };
 
 /** Prints a remark for the user to stderr. */
-export const note = (line: string): void => {
+export const printNote = (line: string): void => {
   clearProgress();
   process.stderr.write(`${line}\n`);
 };
 
 /** Removes control characters, so that text from a file cannot manipulate the terminal. */
-export const printable = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');
+export const stripControlCharacters = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');
 
 let shown = false;
 
@@ -31,7 +31,7 @@ export function clearProgress(): void {
   process.stderr.write('\r\u001b[2K');
 }
 
-export const seconds = (ms: number): string => {
+export const formatDuration = (ms: number): string => {
   const s = Math.round(ms / 1000);
   if (s < 60) return `${s} s`;
   return s < 3600
@@ -39,7 +39,7 @@ export const seconds = (ms: number): string => {
     : `${Math.floor(s / 3600)} h ${Math.floor((s % 3600) / 60)} min`;
 };
 
-export const grouped = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
+export const formatNumber = (n: number): string => String(Math.round(n)).replace(/\B(?=(\d{3})+$)/g, ',');
 
 /** Shows the progress of a task: how much is done, the rate, and the time left. */
 export class Progress {
@@ -59,13 +59,13 @@ export class Progress {
 
   update(done: number, total: number, what = ''): void {
     const now = systemClock.monotonic();
-    if (now - this.last < (watched() ? REDRAW : REPORT)) return;
+    if (now - this.last < (isTerminal() ? REDRAW : REPORT)) return;
     this.last = now;
     const perMs = (done - this.from) / (now - this.started);
-    const left = perMs > 0 && total > done ? `, ${seconds((total - done) / perMs)} left` : '';
+    const left = perMs > 0 && total > done ? `, ${formatDuration((total - done) / perMs)} left` : '';
     const share = total > 0 ? ` ${Math.floor((100 * done) / total)} %` : '';
-    const line = `${this.title}${share}  ${grouped(done)} of ${grouped(total)} ${this.unit}, ${grouped(perMs * 1000)}/s${left}${what && `  ${what}`}`;
-    if (!watched()) return void process.stderr.write(`${line}\n`);
+    const line = `${this.title}${share}  ${formatNumber(done)} of ${formatNumber(total)} ${this.unit}, ${formatNumber(perMs * 1000)}/s${left}${what && `  ${what}`}`;
+    if (!isTerminal()) return void process.stderr.write(`${line}\n`);
     shown = true;
     process.stderr.write(`\r\u001b[2K${line.slice(0, (process.stderr.columns || 80) - 1)}`);
   }
@@ -74,13 +74,13 @@ export class Progress {
   end(done: number): string {
     clearProgress();
     const ms = systemClock.monotonic() - this.started;
-    return `${grouped(done)} ${this.unit} in ${(ms / 1000).toFixed(1)} s (${grouped(((done - this.from) * 1000) / Math.max(ms, 1))}/s)`;
+    return `${formatNumber(done)} ${this.unit} in ${(ms / 1000).toFixed(1)} s (${formatNumber(((done - this.from) * 1000) / Math.max(ms, 1))}/s)`;
   }
 }
 
 /** Formats rows as aligned columns. Columns of numbers are right-aligned. */
-export function table(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
-  const texts = rows.map((row) => row.map((cell) => (typeof cell === 'number' ? grouped(cell) : cell)));
+export function formatTable(head: readonly string[], rows: readonly (readonly (string | number)[])[]): string {
+  const texts = rows.map((row) => row.map((cell) => (typeof cell === 'number' ? formatNumber(cell) : cell)));
   const widths = head.map((title, i) => Math.max(title.length, ...texts.map((row) => row[i]?.length ?? 0)));
   const line = (cells: readonly string[], right: (i: number) => boolean): string =>
     cells

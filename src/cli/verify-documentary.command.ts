@@ -4,12 +4,12 @@ import type { Command } from 'commander';
 import { checkBundle, filesInFolder, filesInZip, type Alteration } from '#chronicle/documentaries/bundle';
 import { NotProven, type VerifierKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
-import { Failure, failureOf } from './failure.ts';
-import { grouped, printable, say } from './terminal.ts';
+import { Failure, toFailure } from './failure.ts';
+import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
 import { publicKey } from './witness.command.ts';
 
-function altered(alterations: readonly Alteration[]): Failure {
-  const lines = alterations.map(({ how, path }) => `\n  ${`${how}:`.padEnd(9)}${printable(path)}`);
+function alterationsToFailure(alterations: readonly Alteration[]): Failure {
+  const lines = alterations.map(({ how, path }) => `\n  ${`${how}:`.padEnd(9)}${stripControlCharacters(path)}`);
   return new Failure(
     'DocumentaryAltered',
     `this is not what the community signed. Ask for the original${lines.join('')}`,
@@ -19,15 +19,15 @@ function altered(alterations: readonly Alteration[]): Failure {
 async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> {
   const files = await ((await stat(path)).isDirectory() ? filesInFolder(path) : filesInZip(path));
   const checked = await checkBundle(files, key, catalogue);
-  if ('alterations' in checked) throw altered(checked.alterations);
+  if ('alterations' in checked) throw alterationsToFailure(checked.alterations);
   // Loaded on demand, because few commands need the pages' texts.
-  const { accountOf } = await import('#chronicle/documentaries/pages');
+  const { summariseBundle: accountOf } = await import('#chronicle/documentaries/pages');
   const { heading, lists } = accountOf(checked);
-  say(`The documentary is genuine. All ${grouped(checked.files)} files are as they were signed.\n`);
-  for (const line of heading) say(printable(line));
+  printLine(`The documentary is genuine. All ${formatNumber(checked.files)} files are as they were signed.\n`);
+  for (const line of heading) printLine(stripControlCharacters(line));
   for (const [name, lines] of [...lists, ['Ignored, because operating systems add them', checked.ignored] as const]) {
-    if (lines.length > 0) say(`\n${name}`);
-    for (const line of lines) say(`  - ${printable(line)}`);
+    if (lines.length > 0) printLine(`\n${name}`);
+    for (const line of lines) printLine(`  - ${stripControlCharacters(line)}`);
   }
 }
 
@@ -35,9 +35,9 @@ async function verifyDocumentary(path: string, key: VerifierKey): Promise<void> 
  * Anybody can make a key and sign nonsense, so an error while reading signed data is reported as bad data, not as a
  * bug.
  */
-function refusalOf(error: unknown): Failure {
-  if (error instanceof NotProven) return new Failure('DocumentaryNotProven', printable(error.message));
-  return failureOf(error) ?? new Failure('DocumentaryNotProven', 'it is not a documentary that this version can read');
+function toVerificationFailure(error: unknown): Failure {
+  if (error instanceof NotProven) return new Failure('DocumentaryNotProven', stripControlCharacters(error.message));
+  return toFailure(error) ?? new Failure('DocumentaryNotProven', 'it is not a documentary that this version can read');
 }
 
 export function addVerifyDocumentaryCommand(verify: Command): void {
@@ -47,6 +47,6 @@ export function addVerifyDocumentaryCommand(verify: Command): void {
     .argument('<path>', 'the zip file, or the unpacked folder')
     .requiredOption('--key <key>', 'the community’s public key; get it from a source you trust', publicKey)
     .action((path: string, { key }: { readonly key: VerifierKey }) =>
-      verifyDocumentary(path, key).catch((error: unknown) => Promise.reject(refusalOf(error))),
+      verifyDocumentary(path, key).catch((error: unknown) => Promise.reject(toVerificationFailure(error))),
     );
 }

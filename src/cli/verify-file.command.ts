@@ -3,19 +3,19 @@ import { createReadStream, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Command } from 'commander';
-import { checkFile, LARGEST_FILE, refusingNonsense } from '#history/case-files';
+import { checkFile, LARGEST_FILE, rejectIfUnreadable } from '#history/case-files';
 import {
-  keyText,
+  formatPublicKey,
   NotProven,
-  receiptAgainst,
-  receiptIn,
+  compareReceipt,
+  parseReceipt,
   type ProvenExcerpt,
   type Receipt,
   type VerifierKey,
 } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { Failure } from './failure.ts';
-import { grouped, printable, say } from './terminal.ts';
+import { formatNumber, stripControlCharacters, printLine } from './terminal.ts';
 import { publicKey } from './witness.command.ts';
 
 interface Options {
@@ -25,21 +25,21 @@ interface Options {
 }
 
 /** Reads at most one byte past the size limit, so that an oversized file is refused without being read in full. */
-const contentOf = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: LARGEST_FILE }));
+const readUpToLimit = (path: string): Promise<Buffer> => buffer(createReadStream(path, { end: LARGEST_FILE }));
 
 function compared(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey) {
   try {
-    return receiptAgainst(receipt, excerpt, key);
+    return compareReceipt(receipt, excerpt, key);
   } catch (error) {
     throw error instanceof NotProven ? new Failure('InvalidReceipt', error.message) : error;
   }
 }
 
 /** Checks a receipt against the case file. @returns a line for the report's "Checked" list @throws Failure */
-function receiptChecked(text: string, excerpt: ProvenExcerpt, key: VerifierKey): string {
-  const receipt = receiptIn(text);
+function checkReceipt(text: string, excerpt: ProvenExcerpt, key: VerifierKey): string {
+  const receipt = parseReceipt(text);
   if (!receipt) throw new Failure('NotAReceipt', 'the file given with --receipt is not a receipt');
-  const entry = `entry ${grouped(receipt.statement.position)}`;
+  const entry = `entry ${formatNumber(receipt.statement.position)}`;
   switch (compared(receipt, excerpt, key)) {
     case 'same-history':
       return `The file shows the receipt’s ${entry}, and nothing up to it has changed since the receipt was issued.`;
@@ -62,25 +62,25 @@ function writeProofs(directory: string, excerpt: ProvenExcerpt): void {
   mkdirSync(directory, { recursive: true });
   for (const { position } of excerpt.events)
     writeFileSync(join(directory, `${position}.tlog-proof`), excerpt.proofOf(position) as string);
-  say(`\nWrote a proof of each entry to ${directory}.`);
+  printLine(`\nWrote a proof of each entry to ${directory}.`);
 }
 
 async function verifyFile(path: string, { key, receipt, proofs }: Options): Promise<void> {
-  const { summary, excerpt } = checkFile(await contentOf(path), keyText(key), catalogue);
-  const ofReceipt = receipt === undefined ? [] : [receiptChecked(String(await contentOf(receipt)), excerpt, key)];
+  const { summary, excerpt } = checkFile(await readUpToLimit(path), formatPublicKey(key), catalogue);
+  const ofReceipt = receipt === undefined ? [] : [checkReceipt(String(await readUpToLimit(receipt)), excerpt, key)];
   // Loaded on demand, because few commands need the pages' texts.
-  const { reportOf } = await import('#history/case-files/pages');
-  const report = refusingNonsense(() => reportOf(summary, 'en'));
+  const { buildCaseFileReport: reportOf } = await import('#history/case-files/pages');
+  const report = rejectIfUnreadable(() => reportOf(summary, 'en'));
   const lists = {
     Outcome: report.outcome,
     Checked: [...report.checked, ...ofReceipt],
     'Only the service’s signed word': report.word,
     'Not shown': report.notShown,
   };
-  say(`The file is genuine.\n\n${printable(report.title)}\n${report.asOf}`);
+  printLine(`The file is genuine.\n\n${stripControlCharacters(report.title)}\n${report.asOf}`);
   for (const [heading, lines] of Object.entries(lists)) {
-    say(`\n${heading}`);
-    for (const line of lines) say(`  - ${printable(line)}`);
+    printLine(`\n${heading}`);
+    for (const line of lines) printLine(`  - ${stripControlCharacters(line)}`);
   }
   if (proofs !== undefined) writeProofs(proofs, excerpt);
 }

@@ -15,9 +15,9 @@ import {
 } from '#runtime';
 import { EXIT, Failure } from './failure.ts';
 import { Operator } from './operator.ts';
-import { refusalOf, type Reply, type ServiceClient } from './service-client.ts';
+import { replyToFailure, type Reply, type ServiceClient } from './service-client.ts';
 
-export interface ViewStanding {
+export interface ViewStatusRow {
   readonly name: string;
   readonly version: number;
   readonly state: string;
@@ -27,10 +27,10 @@ export interface ViewStanding {
   readonly progress?: BuildProgress;
 }
 
-export interface Standing {
+export interface ViewsReport {
   /** Last position of the log. */
   readonly position: number;
-  readonly views: readonly ViewStanding[];
+  readonly views: readonly ViewStatusRow[];
   readonly rebuild?: { readonly running: boolean; readonly failure?: string };
 }
 
@@ -39,14 +39,14 @@ export interface Standing {
  * keys.
  */
 export interface RunningService {
-  standing(): Promise<Standing>;
+  standing(): Promise<ViewsReport>;
   rebuild(views: readonly string[] | undefined): Promise<void>;
 }
 
-const LOOK_AGAIN = 200;
+const POLL_MS = 200;
 
 /** Returns undefined if no service responds, or if the one that does uses other data. */
-export async function runningService(config: Config, service: ServiceClient): Promise<RunningService | undefined> {
+export async function findRunningService(config: Config, service: ServiceClient): Promise<RunningService | undefined> {
   if (config.issuer !== undefined || !existsSync(config.secrets)) return undefined;
   const operator = new Operator(config, service);
   const ask = async (method: string, path: string, body?: object): Promise<Reply> =>
@@ -58,43 +58,44 @@ export async function runningService(config: Config, service: ServiceClient): Pr
     if (error instanceof Failure && error.name === 'ServiceNotReached') return undefined;
     throw error;
   }
-  const taken = (reply: Reply, request: string): unknown => {
-    if (reply.status >= 300) throw refusalOf(reply, request);
+  const bodyOrThrow = (reply: Reply, request: string): unknown => {
+    if (reply.status >= 300) throw replyToFailure(reply, request);
     return reply.body;
   };
   return {
-    standing: async () => taken(await ask('GET', '/views'), 'GET /views') as Standing,
+    standing: async () => bodyOrThrow(await ask('GET', '/views'), 'GET /views') as ViewsReport,
     rebuild: async (views) =>
-      void taken(await ask('POST', '/views/rebuild', views ? { views } : {}), 'POST /views/rebuild'),
+      void bodyOrThrow(await ask('POST', '/views/rebuild', views ? { views } : {}), 'POST /views/rebuild'),
   };
 }
 
 export const viewNames = (): string[] => viewsOf({ views: declared, processes }).map(({ name }) => name);
 
 /** @throws Failure NoSuchView */
-export function chosenViews(view: string | undefined): readonly string[] | undefined {
+export function parseViewArgument(view: string | undefined): readonly string[] | undefined {
   if (view === undefined) return undefined;
   if (viewNames().includes(view)) return [view];
   throw new Failure('NoSuchView', `there is no view ${view}; there are ${viewNames().join(', ')}`, EXIT.usage);
 }
 
 /** Reads each view's status from its file. */
-export const filesStanding = (config: Config): readonly ViewStanding[] => viewFilesStatus(partsOf(config));
+export const readStatusFromFiles = (config: Config): readonly ViewStatusRow[] =>
+  viewFilesStatus(toOfflineParts(config));
 
 /** @throws Failure RebuildFailed, ViewsLocked */
-export async function rebuildHere(
+export async function rebuildLocally(
   config: Config,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
 ): Promise<number> {
-  const outcomes = await rebuildViews(partsOf(config), views, onProgress);
+  const outcomes = await rebuildViews(toOfflineParts(config), views, onProgress);
   const failed = outcomes.flatMap((one) => ('reason' in one ? [`${one.view}: ${one.reason}`] : []));
   if (failed.length > 0) throw new Failure('RebuildFailed', failed.join('\n  '));
   return Math.max(0, ...outcomes.map((one) => ('position' in one ? one.position : 0)));
 }
 
 /** Asks the running service to rebuild, and waits until the new views are in use. @throws Failure RebuildFailed */
-export async function rebuildThere(
+export async function rebuildThroughService(
   service: RunningService,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
@@ -108,17 +109,17 @@ export async function rebuildThere(
     }
     const progress = standing.find((one) => one.progress)?.progress;
     if (progress) onProgress(progress);
-    await sleep(LOOK_AGAIN);
+    await sleep(POLL_MS);
   }
 }
 
-export const verifyHere = (
+export const verifyLocally = (
   config: Config,
   views: readonly string[] | undefined,
   onProgress: (progress: BuildProgress) => void,
-): Promise<readonly VerifiedView[]> => verifyViews(partsOf(config), views, onProgress);
+): Promise<readonly VerifiedView[]> => verifyViews(toOfflineParts(config), views, onProgress);
 
-function partsOf(config: Config): OfflineParts {
+function toOfflineParts(config: Config): OfflineParts {
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   return {
     logFile: logFileIn(config.data),

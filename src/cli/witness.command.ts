@@ -5,23 +5,23 @@ import { sha256 } from '#kernel';
 import {
   isAlarm,
   isNewer,
-  keyIn,
+  parsePublicKey,
   LogNotReached,
   NotProven,
-  openCheckpoint,
+  verifyCheckpoint,
   remoteLog,
-  witness,
+  witnessLog,
   type Sighting,
   type TreeHead,
   type Verdict,
   type VerifierKey,
 } from '#history/proofs';
 import { EXIT, Failure } from './failure.ts';
-import { grouped, say } from './terminal.ts';
+import { formatNumber, printLine } from './terminal.ts';
 
 const LONGEST_CHECKPOINT = 128 * 1024;
 
-const SAID: Readonly<Record<Verdict, (now: string, before: string) => string>> = {
+const VERDICT_MESSAGES: Readonly<Record<Verdict, (now: string, before: string) => string>> = {
   first: (now) => `The log has ${now} entries. Kept its checkpoint, to compare with next time.`,
   unchanged: (now) => `The log is unchanged, with ${now} entries.`,
   grown: (now, before) => `The log has grown from ${before} to ${now} entries, and nothing earlier has changed.`,
@@ -33,14 +33,14 @@ const SAID: Readonly<Record<Verdict, (now: string, before: string) => string>> =
 /** Parses a community's public key from the command line. @throws InvalidArgumentError */
 export function publicKey(text: string): VerifierKey {
   try {
-    return keyIn(text);
+    return parsePublicKey(text);
   } catch (error) {
     if (!(error instanceof NotProven)) throw error;
     throw new InvalidArgumentError(`Copy it from the minutes or from /record/key: ${error.message}.`);
   }
 }
 
-function address(text: string): string {
+function parseCommunityUrl(text: string): string {
   const url = URL.parse(text);
   if (!url || !['http:', 'https:'].includes(url.protocol) || url.href !== url.origin + url.pathname)
     throw new InvalidArgumentError('It must be the address of a community, such as https://commons.example.');
@@ -50,26 +50,26 @@ function address(text: string): string {
 export function addWitnessCommand(program: Command): void {
   program
     .command('witness')
-    .argument('<url>', 'the community’s address', address)
+    .argument('<url>', 'the community’s address', parseCommunityUrl)
     .description('Check that a community’s history has only grown since the last run; run it daily, on another machine')
     .requiredOption('--key <key>', 'the community’s public key, from its minutes or from /record/key', publicKey)
     .requiredOption('--keep <file>', 'file that stores the latest checkpoint; the first run creates it')
     .action(async (url: string, { key, keep }: { readonly key: VerifierKey; readonly keep: string }) => {
-      const kept = keptIn(keep, key);
-      const { verdict, checkpoint, size } = await sighted(url, key, kept);
-      const said = SAID[verdict](grouped(size), grouped(kept?.size ?? 0));
-      if (isAlarm(verdict)) throw alarm(said, keep, checkpoint);
-      if (isNewer(verdict)) write(keep, checkpoint);
-      say(said);
+      const kept = readSavedCheckpoint(keep, key);
+      const { verdict, checkpoint, size } = await checkRemoteLog(url, key, kept);
+      const said = VERDICT_MESSAGES[verdict](formatNumber(size), formatNumber(kept?.size ?? 0));
+      if (isAlarm(verdict)) throw recordConflict(said, keep, checkpoint);
+      if (isNewer(verdict)) saveCheckpoint(keep, checkpoint);
+      printLine(said);
     });
 }
 
 /** Reads the saved checkpoint. Throws if the file holds anything else, so that it is never overwritten. */
-function keptIn(file: string, key: VerifierKey): TreeHead | undefined {
+function readSavedCheckpoint(file: string, key: VerifierKey): TreeHead | undefined {
   if (!existsSync(file)) return undefined;
   const stats = statSync(file);
   try {
-    return openCheckpoint(stats.isFile() && stats.size <= LONGEST_CHECKPOINT ? readFileSync(file, 'utf8') : '', key);
+    return verifyCheckpoint(stats.isFile() && stats.size <= LONGEST_CHECKPOINT ? readFileSync(file, 'utf8') : '', key);
   } catch (error) {
     if (!(error instanceof NotProven)) throw error;
     const why = `${file} is not a checkpoint of this community: ${error.message}. Check --key and --keep`;
@@ -77,9 +77,9 @@ function keptIn(file: string, key: VerifierKey): TreeHead | undefined {
   }
 }
 
-async function sighted(url: string, key: VerifierKey, kept: TreeHead | undefined): Promise<Sighting> {
+async function checkRemoteLog(url: string, key: VerifierKey, kept: TreeHead | undefined): Promise<Sighting> {
   try {
-    return await witness(remoteLog(url), key, kept);
+    return await witnessLog(remoteLog(url), key, kept);
   } catch (error) {
     if (error instanceof LogNotReached) throw new Failure(error.name, error.message, EXIT.unreachable);
     if (error instanceof NotProven) throw new Failure(error.name, `what ${url} sent was refused: ${error.message}`);
@@ -88,10 +88,10 @@ async function sighted(url: string, key: VerifierKey, kept: TreeHead | undefined
 }
 
 /** Saves the conflicting checkpoint next to the earlier one. If that fails, the alarm is still raised. */
-function alarm(said: string, keep: string, checkpoint: string): Failure {
+function recordConflict(said: string, keep: string, checkpoint: string): Failure {
   const conflict = `${keep}.conflict-${sha256(Buffer.from(checkpoint)).toString('hex').slice(0, 8)}`;
   try {
-    write(conflict, checkpoint);
+    saveCheckpoint(conflict, checkpoint);
     return new Failure('HistoryChanged', `${said}. Keep ${keep} and ${conflict}: the community signed both`);
   } catch (error) {
     const unsaved = `Keep ${keep}, and this checkpoint, which could not be saved (${String(error)})`;
@@ -100,7 +100,7 @@ function alarm(said: string, keep: string, checkpoint: string): Failure {
 }
 
 /** A crash leaves the old checkpoint or the new one, never half of either. */
-function write(file: string, checkpoint: string): void {
+function saveCheckpoint(file: string, checkpoint: string): void {
   const unfinished = `${file}.${process.pid}.new`;
   writeFileSync(unfinished, checkpoint, { flush: true });
   renameSync(unfinished, file);

@@ -3,7 +3,12 @@ import { Global, Module } from '@nestjs/common';
 import { SYSTEM_ACTOR } from '#kernel';
 import { CallerStanding, featureModule, Inquiries, LogDisclosures, Renewals, Secrets } from '#http';
 import { actsView } from './people/acts.view.ts';
-import { applications, appointments, foundersAdmission, linkingPersons } from './people/joining.process.ts';
+import {
+  applicationProcess,
+  appointmentProcess,
+  founderAdmissionProcess,
+  personLinkingProcess,
+} from './people/joining.process.ts';
 import { communityBindings } from './community.handlers.ts';
 import { communityView } from './directory/community.view.ts';
 import { DisclosureController } from './people/disclosure.controller.ts';
@@ -17,13 +22,13 @@ import { RenamePartyHandler } from './parties/correcting.handlers.ts';
 import { NamingController } from './people/naming.controller.ts';
 import { CorrectNameHandler } from './people/naming.handlers.ts';
 import { SignInRenewals } from './people/sign-in-renewals.service.ts';
-import { RegisterImports } from './register/import.controller.ts';
+import { RegisterImports } from './register/register-imports.service.ts';
 import { Namesakes } from './register/namesakes.ts';
 import { REGISTER_KEY } from './register/register.ts';
 import { RegisterController } from './register/register.controller.ts';
 import { registerBindings } from './register/register.handlers.ts';
 import { registerProcesses, registerViews } from './register/register.registry.ts';
-import { stagedPersons } from './register/staged-persons.ts';
+import { stagedPersonsInquiry } from './register/staged-persons.ts';
 import { RelinkingController, RelinkingsController } from './people/relinking.controller.ts';
 import { RoleController } from './membership/role.controller.ts';
 import {
@@ -37,18 +42,18 @@ import { TokenController } from './people/token.controller.ts';
 import { Disclosures, Names, Standing } from './services/index.ts';
 
 /** Creates the one index of names that all routes share. */
-const namesakesOf = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
+const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
   new Namesakes(
     (sealed) => secrets.open(sealed),
     () => secrets.key(REGISTER_KEY),
-    (asked, asOf) => inquiries.answer(stagedPersons, asked, { by: SYSTEM_ACTOR, asOf }),
+    (asked, asOf) => inquiries.answer(stagedPersonsInquiry, asked, { by: SYSTEM_ACTOR, asOf }),
   );
 
 @Global()
 @Module({
   ...featureModule({
     providers: [
-      { provide: Namesakes, inject: [Secrets, Inquiries], useFactory: namesakesOf },
+      { provide: Namesakes, inject: [Secrets, Inquiries], useFactory: createNamesakes },
       RegisterImports,
       Names,
       Disclosures,
@@ -78,10 +83,10 @@ const namesakesOf = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
     bindings: [...communityBindings, ...registerBindings],
     views: [communityView, actsView, disclosuresView, ...registerViews],
     processes: [
-      linkingPersons,
-      applications,
-      foundersAdmission,
-      appointments,
+      personLinkingProcess,
+      applicationProcess,
+      founderAdmissionProcess,
+      appointmentProcess,
       ...officeProcesses,
       ...standingProcesses,
       ...registerProcesses,

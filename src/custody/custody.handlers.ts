@@ -5,24 +5,24 @@ import {
   CHARTER_STREAM,
   clauseKey,
   communityView,
-  inForceAs,
+  findProtocolInForce,
   isInForce,
   materialStream,
   memberStream,
   membership,
 } from '#community';
 import { DeciderHandler } from '#http';
-import { handles, inTurns, type CommandBinding, type Load } from '#runtime';
+import { handles, runInSteps, type CommandBinding, type Load } from '#runtime';
 import { SYSTEM_ACTOR, type Act } from '#kernel';
 import { NoteAttempt, ReserveTaking, SettleTaking } from './limits/account.commands.ts';
 import { accountStream } from './limits/account.events.ts';
-import { account, loadReckoning } from './limits/account.ts';
-import { closuresIn, deniedByLimits } from './enforcement/denial.ts';
+import { accountDecider, loadAccountSummary } from './limits/account.ts';
+import { closuresIn, checkTransferLimits } from './enforcement/check-transfer.ts';
 import { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './enforcement/grandfathering.commands.ts';
-import { findingsIn, reviewing, reviewStream, type Findings } from './enforcement/grandfathering.ts';
-import { loadEntry } from './sales/entry.ts';
+import { reviewStock, enactmentReviewDecider, reviewStream, type Findings } from './enforcement/grandfathering.ts';
+import { loadRecordedHandoverContext } from './sales/recorded-handover.ts';
 import { loadHolder } from './lots/holder.ts';
-import { intake, loadIntake } from './lots/intake.ts';
+import { lotRegistrationDecider, loadIntake } from './lots/intake.ts';
 import {
   AcceptOffer,
   ConfirmTransfer,
@@ -34,37 +34,42 @@ import {
 } from './lots/lot.commands.ts';
 import { lotStream } from './lots/lot.events.ts';
 import { lotFold, type Lot } from './lots/lot.ts';
-import { hadSince } from './lots/lots.queries.ts';
-import { materialCustody } from './lots/material-custody.view.ts';
+import { holdsOrReceivedSince } from './lots/lots.queries.ts';
+import { materialCustodyView } from './lots/material-custody.view.ts';
 import { RegisterMaterial } from './lots/material.commands.ts';
-import { cataloguing } from './lots/material.ts';
+import { catalogueDecider } from './lots/material.ts';
 import { DueReport, FileReport, JudgeReport, OweReport } from './limits/report.commands.ts';
-import { reportingClause, reports, reportsStream } from './limits/report.ts';
+import { findReportingClause, reportDecider, reportsStream } from './limits/report.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './lots/request.commands.ts';
 import { requestStream } from './lots/request.events.ts';
-import { loadRequest } from './lots/request.context.ts';
-import { request } from './lots/request.ts';
+import { loadRequestContext } from './lots/request.context.ts';
+import { requestDecider } from './lots/request.ts';
 import { JudgeStay, NoteOverdue } from './limits/stay.commands.ts';
-import { staying } from './limits/stay.ts';
+import { stayDecider } from './limits/stay.ts';
 import { EnterYield } from './limits/yield.commands.ts';
-import { yields, yieldStream } from './limits/yield.ts';
-import { givenTo, loadAcceptance, loadOffer, loadStanding } from './lots/transfer.context.ts';
-import { confirming } from './lots/confirming.ts';
-import { answering, lapsing, offering } from './lots/transfer.ts';
+import { yieldDecider, yieldStream } from './limits/yield.ts';
+import {
+  shareRecipientOf,
+  loadAnswerContext,
+  loadOfferContext,
+  loadCharterAndMembership,
+} from './lots/transfer.context.ts';
+import { transferConfirmationDecider } from './lots/confirming.ts';
+import { offerAnswerDecider, offerLapseDecider, offerDecider } from './lots/transfer.ts';
 import { GiveUpOwnership, KeepTrust, ListHoldings } from './trust/trust.commands.ts';
-import { holdingsOf, holdingsStream, listing, trust } from './trust/trust.ts';
+import { listAffectedLots, holdingsStream, holdingsListingDecider, trustDecider } from './trust/trust.ts';
 
 /**
  * Finds the holdings, offers and requests that broke a protocol when it took effect. Finds nothing if that version has
  * since been replaced.
  */
-async function findingsOf(
+async function loadEnactmentFindings(
   { protocol, charterRevision, enactedAt, after }: ReviewEnactment,
   load: Load,
   { now }: Act,
 ): Promise<Findings> {
   const state = load(charter, CHARTER_STREAM);
-  if (!isInForce(state) || inForceAs(state, protocol)?.charterRevision !== charterRevision)
+  if (!isInForce(state) || findProtocolInForce(state, protocol)?.charterRevision !== charterRevision)
     return { holdings: [], offers: [], requests: [] };
   const parties = await load.closedSet(
     communityView,
@@ -73,8 +78,8 @@ async function findingsOf(
   );
   const isExternal = (id: string): boolean => (parties.get(id)?.kind ?? 'facility') !== 'facility';
   const affiliatesOf = (id: string) => (parties.get(id)?.affiliates ?? []) as readonly string[];
-  return load.closedSet(materialCustody, enactedAt, (tables) =>
-    inTurns(findingsIn({ tables, isExternal, affiliatesOf }, state, protocol, now, after)),
+  return load.closedSet(materialCustodyView, enactedAt, (tables) =>
+    runInSteps(reviewStock({ tables, isExternal, affiliatesOf }, state, protocol, now, after)),
   );
 }
 
@@ -88,7 +93,7 @@ function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
 /**
  * Loads the lot that an account command refers to. For a one-step handover, returns the lot as it will be once offered.
  */
-function loadTaken(command: ReserveTaking | NoteOverdue, load: Load): Lot {
+function loadLotForTaking(command: ReserveTaking | NoteOverdue, load: Load): Lot {
   if (!(command instanceof ReserveTaking) || !command.unoffered) return load(lotFold, lotStream(command.lot));
   const { source, ...terms } = command.unoffered;
   const lot = load(lotFold, lotStream(source));
@@ -99,66 +104,66 @@ function loadTaken(command: ReserveTaking | NoteOverdue, load: Load): Lot {
 
 /** Asks for material. An outsider's request that a protocol forbids is refused and recorded as a siphon attempt. */
 @CommandHandler(RequestMaterial)
-export class RequestMaterialHandler extends DeciderHandler(request, RequestMaterial, {
+export class RequestMaterialHandler extends DeciderHandler(requestDecider, RequestMaterial, {
   stream: (_, act) => requestStream(act.newId()),
-  context: loadRequest,
+  context: loadRequestContext,
 }) {}
 
 /**
  * Completes a handover. An outsider's acceptance that a protocol forbids is refused and recorded as a siphon attempt.
  */
 @CommandHandler(AcceptOffer)
-export class AcceptOfferHandler extends DeciderHandler(answering, AcceptOffer, {
+export class AcceptOfferHandler extends DeciderHandler(offerAnswerDecider, AcceptOffer, {
   stream: ({ lot }) => lotStream(lot),
-  context: (command, load, act, lot) => loadAcceptance(lot, command, load, act),
+  context: (command, load, act, lot) => loadAnswerContext(lot, command, load, act),
 }) {}
 
 export const custodyBindings: readonly CommandBinding[] = [
-  handles(cataloguing, [RegisterMaterial], {
+  handles(catalogueDecider, [RegisterMaterial], {
     stream: (command) => materialStream(command.material),
     context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
   }),
-  handles(intake, [RegisterLot], { stream: (_, act) => lotStream(act.newId()), context: loadIntake }),
-  handles(offering, [OfferCustody], {
+  handles(lotRegistrationDecider, [RegisterLot], { stream: (_, act) => lotStream(act.newId()), context: loadIntake }),
+  handles(offerDecider, [OfferCustody], {
     stream: ({ lot }) => lotStream(lot),
-    context: (command, load, act, lot: Lot) => loadOffer(lot, command, load, act),
+    context: (command, load, act, lot: Lot) => loadOfferContext(lot, command, load, act),
   }),
-  handles(answering, [DeclineOffer, WithdrawOffer], {
+  handles(offerAnswerDecider, [DeclineOffer, WithdrawOffer], {
     stream: ({ lot }) => lotStream(lot),
-    context: (command, load, act, lot: Lot) => loadAcceptance(lot, command, load, act),
+    context: (command, load, act, lot: Lot) => loadAnswerContext(lot, command, load, act),
   }),
-  handles(confirming, [ConfirmTransfer], {
+  handles(transferConfirmationDecider, [ConfirmTransfer], {
     stream: ({ lot }) => lotStream(lot),
-    context: (command, load, act, lot: Lot) => loadEntry(lot, command, load, act),
+    context: (command, load, act, lot: Lot) => loadRecordedHandoverContext(lot, command, load, act),
   }),
-  handles(lapsing, [LapseOffer, LapseForbiddenOffer], { stream: ({ lot }) => lotStream(lot) }),
-  handles(request, [DeclineRequest, WithdrawRequest, LapseForbiddenRequest], {
+  handles(offerLapseDecider, [LapseOffer, LapseForbiddenOffer], { stream: ({ lot }) => lotStream(lot) }),
+  handles(requestDecider, [DeclineRequest, WithdrawRequest, LapseForbiddenRequest], {
     stream: (command, act) => requestStream('request' in command ? command.request : act.newId()),
-    context: loadRequest,
+    context: loadRequestContext,
   }),
-  handles(staying, [JudgeStay], {
+  handles(stayDecider, [JudgeStay], {
     stream: ({ lot }) => lotStream(lot),
     context: (_, load) => ({ charter: load(charter, CHARTER_STREAM) }),
   }),
-  handles(account, [ReserveTaking, SettleTaking, NoteOverdue, NoteAttempt], {
+  handles(accountDecider, [ReserveTaking, SettleTaking, NoteOverdue, NoteAttempt], {
     stream: (command) => accountStream(command.party),
     context: (command, load, { now }) => {
       if (command instanceof NoteAttempt)
         return { lot: lotFold.initial, closures: closuresIn(load(charter, CHARTER_STREAM)) };
-      const lot = loadTaken(command, load);
+      const lot = loadLotForTaking(command, load);
       if (!('transfer' in command)) return { lot, heap: loadHeapOf(lot, load) };
       if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
-      const self = load(charter, CHARTER_STREAM);
+      const charterState = load(charter, CHARTER_STREAM);
       const { material, madeOf, offer } = lot;
       const { quantity = lot.quantity }: ReserveTaking = command;
-      const holder = loadHolder(offer.to, self, load);
-      const allotTo = givenTo(lot, offer, self);
-      const { takings, allotted } = loadReckoning(
+      const holder = loadHolder(offer.to, charterState, load);
+      const allotTo = shareRecipientOf(lot, offer, charterState);
+      const { takings, allotted } = loadAccountSummary(
         holder,
-        { charter: self, material, now, transfer: command.transfer, allotTo },
+        { charter: charterState, material, now, transfer: command.transfer, allotTo },
         load,
       );
-      const asked = {
+      const check = {
         act: 'acceptance',
         material,
         madeOf,
@@ -169,42 +174,46 @@ export const custodyBindings: readonly CommandBinding[] = [
         allotted,
       } as const;
       const owned = allotTo === command.party ? { owned: true as const } : {};
-      return { lot, ...owned, denied: deniedByLimits(self, now, asked) };
+      return { lot, ...owned, denied: checkTransferLimits(charterState, now, check) };
     },
   }),
-  handles(listing, [ListHoldings], {
+  handles(holdingsListingDecider, [ListHoldings], {
     stream: ({ person }) => holdingsStream(person),
     context: async ({ person, changedAt, after }, load) => ({
-      holdings: await load.closedSet(materialCustody, changedAt, (tables) => holdingsOf(tables, person, after)),
+      holdings: await load.closedSet(materialCustodyView, changedAt, (tables) =>
+        listAffectedLots(tables, person, after),
+      ),
     }),
   }),
-  handles(trust, [KeepTrust, GiveUpOwnership], {
+  handles(trustDecider, [KeepTrust, GiveUpOwnership], {
     stream: ({ lot }) => lotStream(lot),
     context: (command, load, { actor }) => ({
       charter: load(charter, CHARTER_STREAM),
       standing: load(membership, memberStream(command instanceof KeepTrust ? command.person : actor)),
     }),
   }),
-  handles(reports, [FileReport, OweReport, DueReport, JudgeReport], {
+  handles(reportDecider, [FileReport, OweReport, DueReport, JudgeReport], {
     stream: ({ party }) => reportsStream(party),
     context: async ({ party, protocol, clause }, load, act, state) => {
-      const on = loadStanding(load, act);
-      const asked = reportingClause(on.charter, { party, protocol, clause });
+      const standing = loadCharterAndMembership(load, act);
+      const reportClause = findReportingClause(standing.charter, { party, protocol, clause });
       const owed = state[clauseKey(protocol, clause)];
       const holds = async (position: number): Promise<boolean> =>
-        asked !== undefined &&
+        reportClause !== undefined &&
         owed !== undefined &&
-        load.closedSet(materialCustody, position, (tables) => inTurns(hadSince(tables, party, asked, owed.last)));
+        load.closedSet(materialCustodyView, position, (tables) =>
+          runInSteps(holdsOrReceivedSince(tables, party, reportClause, owed.last)),
+        );
       return {
-        ...on,
-        holder: loadHolder(party, on.charter, load),
+        ...standing,
+        holder: loadHolder(party, standing.charter, load),
         holds: owed?.fellDue !== undefined && (await holds(owed.fellDue)),
       };
     },
   }),
-  handles(yields, [EnterYield], { stream: (command) => yieldStream(command) }),
-  handles(reviewing, [ReviewEnactment], {
+  handles(yieldDecider, [EnterYield], { stream: (command) => yieldStream(command) }),
+  handles(enactmentReviewDecider, [ReviewEnactment], {
     stream: ({ protocol, charterRevision }) => reviewStream(protocol, charterRevision),
-    context: async (command, load, act) => ({ findings: await findingsOf(command, load, act) }),
+    context: async (command, load, act) => ({ findings: await loadEnactmentFindings(command, load, act) }),
   }),
 ];

@@ -1,25 +1,25 @@
 // The Nest modules for custody: routes, command handlers, views and processes.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { notingAttempts, settlingTakings } from './limits/account.process.ts';
-import { accounts } from './limits/accounts.view.ts';
+import { attemptCountingProcess, takingSettlementProcess } from './limits/account.process.ts';
+import { accountsView } from './limits/accounts.view.ts';
 import { AcceptOfferHandler, custodyBindings, RequestMaterialHandler } from './custody.handlers.ts';
 import { GrandfatheredController } from './enforcement/grandfathered.controller.ts';
-import { grandfathered } from './enforcement/grandfathered.view.ts';
-import { lapsingForbidden, reviewingEnactments } from './enforcement/grandfathering.process.ts';
+import { grandfatheredView } from './enforcement/grandfathered.view.ts';
+import { lapseForbiddenProcess, enactmentReviewProcess } from './enforcement/grandfathering.process.ts';
 import { FlowController } from './lots/flow.controller.ts';
-import { lapsingOffers } from './lots/lapse.process.ts';
+import { offerExpiryProcess } from './lots/lapse.process.ts';
 import { BalanceController, LotController } from './lots/lot.controller.ts';
-import { materialCustody } from './lots/material-custody.view.ts';
+import { materialCustodyView } from './lots/material-custody.view.ts';
 import { MaterialController } from './lots/material.controller.ts';
 import { PreviewController } from './enforcement/preview.controller.ts';
 import { QuotaController } from './limits/quota.controller.ts';
 import { ReportController } from './limits/report.controller.ts';
-import { askingReports } from './limits/report.process.ts';
+import { reportDeadlineProcess } from './limits/report.process.ts';
 import { RequestController } from './lots/request.controller.ts';
-import { judgingStays, notingOverdue } from './limits/stay.process.ts';
+import { stayDeadlineProcess, overdueNotingProcess } from './limits/stay.process.ts';
 import { TransferController } from './lots/transfer.controller.ts';
-import { enteringYields } from './limits/yield.process.ts';
+import { yieldEntryProcess } from './limits/yield.process.ts';
 import { trustProcesses } from './trust/trust.process.ts';
 import { PlaceController } from './movements/place.controller.ts';
 import { placeBinding } from './movements/place.handlers.ts';
@@ -53,17 +53,17 @@ import { LedgerModule } from './ledger/ledger.module.ts';
     ],
     handlers: [RequestMaterialHandler, AcceptOfferHandler, RetirePartyHandler],
     bindings: [...custodyBindings, placeBinding],
-    views: [materialCustody, grandfathered, accounts],
+    views: [materialCustodyView, grandfatheredView, accountsView],
     processes: [
-      lapsingOffers,
-      reviewingEnactments,
-      lapsingForbidden,
-      settlingTakings,
-      judgingStays,
-      notingOverdue,
-      askingReports,
-      enteringYields,
-      notingAttempts,
+      offerExpiryProcess,
+      enactmentReviewProcess,
+      lapseForbiddenProcess,
+      takingSettlementProcess,
+      stayDeadlineProcess,
+      overdueNotingProcess,
+      reportDeadlineProcess,
+      yieldEntryProcess,
+      attemptCountingProcess,
       ...trustProcesses,
     ],
   }),

@@ -17,7 +17,7 @@ import { PollingController } from './polling/polling.controller.ts';
 import { pollingBindings } from './polling/polling.handlers.ts';
 import { pollingProcesses, pollingViews } from './polling/polling.registry.ts';
 import { AftermathController } from './enactment/enactment.controller.ts';
-import { aftermathProcesses } from './enactment/enactment.process.ts';
+import { enactmentProcesses } from './enactment/enactment.process.ts';
 import { CheckingController } from './voting/checking.controller.ts';
 import { CommentController } from './deliberation/comment.controller.ts';
 import { CarriedController, DelegateController, DelegationController } from './delegation/delegation.controller.ts';
@@ -37,7 +37,7 @@ import { disputeBindings } from './disputes/dispute.handlers.ts';
 import { disputesView } from './disputes/dispute.view.ts';
 import { CalendarController } from './proposals/calendar.controller.ts';
 import { TallyOverTimeController } from './voting/tally-over-time.controller.ts';
-import { aftermathBindings, VetoProposalHandler } from './enactment/enactment.handlers.ts';
+import { enactmentBindings, VetoProposalHandler } from './enactment/enactment.handlers.ts';
 import { delegationBindings } from './delegation/delegation.handlers.ts';
 import { DraftProposalHandler, proposalBindings, SubmitProposalHandler } from './proposals/proposal.handlers.ts';
 import {
@@ -46,11 +46,11 @@ import {
   votingBindings,
   WithdrawBallotHandler,
 } from './voting/voting.handlers.ts';
-import { admittingSponsored } from './deliberation/sponsoring.process.ts';
+import { sponsoredAdmissionProcess } from './deliberation/sponsoring.process.ts';
 import { ProtocolHistoryController, RevisionController } from './deliberation/texts.controller.ts';
-import { protocolStatus } from './proposals/protocol-status.view.ts';
+import { protocolStatusView } from './proposals/protocol-status.view.ts';
 import { SuspensionController } from './suspensions/suspension.controller.ts';
-import { suspensionsEnding } from './suspensions/suspension.ts';
+import { suspensionEndProcess } from './suspensions/suspension.ts';
 import { BarrierController, EmergencyController, RallyController } from './sessions/mandates.controller.ts';
 import { SessionController } from './sessions/session.controller.ts';
 import { MarkAbsentHandler, MarkPresentHandler, sessionBindings } from './sessions/session.handlers.ts';
@@ -108,7 +108,7 @@ import { votingProcesses } from './voting/voting.process.ts';
       ...privacyBindings,
       ...delegationBindings,
       ...departureBindings,
-      ...aftermathBindings,
+      ...enactmentBindings,
       ...disputeBindings,
       ...sessionBindings,
       ...meetingBindings,
@@ -116,7 +116,7 @@ import { votingProcesses } from './voting/voting.process.ts';
       ...objectionBindings,
     ],
     views: [
-      protocolStatus,
+      protocolStatusView,
       delegationsView,
       ...deliberationViews,
       disputesView,
@@ -125,11 +125,11 @@ import { votingProcesses } from './voting/voting.process.ts';
       ...sealingViews,
     ],
     processes: [
-      admittingSponsored,
+      sponsoredAdmissionProcess,
       ...votingProcesses,
       ...sealingProcesses,
-      ...aftermathProcesses,
-      suspensionsEnding,
+      ...enactmentProcesses,
+      suspensionEndProcess,
       ...departureProcesses,
       ...sessionProcesses,
       ...pollingProcesses,

@@ -16,7 +16,7 @@ export interface FeaturePages {
 type Listed = Exclude<keyof Waiting, 'charter' | 'batches'>;
 
 /** Returns a function that turns one of the `waiting` lists into tasks. */
-export const tasksFrom =
+export const taskListMapper =
   ({ words }: Visit, waiting: Waiting) =>
   <K extends Listed>(
     kind: K,

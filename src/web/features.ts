@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { Instant } from '#kernel';
-import { mostPressingFirst, type Task, type TaskSource, type Waiting } from '#personal/my-page';
+import { sortByUrgency, type Task, type TaskSource, type Waiting } from '#personal/my-page';
 import { charterPages } from '#community/charter/pages/pages.ts';
 import { decisionsPages } from '#governance/proposals/pages/pages.ts';
 import { defencePages } from '#defence/defence-log/pages/pages.ts';
@@ -71,9 +71,9 @@ export const FEATURES: readonly FeaturePages[] = [
   foundingPages,
 ];
 
-export async function tasksOf(visit: Visit, waiting: Waiting): Promise<Task[]> {
+export async function collectTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const lists = await Promise.all(FEATURES.map(async ({ tasks }) => tasks?.(visit, waiting) ?? []));
-  return mostPressingFirst(lists.flat());
+  return sortByUrgency(lists.flat());
 }
 
 /** Supplies the `/my-page` API with the same tasks that Today shows. */
@@ -82,6 +82,6 @@ export class FeatureTasks implements TaskSource {
   constructor(private readonly visits: Visits) {}
 
   async tasksFor(request: FastifyRequest, position: number, now: Instant, waiting: Waiting): Promise<readonly Task[]> {
-    return tasksOf(await this.visits.beside(request, position, now), waiting);
+    return collectTasks(await this.visits.beginForApiRoute(request, position, now), waiting);
   }
 }

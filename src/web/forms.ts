@@ -2,19 +2,19 @@
 import { Injectable } from '@nestjs/common';
 import { Commands, LogReader, Obligations, SeeOther, type Acknowledgement, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { rememberedIn } from '#runtime';
+import { priorOutcomeOf } from '#runtime';
 import { isOutdated } from './kit/editing.tsx';
 import type { Visit } from './visit.ts';
 import { Visits } from './visits.ts';
 
 /** How long a form waits for follow-up processing, such as the count after a vote closes. */
-const CONSEQUENCES = 3_000;
+const FOLLOW_UP_TIMEOUT_MS = 3_000;
 
 /** The redirect target, or a function that derives it from the acknowledgement when something new was created. */
 type Next = string | ((done: Acknowledgement) => string);
 
 /** The command id for the next choice submitted from the same form. */
-const idAfter = (commandId: string): string => derivedId(commandId, 'chosen again');
+const nextCommandId = (commandId: string): string => derivedId(commandId, 'chosen again');
 
 @Injectable()
 export class Forms {
@@ -31,8 +31,8 @@ export class Forms {
    */
   async carryOut(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     const done = await this.commands.run(command, acting);
-    await this.obligations.settled(done.position, CONSEQUENCES);
-    await this.visits.shown(done);
+    await this.obligations.settled(done.position, FOLLOW_UP_TIMEOUT_MS);
+    await this.visits.waitForViews(done);
     return new SeeOther(typeof to === 'string' ? to : to(done));
   }
 
@@ -42,12 +42,12 @@ export class Forms {
    */
   async choose(command: object, acting: Acting, to: Next): Promise<SeeOther> {
     let latest = acting.commandId;
-    while (rememberedIn(this.log.findCommand(idAfter(latest))).inEffect) latest = idAfter(latest);
+    while (priorOutcomeOf(this.log.findCommand(nextCommandId(latest))).inEffect) latest = nextCommandId(latest);
     try {
       return await this.carryOut(command, { ...acting, commandId: latest }, to);
     } catch (error) {
       if (!(error instanceof Rejection && error.name === 'IdempotencyKeyReused')) throw error;
-      return this.carryOut(command, { ...acting, commandId: idAfter(latest) }, to);
+      return this.carryOut(command, { ...acting, commandId: nextCommandId(latest) }, to);
     }
   }
 

@@ -2,24 +2,24 @@
 // Names are encrypted in the views, so the index lives only in memory. It holds every name that anybody ever had, so it
 // works for any log position. An entry is listed only if it matches the person's decrypted name at that position.
 import { Logger } from '@nestjs/common';
-import type { CommunityTables, communityView, Open } from '#community';
+import type { CommunityTables, communityView, DecryptText } from '#community';
 import { searchable, searchFor, type Searchable } from '#engine/kernel/search';
-import { inTurns, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
+import { runInSteps, KeyFileDamaged, KeyMissing, SealBroken, type Snapshot } from '#runtime';
 import { compareNames } from './kit/order.ts';
 
 type Community = Snapshot<typeof communityView.tables>;
 
-export interface Listed {
+export interface NamedPerson {
   readonly person: string;
   /** Undefined if the name was erased. These people sort last, and no search finds them. */
   readonly name: string | undefined;
 }
 
-interface Entry extends Listed {
+interface Entry extends NamedPerson {
   readonly terms: Searchable;
 }
 
-export interface PeopleAsked {
+export interface PeopleQuery {
   readonly search?: string | undefined;
   /** The paging cursor: the last person on the previous page. */
   readonly after?: string | undefined;
@@ -28,13 +28,13 @@ export interface PeopleAsked {
 }
 
 /** How much work to do before yielding to other requests. Each amount takes a millisecond or two. */
-const [OPENED, LOOKED_UP, COMPARED] = [25, 50, 10_000];
+const [DECRYPTIONS_PER_YIELD, LOOKUPS_PER_YIELD, COMPARISONS_PER_YIELD] = [25, 50, 10_000];
 /** The number of new entries to merge into the index at a time. */
 const BATCH = 1_000;
 
 const entryOf = (person: string, name: string | undefined): Entry => ({ person, name, terms: searchable(name ?? '') });
 
-function compare(a: Listed, b: Listed): number {
+function compareByName(a: NamedPerson, b: NamedPerson): number {
   const byName =
     a.name === undefined || b.name === undefined
       ? Number(a.name === undefined) - Number(b.name === undefined)
@@ -43,20 +43,20 @@ function compare(a: Listed, b: Listed): number {
 }
 
 /** Counts the entries that sort before or equal to `one`, by binary search. */
-function countUpTo(entries: readonly Entry[], one: Listed): number {
+function countUpTo(entries: readonly Entry[], one: NamedPerson): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
     const middle = (low + high) >>> 1;
-    if (compare(entries[middle] as Entry, one) <= 0) low = middle + 1;
+    if (compareByName(entries[middle] as Entry, one) <= 0) low = middle + 1;
     else high = middle;
   }
   return low;
 }
 
-function merged(entries: readonly Entry[], added: readonly Entry[]): Entry[] {
+function mergeSorted(entries: readonly Entry[], added: readonly Entry[]): Entry[] {
   const parts: (readonly Entry[])[] = [];
   let from = 0;
-  for (const entry of added.toSorted(compare)) {
+  for (const entry of added.toSorted(compareByName)) {
     const to = countUpTo(entries, entry);
     parts.push(entries.slice(from, to), [entry]);
     from = to;
@@ -72,7 +72,7 @@ function withoutErased(entries: readonly Entry[], added: readonly Entry[]): read
 
 export class NameIndex {
   private readonly logger = new Logger(NameIndex.name);
-  private readonly open: Open;
+  private readonly open: DecryptText;
   /** Always replaced, never mutated, so that a running search keeps its place. */
   private entries: readonly Entry[] = [];
   /** `last` is the key of the last `naming` row indexed. The index is complete up to `position`. */
@@ -81,19 +81,19 @@ export class NameIndex {
   private reading: Promise<unknown> = Promise.resolve();
   private isClosed = false;
 
-  constructor(open: Open) {
+  constructor(open: DecryptText) {
     this.open = open;
   }
 
-  async find(community: Community, asked: PeopleAsked): Promise<Listed[]> {
+  async find(community: Community, asked: PeopleQuery): Promise<NamedPerson[]> {
     await this.catchUp(community);
-    return inTurns(this.walk(community.tables, asked));
+    return runInSteps(this.searchEntries(community.tables, asked));
   }
 
   /** Decrypts and indexes new names. Only one caller does so at a time; the others wait. */
   async catchUp(community: Community): Promise<void> {
     if (community.position <= this.position) return;
-    const read = this.reading.then(() => inTurns(this.readOn(community)));
+    const read = this.reading.then(() => runInSteps(this.indexNewNames(community)));
     this.reading = read.catch(() => undefined);
     await read;
   }
@@ -103,39 +103,39 @@ export class NameIndex {
     this.isClosed = true;
   }
 
-  private *readOn({ position, tables }: Community): Generator<void, void> {
+  private *indexNewNames({ position, tables }: Community): Generator<void, void> {
     if (position <= this.position) return;
     let [batch, last] = [[] as Entry[], this.last];
     const sortIn = (): void => {
-      if (batch.length > 0) this.entries = merged(withoutErased(this.entries, batch), batch);
+      if (batch.length > 0) this.entries = mergeSorted(withoutErased(this.entries, batch), batch);
       [batch, this.last] = [[], last];
     };
     for (const { key, person, name } of tables.naming.scan(undefined, this.last)) {
       last = key;
-      if (batch.push(entryOf(person, this.opened(name))) === BATCH) sortIn();
-      if (batch.length % OPENED === 0) yield;
+      if (batch.push(entryOf(person, this.tryDecrypt(name))) === BATCH) sortIn();
+      if (batch.length % DECRYPTIONS_PER_YIELD === 0) yield;
       if (this.isClosed) throw new Error('the index of names is closed');
     }
     sortIn();
     this.position = position;
   }
 
-  private *walk(tables: CommunityTables, asked: PeopleAsked): Generator<void, Listed[]> {
+  private *searchEntries(tables: CommunityTables, asked: PeopleQuery): Generator<void, NamedPerson[]> {
     const { search, after, limit, keep } = asked;
     const { entries } = this;
     const fits = searchFor(search);
     const found = new Map<string, Entry>();
     const first = after === undefined ? 0 : countUpTo(entries, { person: after, name: this.nameOf(tables, after) });
     for (let at = first, lookedUp = 0; at < entries.length && found.size < limit; at++) {
-      if (at % COMPARED === COMPARED - 1) yield;
+      if (at % COMPARISONS_PER_YIELD === COMPARISONS_PER_YIELD - 1) yield;
       const entry = entries[at] as Entry;
       if (!fits(entry.terms)) continue;
-      if (++lookedUp % LOOKED_UP === 0) yield;
+      if (++lookedUp % LOOKUPS_PER_YIELD === 0) yield;
       if (!keep(entry.person)) continue;
       const name = this.nameOf(tables, entry.person);
       if (name === entry.name) found.set(entry.person, entry);
       else if ((name === undefined || entry.name === undefined) && this.refile(entry, name, entries))
-        return yield* this.walk(tables, asked);
+        return yield* this.searchEntries(tables, asked);
     }
     return [...found.values()];
   }
@@ -147,8 +147,8 @@ export class NameIndex {
   private refile(stale: Entry, name: string | undefined, walked: readonly Entry[]): boolean {
     const right = entryOf(stale.person, name);
     const before = walked[countUpTo(walked, right) - 1];
-    if (before && compare(before, right) === 0) return false;
-    this.entries = merged(
+    if (before && compareByName(before, right) === 0) return false;
+    this.entries = mergeSorted(
       this.entries.filter((one) => one !== stale),
       [right],
     );
@@ -156,16 +156,16 @@ export class NameIndex {
   }
 
   private nameOf({ person }: CommunityTables, id: string): string | undefined {
-    const sealed = person.get(id)?.name;
-    return sealed === undefined ? undefined : this.opened(sealed);
+    const encrypted = person.get(id)?.name;
+    return encrypted === undefined ? undefined : this.tryDecrypt(encrypted);
   }
 
   /**
    * Logs a lost or damaged key instead of throwing, so that it cannot break every search. The log says what to restore.
    */
-  private opened(sealed: string): string | undefined {
+  private tryDecrypt(encrypted: string): string | undefined {
     try {
-      return this.open(sealed);
+      return this.open(encrypted);
     } catch (error) {
       if (!(error instanceof KeyMissing || error instanceof KeyFileDamaged || error instanceof SealBroken)) throw error;
       this.logger.warn(`a name cannot be searched for: ${error.message}`);

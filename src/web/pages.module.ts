@@ -8,7 +8,7 @@ import { FEATURES, FeatureTasks } from './features.ts';
 import { Forms } from './forms.ts';
 import { Core } from './frame/strata.ts';
 import { Pages } from './pages.ts';
-import { PickedMoment } from './picked-moment.ts';
+import { LocalTimeQueryHook } from './picked-moment.ts';
 import { Lookups } from './today/lookups.ts';
 import { TodayPages } from './today/today.controller.ts';
 import { Visits } from './visits.ts';
@@ -21,7 +21,7 @@ import { Visits } from './visits.ts';
     Forms,
     Lookups,
     Pages,
-    PickedMoment,
+    LocalTimeQueryHook,
     Visits,
     ...FEATURES.flatMap(({ providers = [] }) => providers),
     { provide: TaskSource, useClass: FeatureTasks },

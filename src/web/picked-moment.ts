@@ -7,7 +7,7 @@ import { asksForPage } from '#http';
 import { Visits } from './visits.ts';
 
 @Injectable()
-export class PickedMoment {
+export class LocalTimeQueryHook {
   constructor(
     host: HttpAdapterHost,
     private readonly visits: Visits,

@@ -28,11 +28,11 @@ class BeginVisit implements PipeTransform<FastifyRequest, Promise<Visit>> {
   }
 }
 
-const requested = createParamDecorator((_: unknown, context: ExecutionContext) =>
+const requestParam = createParamDecorator((_: unknown, context: ExecutionContext) =>
   context.switchToHttp().getRequest<FastifyRequest>(),
 );
 
-export const Visiting = (): ParameterDecorator => requested(BeginVisit);
+export const Visiting = (): ParameterDecorator => requestParam(BeginVisit);
 
 /** Page routes are public. Each page decides what to show, depending on the viewer. */
 export const Page = (path: string): MethodDecorator => applyDecorators(PageRoute(path), Public()) as MethodDecorator;
@@ -43,7 +43,7 @@ type PageMethod = (visit: Visit) => Promise<Html>;
 
 /** Re-renders a rejected form's page, with the user's input and the errors. */
 @Injectable()
-class ShowAgain implements NestInterceptor {
+class RejectedFormInterceptor implements NestInterceptor {
   constructor(
     private readonly visits: Visits,
     private readonly modules: ModuleRef,
@@ -51,21 +51,21 @@ class ShowAgain implements NestInterceptor {
   ) {}
 
   intercept(context: ExecutionContext, next: CallHandler): Observable<unknown> {
-    return next.handle().pipe(catchError((error: unknown) => from(this.again(error, context))));
+    return next.handle().pipe(catchError((error: unknown) => from(this.renderRejectedForm(error, context))));
   }
 
-  private async again(error: unknown, context: ExecutionContext): Promise<Html> {
+  private async renderRejectedForm(error: unknown, context: ExecutionContext): Promise<Html> {
     const rejection = rejectionOf(error);
     if (!rejection || rejection.status >= 500) throw error;
     const page = this.reflector.get<string>(SHOWN_AGAIN, context.getHandler());
     const controller = this.modules.get<Record<string, PageMethod>>(context.getClass(), { strict: false });
     const shown = controller[page] as PageMethod;
-    const visit = await this.visits.begin(this.at(context, shown), rejection);
+    const visit = await this.visits.begin(this.asPageRequest(context, shown), rejection);
     return shown.call(controller, visit);
   }
 
   /** Copies the request with the page's URL, so that links on the page lead there and not to the form's action. */
-  private at(context: ExecutionContext, page: PageMethod): FastifyRequest {
+  private asPageRequest(context: ExecutionContext, page: PageMethod): FastifyRequest {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const params = request.params as Readonly<Record<string, string>>;
     const pattern = [context.getClass(), page]
@@ -78,12 +78,16 @@ class ShowAgain implements NestInterceptor {
 
 /** @param page the name of the controller method that shows the form */
 export const Form = (path: string, page: string): MethodDecorator =>
-  applyDecorators(FormRoute(path), SetMetadata(SHOWN_AGAIN, page), UseInterceptors(ShowAgain)) as MethodDecorator;
+  applyDecorators(
+    FormRoute(path),
+    SetMetadata(SHOWN_AGAIN, page),
+    UseInterceptors(RejectedFormInterceptor),
+  ) as MethodDecorator;
 
 /** A `multipart/form-data` form whose last field is a file. The method receives the file through `@SentFile()`. */
 export const FileForm = (path: string, page: string): MethodDecorator =>
   applyDecorators(
     FormRoute(path, 'file'),
     SetMetadata(SHOWN_AGAIN, page),
-    UseInterceptors(ShowAgain, ReadsForm),
+    UseInterceptors(RejectedFormInterceptor, ReadsForm),
   ) as MethodDecorator;

@@ -1,21 +1,21 @@
 // A visit is the context of one page request: viewer, language and moment. The whole page is read at one log position.
 import type { FastifyRequest } from 'fastify';
 import {
-  communityShown,
-  languageOf,
-  nameOfAnybody,
+  readCommunity,
+  pickNoticeLanguage,
+  readAnyName,
   PUBLIC,
   type CommunityShown,
   type CommunityTables,
 } from '#community';
-import { materialCustody, type CustodyTables } from '#custody';
-import { protocolStatus, withNames, type GovernanceTables } from '#governance';
-import { cookieIn, typedIn } from '#http';
+import { materialCustodyView, type CustodyTables } from '#custody';
+import { protocolStatusView, withNamesInTitles, type GovernanceTables } from '#governance';
+import { readCookie, submittedFieldsOf } from '#http';
 import { instantOf, maySee, msOf, type Instant, type Quantity, type Rejection, type Viewer } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
-import { ruleNamed } from './kit/rules.ts';
-import type { Listed, NameIndex, PeopleAsked } from './name-index.ts';
-import { Speech } from './speech.ts';
+import { findRuleLink } from './kit/rules.ts';
+import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
+import { Formats } from './formats.ts';
 import { WORDS, type Words } from './words/index.ts';
 
 /** A rejected form, with the input to show again. */
@@ -60,7 +60,7 @@ export class Visit {
   /** The community view's tables: members, parties and roles. */
   readonly people: CommunityTables;
   readonly words: Words;
-  readonly say: Speech;
+  readonly say: Formats;
   readonly path: string;
   readonly query: Readonly<Record<string, string | undefined>>;
   readonly params: Readonly<Record<string, string>>;
@@ -78,13 +78,13 @@ export class Visit {
     this.isPast = isPast;
     this.now = instantOf(now);
     this.people = people;
-    this.community = communityShown(people);
+    this.community = readCommunity(people);
     const accepted = (request.headers['accept-language'] ?? '')
       .split(',')
       .map((one) => one.split(';', 1)[0]?.trim() ?? '');
-    const spoken = languageOf(language, ...accepted, this.community?.language ?? null);
+    const spoken = pickNoticeLanguage(language, ...accepted, this.community?.language ?? null);
     this.words = WORDS[spoken];
-    this.say = new Speech(spoken, this.community?.timeZone ?? 'UTC', now);
+    this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', now);
     this.path = request.url.split('?', 1)[0] as string;
     // If a query parameter is repeated, use its first value.
     this.query = Object.fromEntries(
@@ -123,12 +123,12 @@ export class Visit {
   }
 
   cookie(name: string): string | undefined {
-    return cookieIn(this.facts.request, name);
+    return readCookie(this.facts.request, name);
   }
 
   /** A field of the form submitted with this request, whether or not the form was rejected. */
   sent(name: string): string | undefined {
-    return typedIn(this.facts.request).find(([field]) => field === name)?.[1];
+    return submittedFieldsOf(this.facts.request).find(([field]) => field === name)?.[1];
   }
 
   /** The largest file that can be filed as evidence, in bytes. */
@@ -139,9 +139,13 @@ export class Visit {
   /** Reads a view at the visit's position. Proposals about a person include the name, if the reader may see it. */
   async read<T extends Tables>(view: View<T>): Promise<ReaderOf<T>> {
     const tables = await this.facts.read(view, this.position);
-    if (view.name === protocolStatus.name || view.name === materialCustody.name) await this.readNames();
-    if (view.name !== protocolStatus.name) return tables;
-    return withNames(tables as GovernanceTables, (person) => this.nameOf(person), this.say.language) as ReaderOf<T>;
+    if (view.name === protocolStatusView.name || view.name === materialCustodyView.name) await this.readNames();
+    if (view.name !== protocolStatusView.name) return tables;
+    return withNamesInTitles(
+      tables as GovernanceTables,
+      (person) => this.nameOf(person),
+      this.say.language,
+    ) as ReaderOf<T>;
   }
 
   /**
@@ -150,18 +154,18 @@ export class Visit {
    */
   private async readNames(): Promise<void> {
     const ifThere = <T extends Tables>(view: View<T>) => this.facts.read(view, this.position).catch(() => undefined);
-    this.custody ??= await ifThere(materialCustody);
-    this.governance ??= await ifThere(protocolStatus);
+    this.custody ??= await ifThere(materialCustodyView);
+    this.governance ??= await ifThere(protocolStatusView);
   }
 
-  /** A material's name. Only available after the page has read `protocolStatus` or `materialCustody`. */
+  /** A material's name. Only available after the page has read `protocolStatusView` or `materialCustodyView`. */
   materialName(code: string): string | undefined {
     return this.facts.materialName?.(code) ?? this.custody?.material.get(code)?.name;
   }
 
-  /** A protocol's latest title. Only available after the page has read `protocolStatus` or `materialCustody`. */
+  /** A protocol's latest title. Only available after the page has read `protocolStatusView` or `materialCustodyView`. */
   protocolTitle(code: string): string | undefined {
-    return this.governance && ruleNamed(this.governance, code)?.title;
+    return this.governance && findRuleLink(this.governance, code)?.title;
   }
 
   /** Decrypts a text. Returns undefined if its key was destroyed. */
@@ -170,7 +174,7 @@ export class Visit {
   /** The name of a party or a person, or undefined if the reader may not see it. */
   nameOf(id: string): string | undefined {
     if (this.facts.nameOf) return this.facts.nameOf(id);
-    if (!this.names.has(id)) this.names.set(id, nameOfAnybody(this.people, id, this.viewer, this.open));
+    if (!this.names.has(id)) this.names.set(id, readAnyName(this.people, id, this.viewer, this.open));
     return this.names.get(id);
   }
 
@@ -185,7 +189,7 @@ export class Visit {
   }
 
   /** Lists the people whose names the reader may see, sorted by name. */
-  async peopleNamed({ keep, ...asked }: PeopleAsked): Promise<Listed[]> {
+  async peopleNamed({ keep, ...asked }: PeopleQuery): Promise<NamedPerson[]> {
     const isKept = (person: string): boolean => maySee(this.viewer, ['community', { person }]) && keep(person);
     const community = { position: this.position, tables: this.people };
     const found = await this.facts.names.find(community, { ...asked, keep: isKept });
@@ -201,7 +205,7 @@ export class Visit {
   }
 
   /** Formats a time as `tomorrow, 13:00` if it is yesterday, today or tomorrow, and otherwise with its date. */
-  when(at: Instant, say: Speech['end'] = this.say): string {
+  when(at: Instant, say: Formats['end'] = this.say): string {
     const { today, tomorrow, yesterday } = this.words.time;
     const near = new Map([
       [0, today],

@@ -10,18 +10,18 @@ import {
   Secrets,
   ServiceClock,
   timeOfPosition,
-  typedIn,
+  submittedFieldsOf,
   Views,
 } from '#http';
 import { msOf, type Instant, type Viewer, type Rejection } from '#kernel';
 import { noticesView } from '#personal/notices';
 import { PRESENT } from '#runtime';
 import { NameIndex } from './name-index.ts';
-import { instantOfLocal } from './speech.ts';
+import { parseLocalTime } from './formats.ts';
 import { Visit, type VisitFacts } from './visit.ts';
 
 /** The caller as identified by the access guard, or an anonymous visitor if the guard never ran. */
-function seenBy(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
+function viewerOfRequest(request: FastifyRequest): { readonly viewer: Viewer; readonly signIn?: string | undefined } {
   try {
     const { viewer, identity } = callerOf(request);
     return { viewer, signIn: identity?.issuer === 'browser' ? identity.subject : undefined };
@@ -64,31 +64,31 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
       communityView,
       reading.waitFor === undefined ? PRESENT : { waitFor: reading.waitFor },
     );
-    const chosen = this.chosen(request, present.tables.community.get(SELF)?.timeZone);
+    const chosen = this.requestedMoment(request, present.tables.community.get(SELF)?.timeZone);
     const asOf = reading.asOf ?? (chosen === undefined ? undefined : this.log.positionAt(chosen));
     const { position, tables: people } =
       asOf === undefined ? present : await this.views.read(communityView, { asOf, waitFor: asOf });
     const isPast = asOf !== undefined;
-    return this.visit({
+    return this.createVisit({
       request,
       position,
       people,
       isPast,
       now: isPast ? (chosen ?? timeOfPosition(this.log)(position)) : this.clock.now(),
-      refused: refused && { rejection: refused, typed: new Map(typedIn(request)) },
+      refused: refused && { rejection: refused, typed: new Map(submittedFieldsOf(request)) },
     });
   }
 
   /** Creates a visit for a JSON route, at the position and time that the route is reading. */
-  async beside(request: FastifyRequest, position: number, now: Instant): Promise<Visit> {
+  async beginForApiRoute(request: FastifyRequest, position: number, now: Instant): Promise<Visit> {
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    return this.visit({ request, position, people, isPast: false, now: msOf(now), refused: undefined });
+    return this.createVisit({ request, position, people, isPast: false, now: msOf(now), refused: undefined });
   }
 
-  private async visit(
+  private async createVisit(
     facts: Omit<VisitFacts, 'viewer' | 'language' | 'evidenceLimit' | 'open' | 'names' | 'read'>,
   ): Promise<Visit> {
-    const { viewer, signIn } = seenBy(facts.request);
+    const { viewer, signIn } = viewerOfRequest(facts.request);
     const notices = viewer.person === undefined ? undefined : await this.views.read(noticesView);
     return new Visit({
       ...facts,
@@ -106,14 +106,14 @@ export class Visits implements OnApplicationBootstrap, OnModuleDestroy {
    * The moment in the `at` parameter, in epoch ms. It is given in the community's time zone. A future moment is
    * ignored.
    */
-  private chosen(request: FastifyRequest, timeZone = 'UTC'): number | undefined {
+  private requestedMoment(request: FastifyRequest, timeZone = 'UTC'): number | undefined {
     const { at } = request.query as { readonly at?: string };
-    const moment = at === undefined ? undefined : instantOfLocal(at, timeZone);
+    const moment = at === undefined ? undefined : parseLocalTime(at, timeZone);
     return moment === undefined || moment >= this.clock.now() ? undefined : moment;
   }
 
   /** Waits until the views that every page reads have caught up with a command. */
-  async shown({ position }: { readonly position: number }): Promise<void> {
+  async waitForViews({ position }: { readonly position: number }): Promise<void> {
     await Promise.all([
       this.views.read(communityView, { waitFor: position }),
       this.views.read(noticesView, { waitFor: position }),

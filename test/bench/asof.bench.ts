@@ -4,11 +4,11 @@
 // list is read in both up to the number of rows that the shorter of the two pages has, so that no figure rests on the past having been smaller.
 import { actsView } from '#community';
 import type { Viewer } from '#kernel';
-import { balances, materialCustody } from '#custody';
+import { sumBalancesSync, materialCustodyView } from '#custody';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
-import { ballotKey, protocolStatus, voteKey } from '#governance';
+import { ballotKey, protocolStatusView, voteKey } from '#governance';
 import { catalogue, processes, views } from '#registry.ts';
-import { rebuildViews, recordedOf, type View } from '#runtime';
+import { rebuildViews, toRecordedEvent, type View } from '#runtime';
 import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
 import { compared, median, type Bench, type Emit } from './harness.ts';
 import { BUSIEST, memberOf, seeded } from './history.ts';
@@ -63,7 +63,7 @@ function known(log: LogReader): Record<'lots' | 'transfers' | 'ballots', Known[]
   const found: Record<'lots' | 'transfers' | 'ballots', Known[]> = { lots: [], transfers: [], ballots: [] };
   for (let page = log.readAll(0); page.length > 0; page = log.readAll(page.at(-1)?.position ?? 0)) {
     for (const stored of page) {
-      const event = recordedOf(catalogue, stored);
+      const event = toRecordedEvent(catalogue, stored);
       const data = event?.data as Record<'lot' | 'transfer' | 'proposal' | 'voter', string> & {
         readonly round: number;
       };
@@ -175,9 +175,9 @@ export const bench: Bench = {
       readers.push(reader);
       return reader;
     };
-    const custody = readerOf(materialCustody);
+    const custody = readerOf(materialCustodyView);
     const [lot, transfer] = [custody.table('lot'), custody.table('transfer')];
-    const [ballot, act] = [readerOf(protocolStatus).table('ballot'), readerOf(actsView).table('act')];
+    const [ballot, act] = [readerOf(protocolStatusView).table('ballot'), readerOf(actsView).table('act')];
     const { lots, transfers, ballots } = known(log);
     const asking = new Asking(log.head().position, emit);
 
@@ -218,8 +218,8 @@ export const bench: Bench = {
     const sums = quick ? 3 : 9;
     asking.aggregates('count-lots', sums * 5, lots, (position) => lot.count(position, undefined));
     asking.aggregates('balances', sums, lots, (position) =>
-      balances(
-        tablesAt(materialCustody, position, () => custody),
+      sumBalancesSync(
+        tablesAt(materialCustodyView, position, () => custody),
         MEMBER,
       ),
     );

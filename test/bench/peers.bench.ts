@@ -5,7 +5,7 @@ import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import { compared, interleaved, median, type Bench, type Comparison } from './harness.ts';
 import { historyOf, memberOf, openProposal, type HistorySize } from './history.ts';
 import { Probe } from './probe.ts';
@@ -116,7 +116,7 @@ class EmmettService {
 
 /** Events of a store of this size that the view with the ballots takes in; it reads the others in passing. */
 function projected(size: Omit<HistorySize, 'sealedName'>): number {
-  const handled = new Set(Object.keys(protocolStatus.project));
+  const handled = new Set(Object.keys(protocolStatusView.project));
   let count = 0;
   for (const { events } of historyOf({ ...size, sealedName: '' }))
     count += events.filter(({ type }) => handled.has(type)).length;
@@ -170,7 +170,7 @@ export const bench: Bench = {
     const events = projected(size);
     const some = quick ? 1_000 : 5_000;
     const rebuilds = await interleaved(rounds, {
-      ours: () => rebuilt(events, [protocolStatus.name]),
+      ours: () => rebuilt(events, [protocolStatusView.name]),
       asItComes: () => emmettRebuilds('as-it-comes', some),
       tuned: () => emmettRebuilds('tuned', some),
       all: () => rebuilt(size.events),

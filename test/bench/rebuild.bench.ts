@@ -12,7 +12,7 @@ import { logFileIn, openLogReader } from '#event-log';
 import * as registry from '#registry.ts';
 import { viewsOf } from '#runtime';
 import { MEMORY } from '#engine/runtime/views/build.ts';
-import { dealtOut, LIMITS } from '#engine/runtime/views/build-thread.ts';
+import { assignViewsToThreads, LIMITS } from '#engine/runtime/views/build-thread.ts';
 import { viewNamed } from '#engine/runtime/views/registry.ts';
 import { compared, interleaved, type Bench } from './harness.ts';
 import { filledStore, newDirectory } from './product.ts';
@@ -42,7 +42,7 @@ async function inThread<R>(task: Task): Promise<() => Promise<R>> {
 /** Builds views as the product does where no service needs a core. */
 async function built(logFile: string, requests: readonly NamedFile[]): Promise<Took> {
   const log = openLogReader(logFile);
-  const shares = dealtOut(
+  const shares = assignViewsToThreads(
     requests.map(({ view }) => viewNamed(viewsOf(registry), view)),
     log,
     registry,

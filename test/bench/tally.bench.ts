@@ -10,7 +10,7 @@ import {
   openSealed,
   proposalStream,
   publicKeyOf,
-  recount,
+  recountInquiry,
   sealBallot,
   type Certificate,
   type Measure,
@@ -245,7 +245,7 @@ async function measure(
       last = now;
     }, GLANCE);
     const { recounted } = await inquiries.answer(
-      recount,
+      recountInquiry,
       { proposal: PROPOSAL, under: {} },
       { by: `round ${(round += 1)}`, asOf },
     );

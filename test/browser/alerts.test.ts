@@ -1,13 +1,13 @@
 // Switching alerts on in a browser. The push service is a stand-in, since a real subscription would call out.
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { keyPair } from '#personal/alerts/dispatch/web-push.ts';
+import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
 import { Commons } from '../journeys/people.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 const subscription = {
   endpoint: 'https://push.invalid/zara',
-  keys: { p256dh: keyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') },
+  keys: { p256dh: createPushKeyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') },
 };
 
 /** Keeps the permission and the subscription in localStorage, as a browser keeps them between pages. */

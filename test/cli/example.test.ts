@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Operator } from '#cli/operator.ts';
 import { ServiceClient } from '#cli/service-client.ts';
-import { exampleIn } from '#cli/story/example.ts';
+import { readExample } from '#cli/story/example.ts';
 import { readConfig } from '#app/config.ts';
 import type { ExamplePart } from '#http';
 import { Person, told } from '../journeys/people.ts';
@@ -31,7 +31,7 @@ async function opened(): Promise<void> {
 beforeAll(async () => {
   await copyExample(files.path);
   await opened();
-  for (const { key, person } of exampleIn(data)?.cast ?? []) {
+  for (const { key, person } of readExample(data)?.cast ?? []) {
     const { token } = await operator.tokenFor(person, `token-${key}`);
     people[key] = new Person(url, { token, person });
   }
@@ -160,6 +160,6 @@ describe('a directory', () => {
     const older = join(files.path, 'older');
     mkdirSync(older);
     writeFileSync(join(older, 'example.json'), JSON.stringify({ story: 'of another version', cast: [] }));
-    expect(exampleIn(older)).toBeUndefined();
+    expect(readExample(older)).toBeUndefined();
   });
 });

@@ -1,7 +1,7 @@
 // Play files: what a line may say, what names stand for, and under which keys lines are sent.
 import { describe, expect, test } from '@jest/globals';
 import { parsePlay } from '#cli/play/line.ts';
-import { difference, Names, partOf } from '#cli/play/names.ts';
+import { describeMismatch, Names, getAtPath } from '#cli/play/names.ts';
 
 const mistake = (text: string): string => {
   try {
@@ -75,17 +75,17 @@ describe('names', () => {
 
   test("are never taken from an object's prototype", () => {
     expect(() => names.resolve('{constructor}')).toThrow('nothing was saved');
-    expect(partOf({ id: 'a' }, 'constructor')).toBeUndefined();
-    expect(partOf({ events: [{ type: 'LotRegistered' }] }, 'events.0.type')).toBe('LotRegistered');
+    expect(getAtPath({ id: 'a' }, 'constructor')).toBeUndefined();
+    expect(getAtPath({ events: [{ type: 'LotRegistered' }] }, 'events.0.type')).toBe('LotRegistered');
   });
 });
 
 describe('an expected answer', () => {
   test('matches an answer with extra properties, but not one with different elements', () => {
-    expect(difference({ rows: [{ a: 1 }] }, { rows: [{ a: 1, b: 2 }], next: 'x' })).toBeUndefined();
-    expect(difference({ rows: [] }, { rows: [1] })).toBe('rows has 1 elements, not 0');
-    expect(difference({ counts: { yes: 3 } }, { counts: { yes: 2 } })).toBe('counts.yes is 2, not 3');
-    expect(difference({ outcome: 'passed' }, {})).toBe('outcome is absent, not "passed"');
-    expect(difference({ a: null }, { a: null })).toBeUndefined();
+    expect(describeMismatch({ rows: [{ a: 1 }] }, { rows: [{ a: 1, b: 2 }], next: 'x' })).toBeUndefined();
+    expect(describeMismatch({ rows: [] }, { rows: [1] })).toBe('rows has 1 elements, not 0');
+    expect(describeMismatch({ counts: { yes: 3 } }, { counts: { yes: 2 } })).toBe('counts.yes is 2, not 3');
+    expect(describeMismatch({ outcome: 'passed' }, {})).toBe('outcome is absent, not "passed"');
+    expect(describeMismatch({ a: null }, { a: null })).toBeUndefined();
   });
 });

@@ -1,6 +1,6 @@
 // One append over many streams: their folds see its events in log order, and guards count them.
 import { describe, expect, test } from '@jest/globals';
-import { InvalidAppend, pastOf, RevisionConflict, type EventLog, type Guard } from '#event-log';
+import { InvalidAppend, readStreamHistory, RevisionConflict, type EventLog, type Guard } from '#event-log';
 import type { Subject } from './event-log.contract.ts';
 import type { Capability } from './harness.ts';
 import { movement, request, settled } from './requests.ts';
@@ -11,7 +11,7 @@ const seen = (log: EventLog, stream: string): Guard => ({
   touchedAt: log.touchedAt(stream),
 });
 const positionsIn = (log: EventLog, stream: string) =>
-  [...pastOf(log, stream)].filter((event) => !event.void).map(({ position }) => position);
+  [...readStreamHistory(log, stream)].filter((event) => !event.void).map(({ position }) => position);
 
 export function touching(subject: Subject, capabilities: readonly Capability[]): void {
   describe('touches', () => {

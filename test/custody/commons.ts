@@ -59,7 +59,7 @@ import {
 } from '#kernel';
 import {
   CommandExecutor,
-  recordedOf,
+  toRecordedEvent,
   type Acknowledgement,
   type Process,
   type ReadAt,
@@ -328,7 +328,7 @@ export class Commons {
 
   /** Events in effect, in log order; those of a type where one is given. */
   events(type?: string): Recorded[] {
-    const all = this.log.readAll(0, Infinity).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+    const all = this.log.readAll(0, Infinity).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
     return type === undefined ? all : all.filter((event) => event.type === type);
   }
 

@@ -2,11 +2,11 @@
 // The seed decides both what they do and how they interleave.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { lotFold, lotStream, massOfAll, type HeldLot } from '#custody';
+import { lotFold, lotStream, totalMassOfFlows, type HeldLot } from '#custody';
 import { checkCustody } from '#custody/ledger';
 import { isPositive, subtract, type Quantity, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { interleave } from '../support/interleaving.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { kg, openYard, type Yard } from '../support/yard.ts';
@@ -27,7 +27,7 @@ const answers: { act: string; status: number; name: unknown }[] = [];
 
 function follow(): void {
   const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0);
-  for (const event of stored.flatMap((one) => recordedOf(catalogue, one) ?? [])) {
+  for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
     history.push(event);
     foldInto(lots, event);
   }
@@ -89,11 +89,11 @@ test('the holders’ balances count each gram once', async () => {
   const balance = async (query: string) =>
     (await reads<{ balanced: { quantity: Quantity }[] }>(kim, `/balances${query}`)).balanced;
   for (const party of [community, loom, mara.id, meridian, dealer]) {
-    expect(massOfAll(await balance(`?custodian=${party}`))).toEqual(
-      massOfAll([...lots.values()].filter(({ custodian }) => custodian === party)),
+    expect(totalMassOfFlows(await balance(`?custodian=${party}`))).toEqual(
+      totalMassOfFlows([...lots.values()].filter(({ custodian }) => custodian === party)),
     );
   }
-  expect(massOfAll(await balance(''))).toEqual(massOfAll([...lots.values()]));
+  expect(totalMassOfFlows(await balance(''))).toEqual(totalMassOfFlows([...lots.values()]));
 });
 
 test.each(['owner', 'custodian'] as const)(
@@ -109,11 +109,14 @@ test.each(['owner', 'custodian'] as const)(
       // Mixing can put a restriction on glass that the outsider had already. It gains no silk by that.
       if (event.type === 'LotMerged' && before.every(isOutsiders)) return { quantity: kg(0) };
       return {
-        quantity: subtract(massOfAll(named().filter(isOutsidersSilk)), massOfAll(before.filter(isOutsidersSilk))),
+        quantity: subtract(
+          totalMassOfFlows(named().filter(isOutsidersSilk)),
+          totalMassOfFlows(before.filter(isOutsidersSilk)),
+        ),
       };
     }
     const acts = [...Map.groupBy(history, ({ commandId }) => commandId).values()];
-    const gainful = acts.filter((act) => isPositive(massOfAll(act.map(gainBy))));
+    const gainful = acts.filter((act) => isPositive(totalMassOfFlows(act.map(gainBy))));
     expect(gainful.length).toBeGreaterThan(0);
     expect(gainful.filter(([first]) => first!.position > enactedAt)).toEqual([]);
   },

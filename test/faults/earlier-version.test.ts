@@ -10,11 +10,11 @@ import { dirname, join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { brotliDecompressSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { lotFold, lotStream, massOfAll } from '#custody';
+import { lotFold, lotStream, totalMassOfFlows } from '#custody';
 import { checkCustody } from '#custody/ledger';
 import { instantOf, msOfDuration, SimulatedClock, type Duration } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
@@ -120,7 +120,7 @@ test.each([
 
 test('a log with movements is read in full, and its books add up as before', async () => {
   const { url, service: running } = await opened(157, 'log-format-2.json.br');
-  const history = running.stores.log.readAll(1).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  const history = running.stores.log.readAll(1).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   expect(history.slice(0, 156).at(-1)?.position).toBe(157);
   expect(
     checkCustody(history, (lot) => running.executor.folds.load(lotFold, lotStream(lot)).state).fault,
@@ -129,7 +129,7 @@ test('a log with movements is read in full, and its books add up as before', asy
   const token = (await running.issuer?.mint(keeper, randomUUID(), instantOf(running.stores.clock.now() + 60_000)))
     ?.token;
   const read = async (path: string) => (await done(url, 'GET', `${path}?waitFor=157`, { token })).body;
-  expect(massOfAll((await read('/balances'))['balanced'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
+  expect(totalMassOfFlows((await read('/balances'))['balanced'] as never)).toEqual({ amount: '7818.5', unit: 'KGM' });
   expect(await read('/my-page/notices')).toMatchObject({ language: 'pt' });
 });
 
@@ -164,7 +164,7 @@ test('an early close, a show of hands, sales without accounts and corrected name
   for (const one of [soup, bench])
     expect(await read(`/proposals/${one!['key']}/recount`)).toMatchObject({ agrees: true });
   expect((await rows('/transfers')).filter(({ enteredBy }) => enteredBy !== null)).toHaveLength(3);
-  expect(massOfAll((await read('/balances'))['balanced'] as never)).toEqual({ amount: '620', unit: 'KGM' });
+  expect(totalMassOfFlows((await read('/balances'))['balanced'] as never)).toEqual({ amount: '620', unit: 'KGM' });
   expect(await rows('/parties')).toMatchObject([{ formerNames: ['Meridian'] }, {}, {}, { standing: 'retired' }]);
   expect((await rows('/members')).map(({ name }) => name)).toContain('Mara Lind');
 });
@@ -195,7 +195,7 @@ test('stories, media and live pages read as before, and erased people stay erase
   const told = (type: string) =>
     history.filter((event) => event.type === type).map(({ data }) => data as Record<string, never>);
 
-  expect(history.filter((stored) => !recordedOf(catalogue, stored))).toMatchObject([{ type: 'log.opened.v1' }]);
+  expect(history.filter((stored) => !toRecordedEvent(catalogue, stored))).toMatchObject([{ type: 'log.opened.v1' }]);
   const medium = '376cc8b5f8eedad3bd00697b2519231f226a5634d3bba0f5816f2336ed446030';
   expect(await read('/stories')).toMatchObject({
     rows: [{ title: 'Our glass', quotes: [{ position: 57 }], media: [{ medium }], corrections: [{ position: 69 }] }],

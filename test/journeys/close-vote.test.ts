@@ -1,6 +1,6 @@
 // A contested vote that is turned at the last moment: it goes on, once, so that everybody else can answer; and the losers can check it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootOf } from '#governance';
+import { rootFromRollEntry } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 let commons: Commons;
@@ -97,7 +97,7 @@ describe('given a result that some do not believe', () => {
   test('when Mara asks what happened to her ballot, then she is told, and a late voter is told they were too late', async () => {
     const { body: entry } = await (mara as Person).reads(`/proposals/${proposal}/roll-entry`);
     expect(entry).toMatchObject({ person: (mara as Person).id, size: 5, root: (await shown(closed)).rollRoot });
-    expect(rootOf(entry)).toBe(entry.root);
+    expect(rootFromRollEntry(entry)).toBe(entry.root);
     const own = async (who: Person | undefined) =>
       (await (who as Person).reads(`/proposals/${proposal}/ballot`, await commons.place.head())).body;
     expect(await own(mara)).toMatchObject({ choice: 'yes', standing: 'counts' });

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import { checkCustody, type Trace, type TraceSide } from '#custody/ledger';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { dataOf, positionOf } from '../support/town.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 
@@ -71,7 +71,9 @@ test('the trace follows a corrected run', async () => {
 });
 
 test('the accounts are those that the log alone gives, at every position', async () => {
-  const events = yard.service.service.stores.log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  const events = yard.service.service.stores.log
+    .readAll(0)
+    .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   for (const { position } of events.slice(-20)) {
     const { accounts, fault } = checkCustody(events.filter((event) => event.position <= position));
     expect(fault).toBeUndefined();

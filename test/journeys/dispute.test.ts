@@ -1,7 +1,7 @@
 // Who lost a vote disputes it: arbiters drawn by lot have it recounted, let it stand, or annul it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { FOUNDING_RULES, lotOf } from '#community';
-import { isCommitted, seedOf } from '#governance';
+import { FOUNDING_RULES, drawOf } from '#community';
+import { matchesCommitment, seedOf } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 const RULES = { contest: { ordinary: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 5 } } };
@@ -81,7 +81,7 @@ describe('given a vote that was lost by one', () => {
     const { rollRoot } = await shown();
     const { text: contest } = await (nils as Person).reads('/events?types=governance.proposal-contestable.v1');
     expect(
-      isCommitted(
+      matchesCommitment(
         (JSON.parse(contest.trim().split('\n').at(-1) as string) as { data: { lot: string } }).data.lot,
         lot.secret,
         1,
@@ -89,7 +89,7 @@ describe('given a vote that was lost by one', () => {
     ).toBe(true);
     expect(lot.seed).toBe(seedOf(rollRoot, lot.secret, dispute));
     expect(drawn.map(({ id }) => id)).toEqual(
-      lotOf(
+      drawOf(
         lot.seed,
         arbiters.map(({ id }) => id),
         3,

@@ -1,6 +1,6 @@
 // What has passed is held: guardians stop it, and the same roll decides whether they are overridden.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { rootOf } from '#governance';
+import { rootFromRollEntry } from '#governance';
 import { Commons, told, type Person } from './people.ts';
 
 const RULES = {
@@ -94,7 +94,7 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     expect((await (mara as Person).reads('/my-page', position)).body.waiting.ballots).toMatchObject([{ proposal }]);
     expect(told(await vote(late, 'yes'))).toBe('403 NotOnRoll');
     const { body: entry } = await (mara as Person).reads(`/proposals/${proposal}/roll-entry`);
-    expect([entry.root, rootOf(entry)]).toEqual(Array.from({ length: 2 }, () => entry.root));
+    expect([entry.root, rootFromRollEntry(entry)]).toEqual(Array.from({ length: 2 }, () => entry.root));
     expect((await shown()).rollRoot).toBe(entry.root);
     expect((await (mara as Person).reads(`/proposals/${proposal}/recount`)).body).toMatchObject({
       round: 1,

@@ -2,7 +2,7 @@
 import { expect, test } from '@jest/globals';
 import { EventCatalogue } from '#kernel';
 import { eventMeanings } from '#web/meanings';
-import { WRITTEN } from '#web/meanings/written.ts';
+import { HANDWRITTEN_MEANINGS } from '#web/meanings/written.ts';
 import { catalogue } from '#registry.ts';
 
 const unexplained = (events: EventCatalogue): string[] =>
@@ -18,7 +18,7 @@ test('a new event that has neither is found', () => {
 });
 
 test('no meaning is written for an event that does not exist', () => {
-  expect(catalogue.types()).toEqual(expect.arrayContaining(Object.keys(WRITTEN)));
+  expect(catalogue.types()).toEqual(expect.arrayContaining(Object.keys(HANDWRITTEN_MEANINGS)));
 });
 
 test('a sentence of the record names the event’s properties, and loses its links', () => {

@@ -1,6 +1,6 @@
 // Events as earlier versions wrote them, read as today's.
 import { describe, expect, test } from '@jest/globals';
-import { communityView, FOUNDING_RULES, missingStriking, signIns } from '#community';
+import { communityView, FOUNDING_RULES, missingMembersProcess, signInDecider } from '#community';
 import { catalogue } from '#registry.ts';
 import { given, type Past } from '../support/given.ts';
 
@@ -135,7 +135,7 @@ test('a register that renames and strikes off members, and a letter to somebody 
   given(communityView, ...events).thenRow('person', 'pia', { name: 'Pia Berg' });
   given(communityView, ...events).thenRow('registered', 'plain', { member: 'pia' });
   given(communityView, ...events).thenRow('relinking', 'pia', { letterHash: 'l', letter: 'r' });
-  given(missingStriking, ...events).thenOwed('kim');
+  given(missingMembersProcess, ...events).thenOwed('kim');
 });
 
 test('a browser that was signed in stays so, and one that was signed out does not', () => {
@@ -157,10 +157,10 @@ test('a browser that was signed in stays so, and one that was signed out does no
   const events = stored.map(
     ([wire, written]) =>
       ({ ...catalogue.decode(wire, written), time: Date.parse('2026-12-23T10:00:00Z') }) as Parameters<
-        typeof signIns.evolve
+        typeof signInDecider.evolve
       >[1],
   );
-  expect(events.reduce(signIns.evolve, signIns.initial)).toEqual({
+  expect(events.reduce(signInDecider.evolve, signInDecider.initial)).toEqual({
     devices: [
       {
         signIn: 'phone',

@@ -1,7 +1,7 @@
 // A log as a cluster orders it: appends under the server's expectations, whatever their guards; for tests of those who follow.
 import { eventIdOf } from '#kernel';
 import type { Guard } from '#event-log';
-import { logOpening } from '#engine/event-log/log-opened.ts';
+import { createOpeningAppend } from '#engine/event-log/log-opened.ts';
 import type { FollowedEvent } from '#engine/event-log/sqlite/local-copy.ts';
 
 export interface SourceAppend {
@@ -21,7 +21,7 @@ export class FollowedSource {
   private readonly revisions = new Map<string, number>();
 
   constructor(namespace: string) {
-    const { stream, commandId } = logOpening(namespace, 'system');
+    const { stream, commandId } = createOpeningAppend(namespace, 'system');
     this.append({ stream, commandId });
   }
 
@@ -39,7 +39,7 @@ export class FollowedSource {
         commandId,
         attempt,
         index,
-        eventId: eventIdOf(forged ? logOpening('forger', 'system').commandId : commandId, attempt, index),
+        eventId: eventIdOf(forged ? createOpeningAppend('forger', 'system').commandId : commandId, attempt, index),
         recordedAt: 1_000 * at - (at % 7) * 900,
         guards: index === 0 ? guards : [],
         sourcePosition: String(at * 150),

@@ -13,7 +13,7 @@ import {
   type Recorded,
 } from '#kernel';
 import type { ContextOf } from '#engine/runtime/command-binding.ts';
-import type { Obligation, Owed, OwedCommand, Process } from '#engine/runtime/process.ts';
+import type { Obligation, NewObligation, NamedCommand, Process } from '#engine/runtime/process.ts';
 import type { Row, Tables, View } from '#engine/runtime/view.ts';
 
 /** When and where everything in a test happens unless it says otherwise. */
@@ -205,12 +205,14 @@ class Obligations {
 
   constructor(process: Process, events: readonly Recorded[]) {
     this.process = process;
-    const opens = process.opens as Readonly<Record<string, (event: Recorded) => Owed | readonly Owed[] | undefined>>;
+    const opens = process.opens as Readonly<
+      Record<string, (event: Recorded) => NewObligation | readonly NewObligation[] | undefined>
+    >;
     const discharges = process.discharges as Readonly<Record<string, (event: Recorded) => string | readonly string[]>>;
     const owed = new Map<string, Obligation>();
     for (const event of events) {
       for (const key of [discharges[event.type]?.(event) ?? []].flat()) owed.delete(key);
-      for (const { key, due, data } of [opens[event.type]?.(event) ?? []].flat() as Owed[]) {
+      for (const { key, due, data } of [opens[event.type]?.(event) ?? []].flat() as NewObligation[]) {
         owed.set(key, { key, openedAt: event.position, due: due ?? new Date(event.time).toISOString(), data });
       }
     }
@@ -224,7 +226,7 @@ class Obligations {
   }
 
   /** This key is owed from this instant on, and runs this command. */
-  thenRuns(key: string, command: OwedCommand, due?: string): this {
+  thenRuns(key: string, command: NamedCommand, due?: string): this {
     const owed = this.owed.get(key);
     if (!owed) throw new Error(`${this.process.name} does not owe ${key}`);
     expect(this.process.run(owed)).toEqual(command);

@@ -1,8 +1,8 @@
 // What holds in every history of votes, whoever made it: checked on the events alone, by plain arithmetic of its own.
 import { expect } from '@jest/globals';
 import {
-  movesFrom,
-  proposal,
+  nextStatesFor,
+  proposalFold,
   proposalEvents,
   proposalStream,
   type BallotEvent,
@@ -51,10 +51,10 @@ export function expectLawful(history: readonly Recorded[]): void {
         status: expect.stringMatching(/^(voting|override-voting)$/),
       });
     } else if (isOfProposal(event)) {
-      const before = states.get(event.stream) ?? proposal.initial;
-      const moves = movesFrom(before.status, event.type);
+      const before = states.get(event.stream) ?? proposalFold.initial;
+      const moves = nextStatesFor(before.status, event.type);
       expect({ ...event, from: before.status, moves: moves.length > 0 }).toMatchObject({ moves: true });
-      const state = proposal.evolve(before, event);
+      const state = proposalFold.evolve(before, event);
       states.set(event.stream, state);
       const id = event.data.proposal;
       const round = state.status === 'absent' ? 0 : state.round;

@@ -1,8 +1,8 @@
 // An event log in memory. Its appends can be void, as those of a followed cluster can be, which the local log's never are.
 import { createHash } from 'node:crypto';
 import {
-  assertFits,
-  brokenGuard,
+  assertValidAppend,
+  findBrokenGuard,
   CommandAlreadyAppended,
   LogUnavailable,
   RevisionConflict,
@@ -17,7 +17,7 @@ import {
   type StoredFact,
   type Subscription,
 } from '#event-log';
-import { logOpening } from '#engine/event-log/log-opened.ts';
+import { createOpeningAppend } from '#engine/event-log/log-opened.ts';
 import { systemClock, type Clock } from '#kernel';
 
 export interface MemoryLogOptions {
@@ -46,11 +46,11 @@ export class MemoryLog implements EventLog {
   constructor({ clock = systemClock, voids = false }: MemoryLogOptions = {}) {
     this.clock = clock;
     this.voids = voids;
-    this.write(logOpening(this.namespace, clock.kind), false);
+    this.write(createOpeningAppend(this.namespace, clock.kind), false);
   }
 
   async append(request: AppendRequest): Promise<Appended> {
-    assertFits(request);
+    assertValidAppend(request);
     const asSent = JSON.parse(JSON.stringify(request)) as AppendRequest;
     await tick();
     if (!this.open) throw new LogUnavailable('the log is closed', 'none');
@@ -73,7 +73,7 @@ export class MemoryLog implements EventLog {
     }
     const revision = this.streams.get(stream)?.at(-1)?.revision ?? 'none';
     if (revision !== expected) throw new RevisionConflict(stream, expected, revision, 'stream');
-    const broken = brokenGuard(this, request);
+    const broken = findBrokenGuard(this, request);
     if (broken && this.voids) this.write(request, true);
     if (broken) throw broken;
     this.expectations.set(commandId, expected);

@@ -1,7 +1,7 @@
 // A view's tables in memory, as queries read them: projected from events without a file, with everything that ever was.
 import { instantOf, msOf, type Recorded } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read, ReaderOf, Row, TableReader, Tables, View } from '#runtime';
-import { matching } from '#engine/kernel/search';
+import { matchesSearch } from '#engine/kernel/search';
 
 type Cells = Readonly<Record<string, unknown>>;
 type Table = Tables[string];
@@ -118,7 +118,7 @@ class MemoryTable implements TableReader<Columns> {
     const searched = this.table.kind === 'temporal' ? (this.table.text ?? []) : [];
     if (text !== undefined && searched.length === 0) throw new Error('no column is declared as text');
     const code = this.table.kind === 'temporal' ? this.table.code : undefined;
-    const fits = matching(text);
+    const fits = matchesSearch(text);
     const has = (row: Cells): boolean => {
       const name = code === undefined ? undefined : names?.get(row[code] as string);
       return text?.trim() !== '' && fits([...searched.map((column) => row[column]), name].join(', '));

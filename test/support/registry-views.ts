@@ -1,7 +1,7 @@
 // A registry for tests of the views' engine: a small yard with lots, a diary of everything, and chores that fall due.
 import { existsSync } from 'node:fs';
 import { describeEvents, EventCatalogue, instantOf, type Event } from '#kernel';
-import { facts, owes, process, temporal, view } from '#runtime';
+import { facts, commandToRun, process, temporal, view } from '#runtime';
 
 export type YardEvent =
   | Event<'LotStored', { lot: string; owner: string; mass: number; note?: unknown }>
@@ -141,7 +141,7 @@ export const chores = process<YardEvent>()({
     }),
   },
   discharges: { ChoreDone: ({ data }) => data.chore },
-  run: ({ key }) => owes('DoChore', { chore: key }),
+  run: ({ key }) => commandToRun('DoChore', { chore: key }),
 });
 
 export const views = [yard, diary, fragile];

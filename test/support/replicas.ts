@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { instantOf, msOfDuration, type Duration, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { SteeredClock } from '../engine/runtime/service.ts';
 import { Store, TestServer } from './eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from './service.ts';
@@ -118,7 +118,7 @@ export class Replicas {
     const { log } = (this.services[replica] as ServiceHere).service.stores;
     const events: Recorded[] = [];
     for (let page = log.readAll(after); page.length > 0; page = log.readAll(page.at(-1)?.position ?? 0)) {
-      events.push(...page.flatMap((stored) => recordedOf(catalogue, stored) ?? []));
+      events.push(...page.flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []));
     }
     return events;
   }

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { PUBLIC } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { Contract } from '../support/contract.ts';
 import type { ApiDescription } from '../support/openapi.ts';
 import { openYard, type Yard } from '../support/yard.ts';
@@ -33,7 +33,7 @@ test.each(Object.entries(TOURS))('%s', async (_, { sight, walk }) => {
   expect([...contract.faults]).toEqual([]);
   const events = log
     .readAll(position)
-    .flatMap((stored) => recordedOf(catalogue, stored) ?? [])
+    .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? [])
     .filter(({ type }) => type in sight);
   expect(new Set(events.map(({ type }) => type))).toEqual(new Set(Object.keys(sight)));
   for (const event of events) {

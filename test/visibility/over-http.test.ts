@@ -7,7 +7,7 @@ import { readConfig } from '#app/config.ts';
 import { createLogger } from '#engine/http/opening';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { startService, type Service } from '#app/service.ts';
 import { follow, listen, type Listening } from '../support/sse.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
@@ -61,7 +61,7 @@ beforeAll(async () => {
     live.set(reader.name, await follow(`${service.url}/feed?after=${began}`, bearer(reader)));
   await history.deeds();
   ended = await history.sentinel('the-end');
-  events = service.stores.log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  events = service.stores.log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
 });
 afterAll(async () => {
   for (const { close } of live.values()) close();

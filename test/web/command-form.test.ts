@@ -5,11 +5,11 @@ import { IsArray, IsBoolean, IsIn, IsInt, IsUUID, Matches, Max, Min } from 'clas
 import { renderToString } from 'preact-render-to-string';
 import { StatedQuantity } from '#custody/lots/lot.commands.ts';
 import { VetoProposal } from '#governance/commands';
-import { checked } from '#http';
+import { createValidationPipe } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { fieldsOf, readFields } from '#web/command-form/fields.tsx';
+import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { FormPage } from '#web/command-form/form.page.tsx';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { IsInstant, IsText, Nested, Optional } from '#validation';
 import { reader } from './reader.ts';
 
@@ -36,7 +36,7 @@ const labels = {
   driver: { label: 'Driver' },
   crew: { label: 'Crew' },
 };
-const fields = fieldsOf(BookCart, Object.keys(labels), ['driver', 'crew']);
+const fields = deriveFormFields(BookCart, Object.keys(labels), ['driver', 'crew']);
 const TYPED = {
   purpose: 'Glass\r\nand tins',
   trips: '3',
@@ -61,7 +61,9 @@ const BOOKED = {
 const inBerlin = reader({ language: 'de', timeZone: 'Europe/Berlin' });
 
 const sent = (typed: Record<string, string>) =>
-  checked(BookCart).transform(readFields(fields, new Map(Object.entries(typed)), inBerlin), { type: 'custom' });
+  createValidationPipe(BookCart).transform(readFields(fields, new Map(Object.entries(typed)), inBerlin), {
+    type: 'custom',
+  });
 
 const shown = (visit = inBerlin, initial = {}, people = [KIM]) =>
   renderToString(
@@ -137,12 +139,12 @@ test('a search keeps the person who was chosen, reports no fault, and leaves Ent
 });
 
 test.each(['driver', 'crew', 'depot'])('%s cannot be a field without a picker', (name) => {
-  expect(() => fieldsOf(BookCart, [name], [])).toThrow(`No form field fits BookCart.${name}`);
+  expect(() => deriveFormFields(BookCart, [name], [])).toThrow(`No form field fits BookCart.${name}`);
 });
 
 /** Checked by the compiler. */
 export function incompleteTexts() {
-  const form = { path: ':proposal', section: 'decisions', subject: theProposal } as const;
+  const form = { path: ':proposal', section: 'decisions', subject: loadProposalSubject } as const;
   const { veto } = inBerlin.words.guardians;
   const ground = { label: 'Why?', options: { unlawful: 'Unlawful' } };
   // @ts-expect-error a label is missing

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { communityView } from '#community';
 import type { Event } from '#kernel';
-import { NameIndex, type PeopleAsked } from '#web/name-index.ts';
+import { NameIndex, type PeopleQuery } from '#web/name-index.ts';
 import { recorded } from '../support/given.ts';
 import { tablesAfter } from '../support/memory-tables.ts';
 
@@ -23,7 +23,7 @@ beforeEach(() => {
   });
 });
 
-async function after(events: readonly Event[], asked: Partial<PeopleAsked> = {}): Promise<string[]> {
+async function after(events: readonly Event[], asked: Partial<PeopleQuery> = {}): Promise<string[]> {
   const community = { position: events.length, tables: tablesAfter(communityView, recorded(events)) };
   const found = await index.find(community, { limit: 100, keep: () => true, ...asked });
   return found.map(({ person }) => person);

@@ -1,7 +1,7 @@
 // What the first page says is going on: the most pressing first, in at most three sentences.
 import { describe, expect, test } from '@jest/globals';
 import { after } from '#kernel';
-import { plain, type Marked } from '#web/kit/phrase.tsx';
+import { toPlainText, type Marked } from '#web/kit/phrase.tsx';
 import {
   situationInWords,
   type Emergency,
@@ -30,7 +30,7 @@ const blockade: Emergency = {
 
 const said = (situation: Partial<Situation>, as?: Reading): string =>
   situationInWords(reader(as), { ...QUIET, ...situation })
-    .map(plain)
+    .map(toPlainText)
     .join(' ');
 const marked = (situation: Partial<Situation>): Marked[] =>
   situationInWords(reader(), { ...QUIET, ...situation })

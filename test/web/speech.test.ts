@@ -1,10 +1,10 @@
 // Days, times and amounts as people say them, in the community's time.
 import { describe, expect, test } from '@jest/globals';
-import { instantOfLocal, leftOf, Speech } from '#web/speech.ts';
+import { parseLocalTime, toTimeLeft, Formats } from '#web/formats.ts';
 
 const NOW = Date.parse('2147-09-24T13:00:00Z');
-const english = new Speech('en', 'Atlantic/Azores', NOW);
-const german = new Speech('de', 'Europe/Berlin', NOW);
+const english = new Formats('en', 'Atlantic/Azores', NOW);
+const german = new Formats('de', 'Europe/Berlin', NOW);
 
 describe('a moment', () => {
   test('is shown in the community’s time, with the year if it is not the current one', () => {
@@ -23,14 +23,14 @@ describe('a moment', () => {
 describe('a picked date and time', () => {
   test('is read in the community’s time zone, in summer and winter, and round-trips unchanged', () => {
     for (const local of ['2026-07-01T13:00', '2026-12-24T00:00', '2026-03-29T12:00']) {
-      const at = instantOfLocal(local, 'Europe/Berlin') ?? 0;
-      expect(new Speech('en', 'Europe/Berlin', at).local(at)).toBe(local);
+      const at = parseLocalTime(local, 'Europe/Berlin') ?? 0;
+      expect(new Formats('en', 'Europe/Berlin', at).local(at)).toBe(local);
     }
   });
 
   test('means the end of the day if only a date is given, and nothing if it is invalid', () => {
-    expect(new Date(instantOfLocal('2026-07-01', 'UTC') ?? 0).toISOString()).toBe('2026-07-01T23:59:00.000Z');
-    expect(instantOfLocal('yesterday', 'UTC')).toBeUndefined();
+    expect(new Date(parseLocalTime('2026-07-01', 'UTC') ?? 0).toISOString()).toBe('2026-07-01T23:59:00.000Z');
+    expect(parseLocalTime('yesterday', 'UTC')).toBeUndefined();
   });
 });
 
@@ -41,12 +41,12 @@ test('amounts keep their significant figures', () => {
 });
 
 test('the time left is never negative', () => {
-  expect(leftOf(-5)).toEqual({ days: 0, hours: 0, minutes: 0 });
-  expect(leftOf(90_061_000)).toEqual({ days: 1, hours: 1, minutes: 1 });
+  expect(toTimeLeft(-5)).toEqual({ days: 0, hours: 0, minutes: 0 });
+  expect(toTimeLeft(90_061_000)).toEqual({ days: 1, hours: 1, minutes: 1 });
 });
 
 test('Portuguese readers get days and amounts as they are written in Portugal', () => {
-  const portuguese = new Speech('pt', 'Europe/Lisbon', NOW);
+  const portuguese = new Formats('pt', 'Europe/Lisbon', NOW);
   expect(portuguese.moment('2147-09-29T14:00:00.000Z')).toBe('sexta-feira, 29 de setembro, 15:00');
   expect(portuguese.day('2148-01-30T14:00:00.000Z')).toBe('30 de janeiro de 2148');
   expect(portuguese.short(NOW)).toBe('24 set.');

@@ -3,10 +3,10 @@ import { expect, test } from '@jest/globals';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { readSheet } from 'read-excel-file/node';
 import { answer } from '#http';
-import { allRows } from '#engine/http/responses/sheets.ts';
+import { fetchAllRows } from '#engine/http/responses/sheets.ts';
 import type { Column } from '#web/spreadsheets/columns.ts';
-import { csv } from '#web/spreadsheets/csv.ts';
-import { workbook } from '#web/spreadsheets/workbook.ts';
+import { toCsv } from '#web/spreadsheets/csv.ts';
+import { buildWorkbook } from '#web/spreadsheets/workbook.ts';
 import { reader } from './reader.ts';
 
 const rows = [
@@ -31,18 +31,18 @@ const rows = [
 ];
 
 test('columns are named, empty ones left out, and text stays text', () => {
-  expect(csv(reader(), rows)).toBe(
+  expect(toCsv(reader(), rows)).toBe(
     '\uFEFFKey,Amount,Waste code,Title,At\r\na,12.5,010203,"\'=HYPERLINK(""x"")",2026-06-21 12:00\r\nb,3,170401,"Glass, green",2026-06-21 12:00\r\n',
   );
 });
 
 test('semicolons separate the columns where the decimal sign is a comma', () => {
-  expect(csv(reader({ language: 'de' }), rows).split('\r\n')[2]).toBe('b;3;170401;Glass, green;2026-06-21 12:00');
-  expect(csv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
+  expect(toCsv(reader({ language: 'de' }), rows).split('\r\n')[2]).toBe('b;3;170401;Glass, green;2026-06-21 12:00');
+  expect(toCsv(reader({ language: 'de' }), rows)).toContain('a;12,5;010203;');
 });
 
 test('the amounts of a handover are numbers too', () => {
-  expect(csv(reader({ language: 'de' }), [{ arrived: '9.5', accepted: '8.25', refused: '1.25' }])).toContain(
+  expect(toCsv(reader({ language: 'de' }), [{ arrived: '9.5', accepted: '8.25', refused: '1.25' }])).toContain(
     '9,5;8,25;1,25',
   );
 });
@@ -51,7 +51,7 @@ async function readBack(heading: string, kind: Column['kind'], values: readonly 
   const column = { heading, kind, of: ({ value }: Record<string, unknown>) => String(value) };
   const visit = reader({ timeZone: 'Europe/Berlin' });
   return readSheet(
-    await workbook(
+    await buildWorkbook(
       visit,
       'List',
       [column],
@@ -86,7 +86,11 @@ test('a list is complete up to 100,000 rows, and refused beyond that', async () 
   const request = { url: '/lots', headers: {}, query: {} } as FastifyRequest;
   const listOf = (length: number) => {
     const server = { inject: async () => ({ json: () => ({ rows: [{}] }) }) } as unknown as FastifyInstance;
-    return allRows(server, request, answer(1, { rows: Array.from({ length: length - 1 }, () => ({})), next: 'last' }));
+    return fetchAllRows(
+      server,
+      request,
+      answer(1, { rows: Array.from({ length: length - 1 }, () => ({})), next: 'last' }),
+    );
   };
   expect(await listOf(100_000)).toHaveLength(100_000);
   await expect(listOf(100_001)).rejects.toMatchObject({ name: 'TooManyRows' });

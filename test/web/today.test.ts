@@ -3,24 +3,24 @@ import { describe, expect, test } from '@jest/globals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Flow, Flows } from '#custody';
-import type { AttemptsCounted } from '#defence/defence-log';
+import type { AttemptCounts } from '#defence/defence-log';
 import { after } from '#kernel';
-import { mostPressingFirst, type MyPage } from '#personal/my-page';
+import { sortByUrgency, type MyPage } from '#personal/my-page';
 import { excerpt } from '#web/kit/excerpt.ts';
-import { plain } from '#web/kit/phrase.tsx';
+import { toPlainText } from '#web/kit/phrase.tsx';
 import { gateOf } from '#web/today/gate.ts';
 import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
 import { greeting, TaskList } from '#web/today/tasks.page.tsx';
-import { tasksOf } from '#web/features.ts';
+import { collectTasks } from '#web/features.ts';
 import { WORDS } from '#web/words';
 import { NOON } from '../support/given.ts';
 import { reader } from './reader.ts';
 
-const counted = (party: string, all: number, under: Record<string, number>): AttemptsCounted => ({ party, all, under });
+const counted = (party: string, all: number, under: Record<string, number>): AttemptCounts => ({ party, all, under });
 
 describe('refused requests', () => {
   test('are shown by party and day, the most frequent party first', () => {
-    const monday: readonly AttemptsCounted[] = [counted('deepwell', 5, { blockade: 5 })];
+    const monday: readonly AttemptCounts[] = [counted('deepwell', 5, { blockade: 5 })];
     const tuesday = [counted('deepwell', 6, { blockade: 6 })];
     const now = [counted('deepwell', 6, { blockade: 6 }), counted('meridian', 4, { blockade: 3, silk: 2 })];
     expect(
@@ -118,7 +118,7 @@ describe('the task list', () => {
     [...Object.keys(WORDS.en.today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
-  const waits = (waiting: Partial<MyPage['waiting']>) => tasksOf(reader(), { ...nothing, ...waiting });
+  const waits = (waiting: Partial<MyPage['waiting']>) => collectTasks(reader(), { ...nothing, ...waiting });
 
   test('begins with the vote that closes first, and continues by urgency', async () => {
     const proposals = [{ proposal: 'p', title: 'Bicycles' }];
@@ -145,7 +145,7 @@ describe('the task list', () => {
   test('puts an alarm first, however late it was added', async () => {
     const votes = await waits({ ballots: [ballot('Soon', 1)] });
     const alarm = { kind: 'alarms', urgency: 'alarm', title: 'Fire', action: 'Help', href: '/' } as const;
-    expect(mostPressingFirst([...votes, alarm])).toEqual([alarm, ...votes]);
+    expect(sortByUrgency([...votes, alarm])).toEqual([alarm, ...votes]);
   });
 
   test('names the first few tasks, and counts the rest', async () => {
@@ -159,7 +159,8 @@ describe('the task list', () => {
   });
 
   test('is summarised in the greeting on a phone', async () => {
-    const said = async (waiting: Partial<MyPage['waiting']>) => plain(greeting(reader(), 'Rosa', await waits(waiting)));
+    const said = async (waiting: Partial<MyPage['waiting']>) =>
+      toPlainText(greeting(reader(), 'Rosa', await waits(waiting)));
     expect(
       await said({
         ballots: [ballot('A', 1), ballot('B', 1), ballot('C', 1)],

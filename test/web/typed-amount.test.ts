@@ -1,6 +1,6 @@
 // Amounts as people type them.
 import { expect, test } from '@jest/globals';
-import { plainAmount } from '#web/kit/typed-amount.ts';
+import { parseAmount } from '#web/kit/typed-amount.ts';
 
 test.each([
   ['12.5', '12.5', '12.5'],
@@ -13,9 +13,9 @@ test.each([
   [',5', '0.5', '0.5'],
   ['007', '7', '7'],
 ])('“%s” is %s in English and %s in German', (typed, english, german) => {
-  expect([plainAmount(typed, 'en'), plainAmount(typed, 'de')]).toEqual([english, german]);
+  expect([parseAmount(typed, 'en'), parseAmount(typed, 'de')]).toEqual([english, german]);
 });
 
 test.each(['', '-3', '1,2,3', '12 5', '1e3', 'ten', '1'.repeat(16)])('“%s” is not an amount', (typed) => {
-  expect(plainAmount(typed, 'en')).toBeUndefined();
+  expect(parseAmount(typed, 'en')).toBeUndefined();
 });

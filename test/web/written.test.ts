@@ -2,9 +2,9 @@
 import { expect, test } from '@jest/globals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 
-const shown = (text: string): string => renderToString(h(Written, { children: text }));
+const shown = (text: string): string => renderToString(h(UserText, { children: text }));
 const linksIn = (text: string) => [...shown(text).matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
 
 test.each([

@@ -3,7 +3,7 @@ import { Equals, IsIn, IsObject, IsUUID, Matches as HasPattern } from 'class-val
 import { PARTY_KINDS, type Clause, type PartyKind } from '#community';
 import { IsWasteCode } from '#custody/commands';
 import { CLAUSES, CODE, StatedOrigin } from '#governance/commands';
-import { MOST_NAMED } from '#governance';
+import { MAX_REFERENCES } from '#governance';
 import { Doc, IsText, ListOf, ListOfKinds, Nested, Optional } from '#validation';
 import type { Match, Matches } from './matching.ts';
 import { FORMAT, type FileMaterial, type FileParty, type ProtocolFile } from './protocol-file.ts';
@@ -63,11 +63,11 @@ export class StatedProtocolFile implements ProtocolFile {
   readonly clauses!: readonly Clause[];
 
   @Doc('The materials that the clauses name.')
-  @ListOf(() => StatedFileMaterial, MOST_NAMED)
+  @ListOf(() => StatedFileMaterial, MAX_REFERENCES)
   readonly materials!: readonly StatedFileMaterial[];
 
   @Doc('The parties that the clauses name.')
-  @ListOf(() => StatedFileParty, MOST_NAMED)
+  @ListOf(() => StatedFileParty, MAX_REFERENCES)
   readonly parties!: readonly StatedFileParty[];
 
   @Doc('How the protocol has fared there. None of it is carried over, not even an expiry date.')
@@ -105,11 +105,11 @@ export class MatchProtocol implements Matches {
 
   @Doc('One match for each material that the clauses name.')
   @Optional()
-  @ListOf(() => MaterialMatch, MOST_NAMED)
+  @ListOf(() => MaterialMatch, MAX_REFERENCES)
   readonly materials: readonly MaterialMatch[] = [];
 
   @Doc('One match for each party that the clauses name outside a mandate.')
   @Optional()
-  @ListOf(() => PartyMatch, MOST_NAMED)
+  @ListOf(() => PartyMatch, MAX_REFERENCES)
   readonly parties: readonly PartyMatch[] = [];
 }

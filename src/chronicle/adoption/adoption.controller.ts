@@ -3,9 +3,9 @@ import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { communityView, NOTICE_LANGUAGES, type NoticeLanguage } from '#community';
-import { materialCustody } from '#custody';
-import { defenceLog } from '#defence/defence-log';
-import { protocolStatus, textsView } from '#governance';
+import { materialCustodyView } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
+import { protocolStatusView, textsView } from '#governance';
 import {
   answer,
   Answers,
@@ -24,9 +24,9 @@ import {
 import { Doc, Optional } from '#validation';
 import { MatchProtocol, StatedProtocolFile } from './adoption.commands.ts';
 import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
-import { matched } from './matching.ts';
+import { applyMatches } from './matching.ts';
 import { modelProtocols } from './models.ts';
-import { sharedProtocol } from './protocol-file.ts';
+import { buildProtocolFile } from './protocol-file.ts';
 
 class ModelListing {
   @Doc('The language of the titles and reasons. Default: `en`.')
@@ -58,12 +58,12 @@ export class AdoptionController {
     const then = { asOf: position };
     const [{ tables: people }, { tables: governance }, { tables: custody }, { tables: defence }] = await Promise.all([
       this.views.read(communityView, then),
-      this.views.read(protocolStatus, then),
-      this.views.read(materialCustody, then),
-      this.views.read(defenceLog, then),
+      this.views.read(protocolStatusView, then),
+      this.views.read(materialCustodyView, then),
+      this.views.read(defenceLogView, then),
     ]);
     const tables = { people, governance, texts, custody, defence };
-    const file = sharedProtocol(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
+    const file = buildProtocolFile(tables, protocol, this.site.url) ?? notFound('protocol', protocol);
     void reply.header('content-disposition', `attachment; filename="${protocol}.protocol.json"`);
     // Setting a media type makes browsers download the file instead of getting an HTML page.
     return answer(position, `${JSON.stringify(file, undefined, 2)}\n`, 'application/json; charset=utf-8');
@@ -88,6 +88,6 @@ export class AdoptionController {
   @Answers(matchedAnswer)
   @Rejects('MatchMissing', 'PartyMatchedTwice', 'NothingLeftToAdopt')
   match(@Command(MatchProtocol) command: MatchProtocol) {
-    return matched(command.file, command);
+    return applyMatches(command.file, command);
   }
 }

@@ -2,7 +2,7 @@
 import { CLAUSES, StatedOrigin } from '#governance/commands';
 import { orNull, listOf, objectOf } from '#http';
 import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';
-import type { LeftOut, Matched } from './matching.ts';
+import type { LeftOut, MatchResult } from './matching.ts';
 import { FORMAT, type ProtocolRecord, type SharedProtocol } from './protocol-file.ts';
 
 const text = (description: string) => ({ type: 'string', description });
@@ -52,7 +52,7 @@ const leftOut = objectOf<LeftOut>({
   protocols: listOf({ type: 'string' }, 'Codes of the protocols that its mandates depended on. Mandates are left out.'),
 });
 
-export const matchedAnswer = objectOf<Matched>({
+export const matchedAnswer = objectOf<MatchResult>({
   draft: { type: 'object', description: 'The body to send to `POST /proposals`.' },
   leftOut: listOf(leftOut, 'Every clause that could not be carried over in full.'),
 });

@@ -1,5 +1,5 @@
 // Rewrites another community's clauses with our materials and parties, and lists what had to be left out.
-import { materialsIn, partiesIn, type Clause } from '#community';
+import { materialsNamedIn, partiesNamedIn, type Clause } from '#community';
 import type { ProposedText, SingleMeasure } from '#governance';
 import { isUuid } from '#kernel';
 import type { ProtocolFile } from './protocol-file.ts';
@@ -29,7 +29,7 @@ export interface LeftOut {
   readonly protocols: readonly string[];
 }
 
-export interface Matched {
+export interface MatchResult {
   readonly draft: ProposedText<Extract<SingleMeasure, { kind: 'adopt-protocol' }>>;
   readonly leftOut: readonly LeftOut[];
 }
@@ -37,22 +37,22 @@ export interface Matched {
 /** Maps an id to its replacement, or to undefined to drop it. */
 type Replace = (id: string) => string | undefined;
 
-const replaced = (ids: readonly string[], replace: Replace): string[] => [
+const replaceIds = (ids: readonly string[], replace: Replace): string[] => [
   ...new Set(ids.flatMap((id) => replace(id) ?? [])),
 ];
 
 /** Returns a copy of the clause with every party id replaced. */
-export function withParties(clause: Clause, replace: Replace): Clause {
+export function replaceParties(clause: Clause, replace: Replace): Clause {
   const each = <T extends { readonly party: string }>(rights: readonly T[]): T[] =>
-    rights.flatMap((right) => replaced([right.party], replace).map((party) => ({ ...right, party })));
+    rights.flatMap((right) => replaceIds([right.party], replace).map((party) => ({ ...right, party })));
   switch (clause.kind) {
     case 'untouchable': {
       const { parties, exceptions, carriers, quotas, mandates } = clause;
       return {
         ...clause,
-        parties: parties === 'all-external' ? parties : replaced(parties, replace),
-        exceptions: replaced(exceptions, replace),
-        ...(carriers && { carriers: replaced(carriers, replace) }),
+        parties: parties === 'all-external' ? parties : replaceIds(parties, replace),
+        exceptions: replaceIds(exceptions, replace),
+        ...(carriers && { carriers: replaceIds(carriers, replace) }),
         ...(quotas && { quotas: each(quotas) }),
         ...(mandates && { mandates: each(mandates) }),
       };
@@ -60,10 +60,10 @@ export function withParties(clause: Clause, replace: Replace): Clause {
     case 'certified-keeper':
     case 'dwell':
     case 'reporting':
-      return clause.exceptions ? { ...clause, exceptions: replaced(clause.exceptions, replace) } : clause;
+      return clause.exceptions ? { ...clause, exceptions: replaceIds(clause.exceptions, replace) } : clause;
     case 'allocation': {
       const shares = clause.shares.flatMap((share) =>
-        isUuid(share.to) ? replaced([share.to], replace).map((to) => ({ ...share, to })) : share,
+        isUuid(share.to) ? replaceIds([share.to], replace).map((to) => ({ ...share, to })) : share,
       );
       return { ...clause, shares };
     }
@@ -81,9 +81,9 @@ function withoutMandates(clause: Clause): Clause {
 }
 
 /** The materials and parties that need a match. */
-export const namedIn = ({ clauses }: Pick<ProtocolFile, 'clauses'>) => ({
-  materials: [...new Set(clauses.flatMap(materialsIn))],
-  parties: [...new Set(clauses.map(withoutMandates).flatMap(partiesIn))],
+export const idsToMatch = ({ clauses }: Pick<ProtocolFile, 'clauses'>) => ({
+  materials: [...new Set(clauses.flatMap(materialsNamedIn))],
+  parties: [...new Set(clauses.map(withoutMandates).flatMap(partiesNamedIn))],
 });
 
 const appliesToNothing = (clause: Clause): boolean =>
@@ -91,10 +91,10 @@ const appliesToNothing = (clause: Clause): boolean =>
   (clause.kind === 'untouchable' && clause.parties.length === 0) ||
   (clause.kind === 'allocation' && clause.shares.length === 0);
 
-function carriedOver(theirs: Clause, material: Replace, party: Replace): { ours: Clause; lost: LeftOut } {
-  const materials = theirs.materials === 'all' ? 'all' : replaced(theirs.materials, material);
-  const ours = { ...withParties(withoutMandates(theirs), party), materials } satisfies Clause;
-  const named = namedIn({ clauses: [theirs] });
+function adaptClause(theirs: Clause, material: Replace, party: Replace): { ours: Clause; lost: LeftOut } {
+  const materials = theirs.materials === 'all' ? 'all' : replaceIds(theirs.materials, material);
+  const ours = { ...replaceParties(withoutMandates(theirs), party), materials } satisfies Clause;
+  const named = idsToMatch({ clauses: [theirs] });
   const mandates = theirs.kind === 'untouchable' ? (theirs.mandates ?? []) : [];
   const lost = {
     clause: theirs.id,
@@ -107,7 +107,7 @@ function carriedOver(theirs: Clause, material: Replace, party: Replace): { ours:
 }
 
 /** @throws Rejection unless every id in `named` has exactly one match, so that nothing is dropped by accident */
-function replacing(named: readonly string[], matches: readonly Match[]): Replace {
+function toReplacer(named: readonly string[], matches: readonly Match[]): Replace {
   const unmatched = named.filter((id) => matches.filter(({ theirs }) => theirs === id).length !== 1);
   if (unmatched.length > 0) throw adoptionRejections.MatchMissing({ unmatched });
   const ours = new Map(matches.map((match) => [match.theirs, match.ours]));
@@ -115,15 +115,15 @@ function replacing(named: readonly string[], matches: readonly Match[]): Replace
 }
 
 /** @throws Rejection MatchMissing, PartyMatchedTwice, NothingLeftToAdopt */
-export function matched(file: ProtocolFile, matches: Matches): Matched {
-  const named = namedIn(file);
-  const material = replacing(named.materials, matches.materials);
-  const party = replacing(named.parties, matches.parties);
+export function applyMatches(file: ProtocolFile, matches: Matches): MatchResult {
+  const named = idsToMatch(file);
+  const material = toReplacer(named.materials, matches.materials);
+  const party = toReplacer(named.parties, matches.parties);
   // If one of our parties replaced two of theirs, it could be both barred and exempt, or get two shares.
   const parties = named.parties.flatMap((id) => party(id) ?? []);
   if (new Set(parties).size < parties.length) throw adoptionRejections.PartyMatchedTwice();
 
-  const results = file.clauses.map((clause) => carriedOver(clause, material, party));
+  const results = file.clauses.map((clause) => adaptClause(clause, material, party));
   const clauses = results.filter(({ lost }) => !lost.whole).map(({ ours }) => ours);
   if (clauses.length === 0 && results.length > 0) throw adoptionRejections.NothingLeftToAdopt();
   const { title, prose, source } = file;

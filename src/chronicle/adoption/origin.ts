@@ -3,20 +3,20 @@
 import type { ProtocolOrigin } from '#community';
 import { protocolTextKey, type Measure, type ProtocolTextRow, type TextTables } from '#governance';
 
-export const latestText = (
+export const latestProtocolText = (
   { protocolText, protocolTexts }: TextTables,
   protocol: string,
 ): ProtocolTextRow | undefined => protocolText.get(protocolTextKey(protocol, protocolTexts.get(protocol)?.count ?? 0));
 
-export const originIn = (measure: Measure): ProtocolOrigin | undefined =>
+export const originOfMeasure = (measure: Measure): ProtocolOrigin | undefined =>
   measure.kind === 'adopt-protocol' ? measure.origin : undefined;
 
 /** The origin in the proposal's newest public revision that names one. */
-function originProposed({ revision }: TextTables, proposal: string): ProtocolOrigin | undefined {
+function findProposedOrigin({ revision }: TextTables, proposal: string): ProtocolOrigin | undefined {
   return [...revision.scan({ proposal })]
     .filter(({ shown }) => shown === 'public')
     .toSorted((a, b) => b.revision - a.revision)
-    .map(({ measure }) => originIn(measure as Measure))
+    .map(({ measure }) => originOfMeasure(measure as Measure))
     .find((origin) => origin !== undefined);
 }
 
@@ -24,10 +24,10 @@ function originProposed({ revision }: TextTables, proposal: string): ProtocolOri
  * Searches the protocol's texts, newest first. Stops at a repeal, because a text enacted after a repeal is a new
  * protocol.
  */
-export function originOf(texts: TextTables, protocol: string): ProtocolOrigin | undefined {
-  let text = latestText(texts, protocol);
+export function findProtocolOrigin(texts: TextTables, protocol: string): ProtocolOrigin | undefined {
+  let text = latestProtocolText(texts, protocol);
   while (text) {
-    const origin = (text.origin as ProtocolOrigin | null) ?? originProposed(texts, text.proposal);
+    const origin = (text.origin as ProtocolOrigin | null) ?? findProposedOrigin(texts, text.proposal);
     if (origin) return origin;
     const before = texts.protocolText.get(protocolTextKey(protocol, text.revision - 1));
     text = before?.ending === 'repealed' ? undefined : before;

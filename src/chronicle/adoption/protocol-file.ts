@@ -1,8 +1,8 @@
 // Exports a protocol as a file for other communities. The file holds only public data and never names a facility.
 import {
-  communityShown,
-  materialsIn,
-  partiesIn,
+  readCommunity,
+  materialsNamedIn,
+  partiesNamedIn,
   publicityOf,
   type Clause,
   type CommunityTables,
@@ -10,12 +10,12 @@ import {
   type ProtocolOrigin,
 } from '#community';
 import type { CustodyTables, DecidingClause } from '#custody';
-import type { defenceLog } from '#defence/defence-log';
+import type { defenceLogView } from '#defence/defence-log';
 import { textKey, type Certificate, type GovernanceTables, type ProtocolTextRow, type TextTables } from '#governance';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import { withParties } from './matching.ts';
-import { latestText, originOf } from './origin.ts';
+import { replaceParties } from './matching.ts';
+import { latestProtocolText, findProtocolOrigin } from './origin.ts';
 
 export const FORMAT = 'biolithic-protocol/1';
 
@@ -60,7 +60,7 @@ export type SharedProtocol = ProtocolFile & { readonly record: ProtocolRecord };
  * Whether the protocol has an expiry date in the other community. That date was part of their vote, so our draft has
  * none.
  */
-export const expires = ({ record }: ProtocolFile): boolean =>
+export const hasExpiryDate = ({ record }: ProtocolFile): boolean =>
   typeof (record as Partial<ProtocolRecord> | undefined)?.until === 'string';
 
 /** The tables needed to export a protocol, all read at the same log position. */
@@ -69,7 +69,7 @@ export interface SharingTables {
   readonly governance: GovernanceTables;
   readonly texts: TextTables;
   readonly custody: CustodyTables;
-  readonly defence: ReaderOf<typeof defenceLog.tables>;
+  readonly defence: ReaderOf<typeof defenceLogView.tables>;
 }
 
 /** The path of the page that shares a protocol with other communities. */
@@ -79,21 +79,21 @@ export const sharePath = (protocol: string): string => `/protocols/${protocol}/s
  * Hides a party's real id, which could be looked up on this service. The placeholder is a UUID so that the clauses stay
  * valid.
  */
-const standIn = (index: number): string => `00000000-0000-4000-8000-${String(index + 1).padStart(12, '0')}`;
+const placeholderId = (index: number): string => `00000000-0000-4000-8000-${String(index + 1).padStart(12, '0')}`;
 
-function partyShown({ party }: CommunityTables, id: string, index: number, areNamesPublic: boolean): FileParty {
+function toFileParty({ party }: CommunityTables, id: string, index: number, areNamesPublic: boolean): FileParty {
   const { kind = 'facility', name } = party.get(id) ?? {};
   const isNamed = areNamesPublic && kind !== 'facility' && name !== undefined;
-  return { party: standIn(index), kind: kind as PartyKind, ...(isNamed && { name }) };
+  return { party: placeholderId(index), kind: kind as PartyKind, ...(isNamed && { name }) };
 }
 
-function materialShown(custody: CustodyTables, material: string): FileMaterial {
+function toFileMaterial(custody: CustodyTables, material: string): FileMaterial {
   const { name = material, wasteCode = null } = custody.material.get(material) ?? {};
   return { material, name, ...(wasteCode !== null && { wasteCode }) };
 }
 
 /** The result of the vote that enacted the text, or null if the text was chosen from several options. */
-function voteOn({ proposal }: GovernanceTables, text: ProtocolTextRow): ProtocolRecord['vote'] {
+function enactingVoteOf({ proposal }: GovernanceTables, text: ProtocolTextRow): ProtocolRecord['vote'] {
   const row = proposal.get(text.proposal);
   const certificate = row?.certificate as Certificate | null | undefined;
   if (!certificate || !('yes' in certificate)) return null;
@@ -101,7 +101,10 @@ function voteOn({ proposal }: GovernanceTables, text: ProtocolTextRow): Protocol
   return { yes, no, abstain, roll: row?.rollSize ?? 0 };
 }
 
-function effectOf({ attempts, deniedOffer }: SharingTables['defence'], protocol: string): ProtocolRecord['effect'] {
+function countRefusals(
+  { attempts, deniedOffer }: SharingTables['defence'],
+  protocol: string,
+): ProtocolRecord['effect'] {
   const byParty = [...attempts.scan()].flatMap(({ under }) => {
     const counts = under as Readonly<Record<string, number>>;
     return Object.hasOwn(counts, protocol) ? (counts[protocol] as number) : [];
@@ -120,29 +123,29 @@ function effectOf({ attempts, deniedOffer }: SharingTables['defence'], protocol:
  * Exports the protocol's latest text, even if it is no longer in force.
  * @param site this service's URL
  */
-export function sharedProtocol(tables: SharingTables, protocol: string, site: string): SharedProtocol | undefined {
+export function buildProtocolFile(tables: SharingTables, protocol: string, site: string): SharedProtocol | undefined {
   const { people, governance, texts, custody, defence } = tables;
-  const [community, text] = [communityShown(people), latestText(texts, protocol)];
+  const [community, text] = [readCommunity(people), latestProtocolText(texts, protocol)];
   const voted = text && texts.revision.get(textKey(text.proposal, texts.present.get(text.proposal)?.revision ?? 0));
   if (!community || !text || !voted) return undefined;
   const { totals, names } = publicityOf(community);
   const clauses = text.clauses as readonly Clause[];
-  const parties = [...new Set(clauses.flatMap(partiesIn))];
+  const parties = [...new Set(clauses.flatMap(partiesNamedIn))];
   return {
     format: FORMAT,
     source: { community: community.name, protocol, textHash: voted.textHash, address: site + sharePath(protocol) },
     title: text.title,
     prose: text.prose,
-    clauses: clauses.map((clause) => withParties(clause, (id) => standIn(parties.indexOf(id)))),
-    materials: [...new Set(clauses.flatMap(materialsIn))].map((code) => materialShown(custody, code)),
-    parties: parties.map((id, index) => partyShown(people, id, index, names)),
+    clauses: clauses.map((clause) => replaceParties(clause, (id) => placeholderId(parties.indexOf(id)))),
+    materials: [...new Set(clauses.flatMap(materialsNamedIn))].map((code) => toFileMaterial(custody, code)),
+    parties: parties.map((id, index) => toFileParty(people, id, index, names)),
     record: {
       enactedAt: text.enactedAt,
       until: text.until,
       endedAt: text.endedAt,
-      vote: voteOn(governance, text),
-      effect: totals ? effectOf(defence, protocol) : null,
-      origin: originOf(texts, protocol) ?? null,
+      vote: enactingVoteOf(governance, text),
+      effect: totals ? countRefusals(defence, protocol) : null,
+      origin: findProtocolOrigin(texts, protocol) ?? null,
     },
   };
 }

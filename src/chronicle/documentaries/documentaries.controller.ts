@@ -18,7 +18,7 @@ import {
   timedAnswer,
   Views,
 } from '#http';
-import { documentariesIn, documentaryById } from './documentaries.queries.ts';
+import { listDocumentaries, documentaryById } from './documentaries.queries.ts';
 import { documentariesView } from './documentaries.view.ts';
 import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
 import type { Period } from './documentary.events.ts';
@@ -81,7 +81,7 @@ export class DocumentariesController {
   async list(@Reading() at: Reading, @Listing() { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(documentariesView, at);
     const present = await this.views.read(documentariesView);
-    return timedAnswer(position, documentariesIn(tables, present.tables, { after: cursor, limit }));
+    return timedAnswer(position, listDocumentaries(tables, present.tables, { after: cursor, limit }));
   }
 
   @Get(':documentary')

@@ -1,5 +1,5 @@
 // Queries on documentaries. They are public, but a withdrawn one is hidden even when reading at a past position.
-import { paging, type PageOf } from '#community';
+import { toPageOptions, type RequestedPage } from '#community';
 import type { Page } from '#runtime';
 import type { DocumentaryRow, DocumentaryTables } from './documentaries.view.ts';
 import { documentaryRejections } from './rejections.ts';
@@ -12,11 +12,11 @@ export function documentaryById(tables: DocumentaryTables, present: DocumentaryT
 }
 
 /** A page of documentaries, newest first, excluding any that have since been withdrawn. */
-export function documentariesIn(
+export function listDocumentaries(
   tables: DocumentaryTables,
   present: DocumentaryTables,
-  asked: PageOf = {},
+  asked: RequestedPage = {},
 ): Page<DocumentaryRow> {
-  const page = tables.documentary.list({ order: 'newest', ...paging(asked) }) as Page<DocumentaryRow>;
+  const page = tables.documentary.list({ order: 'newest', ...toPageOptions(asked) }) as Page<DocumentaryRow>;
   return { ...page, rows: page.rows.filter(({ key }) => present.documentary.get(key)) };
 }

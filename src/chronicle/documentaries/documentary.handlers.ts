@@ -2,14 +2,14 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import type { Act, Fold } from '#kernel';
-import { writingOf } from '../media/index.ts';
+import { loadWritingRights } from '../media/index.ts';
 import type { Load } from '#runtime';
 import { storyStream, type StoryEvent } from '../stories/index.ts';
 import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from './documentary.commands.ts';
 import { documentaryStream } from './documentary.events.ts';
-import { compiling, withdrawing } from './documentary.ts';
+import { publishDocumentaryDecider, withdrawDocumentaryDecider } from './documentary.ts';
 
-const isPublished: Fold<StoryEvent, boolean> = {
+const storyPublishedFold: Fold<StoryEvent, boolean> = {
   name: 'story-is-published',
   initial: false,
   evolve: (was, { type }) => was || type === 'StoryPublished',
@@ -18,21 +18,24 @@ const isPublished: Fold<StoryEvent, boolean> = {
 const stream = ({ documentary }: { readonly documentary: string }): string => documentaryStream(documentary);
 
 const context = ({ stories = [] }: PublishDocumentary, load: Load, act: Act) => ({
-  ...writingOf(load, act),
-  areStoriesPublished: stories.every((story) => load(isPublished, storyStream(story))),
+  ...loadWritingRights(load, act),
+  areStoriesPublished: stories.every((story) => load(storyPublishedFold, storyStream(story))),
 });
 
 @CommandHandler(PublishDocumentary)
-export class PublishDocumentaryHandler extends DeciderHandler(compiling, PublishDocumentary, {
+export class PublishDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, PublishDocumentary, {
   stream: (_, act) => documentaryStream(act.newId()),
   context,
 }) {}
 
 @CommandHandler(ChangeDocumentary)
-export class ChangeDocumentaryHandler extends DeciderHandler(compiling, ChangeDocumentary, { stream, context }) {}
+export class ChangeDocumentaryHandler extends DeciderHandler(publishDocumentaryDecider, ChangeDocumentary, {
+  stream,
+  context,
+}) {}
 
 @CommandHandler(WithdrawDocumentary)
-export class WithdrawDocumentaryHandler extends DeciderHandler(withdrawing, WithdrawDocumentary, {
+export class WithdrawDocumentaryHandler extends DeciderHandler(withdrawDocumentaryDecider, WithdrawDocumentary, {
   stream,
-  context: (_, load, act) => writingOf(load, act),
+  context: (_, load, act) => loadWritingRights(load, act),
 }) {}

@@ -15,49 +15,60 @@ const documentaryFold: Fold<DocumentaryEvent, Documentary> = {
   evolve: (_, { type }) => ({ isPublished: type !== 'DocumentaryWithdrawn' }),
 };
 
-interface Writer extends Act {
+interface WriterContext extends Act {
   readonly mayWrite: boolean;
 }
 
-interface Compiling extends Writer {
+interface PublishContext extends WriterContext {
   /** Whether every story that the command names is published. */
   readonly areStoriesPublished: boolean;
 }
 
-function faultOf({ stories = [], from, to }: PublishDocumentary, context: Compiling): Rejection | undefined {
+function checkDocumentary(
+  { stories = [], from, to }: PublishDocumentary,
+  context: PublishContext,
+): Rejection | undefined {
   if (!context.mayWrite) return mediaRejections.NotAChronicler();
   if (from === undefined ? to !== undefined : to === undefined || to < from) return rejections.PeriodUnclear();
   if (stories.length === 0 && from === undefined) return rejections.DocumentaryEmpty();
   return context.areStoriesPublished ? undefined : rejections.ChapterNotPublished();
 }
 
-const contentsIn = ({ title, introduction, stories = [], from, to }: PublishDocumentary): Contents => ({
+const toContents = ({ title, introduction, stories = [], from, to }: PublishDocumentary): Contents => ({
   title,
   stories,
   ...defined({ introduction, period: from && to ? { from, to } : undefined }),
 });
 
-export const compiling = decider<DocumentaryEvent, Documentary>()({
+export const publishDocumentaryDecider = decider<DocumentaryEvent, Documentary>()({
   ...documentaryFold,
   decide: {
-    PublishDocumentary(command: PublishDocumentary, _, context: Compiling): Decision<DocumentaryEvent> {
-      const fault = faultOf(command, context);
+    PublishDocumentary(command: PublishDocumentary, _, context: PublishContext): Decision<DocumentaryEvent> {
+      const fault = checkDocumentary(command, context);
       if (fault) return refuse(fault);
-      return accept({ type: 'DocumentaryPublished', data: { documentary: context.newId(), ...contentsIn(command) } });
+      return accept({ type: 'DocumentaryPublished', data: { documentary: context.newId(), ...toContents(command) } });
     },
 
-    ChangeDocumentary(command: ChangeDocumentary, { isPublished }, context: Compiling): Decision<DocumentaryEvent> {
-      const fault = isPublished ? faultOf(command, context) : rejections.NoSuchDocumentary();
+    ChangeDocumentary(
+      command: ChangeDocumentary,
+      { isPublished },
+      context: PublishContext,
+    ): Decision<DocumentaryEvent> {
+      const fault = isPublished ? checkDocumentary(command, context) : rejections.NoSuchDocumentary();
       if (fault) return refuse(fault);
-      return accept({ type: 'DocumentaryChanged', data: { documentary: command.documentary, ...contentsIn(command) } });
+      return accept({ type: 'DocumentaryChanged', data: { documentary: command.documentary, ...toContents(command) } });
     },
   },
 });
 
-export const withdrawing = decider<DocumentaryEvent, Documentary>()({
+export const withdrawDocumentaryDecider = decider<DocumentaryEvent, Documentary>()({
   ...documentaryFold,
   decide: {
-    WithdrawDocumentary({ documentary }: WithdrawDocumentary, state, { mayWrite }: Writer): Decision<DocumentaryEvent> {
+    WithdrawDocumentary(
+      { documentary }: WithdrawDocumentary,
+      state,
+      { mayWrite }: WriterContext,
+    ): Decision<DocumentaryEvent> {
       if (!state.isPublished) return refuse(rejections.NoSuchDocumentary());
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       return accept({ type: 'DocumentaryWithdrawn', data: { documentary } });

@@ -2,7 +2,7 @@
 import { add, negated } from '#kernel';
 import { MASSES, type Masses, type Totals } from '../stories/index.ts';
 
-const less = (end: Masses, start: Masses | undefined): Masses => ({
+const subtractMasses = (end: Masses, start: Masses | undefined): Masses => ({
   takenIn: start ? add(end.takenIn, negated(start.takenIn)) : end.takenIn,
   made: start ? add(end.made, negated(start.made)) : end.made,
   handedOut: start ? add(end.handedOut, negated(start.handedOut)) : end.handedOut,
@@ -13,10 +13,10 @@ const less = (end: Masses, start: Masses | undefined): Masses => ({
 export function totalsBetween(start: Totals, end: Totals): Totals {
   const before = new Map(start.materials.map((one) => [one.material, one]));
   const materials = end.materials
-    .map((one) => ({ ...one, ...less(one, before.get(one.material)) }))
+    .map((one) => ({ ...one, ...subtractMasses(one, before.get(one.material)) }))
     .filter((one) => MASSES.some((mass) => one[mass].amount !== '0'));
   return {
-    ...less(end, start),
+    ...subtractMasses(end, start),
     refusals: end.refusals - start.refusals,
     deniedOffers: end.deniedOffers - start.deniedOffers,
     materials,

@@ -1,7 +1,7 @@
 // The figures on a live page. They cover the whole community, so they do not reveal where any material is.
-import { callsView, callsWhere } from '#defence/calls-for-help';
+import { callsView, listCalls } from '#defence/calls-for-help';
 import { add, negated, type Instant, type Quantity } from '#kernel';
-import { totalsOf, type ReadView } from '../stories/index.ts';
+import { computeTotals, type ReadView } from '../stories/index.ts';
 
 export interface LiveFigures {
   /** When the gathering or incident began. */
@@ -14,9 +14,14 @@ export interface LiveFigures {
 }
 
 /** Computes the figures for the period between two log positions. */
-export async function figuresOf(page: string, from: Instant, start: ReadView, end: ReadView): Promise<LiveFigures> {
-  const [before, since, calls] = await Promise.all([totalsOf(start), totalsOf(end), end(callsView)]);
-  const needs = callsWhere(calls, from, { subject: page }).rows.flatMap((call) => call.needs);
+export async function computeLiveFigures(
+  page: string,
+  from: Instant,
+  start: ReadView,
+  end: ReadView,
+): Promise<LiveFigures> {
+  const [before, since, calls] = await Promise.all([computeTotals(start), computeTotals(end), end(callsView)]);
+  const needs = listCalls(calls, from, { subject: page }).rows.flatMap((call) => call.needs);
   return {
     from,
     refusals: since.refusals - before.refusals,

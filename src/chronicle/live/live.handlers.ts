@@ -4,14 +4,14 @@ import { gatheringFold, gatheringStream } from '#defence/gatherings';
 import { DeciderHandler } from '#http';
 import { incidentFold, incidentStream } from '#defence/incidents';
 import type { Act } from '#kernel';
-import { obstacleToShowing, writingOf } from '../media/index.ts';
+import { whyCannotShowMedia, loadWritingRights } from '../media/index.ts';
 import type { Load } from '#runtime';
 import { ChangeLivePage, EndLivePage, OpenLivePage, PostLiveLine, TakeDownLiveLine } from './live.commands.ts';
 import { liveStream } from './live.events.ts';
-import { editing, opening, posting } from './live.ts';
+import { editLivePageDecider, openLivePageDecider, postLineDecider } from './live.ts';
 
 const stream = ({ page }: { readonly page: string }): string => liveStream(page);
-const context = (_: object, load: Load, act: Act) => writingOf(load, act);
+const context = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
 
 function isOccasionKnown({ occasion, page }: OpenLivePage, load: Load): boolean {
   const { status } =
@@ -20,25 +20,31 @@ function isOccasionKnown({ occasion, page }: OpenLivePage, load: Load): boolean 
 }
 
 @CommandHandler(OpenLivePage)
-export class OpenLivePageHandler extends DeciderHandler(opening, OpenLivePage, {
+export class OpenLivePageHandler extends DeciderHandler(openLivePageDecider, OpenLivePage, {
   stream,
-  context: (command, load, act) => ({ ...writingOf(load, act), isOccasionKnown: isOccasionKnown(command, load) }),
+  context: (command, load, act) => ({
+    ...loadWritingRights(load, act),
+    isOccasionKnown: isOccasionKnown(command, load),
+  }),
 }) {}
 
 @CommandHandler(PostLiveLine)
-export class PostLiveLineHandler extends DeciderHandler(posting, PostLiveLine, {
+export class PostLiveLineHandler extends DeciderHandler(postLineDecider, PostLiveLine, {
   stream,
   context: ({ medium }, load, act) => ({
-    ...writingOf(load, act),
-    obstacleToMedium: obstacleToShowing(medium === undefined ? [] : [medium], load),
+    ...loadWritingRights(load, act),
+    obstacleToMedium: whyCannotShowMedia(medium === undefined ? [] : [medium], load),
   }),
 }) {}
 
 @CommandHandler(ChangeLivePage)
-export class ChangeLivePageHandler extends DeciderHandler(editing, ChangeLivePage, { stream, context }) {}
+export class ChangeLivePageHandler extends DeciderHandler(editLivePageDecider, ChangeLivePage, { stream, context }) {}
 
 @CommandHandler(EndLivePage)
-export class EndLivePageHandler extends DeciderHandler(editing, EndLivePage, { stream, context }) {}
+export class EndLivePageHandler extends DeciderHandler(editLivePageDecider, EndLivePage, { stream, context }) {}
 
 @CommandHandler(TakeDownLiveLine)
-export class TakeDownLiveLineHandler extends DeciderHandler(editing, TakeDownLiveLine, { stream, context }) {}
+export class TakeDownLiveLineHandler extends DeciderHandler(editLivePageDecider, TakeDownLiveLine, {
+  stream,
+  context,
+}) {}

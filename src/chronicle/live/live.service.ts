@@ -2,7 +2,15 @@
 // earlier.
 import { hash } from 'node:crypto';
 import { Injectable } from '@nestjs/common';
-import { communityShown, communityView, eachShown, paging, PUBLIC, publicityOf, type PageOf } from '#community';
+import {
+  readCommunity,
+  communityView,
+  mapPage,
+  toPageOptions,
+  PUBLIC,
+  publicityOf,
+  type RequestedPage,
+} from '#community';
 import { gatheringsView } from '#defence/gatherings';
 import { LogReader, Views } from '#http';
 import { incidentsView } from '#defence/incidents';
@@ -11,7 +19,7 @@ import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/services/index.ts';
 import { PRESENT, type Page } from '#runtime';
 import type { ReadView } from '../stories/index.ts';
-import { figuresOf, type LiveFigures } from './figures.ts';
+import { computeLiveFigures, type LiveFigures } from './figures.ts';
 import type { LiveOccasion } from './live.events.ts';
 import { liveView } from './live.view.ts';
 import { liveRejections } from './rejections.ts';
@@ -50,7 +58,7 @@ interface Moment {
   readonly now: Instant;
 }
 
-interface Released {
+interface DelayedPage {
   readonly heading: LiveHeading;
   /** The last log position that the public may see, given the delay. */
   readonly position: number;
@@ -70,16 +78,16 @@ export class LiveReports {
   ) {}
 
   /** Lists live pages, the most recently opened first, excluding those that are still starting. */
-  async list(moment: Moment, asked: PageOf = {}): Promise<Page<LiveHeading>> {
-    const { page } = await this.at(moment.position)(liveView);
-    const opened = page.list({ order: 'newest', ...paging(asked) });
-    const released = await Promise.all(opened.rows.map(({ key }) => this.released(key, moment)));
+  async list(moment: Moment, asked: RequestedPage = {}): Promise<Page<LiveHeading>> {
+    const { page } = await this.readerAt(moment.position)(liveView);
+    const opened = page.list({ order: 'newest', ...toPageOptions(asked) });
+    const released = await Promise.all(opened.rows.map(({ key }) => this.applyDelay(key, moment)));
     return { ...opened, rows: released.map(({ heading }) => heading).filter(({ state }) => state !== 'starting') };
   }
 
   /** @throws Rejection NoSuchLivePage */
-  async report(page: string, moment: Moment, asked: PageOf = {}): Promise<LiveReport> {
-    const released = await this.released(page, moment);
+  async report(page: string, moment: Moment, asked: RequestedPage = {}): Promise<LiveReport> {
+    const released = await this.applyDelay(page, moment);
     const [figures, lines] = await Promise.all([
       this.figures(released),
       this.lines(page, released.position, PUBLIC, asked),
@@ -96,17 +104,17 @@ export class LiveReports {
     page: string,
     position: number,
     viewer: Viewer,
-    { after, limit = LINES_SHOWN }: PageOf,
+    { after, limit = LINES_SHOWN }: RequestedPage,
   ): Promise<Page<LiveLine>> {
-    const then = await this.at(position)(liveView);
+    const then = await this.readerAt(position)(liveView);
     const { tables: today } = await this.views.read(liveView, PRESENT);
-    const posted = then.line.list({ where: { page }, order: 'newest', ...paging({ after, limit }) });
+    const posted = then.line.list({ where: { page }, order: 'newest', ...toPageOptions({ after, limit }) });
     const rows = posted.rows.filter(({ key }) => today.line.get(key)?.isUp);
     const media = await this.library.find(
       rows.flatMap(({ medium }) => medium ?? []),
       viewer,
     );
-    return eachShown({ ...posted, rows }, ({ key, at, text, medium }) => ({
+    return mapPage({ ...posted, rows }, ({ key, at, text, medium }) => ({
       key,
       at,
       text,
@@ -114,18 +122,18 @@ export class LiveReports {
     }));
   }
 
-  private at(position: number): ReadView {
+  private readerAt(position: number): ReadView {
     return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
   }
 
-  private async released(key: string, moment: Moment): Promise<Released> {
-    const written = (await this.at(moment.position)(liveView)).page.get(key);
+  private async applyDelay(key: string, moment: Moment): Promise<DelayedPage> {
+    const written = (await this.readerAt(moment.position)(liveView)).page.get(key);
     if (!written) throw liveRejections.NoSuchLivePage();
     const { occasion, delayMinutes } = written;
     const delayed = delayMinutes === 0 ? Infinity : this.log.positionAt(msOf(moment.now) - delayMinutes * MINUTE);
     const position = Math.min(moment.position, delayed);
-    const row = (await this.at(position)(liveView)).page.get(key);
-    const title = (await this.at(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
+    const row = (await this.readerAt(position)(liveView)).page.get(key);
+    const title = (await this.readerAt(moment.position)(gatheringsView)).gathering.get(key)?.title ?? null;
     const state = row?.isOn ? 'on' : row ? 'ended' : 'starting';
     return {
       heading: { key, occasion: occasion as LiveOccasion, title, state, sentence: row?.sentence ?? null, delayMinutes },
@@ -135,15 +143,15 @@ export class LiveReports {
   }
 
   /** Figures are shown only if the current charter makes totals public, even when reading a past position. */
-  private async figures({ heading: { key, state }, countedTo }: Released): Promise<LiveFigures | null> {
+  private async figures({ heading: { key, state }, countedTo }: DelayedPage): Promise<LiveFigures | null> {
     const { tables: people } = await this.views.read(communityView, PRESENT);
-    if (state === 'starting' || !publicityOf(communityShown(people)).totals) return null;
-    const end = this.at(countedTo);
+    if (state === 'starting' || !publicityOf(readCommunity(people)).totals) return null;
+    const end = this.readerAt(countedTo);
     const from =
       (await end(gatheringsView)).gathering.get(key)?.startsAt ??
       (await end(incidentsView)).incident.get(key)?.openedAt;
     if (from === undefined) return null;
     const start = Math.min(countedTo, this.log.positionAt(msOf(from) - 1));
-    return figuresOf(key, from, this.at(start), end);
+    return computeLiveFigures(key, from, this.readerAt(start), end);
   }
 }

@@ -13,12 +13,12 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { mediaPlaced, mediaRejections, type MediaPlaced, type Writing } from '../media/index.ts';
+import { mediaPlaced, mediaRejections, type MediaPlaced, type WritingRights } from '../media/index.ts';
 import type { ChangeLivePage, EndLivePage, OpenLivePage, PostLiveLine, TakeDownLiveLine } from './live.commands.ts';
 import type { LiveEvent } from './live.events.ts';
 import { liveRejections as rejections } from './rejections.ts';
 
-type Happening = LiveEvent | MediaPlaced;
+type LivePageEvent = LiveEvent | MediaPlaced;
 
 interface Line {
   readonly line: string;
@@ -33,7 +33,7 @@ interface LivePage {
   readonly lines: readonly Line[];
 }
 
-function evolve(state: LivePage, { type, data, time }: Recorded<Happening>): LivePage {
+function evolve(state: LivePage, { type, data, time }: Recorded<LivePageEvent>): LivePage {
   switch (type) {
     case 'LivePageOpened':
     case 'LivePageChanged':
@@ -49,101 +49,109 @@ function evolve(state: LivePage, { type, data, time }: Recorded<Happening>): Liv
   }
 }
 
-const livePage: Fold<Happening, LivePage> = {
+const livePageFold: Fold<LivePageEvent, LivePage> = {
   name: 'live-page',
   initial: { status: 'absent', delayMinutes: 0, lines: [] },
   evolve,
 };
 
-type Reporting = Act & Writing;
+type WriterContext = Act & WritingRights;
 
-interface Opening extends Reporting {
+interface OpenContext extends WriterContext {
   readonly isOccasionKnown: boolean;
 }
 
-interface Posting extends Reporting {
+interface PostContext extends WriterContext {
   readonly obstacleToMedium: Rejection | undefined;
 }
 
-const pathOf = (page: string, line: string): string => `/live/${page}#${line}`;
+const linePath = (page: string, line: string): string => `/live/${page}#${line}`;
 
 /** A line's photo becomes public at the same moment as the line. */
-const photoOf = (page: string, { line, at, medium }: Line, minutes: number): MediaPlaced[] =>
-  medium === undefined ? [] : [mediaPlaced(pathOf(page, line), [medium], after(at, { minutes }))];
+const schedulePhoto = (page: string, { line, at, medium }: Line, minutes: number): MediaPlaced[] =>
+  medium === undefined ? [] : [mediaPlaced(linePath(page, line), [medium], after(at, { minutes }))];
 
 /** Reschedules the photos of recent lines, because a new delay applies to those lines too. */
-function photosMoved(state: LivePage, { page, delayMinutes }: ChangeLivePage, now: Instant): MediaPlaced[] {
+function reschedulePhotos(state: LivePage, { page, delayMinutes }: ChangeLivePage, now: Instant): MediaPlaced[] {
   if (delayMinutes === state.delayMinutes) return [];
   const minutes = Math.max(delayMinutes, state.delayMinutes);
   return state.lines
     .filter(({ at }) => after(at, { minutes }) > now)
-    .flatMap((line) => photoOf(page, line, delayMinutes));
+    .flatMap((line) => schedulePhoto(page, line, delayMinutes));
 }
 
-function obstacleToWriting({ status }: LivePage, { mayWrite }: Writing): Rejection | undefined {
+function whyCannotWrite({ status }: LivePage, { mayWrite }: WritingRights): Rejection | undefined {
   if (!mayWrite) return mediaRejections.NotAChronicler();
   if (status === 'absent') return rejections.NoSuchLivePage();
   return status === 'ended' ? rejections.LivePageHasEnded() : undefined;
 }
 
-export const opening = decider<Happening, LivePage>()({
-  ...livePage,
+export const openLivePageDecider = decider<LivePageEvent, LivePage>()({
+  ...livePageFold,
   decide: {
-    OpenLivePage(command: OpenLivePage, state, { mayWrite, isOccasionKnown, now }: Opening): Decision<Happening> {
+    OpenLivePage(
+      command: OpenLivePage,
+      state,
+      { mayWrite, isOccasionKnown, now }: OpenContext,
+    ): Decision<LivePageEvent> {
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       if (!isOccasionKnown) return refuse(rejections.NothingToReportOn());
       if (state.status === 'on') return refuse(rejections.LivePageAlreadyOpen());
       const { page, occasion, sentence, delayMinutes } = command;
-      return accept<Happening>(
+      return accept<LivePageEvent>(
         { type: 'LivePageOpened', data: { page, occasion, sentence, delayMinutes } },
-        ...photosMoved(state, command, now),
+        ...reschedulePhotos(state, command, now),
       );
     },
   },
 });
 
-export const posting = decider<Happening, LivePage>()({
-  ...livePage,
+export const postLineDecider = decider<LivePageEvent, LivePage>()({
+  ...livePageFold,
   decide: {
-    PostLiveLine({ page, text, medium }: PostLiveLine, state, context: Posting): Decision<Happening> {
-      const obstacle = obstacleToWriting(state, context) ?? context.obstacleToMedium;
+    PostLiveLine({ page, text, medium }: PostLiveLine, state, context: PostContext): Decision<LivePageEvent> {
+      const obstacle = whyCannotWrite(state, context) ?? context.obstacleToMedium;
       if (obstacle) return refuse(obstacle);
       if (text === undefined && medium === undefined) return refuse(rejections.EmptyLiveLine());
       if (medium !== undefined && !context.publicity.pictures) return refuse(mediaRejections.PicturesNotPublic());
       const line = context.newId();
-      return accept<Happening>(
+      return accept<LivePageEvent>(
         { type: 'LiveLinePosted', data: { page, line, ...defined({ text, medium }) } },
-        ...photoOf(page, { line, at: context.now, medium }, state.delayMinutes),
+        ...schedulePhoto(page, { line, at: context.now, medium }, state.delayMinutes),
       );
     },
   },
 });
 
-export const editing = decider<Happening, LivePage>()({
-  ...livePage,
+export const editLivePageDecider = decider<LivePageEvent, LivePage>()({
+  ...livePageFold,
   decide: {
-    ChangeLivePage(command: ChangeLivePage, state, context: Reporting): Decision<Happening> {
-      const obstacle = obstacleToWriting(state, context);
+    ChangeLivePage(command: ChangeLivePage, state, context: WriterContext): Decision<LivePageEvent> {
+      const obstacle = whyCannotWrite(state, context);
       if (obstacle) return refuse(obstacle);
       const { page, sentence, delayMinutes } = command;
-      return accept<Happening>(
+      return accept<LivePageEvent>(
         { type: 'LivePageChanged', data: { page, sentence, delayMinutes } },
-        ...photosMoved(state, command, context.now),
+        ...reschedulePhotos(state, command, context.now),
       );
     },
 
-    EndLivePage({ page }: EndLivePage, state, context: Reporting): Decision<Happening> {
-      const obstacle = obstacleToWriting(state, context);
+    EndLivePage({ page }: EndLivePage, state, context: WriterContext): Decision<LivePageEvent> {
+      const obstacle = whyCannotWrite(state, context);
       return obstacle ? refuse(obstacle) : accept({ type: 'LivePageEnded', data: { page } });
     },
 
     /** Allowed even after the page has ended. */
-    TakeDownLiveLine({ page, line }: TakeDownLiveLine, state, { mayWrite, now }: Reporting): Decision<Happening> {
+    TakeDownLiveLine(
+      { page, line }: TakeDownLiveLine,
+      state,
+      { mayWrite, now }: WriterContext,
+    ): Decision<LivePageEvent> {
       if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
       const up = state.lines.find((one) => one.line === line);
       if (!up) return refuse(rejections.NoSuchLiveLine());
-      const photoRemoved = up.medium === undefined ? [] : [mediaPlaced(pathOf(page, line), [], now)];
-      return accept<Happening>({ type: 'LiveLineTakenDown', data: { page, line } }, ...photoRemoved);
+      const photoRemoved = up.medium === undefined ? [] : [mediaPlaced(linePath(page, line), [], now)];
+      return accept<LivePageEvent>({ type: 'LiveLineTakenDown', data: { page, line } }, ...photoRemoved);
     },
   },
 });

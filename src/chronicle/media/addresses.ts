@@ -7,7 +7,7 @@ type Keys = Pick<Secrets, 'key'>;
 
 export const mediumPath = (medium: string): string => `/media/${medium}/file`;
 
-const ENDINGS: Readonly<Record<string, string>> = {
+const EXTENSIONS: Readonly<Record<string, string>> = {
   'image/jpeg': 'jpg',
   'image/webp': 'webp',
   'audio/mpeg': 'mp3',
@@ -20,7 +20,7 @@ const ENDINGS: Readonly<Record<string, string>> = {
   'video/webm': 'webm',
 };
 
-export const endingOf = (mediaType: string): string => ENDINGS[mediaType] ?? 'bin';
+export const mediaExtensionOf = (mediaType: string): string => EXTENSIONS[mediaType] ?? 'bin';
 
 /** A 96-bit hex code. It is signed with a service key, so it cannot be derived from the log. */
 const withdrawalCode = (keys: Keys, medium: string): string =>

@@ -7,7 +7,7 @@ import { mediaRejections } from './rejections.ts';
  * @returns undefined if the whole file should be sent, which includes multiple ranges and malformed headers
  * @throws Rejection RangeBeyondFile
  */
-export function rangeOf(header: string | undefined, size: number): ByteRange | undefined {
+export function parseRange(header: string | undefined, size: number): ByteRange | undefined {
   const [, first = '', last = ''] = /^bytes=(\d*)-(\d*)$/.exec(header ?? '') ?? [];
   if (first === '' && last === '') return undefined;
   if (first !== '' && last !== '' && Number(last) < Number(first)) return undefined;

@@ -5,5 +5,5 @@ export * from './media.queries.ts';
 export { mediaRegistry } from './media.registry.ts';
 export { mediaView } from './media.view.ts';
 export * from './medium.ts';
-export { mediaRejections, largestMedium } from './rejections.ts';
+export { mediaRejections, mediumSizeLimit } from './rejections.ts';
 export * from './writers.ts';

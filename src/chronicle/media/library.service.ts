@@ -1,14 +1,14 @@
 // Serves and withdraws media. It always reads the current state, so a withdrawn medium is hidden at past positions too.
 import type { Readable } from 'node:stream';
 import { Injectable, Logger, type OnApplicationBootstrap } from '@nestjs/common';
-import { communityShown, communityView, publicityOf } from '#community';
+import { readCommunity, communityView, publicityOf } from '#community';
 import { Commands, NOBODY, ServiceClock, Views, type Acknowledgement, type Acting } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { PRESENT, PublishedFiles, type ByteRange } from '#runtime';
-import { mediumShown, type ShownMedium } from './media.queries.ts';
+import { mediumForReader, type ShownMedium } from './media.queries.ts';
 import { mediaView } from './media.view.ts';
 import type { WithdrawMedium } from './medium.commands.ts';
-import { storeUnavailable } from './rejections.ts';
+import { throwStoreUnavailable } from './rejections.ts';
 import { mayWrite } from './writers.ts';
 
 @Injectable()
@@ -37,7 +37,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
     ]);
     const looking = {
       isWriter: mayWrite({ people, viewer }),
-      arePicturesPublic: publicityOf(communityShown(people)).pictures,
+      arePicturesPublic: publicityOf(readCommunity(people)).pictures,
       now: instantOf(this.clock.now()),
     };
     const shown = (medium: string): ShownMedium =>
@@ -45,7 +45,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
       // backup.
       tables.medium.get(medium) && this.files.isRemoved(medium)
         ? { medium, state: 'withdrawn' }
-        : mediumShown(tables, medium, looking);
+        : mediumForReader(tables, medium, looking);
     return new Map(media.map((medium) => [medium, shown(medium)]));
   }
 
@@ -58,7 +58,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
    * @throws Rejection MediaStoreUnavailable
    */
   content(medium: string, range?: ByteRange): Promise<Readable> {
-    return this.files.read(medium, range).catch(storeUnavailable);
+    return this.files.read(medium, range).catch(throwStoreUnavailable);
   }
 
   /**
@@ -67,7 +67,7 @@ export class MediaLibrary implements OnApplicationBootstrap {
    */
   async withdraw(command: WithdrawMedium, acting: Acting): Promise<Acknowledgement> {
     const done = await this.commands.run(command, acting.as(NOBODY));
-    await this.files.remove(command.medium).catch(storeUnavailable);
+    await this.files.remove(command.medium).catch(throwStoreUnavailable);
     return done;
   }
 

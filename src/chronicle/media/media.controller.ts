@@ -23,10 +23,10 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { endingOf, withdrawalPath } from './addresses.ts';
-import { rangeOf } from './byte-range.ts';
+import { mediaExtensionOf, withdrawalPath } from './addresses.ts';
+import { parseRange } from './byte-range.ts';
 import { MediaLibrary } from './library.service.ts';
-import { mustBeAvailable } from './media.queries.ts';
+import { requireAvailable } from './media.queries.ts';
 import { addedMedium, availableMedium } from './media.schemas.ts';
 import { mediaView } from './media.view.ts';
 import { DescribeMedium, WithdrawMedium } from './medium.commands.ts';
@@ -83,7 +83,7 @@ export class MediaController {
   @Rejects('NoSuchMedium', 'MediumIsWithdrawn')
   async one(@MediumId() medium: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(mediaView, at);
-    const { state: _, ...shown } = mustBeAvailable(await this.library.findOne(medium, viewer));
+    const { state: _, ...shown } = requireAvailable(await this.library.findOne(medium, viewer));
     const { description, consent } = tables.medium.get(medium) ?? {};
     if (!description) throw mediaRejections.NoSuchMedium();
     const { tables: people } = await this.views.read(communityView);
@@ -103,16 +103,16 @@ export class MediaController {
     @Req() { headers }: FastifyRequest,
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile | undefined> {
-    const { mediaType: type, size } = mustBeAvailable(await this.library.findOne(medium, viewer));
+    const { mediaType: type, size } = requireAvailable(await this.library.findOne(medium, viewer));
     const etag = `"${medium}"`;
     // Browsers must revalidate every time, so that they stop showing a withdrawn file.
     const caching = { etag, 'cache-control': 'private, no-cache', 'accept-ranges': 'bytes' };
     if (headers['if-none-match']?.includes(etag)) return void reply.code(304).headers(caching);
-    const range = rangeOf(headers.range, size);
+    const range = parseRange(headers.range, size);
     const content = await this.library.content(medium, range);
     void reply.headers(caching);
     if (range) void reply.code(206).header('content-range', `bytes ${range.start}-${range.end}/${size}`);
-    const disposition = `inline; filename="${medium.slice(0, 12)}.${endingOf(type)}"`;
+    const disposition = `inline; filename="${medium.slice(0, 12)}.${mediaExtensionOf(type)}"`;
     return new StreamableFile(content, { type, disposition, length: range ? range.end - range.start + 1 : size });
   }
 

@@ -20,7 +20,7 @@ export type ShownMedium =
   /** `withheld` means that the medium is unknown, is unpublished, or is no longer allowed by the charter. */
   | { readonly medium: string; readonly state: 'withdrawn' | 'withheld' };
 
-export interface Looking {
+export interface MediaAccess {
   /** Writers can also see unpublished media. */
   readonly isWriter: boolean;
   /** Whether the charter allows publishing pictures. */
@@ -28,7 +28,7 @@ export interface Looking {
   readonly now: Instant;
 }
 
-export function mediumShown(tables: MediaTables, medium: string, looking: Looking): ShownMedium {
+export function mediumForReader(tables: MediaTables, medium: string, looking: MediaAccess): ShownMedium {
   const row = tables.medium.get(medium);
   if (row?.isWithdrawn) return { medium, state: 'withdrawn' };
   if (!row || row.description === null) return { medium, state: 'withheld' };
@@ -39,7 +39,7 @@ export function mediumShown(tables: MediaTables, medium: string, looking: Lookin
 }
 
 /** @throws Rejection MediumIsWithdrawn, NoSuchMedium */
-export function mustBeAvailable(shown: ShownMedium): AvailableMedium {
+export function requireAvailable(shown: ShownMedium): AvailableMedium {
   if (shown.state === 'available') return shown;
   throw shown.state === 'withdrawn' ? mediaRejections.MediumIsWithdrawn() : mediaRejections.NoSuchMedium();
 }

@@ -6,20 +6,20 @@ import type { Load } from '#runtime';
 import { isWithdrawalCode } from './addresses.ts';
 import { mediumStream } from './media.events.ts';
 import { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts';
-import { preparing, withdrawing } from './medium.ts';
-import { writingOf } from './writers.ts';
+import { mediumDecider, withdrawMediumDecider } from './medium.ts';
+import { loadWritingRights } from './writers.ts';
 
 const stream = ({ medium }: { readonly medium: string }): string => mediumStream(medium);
-const context = (_: object, load: Load, act: Act) => writingOf(load, act);
+const context = (_: object, load: Load, act: Act) => loadWritingRights(load, act);
 
 @CommandHandler(AddMedium)
-export class AddMediumHandler extends DeciderHandler(preparing, AddMedium, { stream, context }) {}
+export class AddMediumHandler extends DeciderHandler(mediumDecider, AddMedium, { stream, context }) {}
 
 @CommandHandler(DescribeMedium)
-export class DescribeMediumHandler extends DeciderHandler(preparing, DescribeMedium, { stream, context }) {}
+export class DescribeMediumHandler extends DeciderHandler(mediumDecider, DescribeMedium, { stream, context }) {}
 
 @CommandHandler(WithdrawMedium)
-export class WithdrawMediumHandler extends DeciderHandler(withdrawing, WithdrawMedium, {
+export class WithdrawMediumHandler extends DeciderHandler(withdrawMediumDecider, WithdrawMedium, {
   stream,
   context: ({ medium, code }, load) => ({ hasLink: isWithdrawalCode(load, medium, code) }),
 }) {}

@@ -5,7 +5,7 @@ import { accept, decider, refuse, type Decision, type Fold, type Rejection } fro
 import { mediumStream, type MediumEvent } from './media.events.ts';
 import type { AddMedium, DescribeMedium, WithdrawMedium } from './medium.commands.ts';
 import { mediaRejections as rejections } from './rejections.ts';
-import type { Writing } from './writers.ts';
+import type { WritingRights } from './writers.ts';
 
 type Status = 'absent' | 'added' | 'described' | 'withdrawn';
 
@@ -18,7 +18,7 @@ const mediumFold: Fold<MediumEvent, Status> = {
   },
 };
 
-export function obstacleToAdding({ mayWrite, publicity }: Writing): Rejection | undefined {
+export function whyCannotAddMedia({ mayWrite, publicity }: WritingRights): Rejection | undefined {
   if (!mayWrite) return rejections.NotAChronicler();
   return publicity.pictures ? undefined : rejections.PicturesNotPublic();
 }
@@ -27,7 +27,7 @@ export function obstacleToAdding({ mayWrite, publicity }: Writing): Rejection | 
  * Checks that every medium exists and has a description. Withdrawn media pass, so that a story that used one can still
  * be corrected; the story shows a notice in its place.
  */
-export function obstacleToShowing(media: readonly string[], load: LoadNow): Rejection | undefined {
+export function whyCannotShowMedia(media: readonly string[], load: LoadNow): Rejection | undefined {
   for (const medium of media) {
     const status = load(mediumFold, mediumStream(medium));
     if (status === 'absent') return rejections.NoSuchMedium({ medium });
@@ -36,18 +36,22 @@ export function obstacleToShowing(media: readonly string[], load: LoadNow): Reje
   return undefined;
 }
 
-export const preparing = decider<MediumEvent, Status>()({
+export const mediumDecider = decider<MediumEvent, Status>()({
   ...mediumFold,
   decide: {
-    AddMedium({ medium, file }: AddMedium, status, writing: Writing): Decision<MediumEvent> {
-      const obstacle = obstacleToAdding(writing);
+    AddMedium({ medium, file }: AddMedium, status, writing: WritingRights): Decision<MediumEvent> {
+      const obstacle = whyCannotAddMedia(writing);
       if (obstacle) return refuse(obstacle);
       if (status === 'withdrawn') return refuse(rejections.MediumIsWithdrawn());
       return accept({ type: 'MediumAdded', data: { medium, ...file } });
     },
 
-    DescribeMedium({ medium, description, consent }: DescribeMedium, status, writing: Writing): Decision<MediumEvent> {
-      const obstacle = obstacleToAdding(writing);
+    DescribeMedium(
+      { medium, description, consent }: DescribeMedium,
+      status,
+      writing: WritingRights,
+    ): Decision<MediumEvent> {
+      const obstacle = whyCannotAddMedia(writing);
       if (obstacle) return refuse(obstacle);
       if (status === 'absent') return refuse(rejections.NoSuchMedium());
       if (status === 'withdrawn') return refuse(rejections.MediumIsWithdrawn());
@@ -56,7 +60,7 @@ export const preparing = decider<MediumEvent, Status>()({
   },
 });
 
-export const withdrawing = decider<MediumEvent, Status>()({
+export const withdrawMediumDecider = decider<MediumEvent, Status>()({
   ...mediumFold,
   decide: {
     WithdrawMedium(

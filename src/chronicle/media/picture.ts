@@ -32,13 +32,13 @@ function sizeOfWebp(webp: Buffer): Size {
  * Reads the dimensions from the header without decoding, because a small file can decode to gigabytes.
  * @throws RangeError if the header is truncated
  */
-function sizeOf(type: string, bytes: Buffer): Size {
+function readDimensions(type: string, bytes: Buffer): Size {
   if (type === 'image/png') return [bytes.readUInt32BE(16), bytes.readUInt32BE(20)];
   return type === 'image/jpeg' ? sizeOfJpeg(bytes) : sizeOfWebp(bytes);
 }
 
 /** Turns a decoder's errors into a MediumNotSupported rejection. */
-async function unlessDamaged<T>(read: () => T | Promise<T>): Promise<T> {
+async function rejectIfDamaged<T>(read: () => T | Promise<T>): Promise<T> {
   try {
     return await read();
   } catch {
@@ -54,14 +54,16 @@ async function unlessDamaged<T>(read: () => T | Promise<T>): Promise<T> {
 export async function preparePicture(original: Buffer): Promise<PreparedFile | undefined> {
   const clean = withoutMetadata(original);
   if (!clean) return undefined;
-  const size = await unlessDamaged(() => sizeOf(clean.type, clean.bytes));
+  const size = await rejectIfDamaged(() => readDimensions(clean.type, clean.bytes));
   if (size[0] * size[1] > MOST_MEGAPIXELS * 1e6) throw rejections.PictureTooLarge();
   const { Transformer, ResizeFilterType, ResizeFit } = await import('@napi-rs/image');
   const picture = new Transformer(clean.bytes).rotate();
   if (Math.max(...size) > LONGEST_SIDE)
     picture.resize(LONGEST_SIDE, LONGEST_SIDE, ResizeFilterType.CatmullRom, ResizeFit.Inside);
   const mediaType = clean.type === 'image/jpeg' ? clean.type : 'image/webp';
-  const bytes = await unlessDamaged(() => (mediaType === 'image/jpeg' ? picture.jpeg(QUALITY) : picture.webp(QUALITY)));
-  const [width, height] = sizeOf(mediaType, bytes);
+  const bytes = await rejectIfDamaged(() =>
+    mediaType === 'image/jpeg' ? picture.jpeg(QUALITY) : picture.webp(QUALITY),
+  );
+  const [width, height] = readDimensions(mediaType, bytes);
   return { kind: 'picture', mediaType, width, height, bytes };
 }

@@ -15,7 +15,7 @@ interface Box {
 const MOST_BOXES = 20_000;
 
 /** @throws Rejection MediumNotSupported if a box is truncated */
-function boxesIn(bytes: Buffer): Box[] {
+function parseBoxes(bytes: Buffer): Box[] {
   const boxes: Box[] = [];
   for (let at = 0; at + 8 <= bytes.length;) {
     const stated = bytes.readUInt32BE(at);
@@ -31,25 +31,25 @@ function boxesIn(bytes: Buffer): Box[] {
   return boxes;
 }
 
-const inside = (boxes: readonly Box[], name: string): Box[] =>
-  boxes.filter((box) => box.name === name).flatMap(({ content }) => boxesIn(content));
+const childBoxes = (boxes: readonly Box[], name: string): Box[] =>
+  boxes.filter((box) => box.name === name).flatMap(({ content }) => parseBoxes(content));
 
 /**
  * Boxes to blank: user data, tags, XMP and Samsung's trailer. Padding is included because editors can leave old
  * metadata in it.
  */
-const NOTES = new Set(['udta', 'meta', 'uuid', 'sefd', 'free', 'skip']);
+const METADATA_BOXES = new Set(['udta', 'meta', 'uuid', 'sefd', 'free', 'skip']);
 
 /** Changes the file in place. Every box keeps its size, so the offsets of the frames stay right. */
 function prepareMp4(bytes: Buffer): PreparedFile | undefined {
-  const top = boxesIn(bytes);
-  const movie = inside(top, 'moov');
-  const tracks = inside(movie, 'trak');
-  const handlers = inside(tracks, 'mdia').flatMap(({ name, content }) =>
+  const top = parseBoxes(bytes);
+  const movie = childBoxes(top, 'moov');
+  const tracks = childBoxes(movie, 'trak');
+  const handlers = childBoxes(tracks, 'mdia').flatMap(({ name, content }) =>
     name === 'hdlr' ? textAt(content, 8, 4) : [],
   );
   for (const { name, whole, content } of [...top, ...movie, ...tracks]) {
-    if (!NOTES.has(name)) continue;
+    if (!METADATA_BOXES.has(name)) continue;
     whole.write('free', 4, 'latin1');
     content.fill(0);
   }

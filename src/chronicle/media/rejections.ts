@@ -8,7 +8,7 @@ export const MOST_MEGAPIXELS = 65;
  * The upload limit in bytes. Uploads are held in memory, so it is capped at 256 MiB even if the evidence limit is
  * higher.
  */
-export const largestMedium = (evidenceLimit: number): number => Math.min(evidenceLimit, 256 * 1024 * 1024);
+export const mediumSizeLimit = (evidenceLimit: number): number => Math.min(evidenceLimit, 256 * 1024 * 1024);
 
 export const mediaRejections = defineRejections({
   NotAChronicler: [
@@ -40,6 +40,6 @@ export const mediaRejections = defineRejections({
 });
 
 /** Rethrows a file system error as a MediaStoreUnavailable rejection. */
-export function storeUnavailable(error: NodeJS.ErrnoException): never {
+export function throwStoreUnavailable(error: NodeJS.ErrnoException): never {
   throw error.code === undefined ? error : mediaRejections.MediaStoreUnavailable({ why: error.code, retryAfter: 5 });
 }

@@ -1,16 +1,16 @@
 // Receives an upload and stores a publishable copy. The original is never stored.
 import type { Readable } from 'node:stream';
 import { Injectable } from '@nestjs/common';
-import { communityShown, communityView, publicityOf } from '#community';
+import { readCommunity, communityView, publicityOf } from '#community';
 import { Commands, edgeRejections, EvidenceLimit, Views, type Acting } from '#http';
 import type { Viewer } from '#kernel';
 import { PRESENT, PublishedFiles } from '#runtime';
 import type { MediumFile, PreparedFile } from './media.events.ts';
 import { AddMedium } from './medium.commands.ts';
-import { obstacleToAdding } from './medium.ts';
+import { whyCannotAddMedia } from './medium.ts';
 import { preparePicture } from './picture.ts';
 import { prepareRecording } from './recording.ts';
-import { largestMedium, mediaRejections as rejections, storeUnavailable } from './rejections.ts';
+import { mediumSizeLimit, mediaRejections as rejections, throwStoreUnavailable } from './rejections.ts';
 import { mayWrite } from './writers.ts';
 
 export interface AddedMedium extends MediumFile {
@@ -19,7 +19,7 @@ export interface AddedMedium extends MediumFile {
 }
 
 /** @throws Rejection TooLarge, MediumNotSupported */
-async function receive(content: Readable, limit: number): Promise<Buffer> {
+async function readUpload(content: Readable, limit: number): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let size = 0;
   try {
@@ -52,13 +52,13 @@ export class MediaUploads {
   async add(content: Readable, acting: Acting, viewer: Viewer): Promise<AddedMedium> {
     // Check before reading the upload. The decider checks again.
     const { tables: people } = await this.views.read(communityView, PRESENT);
-    const publicity = publicityOf(communityShown(people));
-    const obstacle = obstacleToAdding({ mayWrite: mayWrite({ people, viewer }), publicity });
+    const publicity = publicityOf(readCommunity(people));
+    const obstacle = whyCannotAddMedia({ mayWrite: mayWrite({ people, viewer }), publicity });
     if (obstacle) throw obstacle;
-    const { bytes, ...prepared } = await this.prepare(await receive(content, largestMedium(this.limit.bytes)));
+    const { bytes, ...prepared } = await this.prepare(await readUpload(content, mediumSizeLimit(this.limit.bytes)));
     const hash = Buffer.from(await crypto.subtle.digest('SHA-256', bytes as Uint8Array<ArrayBuffer>)).toString('hex');
     if (this.files.isRemoved(hash)) throw rejections.MediumIsWithdrawn();
-    if (!acting.dryRun) await this.files.put(hash, bytes).catch(storeUnavailable);
+    if (!acting.dryRun) await this.files.put(hash, bytes).catch(throwStoreUnavailable);
     const file = { ...prepared, size: bytes.length };
     const { position } = await this.commands.run(Object.assign(new AddMedium(), { medium: hash, file }), acting);
     return { hash, ...file, position };

@@ -5,7 +5,7 @@ import {
   holdsRole,
   membership,
   memberStream,
-  office,
+  officeDecider,
   officeStream,
   publicityOf,
   type CommunityTables,
@@ -15,17 +15,17 @@ import {
 import type { Act, Viewer } from '#kernel';
 
 /** The context that a decider needs before publishing anything. */
-export interface Writing {
+export interface WritingRights {
   /** If false, the decider refuses with `NotAChronicler`. */
   readonly mayWrite: boolean;
   readonly publicity: Publicity;
 }
 
 /** Loads the actor's right to publish, for a handler's context. Suspended chroniclers do not count. */
-export function writingOf(load: LoadNow, { actor }: Pick<Act, 'actor'>): Writing {
+export function loadWritingRights(load: LoadNow, { actor }: Pick<Act, 'actor'>): WritingRights {
   const standingOf = (person: string) => load(membership, memberStream(person));
   const hasChronicler = (): boolean =>
-    load(office, officeStream('chronicler')).some((person) => holdsRole(standingOf(person), 'chronicler'));
+    load(officeDecider, officeStream('chronicler')).some((person) => holdsRole(standingOf(person), 'chronicler'));
   const own = standingOf(actor);
   const self = load(charter, CHARTER_STREAM);
   return {
@@ -38,7 +38,7 @@ const holdersOf = (people: CommunityTables, role: string): string[] =>
   [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person);
 
 /** The ids of everybody who may write for the public. */
-export function writersIn(people: CommunityTables): string[] {
+export function listWriters(people: CommunityTables): string[] {
   const chroniclers = holdersOf(people, 'chronicler');
   return chroniclers.length > 0 ? chroniclers : holdersOf(people, 'steward');
 }

@@ -1,14 +1,14 @@
 // The route that serves our bulletin to neighbouring communities.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView } from '#community';
-import { mandatesView, protocolStatus } from '#governance';
+import { readCommunity, communityView } from '#community';
+import { mandatesView, protocolStatusView } from '#governance';
 import { answer, Answers, Describes, notFound, Public, Reading, Rejects, Views } from '#http';
 import { msOf } from '#kernel';
 import { publishedStories, storiesView } from '../stories/index.ts';
 import { MOST_ITEMS, type Bulletin, type Headline } from './bulletin.ts';
 import { bulletin } from './neighbours.schemas.ts';
 
-const latest = (all: readonly Headline[]): Headline[] =>
+const latestHeadlines = (all: readonly Headline[]): Headline[] =>
   all.toSorted((a, b) => msOf(b.at) - msOf(a.at)).slice(0, MOST_ITEMS);
 
 @Controller('bulletin')
@@ -22,10 +22,10 @@ export class BulletinController {
   @Rejects('NotFound')
   async read(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(communityView, at);
-    const { name } = communityShown(tables) ?? notFound('community', 'community');
+    const { name } = readCommunity(tables) ?? notFound('community', 'community');
     const then = { asOf: position, waitFor: position };
-    const [{ tables: governance }, { tables: mandates }, { tables: told }] = await Promise.all([
-      this.views.read(protocolStatus, then),
+    const [{ tables: governance }, { tables: mandates }, { tables: storyTables }] = await Promise.all([
+      this.views.read(protocolStatusView, then),
       this.views.read(mandatesView, then),
       this.views.read(storiesView, then),
     ]);
@@ -34,11 +34,11 @@ export class BulletinController {
       title: row.title,
       at: row.enactedAt,
     }));
-    const { rows: stories } = publishedStories(told, { limit: MOST_ITEMS });
+    const { rows: stories } = publishedStories(storyTables, { limit: MOST_ITEMS });
     const { rows: rallies } = mandates.rally.list({ order: 'newest', limit: MOST_ITEMS });
     return answer(position, {
       name,
-      rules: latest(rules),
+      rules: latestHeadlines(rules),
       stories: stories.map(({ key, title, publishedAt }) => ({ id: key, title, at: publishedAt })),
       rallies: rallies.map(({ title, place, until }) => ({ title, place, until })),
     } satisfies Bulletin);

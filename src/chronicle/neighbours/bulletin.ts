@@ -34,50 +34,50 @@ const ID = /^[a-z0-9][a-z0-9-]{0,63}$/;
 /** Control characters, and Unicode characters that change the text direction. */
 const UNPRINTABLE = /[\p{Cc}\u202a-\u202e\u2066-\u2069]+/gu;
 
-function nonsense(): never {
+function throwNotUnderstood(): never {
   throw outboundRejections.SiteNotUnderstood();
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 
-export const fieldsIn = (value: unknown): Fields =>
-  typeof value === 'object' && value !== null ? (value as Fields) : nonsense();
+export const parseFields = (value: unknown): Fields =>
+  typeof value === 'object' && value !== null ? (value as Fields) : throwNotUnderstood();
 
-function textIn(value: unknown): string {
-  if (typeof value !== 'string' || value.length > LONGEST_TEXT) nonsense();
-  return value.toWellFormed().replace(UNPRINTABLE, ' ').trim() || nonsense();
+function parseText(value: unknown): string {
+  if (typeof value !== 'string' || value.length > LONGEST_TEXT) throwNotUnderstood();
+  return value.toWellFormed().replace(UNPRINTABLE, ' ').trim() || throwNotUnderstood();
 }
 
-function instantIn(value: unknown): Instant {
+function parseInstant(value: unknown): Instant {
   const ms = typeof value === 'string' && INSTANT.test(value) ? readInstant(value) : Number.NaN;
-  return ms >= 0 && INSTANT.test(instantOf(ms)) ? instantOf(ms) : nonsense();
+  return ms >= 0 && INSTANT.test(instantOf(ms)) ? instantOf(ms) : throwNotUnderstood();
 }
 
-const listIn = <T>(value: unknown, itemIn: (fields: Fields) => T): T[] =>
-  Array.isArray(value) ? value.slice(0, MOST_ITEMS).map((item) => itemIn(fieldsIn(item))) : nonsense();
+const parseList = <T>(value: unknown, parseItem: (fields: Fields) => T): T[] =>
+  Array.isArray(value) ? value.slice(0, MOST_ITEMS).map((item) => parseItem(parseFields(item))) : throwNotUnderstood();
 
-const headlineIn = ({ id, title, at }: Fields): Headline => ({
-  id: typeof id === 'string' && ID.test(id) ? id : nonsense(),
-  title: textIn(title),
-  at: instantIn(at),
+const parseHeadline = ({ id, title, at }: Fields): Headline => ({
+  id: typeof id === 'string' && ID.test(id) ? id : throwNotUnderstood(),
+  title: parseText(title),
+  at: parseInstant(at),
 });
 
-const rallyIn = ({ title, place, until }: Fields): Rally => ({
-  title: textIn(title),
-  place: textIn(place),
-  until: instantIn(until),
+const parseRally = ({ title, place, until }: Fields): Rally => ({
+  title: parseText(title),
+  place: parseText(place),
+  until: parseInstant(until),
 });
 
 /**
  * Ignores unknown fields, since the neighbour may run a newer version.
  * @throws Rejection SiteNotUnderstood
  */
-export function bulletinIn(json: unknown): Bulletin {
-  const { name, rules, stories, rallies } = fieldsIn(json);
+export function parseBulletin(json: unknown): Bulletin {
+  const { name, rules, stories, rallies } = parseFields(json);
   return {
-    name: textIn(name),
-    rules: listIn(rules, headlineIn),
-    stories: listIn(stories, headlineIn),
-    rallies: listIn(rallies, rallyIn),
+    name: parseText(name),
+    rules: parseList(rules, parseHeadline),
+    stories: parseList(stories, parseHeadline),
+    rallies: parseList(rallies, parseRally),
   };
 }

@@ -2,5 +2,5 @@
 export { neighboursRegistry } from './neighbours.registry.ts';
 export type { Headline } from './bulletin.ts';
 export { mayChooseNeighbours } from './neighbour.ts';
-export { allNeighbours, neighbourById, type ConflictFound, type NeighbourSeen } from './neighbours.queries.ts';
+export { allNeighbours, neighbourById, type ConflictFound, type NeighbourDetails } from './neighbours.queries.ts';
 export { neighboursView } from './neighbours.view.ts';

@@ -27,7 +27,7 @@ export class RemoveNeighbour {
   readonly neighbour!: string;
 }
 
-export interface Seen {
+export interface CheckpointCheck {
   readonly verdict: Verdict;
   readonly checkpoint: Checkpoint;
   /** The earlier signed note that the checkpoint was compared with. */
@@ -37,7 +37,7 @@ export interface Seen {
 /** Sent only by the service itself. */
 export class RecordNeighbourVisit {
   readonly neighbour!: string;
-  readonly seen?: Seen | undefined;
+  readonly seen?: CheckpointCheck | undefined;
   readonly bulletin?: Bulletin | undefined;
   readonly trouble?: Trouble | undefined;
 }

@@ -55,17 +55,17 @@ export const neighbourFold: Fold<NeighbourEvent, Neighbour> = { name: 'neighbour
 
 export const mayChooseNeighbours = ({ roles }: Viewer): boolean => roles.includes('steward');
 
-interface Choosing extends Act {
+interface StewardContext extends Act {
   readonly viewer: Viewer;
 }
 
-export const choosing = decider<NeighbourEvent, Neighbour>()({
+export const neighbourDecider = decider<NeighbourEvent, Neighbour>()({
   ...neighbourFold,
   decide: {
     AddNeighbour(
       { address, name, publicKey }: AddNeighbour,
       { listed },
-      { viewer, ownKeyName }: Choosing & { readonly ownKeyName: string },
+      { viewer, ownKeyName }: StewardContext & { readonly ownKeyName: string },
     ): Decision<NeighbourEvent> {
       if (!mayChooseNeighbours(viewer)) return refuse(communityRejections.StewardRequired());
       if (publicKey.startsWith(`${ownKeyName}+`)) return refuse(rejections.OwnAddress());
@@ -74,23 +74,23 @@ export const choosing = decider<NeighbourEvent, Neighbour>()({
       return accept({ type: 'NeighbourAdded', data: { neighbour, name, address, publicKey } });
     },
 
-    RemoveNeighbour({ neighbour }: RemoveNeighbour, state, { viewer }: Choosing): Decision<NeighbourEvent> {
+    RemoveNeighbour({ neighbour }: RemoveNeighbour, state, { viewer }: StewardContext): Decision<NeighbourEvent> {
       if (!mayChooseNeighbours(viewer)) return refuse(communityRejections.StewardRequired());
-      const named = namedIn(neighbour, state);
+      const named = neighbourIdentity(neighbour, state);
       return named ? accept({ type: 'NeighbourRemoved', data: named }) : refuse(rejections.NoSuchNeighbour());
     },
   },
 });
 
-const namedIn = (neighbour: string, { listed, bulletin }: Neighbour) =>
+const neighbourIdentity = (neighbour: string, { listed, bulletin }: Neighbour) =>
   listed && { neighbour, name: (bulletin ?? listed).name, address: listed.address };
 
-type Named = NonNullable<ReturnType<typeof namedIn>>;
+type Named = NonNullable<ReturnType<typeof neighbourIdentity>>;
 
 const isToday = (at: Instant | undefined, now: Instant): boolean => at?.slice(0, 10) === now.slice(0, 10);
 
 /** A rewritten or shortened history is recorded at once. Normal growth is recorded at most once a day. */
-function ofHistory({ seen }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
+function historyEvents({ seen }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
   const { kept, keptAt } = state;
   // Skip a stale comparison: another replica may have recorded a later checkpoint in the meantime.
   if (!seen || seen.compared !== kept?.note) return [];
@@ -102,28 +102,33 @@ function ofHistory({ seen }: RecordNeighbourVisit, state: Neighbour, named: Name
 }
 
 /** A failed visit is recorded at most once a day, so that a flaky neighbour does not fill the log. */
-function ofTrouble({ trouble }: RecordNeighbourVisit, state: Neighbour, named: Named, now: Instant): NeighbourEvent[] {
+function reachabilityEvents(
+  { trouble }: RecordNeighbourVisit,
+  state: Neighbour,
+  named: Named,
+  now: Instant,
+): NeighbourEvent[] {
   if (trouble === state.trouble) return [];
   if (trouble === undefined) return [{ type: 'NeighbourReachedAgain', data: named }];
   return isToday(state.missedAt, now) ? [] : [{ type: 'NeighbourMissed', data: { ...named, trouble } }];
 }
 
-function ofNews({ neighbour, bulletin }: RecordNeighbourVisit, state: Neighbour): NeighbourEvent[] {
+function newsEvents({ neighbour, bulletin }: RecordNeighbourVisit, state: Neighbour): NeighbourEvent[] {
   const isNew = bulletin && !isDeepStrictEqual(bulletin, state.bulletin);
   return isNew ? [{ type: 'NeighbourNewsRead', data: { neighbour, bulletin } }] : [];
 }
 
-export const visiting = decider<NeighbourEvent, Neighbour>()({
+export const neighbourVisitDecider = decider<NeighbourEvent, Neighbour>()({
   ...neighbourFold,
   decide: {
     /** A visit that finds nothing new records nothing. */
     RecordNeighbourVisit(visit: RecordNeighbourVisit, state, { now }: Act): Decision<NeighbourEvent> {
-      const named = namedIn(visit.neighbour, state);
+      const named = neighbourIdentity(visit.neighbour, state);
       if (!named) return accept();
       return accept(
-        ...ofHistory(visit, state, named, now),
-        ...ofNews(visit, state),
-        ...ofTrouble(visit, state, named, now),
+        ...historyEvents(visit, state, named, now),
+        ...newsEvents(visit, state),
+        ...reachabilityEvents(visit, state, named, now),
       );
     },
   },

@@ -12,11 +12,11 @@ import { neighbourIdOf, neighbourStream } from './neighbour.events.ts';
 import { mayChooseNeighbours, neighbourFold } from './neighbour.ts';
 import { NeighbourAnswer } from './neighbours.schemas.ts';
 import { neighboursView } from './neighbours.view.ts';
-import { visit, whoIsAt } from './visit.ts';
+import { visitNeighbour, identifyCommunity } from './visit.ts';
 
-const EVERY = msOfDuration({ hours: 1 });
+const VISIT_INTERVAL_MS = msOfDuration({ hours: 1 });
 /** Delays the first round of visits, so that the service can catch up after starting. */
-const FIRST_AFTER = msOfDuration({ minutes: 1 });
+const FIRST_VISIT_DELAY_MS = msOfDuration({ minutes: 1 });
 
 @Injectable()
 export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutdown {
@@ -32,7 +32,7 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
   ) {}
 
   onApplicationBootstrap(): void {
-    this.visitIn(FIRST_AFTER);
+    this.scheduleVisits(FIRST_VISIT_DELAY_MS);
   }
 
   onApplicationShutdown(): void {
@@ -46,7 +46,7 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
   async add({ address }: NeighbourAddress, acting: Acting, viewer: Viewer): Promise<NeighbourAnswer> {
     // Check before fetching: only stewards may make the service contact an address.
     if (!mayChooseNeighbours(viewer)) throw communityRejections.StewardRequired();
-    const command = Object.assign(new AddNeighbour(), await whoIsAt(this.outbound, address));
+    const command = Object.assign(new AddNeighbour(), await identifyCommunity(this.outbound, address));
     const done = new NeighbourAnswer(await this.commands.run(command, acting), neighbourIdOf(command.publicKey));
     await this.visitOne(done.neighbour);
     return done;
@@ -58,10 +58,10 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
     await Promise.all(Array.from(tables.neighbour.scan({ isListed: true }), ({ key }) => this.visitOne(key)));
   }
 
-  private visitIn(ms: number): void {
+  private scheduleVisits(ms: number): void {
     this.timer = setTimeout(() => {
-      this.visitIn(EVERY);
-      this.visitAll().catch((error: unknown) => this.failed(error));
+      this.scheduleVisits(VISIT_INTERVAL_MS);
+      this.visitAll().catch((error: unknown) => this.logFailure(error));
     }, ms).unref();
   }
 
@@ -70,17 +70,17 @@ export class Neighbourhood implements OnApplicationBootstrap, OnApplicationShutd
     try {
       const { listed, kept } = this.executor.folds.load(neighbourFold, neighbourStream(neighbour)).state;
       if (!listed) return;
-      const findings = await visit(this.outbound, listed, kept);
+      const findings = await visitNeighbour(this.outbound, listed, kept);
       // Record nothing during shutdown: a request that we aborted is not the neighbour's fault.
       if (this.outbound.isClosed) return;
       const command = Object.assign(new RecordNeighbourVisit(), { neighbour, ...findings });
       await this.executor.execute({ command, actor: SYSTEM_ACTOR, commandId: randomUUID() });
     } catch (error) {
-      if (!(error instanceof Rejection && error.name === 'NothingToDo')) this.failed(error);
+      if (!(error instanceof Rejection && error.name === 'NothingToDo')) this.logFailure(error);
     }
   }
 
-  private failed(error: unknown): void {
+  private logFailure(error: unknown): void {
     this.logger.warn(`a visit to a neighbour could not be recorded: ${String(error)}`);
   }
 }

@@ -22,7 +22,7 @@ import type { Viewer } from '#kernel';
 import { OUTBOUND_REJECTIONS } from '#outbound';
 import { NeighbourAddress, RemoveNeighbour } from './neighbour.commands.ts';
 import { Neighbourhood } from './neighbourhood.service.ts';
-import { neighbourById, neighbourPage } from './neighbours.queries.ts';
+import { neighbourById, listNeighbours } from './neighbours.queries.ts';
 import { NeighbourAnswer, neighbourRow } from './neighbours.schemas.ts';
 import { neighboursView } from './neighbours.view.ts';
 
@@ -60,7 +60,7 @@ export class NeighboursController {
   @Answers(neighbourRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(neighboursView, at);
-    return answer(position, neighbourPage(tables, { after: cursor, limit }));
+    return answer(position, listNeighbours(tables, { after: cursor, limit }));
   }
 
   @Get(':neighbour')

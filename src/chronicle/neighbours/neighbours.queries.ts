@@ -1,5 +1,5 @@
 // Queries on neighbours.
-import { eachShown, paging, type PageOf } from '#community';
+import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { MOST_ITEMS, type Bulletin } from './bulletin.ts';
@@ -11,7 +11,7 @@ type Row = Read<typeof neighboursView.tables.neighbour.columns>;
 
 export type ConflictFound = Conflict & { readonly foundAt: Instant };
 
-export type NeighbourSeen = Row &
+export type NeighbourDetails = Row &
   Bulletin & {
     readonly checkpoint: Checkpoint | null;
     readonly trouble: Trouble | null;
@@ -19,20 +19,22 @@ export type NeighbourSeen = Row &
     readonly conflicts: readonly ConflictFound[];
   };
 
-function seen({ conflict }: Tables, row: Row): NeighbourSeen {
+function toNeighbourDetails({ conflict }: Tables, row: Row): NeighbourDetails {
   const { rows } = conflict.list({ where: { neighbour: row.key }, order: 'newest', limit: MOST_ITEMS });
   const conflicts = rows.map(({ foundAt, breach, before, after }) => ({ foundAt, breach, before, after }));
-  return { ...row, conflicts } as NeighbourSeen;
+  return { ...row, conflicts } as NeighbourDetails;
 }
 
 /** Also finds neighbours that were removed. */
-export function neighbourById(tables: Tables, id: string): NeighbourSeen | undefined {
+export function neighbourById(tables: Tables, id: string): NeighbourDetails | undefined {
   const row = tables.neighbour.get(id);
-  return row && seen(tables, row);
+  return row && toNeighbourDetails(tables, row);
 }
 
-export const neighbourPage = (tables: Tables, page: PageOf): Page<NeighbourSeen> =>
-  eachShown(tables.neighbour.list({ where: { isListed: true }, ...paging(page) }), (row) => seen(tables, row));
+export const listNeighbours = (tables: Tables, page: RequestedPage): Page<NeighbourDetails> =>
+  mapPage(tables.neighbour.list({ where: { isListed: true }, ...toPageOptions(page) }), (row) =>
+    toNeighbourDetails(tables, row),
+  );
 
-export const allNeighbours = (tables: Tables): NeighbourSeen[] =>
-  Array.from(tables.neighbour.scan({ isListed: true }), (row) => seen(tables, row));
+export const allNeighbours = (tables: Tables): NeighbourDetails[] =>
+  Array.from(tables.neighbour.scan({ isListed: true }), (row) => toNeighbourDetails(tables, row));

@@ -9,7 +9,7 @@ import { neighboursView } from './neighbours.view.ts';
 
 const text = (description: string) => ({ type: 'string', description });
 const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
-const latest = (items: object, what: string) => ({
+const latestListSchema = (items: object, what: string) => ({
   type: 'array',
   items,
   description: `The latest ${MOST_ITEMS} ${what}, newest first.`,
@@ -29,9 +29,9 @@ const rally = objectOf<Rally>({
 
 const news = {
   name: text('The community’s name.'),
-  rules: latest(headline, 'protocols in force'),
-  stories: latest(headline, 'published stories'),
-  rallies: latest(rally, 'rallies'),
+  rules: latestListSchema(headline, 'protocols in force'),
+  stories: latestListSchema(headline, 'published stories'),
+  rallies: latestListSchema(rally, 'rallies'),
 };
 
 export const bulletin = objectOf<Bulletin>(news);
@@ -61,7 +61,7 @@ export const neighbourRow = rowOf(
     trouble: { enum: TROUBLES, description: 'Why it cannot be read; null if it can.' },
     troubleSince: 'When that trouble was first recorded.',
   },
-  { conflicts: latest(conflict, 'changes to its history') },
+  { conflicts: latestListSchema(conflict, 'changes to its history') },
 );
 
 export class NeighbourAnswer extends Acknowledgement {

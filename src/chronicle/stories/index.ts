@@ -4,5 +4,5 @@ export * from './stories.queries.ts';
 export { storiesRegistry } from './stories.registry.ts';
 export * from './stories.view.ts';
 export * from './story.events.ts';
-export { obstacleToQuoting } from './story.ts';
+export { whyCannotQuote } from './story.ts';
 export * from './totals.ts';

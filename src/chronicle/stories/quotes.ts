@@ -2,20 +2,20 @@
 // they will publish.
 import { casesView } from '#history/cases';
 import { communityView, PUBLIC, type Clause, type NoticeLanguage, type Outcome, type Publicity } from '#community';
-import { materialCustody, type DecidingBarrier, type DecidingClause } from '#custody';
-import { defenceLog } from '#defence/defence-log';
+import { materialCustodyView, type DecidingBarrier, type DecidingClause } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
 import {
-  decidedIn,
-  proposalFor,
-  protocolStatus,
-  withNames,
+  decidedTextOf,
+  findVisibleProposal,
+  protocolStatusView,
+  withNamesInTitles,
   type Certificate,
   type Finding,
   type Measure,
 } from '#governance';
 import { quantityOf, type Instant, type Quantity } from '#kernel';
 import type { Reference } from './story.events.ts';
-import { figureIn, isOutsideParty, TOTALS, totalsOf, type ReadView, type Total, type Totals } from './totals.ts';
+import { pickFigure, isOutsideParty, TOTALS, computeTotals, type ReadView, type Total, type Totals } from './totals.ts';
 
 export interface QuotedVote {
   readonly kind: 'vote';
@@ -71,31 +71,31 @@ export interface QuotedRefusal {
 export type Quoted = QuotedVote | QuotedProtocol | QuotedTotal | QuotedRefusal;
 
 /** Votes and protocols can always be quoted. Totals and refusals can be only if the charter makes totals public. */
-export const isReleased = ({ kind }: Pick<Reference, 'kind'>, { totals }: Publicity): boolean =>
+export const isQuotePublic = ({ kind }: Pick<Reference, 'kind'>, { totals }: Publicity): boolean =>
   totals || kind === 'vote' || kind === 'protocol';
 
-async function vote(
+async function quoteVote(
   { subject }: Reference,
   read: ReadView,
   language?: NoticeLanguage,
 ): Promise<QuotedVote | undefined> {
-  const nameless = withNames(await read(protocolStatus), () => undefined, language);
-  const row = proposalFor(nameless, PUBLIC, subject);
+  const nameless = withNamesInTitles(await read(protocolStatusView), () => undefined, language);
+  const row = findVisibleProposal(nameless, PUBLIC, subject);
   const certificate = row?.certificate as Certificate | null | undefined;
   if (!row || !certificate || 'unopened' in certificate) return undefined;
   const { title, prose, state, elected } = row;
   const { outcome, roll, abstain } = certificate;
   const result = { kind: 'vote', title, state, outcome, roll } as const;
   if ('election' in certificate) {
-    const winner = elected === null ? null : decidedIn({ title, prose, measure: row.measure as Measure }, elected);
+    const winner = elected === null ? null : decidedTextOf({ title, prose, measure: row.measure as Measure }, elected);
     return { ...result, ballots: certificate.ballots + abstain, counts: null, elected: winner?.title ?? null };
   }
   const { yes, no } = certificate;
   return { ...result, ballots: yes + no + abstain, counts: { yes, no, abstain }, elected: null };
 }
 
-async function protocol({ subject }: Reference, read: ReadView): Promise<QuotedProtocol | undefined> {
-  const row = (await read(protocolStatus)).protocol.get(subject);
+async function quoteProtocol({ subject }: Reference, read: ReadView): Promise<QuotedProtocol | undefined> {
+  const row = (await read(protocolStatusView)).protocol.get(subject);
   if (!row) return undefined;
   const { title, prose, proposal, enactedAt, suspended } = row;
   const [clauses, clausesSuspended] = [row.clauses as readonly Clause[], (suspended as readonly unknown[]).length];
@@ -103,33 +103,33 @@ async function protocol({ subject }: Reference, read: ReadView): Promise<QuotedP
 }
 
 /** Caches totals per reader. Quotes at the same position share a reader, so each position is summed only once. */
-const addedUp = new WeakMap<ReadView, Promise<Totals>>();
+const totalsCache = new WeakMap<ReadView, Promise<Totals>>();
 
-async function total({ subject, material }: Reference, read: ReadView): Promise<QuotedTotal | undefined> {
+async function quoteTotal({ subject, material }: Reference, read: ReadView): Promise<QuotedTotal | undefined> {
   const name = TOTALS.find((one) => one === subject);
   if (name === undefined) return undefined;
-  const adding = addedUp.get(read) ?? totalsOf(read);
-  addedUp.set(read, adding);
+  const adding = totalsCache.get(read) ?? computeTotals(read);
+  totalsCache.set(read, adding);
   const totals = await adding;
-  const figure = figureIn(totals, name, material);
+  const figure = pickFigure(totals, name, material);
   const materialName = totals.materials.find((one) => one.material === material)?.name ?? null;
   return figure === undefined ? undefined : { kind: 'total', total: name, materialName, figure };
 }
 
-async function refusal(
+async function quoteRefusal(
   { subject }: Reference,
   read: ReadView,
   { names }: Publicity,
 ): Promise<QuotedRefusal | undefined> {
-  const { attempt, deniedOffer } = await read(defenceLog);
+  const { attempt, deniedOffer } = await read(defenceLogView);
   const row = attempt.get(subject) ?? deniedOffer.get(subject);
   if (!row) return undefined;
   const isOffer = 'intendedReceiver' in row;
   const party = isOffer ? row.intendedReceiver : row.party;
   const [people, custody, { milestone }, cases] = await Promise.all([
     read(communityView),
-    read(materialCustody),
-    read(protocolStatus),
+    read(materialCustodyView),
+    read(protocolStatusView),
     read(casesView),
   ]);
   const deciding = new Map([
@@ -156,21 +156,21 @@ async function refusal(
 /**
  * Returns undefined if the charter does not make the quote public, or there is nothing to quote at `read`'s position.
  */
-export async function quoted(
+export async function resolveQuote(
   reference: Reference,
   read: ReadView,
   publicity: Publicity,
   language?: NoticeLanguage,
 ): Promise<Quoted | undefined> {
-  if (!isReleased(reference, publicity)) return undefined;
+  if (!isQuotePublic(reference, publicity)) return undefined;
   switch (reference.kind) {
     case 'vote':
-      return vote(reference, read, language);
+      return quoteVote(reference, read, language);
     case 'protocol':
-      return protocol(reference, read);
+      return quoteProtocol(reference, read);
     case 'total':
-      return total(reference, read);
+      return quoteTotal(reference, read);
     case 'refusal':
-      return refusal(reference, read, publicity);
+      return quoteRefusal(reference, read, publicity);
   }
 }

@@ -1,6 +1,6 @@
 // Routes for stories, their drafts, and the totals that they quote.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { eachShown } from '#community';
+import { mapPage } from '#community';
 import {
   Acting,
   answer,
@@ -22,9 +22,9 @@ import {
 } from '#http';
 import type { Viewer } from '#kernel';
 import { publishedStories, publishedStory, storyDraft, storyDrafts, type PublishedStory } from './stories.queries.ts';
-import { draftRow, storyRow, toldDraft, toldStory, totalsSchema } from './stories.schemas.ts';
+import { draftRow, storyRow, resolvedDraftSchema, resolvedStorySchema, totalsSchema } from './stories.schemas.ts';
 import { storiesView } from './stories.view.ts';
-import { StoryTeller } from './story-teller.service.ts';
+import { StoryResolver } from './story-resolver.service.ts';
 import {
   AddStoryMedium,
   CorrectStory,
@@ -48,7 +48,7 @@ export class StoriesController {
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly secrets: Secrets,
-    private readonly teller: StoryTeller,
+    private readonly teller: StoryResolver,
   ) {}
 
   @Post('stories')
@@ -124,18 +124,18 @@ export class StoriesController {
   @Answers(storyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(storiesView, at);
-    const page = eachShown(publishedStories(tables, { after: cursor, limit }), (story) => this.signed(story));
+    const page = mapPage(publishedStories(tables, { after: cursor, limit }), (story) => this.signed(story));
     return answer(position, page);
   }
 
   @Get('stories/:story')
   @Public()
   @Describes('One story, with its quotes as they were and as they are')
-  @Answers(toldStory)
+  @Answers(resolvedStorySchema)
   async one(@StoryId() id: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(storiesView, at);
     const story = publishedStory(tables, id) ?? notFound('story', id);
-    const { quotes } = await this.teller.tell(story, position);
+    const { quotes } = await this.teller.resolve(story, position);
     return answer(position, { ...this.signed(story), quotes });
   }
 
@@ -151,11 +151,11 @@ export class StoriesController {
   @Get('stories/:story/draft')
   @ForLinkedPersons()
   @Describes('A story’s draft', 'For chroniclers, stewards and auditors.')
-  @Answers(toldDraft)
+  @Answers(resolvedDraftSchema)
   async oneDraft(@StoryId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(storiesView, at);
     const draft = storyDraft(tables, viewer, id) ?? notFound('story', id);
-    return answer(position, { ...draft, quotes: (await this.teller.tell(draft, position)).quotes });
+    return answer(position, { ...draft, quotes: (await this.teller.resolve(draft, position)).quotes });
   }
 
   @Get('totals')

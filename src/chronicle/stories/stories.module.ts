@@ -3,7 +3,7 @@ import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { StoriesController } from './stories.controller.ts';
 import { storiesRegistry } from './stories.registry.ts';
-import { StoryTeller } from './story-teller.service.ts';
+import { StoryResolver } from './story-resolver.service.ts';
 import * as handlers from './story.handlers.ts';
 
 @Global()
@@ -12,8 +12,8 @@ import * as handlers from './story.handlers.ts';
     ...storiesRegistry,
     controllers: [StoriesController],
     handlers: Object.values(handlers),
-    providers: [StoryTeller],
+    providers: [StoryResolver],
   }),
-  exports: [StoryTeller],
+  exports: [StoryResolver],
 })
 export class StoriesModule {}

@@ -1,5 +1,5 @@
 // Queries on stories. Published stories are public; drafts are for chroniclers, stewards and auditors.
-import { paging, type PageOf } from '#community';
+import { toPageOptions, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import type { Correction, storiesView } from './stories.view.ts';
@@ -15,14 +15,14 @@ export type PublishedStory = RowIn<'story'> & { readonly corrections: readonly C
 export const publishedStory = ({ story }: StoryTables, id: string) => story.get(id) as PublishedStory | undefined;
 
 /** A page of stories, the most recently published first. */
-export const publishedStories = ({ story }: StoryTables, page: PageOf = {}) =>
-  story.list({ order: 'newest', ...paging(page) }) as Page<PublishedStory>;
+export const publishedStories = ({ story }: StoryTables, page: RequestedPage = {}) =>
+  story.list({ order: 'newest', ...toPageOptions(page) }) as Page<PublishedStory>;
 
-export const readsDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
+export const mayReadDrafts = (viewer: Viewer): boolean => maySee(viewer, DRAFT_READERS);
 
 /** If a published story has no draft, its published version is returned as the starting point for a correction. */
 export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): StoryDraft | undefined {
-  if (!readsDrafts(viewer)) return undefined;
+  if (!mayReadDrafts(viewer)) return undefined;
   const [draft, published] = [tables.draft.get(id) as StoryDraft | undefined, publishedStory(tables, id)];
   if (draft || !published) return draft;
   const { key, since, title, text, claim, quotes, media, publishedAt, corrections } = published;
@@ -31,4 +31,4 @@ export function storyDraft(tables: StoryTables, viewer: Viewer, id: string): Sto
 
 /** The drafts that the viewer may read, the most recently changed first. */
 export const storyDrafts = ({ draft }: StoryTables, viewer: Viewer): StoryDraft[] =>
-  readsDrafts(viewer) ? ([...draft.scan()] as StoryDraft[]).toSorted((a, b) => b.since - a.since) : [];
+  mayReadDrafts(viewer) ? ([...draft.scan()] as StoryDraft[]).toSorted((a, b) => b.since - a.since) : [];

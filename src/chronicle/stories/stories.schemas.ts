@@ -5,7 +5,7 @@ import { listOf, textOrNull, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import type { QuotedProtocol, QuotedRefusal, QuotedTotal, QuotedVote } from './quotes.ts';
 import { storiesView, type Correction } from './stories.view.ts';
-import type { ToldQuote } from './story-teller.service.ts';
+import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
 import { TOTALS, type MaterialTotals, type Totals } from './totals.ts';
 
@@ -99,7 +99,7 @@ const reference = {
 };
 const narrowed = { material: text('The material that a total is narrowed to.') };
 
-const toldQuote = objectOf<ToldQuote, 'material'>(
+const resolvedQuoteSchema = objectOf<ResolvedQuote, 'material'>(
   {
     ...reference,
     at: instant('The time of that position.'),
@@ -125,7 +125,7 @@ const content = {
     'Its pictures, sound and film.',
   ),
 };
-const told = { quotes: listOf(toldQuote, 'Its quotes, as a visitor may see them.') };
+const resolvedQuotes = { quotes: listOf(resolvedQuoteSchema, 'Its quotes, as a visitor may see them.') };
 
 const published = {
   ...content,
@@ -143,6 +143,6 @@ const published = {
 const drafted = { ...content, savedAt: 'When it was last changed.' };
 
 export const storyRow = rowOf(storiesView.tables.story, published);
-export const toldStory = rowOf(storiesView.tables.story, { ...published, ...told });
+export const resolvedStorySchema = rowOf(storiesView.tables.story, { ...published, ...resolvedQuotes });
 export const draftRow = rowOf(storiesView.tables.draft, drafted);
-export const toldDraft = rowOf(storiesView.tables.draft, { ...drafted, ...told });
+export const resolvedDraftSchema = rowOf(storiesView.tables.draft, { ...drafted, ...resolvedQuotes });

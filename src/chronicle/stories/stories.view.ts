@@ -1,7 +1,7 @@
 // The view of stories. Drafts have their own table, so that queries for published stories cannot leak them.
 import { instantOf, type Instant, type Recorded } from '#kernel';
 import { temporal, view, type Row, type RowsOf } from '#runtime';
-import { without, type Items, type StoryEvent, type Wording } from './story.events.ts';
+import { withoutItem, type Items, type StoryEvent, type Wording } from './story.events.ts';
 
 export interface Correction {
   readonly note: string;
@@ -54,7 +54,7 @@ export const storiesView = view<StoryEvent>()({
       const { number, medium } = event.data;
       changeDraft(event, rows, ({ media }) => ({ media: [...media, { number, medium }] }));
     },
-    StoryItemRemoved: (event, rows) => changeDraft(event, rows, (items) => without(items, event.data.number)),
+    StoryItemRemoved: (event, rows) => changeDraft(event, rows, (items) => withoutItem(items, event.data.number)),
     StoryDraftDiscarded: ({ data }, rows) => rows.draft.close(data.story),
     StoryPublished({ data, time }, rows) {
       const { story, quotes, media, byline = null } = data;

@@ -48,7 +48,7 @@ export interface Items {
   readonly media: readonly StoryMedium[];
 }
 
-export const without = ({ quotes, media }: Items, number: number): Items => ({
+export const withoutItem = ({ quotes, media }: Items, number: number): Items => ({
   quotes: quotes.filter((one) => one.number !== number),
   media: media.filter((one) => one.number !== number),
 });

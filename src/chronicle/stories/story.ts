@@ -12,8 +12,14 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { mediaPlaced, mediaRejections, obstacleToAdding, type MediaPlaced, type Writing } from '../media/index.ts';
-import { isReleased } from './quotes.ts';
+import {
+  mediaPlaced,
+  mediaRejections,
+  whyCannotAddMedia,
+  type MediaPlaced,
+  type WritingRights,
+} from '../media/index.ts';
+import { isQuotePublic } from './quotes.ts';
 import { MOST_ITEMS, storyRejections as rejections } from './rejections.ts';
 import type {
   AddStoryMedium,
@@ -25,7 +31,7 @@ import type {
   RemoveStoryItem,
   SaveStoryDraft,
 } from './story.commands.ts';
-import { without, type Content, type Reference, type StoryEvent, type Wording } from './story.events.ts';
+import { withoutItem, type Content, type Reference, type StoryEvent, type Wording } from './story.events.ts';
 
 interface Story {
   /** Unpublished work: the whole story, or a correction. */
@@ -40,7 +46,7 @@ interface Story {
 type Events = StoryEvent | MediaPlaced;
 type Outcome = Decision<Events>;
 
-const wordingIn = ({ title, text = '', claim }: Omit<Wording, 'text'> & { readonly text?: string }): Wording => ({
+const toWording = ({ title, text = '', claim }: Omit<Wording, 'text'> & { readonly text?: string }): Wording => ({
   title,
   text,
   ...(claim && { claim: { by: claim.by, text: claim.text, ...defined({ source: claim.source }) } }),
@@ -49,12 +55,12 @@ const wordingIn = ({ title, text = '', claim }: Omit<Wording, 'text'> & { readon
 function evolve(state: Story, { type, data, position }: Recorded<Events>): Story {
   if (type === 'MediaPlaced') return state;
   const { draft, ...rest } = { ...state, since: position };
-  if (type === 'StoryDrafted') return { ...rest, draft: { ...wordingIn(data), quotes: [], media: [] } };
+  if (type === 'StoryDrafted') return { ...rest, draft: { ...toWording(data), quotes: [], media: [] } };
   const before = draft ?? (state.published as Content);
   const { quotes, media } = before;
   switch (type) {
     case 'StoryDraftSaved':
-      return { ...rest, draft: { ...wordingIn(data), quotes, media } };
+      return { ...rest, draft: { ...toWording(data), quotes, media } };
     case 'QuoteAdded':
       return { ...rest, lastNumber: data.quote.number, draft: { ...before, quotes: [...quotes, data.quote] } };
     case 'StoryMediumAdded': {
@@ -62,7 +68,7 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
       return { ...rest, lastNumber: number, draft: { ...before, media: [...media, { number, medium }] } };
     }
     case 'StoryItemRemoved':
-      return { ...rest, draft: { ...before, ...without(before, data.number) } };
+      return { ...rest, draft: { ...before, ...withoutItem(before, data.number) } };
     case 'StoryDraftDiscarded':
       return rest;
     default:
@@ -72,25 +78,29 @@ function evolve(state: Story, { type, data, position }: Recorded<Events>): Story
 
 const storyFold: Fold<Events, Story> = { name: 'story', initial: { lastNumber: 0, since: 0 }, evolve };
 
-function asWriter({ draft, published }: Story, { mayWrite }: Writing, decide: (content: Content) => Outcome): Outcome {
+function asWriter(
+  { draft, published }: Story,
+  { mayWrite }: WritingRights,
+  decide: (content: Content) => Outcome,
+): Outcome {
   if (!mayWrite) return refuse(mediaRejections.NotAChronicler());
   const content = draft ?? published;
   return content ? decide(content) : refuse(rejections.NoSuchStory());
 }
 
-const unless = (obstacle: Rejection | undefined, ...events: readonly Events[]): Outcome =>
+const acceptUnless = (obstacle: Rejection | undefined, ...events: readonly Events[]): Outcome =>
   obstacle ? refuse(obstacle) : accept(...events);
 
-const obstacleToMore = ({ quotes, media }: Content): Rejection | undefined =>
+const checkRoomForItem = ({ quotes, media }: Content): Rejection | undefined =>
   quotes.length + media.length < MOST_ITEMS ? undefined : rejections.StoryFull();
 
-interface Quoting extends Writing {
+interface QuoteContext extends WritingRights {
   /** Whether the quoted subject exists at the quote's position. */
   readonly isOnRecord: boolean;
 }
 
-export function obstacleToQuoting(reference: Reference, { publicity, isOnRecord }: Omit<Quoting, 'mayWrite'>) {
-  if (!isReleased(reference, publicity)) return rejections.TotalsNotPublic();
+export function whyCannotQuote(reference: Reference, { publicity, isOnRecord }: Omit<QuoteContext, 'mayWrite'>) {
+  if (!isQuotePublic(reference, publicity)) return rejections.TotalsNotPublic();
   return isOnRecord ? undefined : rejections.NothingToQuote();
 }
 
@@ -99,36 +109,38 @@ const quoteAdded = (story: string, number: number, { kind, subject, material, po
   data: { story, quote: { number, kind, subject, position, ...(kind === 'total' && defined({ material })) } },
 });
 
-export const quoting = decider<Events, Story>()({
+export const quoteDecider = decider<Events, Story>()({
   ...storyFold,
   decide: {
-    DraftStory(command: DraftStory, _, context: Quoting & Act): Outcome {
+    DraftStory(command: DraftStory, _, context: QuoteContext & Act): Outcome {
       if (!context.mayWrite) return refuse(mediaRejections.NotAChronicler());
       const [story, { quote }] = [context.newId(), command];
-      const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...wordingIn(command) } };
-      return quote ? unless(obstacleToQuoting(quote, context), drafted, quoteAdded(story, 1, quote)) : accept(drafted);
+      const drafted: StoryEvent = { type: 'StoryDrafted', data: { story, ...toWording(command) } };
+      return quote
+        ? acceptUnless(whyCannotQuote(quote, context), drafted, quoteAdded(story, 1, quote))
+        : accept(drafted);
     },
 
-    QuoteInStory: (command: QuoteInStory, state, context: Quoting) =>
+    QuoteInStory: (command: QuoteInStory, state, context: QuoteContext) =>
       asWriter(state, context, (content) =>
-        unless(
-          obstacleToQuoting(command, context) ?? obstacleToMore(content),
+        acceptUnless(
+          whyCannotQuote(command, context) ?? checkRoomForItem(content),
           quoteAdded(command.story, state.lastNumber + 1, command),
         ),
       ),
   },
 });
 
-export const illustrating = decider<Events, Story>()({
+export const storyMediumDecider = decider<Events, Story>()({
   ...storyFold,
   decide: {
     AddStoryMedium: (
       { story, medium }: AddStoryMedium,
       state,
-      context: Writing & { obstacle: Rejection | undefined },
+      context: WritingRights & { obstacle: Rejection | undefined },
     ) =>
       asWriter(state, context, (content) =>
-        unless(obstacleToAdding(context) ?? context.obstacle ?? obstacleToMore(content), {
+        acceptUnless(whyCannotAddMedia(context) ?? context.obstacle ?? checkRoomForItem(content), {
           type: 'StoryMediumAdded',
           data: { story, number: state.lastNumber + 1, medium },
         }),
@@ -136,56 +148,56 @@ export const illustrating = decider<Events, Story>()({
   },
 });
 
-function obstacleToPublishing(state: Story, content: Content, since = state.since): Rejection | undefined {
+function whyCannotPublish(state: Story, content: Content, since = state.since): Rejection | undefined {
   if (since !== state.since) return rejections.StoryChangedMeanwhile();
   if (content.text === '') return rejections.StoryWithoutText();
   return content.claim && content.quotes.length === 0 ? rejections.ClaimWithoutQuote() : undefined;
 }
 
 /** Publishes the story's media together with the story, and unpublishes any that a correction has removed. */
-function placing(story: string, { media }: Content, { published }: Story, { now }: Act): MediaPlaced[] {
+function placeMedia(story: string, { media }: Content, { published }: Story, { now }: Act): MediaPlaced[] {
   if (media.length === 0 && !published?.media.length) return [];
   const ids = media.map(({ medium }) => medium);
   return [mediaPlaced(`/stories/${story}`, ids, now)];
 }
 
-export const telling = decider<Events, Story>()({
+export const storyDecider = decider<Events, Story>()({
   ...storyFold,
   decide: {
-    SaveStoryDraft: (command: SaveStoryDraft, state, context: Writing) =>
+    SaveStoryDraft: (command: SaveStoryDraft, state, context: WritingRights) =>
       asWriter(state, context, () =>
-        accept({ type: 'StoryDraftSaved', data: { story: command.story, ...wordingIn(command) } }),
+        accept({ type: 'StoryDraftSaved', data: { story: command.story, ...toWording(command) } }),
       ),
 
-    RemoveStoryItem: ({ story, number }: RemoveStoryItem, state, context: Writing) =>
+    RemoveStoryItem: ({ story, number }: RemoveStoryItem, state, context: WritingRights) =>
       asWriter(state, context, ({ quotes, media }) =>
         [...quotes, ...media].some((one) => one.number === number)
           ? accept({ type: 'StoryItemRemoved', data: { story, number } })
           : refuse(rejections.NoSuchStoryItem()),
       ),
 
-    DiscardStoryDraft: ({ story }: DiscardStoryDraft, state, context: Writing) =>
+    DiscardStoryDraft: ({ story }: DiscardStoryDraft, state, context: WritingRights) =>
       asWriter(state, context, () =>
         state.draft ? accept({ type: 'StoryDraftDiscarded', data: { story } }) : refuse(rejections.StoryUnchanged()),
       ),
 
-    PublishStory: ({ story, byline, since }: PublishStory, state, context: Writing & Act) =>
+    PublishStory: ({ story, byline, since }: PublishStory, state, context: WritingRights & Act) =>
       asWriter(state, context, (content) =>
-        unless(
-          state.published ? rejections.StoryAlreadyPublished() : obstacleToPublishing(state, content, since),
+        acceptUnless(
+          state.published ? rejections.StoryAlreadyPublished() : whyCannotPublish(state, content, since),
           { type: 'StoryPublished', data: { story, ...content, ...defined({ byline }) } },
-          ...placing(story, content, state, context),
+          ...placeMedia(story, content, state, context),
         ),
       ),
 
-    CorrectStory: ({ story, note, since }: CorrectStory, state, context: Writing & Act) =>
+    CorrectStory: ({ story, note, since }: CorrectStory, state, context: WritingRights & Act) =>
       asWriter(state, context, (content) => {
         if (!state.published) return refuse(rejections.StoryNotPublished());
         if (contentHash(content) === contentHash(state.published)) return refuse(rejections.StoryUnchanged());
-        return unless(
-          obstacleToPublishing(state, content, since),
+        return acceptUnless(
+          whyCannotPublish(state, content, since),
           { type: 'StoryCorrected', data: { story, ...content, note } },
-          ...placing(story, content, state, context),
+          ...placeMedia(story, content, state, context),
         );
       }),
   },

@@ -1,9 +1,9 @@
 // The community's totals at one log position. They name no party, person or place, and the masses include only material
 // measured by weight.
 import { communityView, type CommunityTables } from '#community';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { ledgerView } from '#custody/ledger';
-import { defenceLog } from '#defence/defence-log';
+import { defenceLogView } from '#defence/defence-log';
 import { add, negated, type Quantity } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';
 
@@ -43,12 +43,12 @@ export const isOutsideParty = ({ party }: CommunityTables, id: string): boolean 
   (party.get(id)?.kind ?? 'facility') !== 'facility';
 
 /** Does no access control. Check that the charter makes totals public before showing them to a visitor. */
-export async function totalsOf(read: ReadView): Promise<Totals> {
+export async function computeTotals(read: ReadView): Promise<Totals> {
   const [people, custody, ledger, defence] = await Promise.all([
     read(communityView),
-    read(materialCustody),
+    read(materialCustodyView),
     read(ledgerView),
-    read(defenceLog),
+    read(defenceLogView),
   ]);
   const sums = new Map<string, Masses>();
   let all = NOTHING;
@@ -82,7 +82,7 @@ export async function totalsOf(read: ReadView): Promise<Totals> {
  * Picks a mass or a count of refusals. Undefined if the material has no totals, or if refusals are requested for one
  * material.
  */
-export function figureIn(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
+export function pickFigure(totals: Totals, total: Total, material?: string): Quantity | number | undefined {
   if (material === undefined) return totals[total];
   const mass = MASSES.find((one) => one === total);
   return mass && totals.materials.find((one) => one.material === material)?.[mass];

@@ -98,18 +98,18 @@ export function parsePlay(text: string, file: string): PlacedLine[] {
     const source = raw.trim();
     if (source === '' || source.startsWith('#')) return [];
     const place = `${file}:${index + 1}`;
-    const line = checked(source, place);
+    const line = parseLine(source, place);
     const times = (seen.get(source) ?? 0) + 1;
     seen.set(source, times);
-    return [{ ...line, place, key: keyOf(file, `${times}\n${source}`) }];
+    return [{ ...line, place, key: deriveIdempotencyKey(file, `${times}\n${source}`) }];
   });
 }
 
 /** Derives a stable idempotency key for one request of a play file. */
-export const keyOf = (file: string, what: string): string =>
+export const deriveIdempotencyKey = (file: string, what: string): string =>
   KEY_PREFIX + hash('sha256', `${file}\n${what}`, 'hex').slice(0, 40);
 
-function checked(source: string, place: string): PlayLine {
+function parseLine(source: string, place: string): PlayLine {
   const invalid = (reason: string): Failure => new Failure('PlayFileInvalid', `${place}: ${reason}`, EXIT.usage);
   let line: unknown;
   try {
@@ -153,5 +153,5 @@ function checked(source: string, place: string): PlayLine {
 }
 
 /** The first line that needs the simulated clock, if any. */
-export const firstTimed = (lines: readonly PlacedLine[]): PlacedLine | undefined =>
+export const findFirstTimedLine = (lines: readonly PlacedLine[]): PlacedLine | undefined =>
   lines.find(({ at }) => at !== undefined);

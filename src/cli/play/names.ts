@@ -9,7 +9,7 @@ const UNITS: Readonly<Record<string, keyof Duration>> = { d: 'days', h: 'hours',
 
 export class UnknownName extends Error {
   constructor(name: string, known: Iterable<string>) {
-    const near = nearest(name, known);
+    const near = findSimilarName(name, known);
     super(`nothing was saved as {${name}} before this line${near ? `; did you mean {${near}}?` : ''}`);
     this.name = 'UnknownName';
   }
@@ -54,7 +54,7 @@ export class Names {
 }
 
 /** Reads a part of a response by a path such as `id` or `events.0.type`. Returns undefined if it is missing. */
-export function partOf(answer: unknown, path: string): unknown {
+export function getAtPath(answer: unknown, path: string): unknown {
   let at: unknown = answer;
   for (const step of path.split('.')) {
     if (typeof at !== 'object' || at === null || !Object.hasOwn(at, step)) return undefined;
@@ -64,30 +64,30 @@ export function partOf(answer: unknown, path: string): unknown {
 }
 
 /** Describes the first mismatch, or returns undefined if the response contains everything expected. */
-export function difference(expected: unknown, found: unknown, path = ''): string | undefined {
+export function describeMismatch(expected: unknown, found: unknown, path = ''): string | undefined {
   if (Array.isArray(expected) && Array.isArray(found)) {
     if (expected.length !== found.length)
       return `${path || 'the answer'} has ${found.length} elements, not ${expected.length}`;
-    return firstOf(expected.map((one, i) => difference(one, found[i], `${path}${path && '.'}${i}`)));
+    return firstMismatch(expected.map((one, i) => describeMismatch(one, found[i], `${path}${path && '.'}${i}`)));
   }
   if (isObject(expected) && isObject(found)) {
-    return firstOf(
-      Object.entries(expected).map(([key, one]) => difference(one, found[key], `${path}${path && '.'}${key}`)),
+    return firstMismatch(
+      Object.entries(expected).map(([key, one]) => describeMismatch(one, found[key], `${path}${path && '.'}${key}`)),
     );
   }
   if (Object.is(expected, found)) return undefined;
-  return `${path || 'the answer'} is ${short(found)}, not ${short(expected)}`;
+  return `${path || 'the answer'} is ${toShortJson(found)}, not ${toShortJson(expected)}`;
 }
 
-const firstOf = (differences: readonly (string | undefined)[]): string | undefined =>
+const firstMismatch = (differences: readonly (string | undefined)[]): string | undefined =>
   differences.find((one) => one !== undefined);
 
-const short = (value: unknown): string => {
+const toShortJson = (value: unknown): string => {
   const text = JSON.stringify(value) ?? 'absent';
   return text.length > 200 ? `${text.slice(0, 200)}…` : text;
 };
 
-function nearest(name: string, known: Iterable<string>): string | undefined {
+function findSimilarName(name: string, known: Iterable<string>): string | undefined {
   let best: { readonly name: string; readonly distance: number } | undefined;
   for (const one of known) {
     const distance = editDistance(name, one);

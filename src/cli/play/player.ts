@@ -5,13 +5,13 @@ import { sealBallot, type Sealing } from '#governance';
 import { EXIT, Failure } from '../failure.ts';
 import type { Operator } from '../operator.ts';
 import { problemText, type Reply, type ServiceClient } from '../service-client.ts';
-import { firstTimed, isObject, keyOf, type PlacedLine } from './line.ts';
-import { difference, Names, partOf, UnknownName } from './names.ts';
+import { findFirstTimedLine, isObject, deriveIdempotencyKey, type PlacedLine } from './line.ts';
+import { describeMismatch, Names, getAtPath, UnknownName } from './names.ts';
 
 /** The pause between retries of a line that has `within`, in ms. */
-const TRY_AGAIN = 100;
+const RETRY_MS = 100;
 
-export interface Played {
+export interface PlayResult {
   readonly sent: number;
   /** How many requests were refused, as expected. */
   readonly refused: number;
@@ -41,7 +41,7 @@ export class Player {
   }
 
   /** @throws Failure whose message names the file and line */
-  async play(lines: readonly PlacedLine[]): Promise<Played> {
+  async play(lines: readonly PlacedLine[]): Promise<PlayResult> {
     await this.checkClock(lines);
     let [sent, refused] = [0, 0];
     for (const [index, line] of lines.entries()) {
@@ -50,9 +50,11 @@ export class Player {
         if (reply) sent += 1;
         if (reply && reply.status >= 400) refused += 1;
       } catch (error) {
-        if (error instanceof RangeError) throw at(line, new Failure('NotAnInstant', error.message, EXIT.usage));
-        if (error instanceof UnknownName) throw at(line, new Failure('UnknownName', error.message, EXIT.usage));
-        if (error instanceof Failure) throw at(line, error);
+        if (error instanceof RangeError)
+          throw withLineNumber(line, new Failure('NotAnInstant', error.message, EXIT.usage));
+        if (error instanceof UnknownName)
+          throw withLineNumber(line, new Failure('UnknownName', error.message, EXIT.usage));
+        if (error instanceof Failure) throw withLineNumber(line, error);
         throw error;
       }
       this.parts.onPlayed?.(line, index, this.names);
@@ -62,12 +64,12 @@ export class Player {
 
   /** Sends a GET as one of the file's people, replacing `{name}` in the path. @throws Failure */
   async read<T>(as: string, template: string): Promise<T> {
-    const path = this.seen(this.names.text(template, encodeURIComponent));
+    const path = this.addWaitFor(this.names.text(template, encodeURIComponent));
     return this.parts.service.ask<T>({ method: 'GET', path, token: await this.tokenOf(as) });
   }
 
   private async checkClock(lines: readonly PlacedLine[]): Promise<void> {
-    const timed = firstTimed(lines);
+    const timed = findFirstTimedLine(lines);
     if (!timed) return;
     this.clock = await this.parts.service.simulatedNow();
     if (this.clock === undefined) {
@@ -93,13 +95,13 @@ export class Player {
     const until = systemClock.monotonic() + (line.within ?? 0) * 1000;
     for (;;) {
       const reply = await this.send(line);
-      const unexpected = this.unexpected(line, reply);
+      const unexpected = this.checkReply(line, reply);
       if (unexpected === undefined) {
-        this.keep(line, reply);
+        this.saveFromReply(line, reply);
         return reply;
       }
       if (systemClock.monotonic() >= until) throw unexpected;
-      await sleep(TRY_AGAIN);
+      await sleep(RETRY_MS);
     }
   }
 
@@ -129,14 +131,14 @@ export class Player {
     const [method, template] = (line.send as string).split(' ') as [string, string];
     const reads = method === 'GET';
     const named = this.names.text(template, encodeURIComponent);
-    const path = reads ? this.seen(named) : named;
+    const path = reads ? this.addWaitFor(named) : named;
     const body = line.body === undefined ? undefined : this.names.resolve(line.body);
     const request = {
       method,
       path,
       onBehalfOf: line.for === undefined ? undefined : this.names.text(line.for),
       key: reads ? undefined : line.key,
-      body: line.sealed ? await this.sealed(line.as as string, path, body as { readonly choice: string }) : body,
+      body: line.sealed ? await this.sealChoice(line.as as string, path, body as { readonly choice: string }) : body,
       file: line.file && {
         type: line.file.type,
         content:
@@ -148,14 +150,14 @@ export class Player {
     const token = line.as === undefined ? undefined : await this.tokenOf(line.as);
     let reply = await this.parts.service.send({ ...request, token });
     if (line.as !== undefined && reply.status === 401 && this.parts.operator) {
-      reply = await this.parts.service.send({ ...request, token: await this.renewed(line.as, token as string) });
+      reply = await this.parts.service.send({ ...request, token: await this.renewToken(line.as, token as string) });
     }
     if (reply.position !== undefined && !reads) this.position = Math.max(this.position, reply.position);
     return reply;
   }
 
   /** Seals a ballot so that nobody can read it before the close. The result is different each time. */
-  private async sealed(
+  private async sealChoice(
     as: string,
     path: string,
     { choice }: { readonly choice: string },
@@ -170,7 +172,7 @@ export class Player {
   }
 
   /** Adds `waitFor` to a path, so that a read sees all earlier commands even if the views lag. */
-  private seen(path: string): string {
+  private addWaitFor(path: string): string {
     return this.position === 0 || /[?&]waitFor=/.test(path)
       ? path
       : `${path}${path.includes('?') ? '&' : '?'}waitFor=${this.position}`;
@@ -182,11 +184,11 @@ export class Player {
     const person = this.names.get(name);
     if (typeof person !== 'string' || !isUuid(person))
       throw new Failure('NotAPerson', `{${name}} is no person: bind it with "binds" or "founder"`, EXIT.usage);
-    return this.renewed(name, '');
+    return this.renewToken(name, '');
   }
 
   /** Gets a new token for a linked person from the operator, for example after the old one has expired. */
-  private async renewed(name: string, expired: string): Promise<string> {
+  private async renewToken(name: string, expired: string): Promise<string> {
     const { operator, file } = this.parts;
     if (!operator)
       throw new Failure(
@@ -194,12 +196,15 @@ export class Player {
         `there is no valid token for ${name}; give one with --token ${name}=…, or say where the service's data is with --data`,
         EXIT.usage,
       );
-    const { token } = await operator.tokenFor(String(this.names.get(name)), keyOf(file, `token\n${name}\n${expired}`));
+    const { token } = await operator.tokenFor(
+      String(this.names.get(name)),
+      deriveIdempotencyKey(file, `token\n${name}\n${expired}`),
+    );
     this.tokens.set(name, token);
     return token;
   }
 
-  private unexpected({ expect, answer, send, sealed }: PlacedLine, { status, body }: Reply): Failure | undefined {
+  private checkReply({ expect, answer, send, sealed }: PlacedLine, { status, body }: Reply): Failure | undefined {
     const success = status >= 200 && status < 300;
     const problem = isObject(body) && !success ? body : {};
     const found = typeof problem['name'] === 'string' ? problem['name'] : `Status${status}`;
@@ -213,19 +218,19 @@ export class Player {
         `${send} was answered ${status}${success ? '' : ` ${found}`}${wanted}${problemText(problem)}`,
       );
     }
-    const differs = answer === undefined ? undefined : difference(this.names.resolve(answer), body);
+    const differs = answer === undefined ? undefined : describeMismatch(this.names.resolve(answer), body);
     return differs === undefined ? undefined : new Failure('UnexpectedAnswer', `${send}: ${differs}`);
   }
 
-  private keep({ save, binds, send }: PlacedLine, { body }: Reply): void {
+  private saveFromReply({ save, binds, send }: PlacedLine, { body }: Reply): void {
     for (const [name, path] of Object.entries(save ?? {})) {
-      const part = partOf(body, path);
+      const part = getAtPath(body, path);
       if (part === undefined)
         throw new Failure('UnexpectedAnswer', `${send}: the answer has no ${path} to save as {${name}}`);
       this.names.set(name, part);
     }
     if (binds === undefined) return;
-    const [person, token] = [partOf(body, 'person'), partOf(body, 'token')];
+    const [person, token] = [getAtPath(body, 'person'), getAtPath(body, 'token')];
     if (typeof person !== 'string')
       throw new Failure('UnexpectedAnswer', `${send}: the answer names no person to bind as {${binds}}`);
     this.names.set(binds, person);
@@ -233,7 +238,7 @@ export class Player {
   }
 }
 
-const at = (line: PlacedLine, failure: Failure): Failure =>
+const withLineNumber = (line: PlacedLine, failure: Failure): Failure =>
   failure.message.startsWith(line.place)
     ? failure
     : new Failure(failure.name, `${line.place}: ${failure.message}`, failure.exitCode);

@@ -45,7 +45,7 @@ export class ChildService {
       '0',
       '--log-level',
       'error',
-      ...(eventLog === undefined ? [] : sharing(data)),
+      ...(eventLog === undefined ? [] : sharedStorageFlags(data)),
     ];
     // Ignore the shell's BIOLITHIC_ variables, which are meant for the user's own service.
     const env = Object.fromEntries(Object.entries(process.env).filter(([name]) => !name.startsWith('BIOLITHIC_')));
@@ -59,7 +59,7 @@ export class ChildService {
       env,
     });
     try {
-      return new ChildService(child, readConfig(place, {}), await listening(child));
+      return new ChildService(child, readConfig(place, {}), await waitUntilListening(child));
     } catch (error) {
       child.kill('SIGKILL');
       rmSync(data, { recursive: true, force: true });
@@ -90,7 +90,7 @@ export class ChildService {
 }
 
 /** EventStoreDB requires shared keys and evidence, even with a single replica. */
-const sharing = (data: string): string[] => [
+const sharedStorageFlags = (data: string): string[] => [
   '--shared',
   '--secrets',
   join(data, 'secrets'),
@@ -98,7 +98,7 @@ const sharing = (data: string): string[] => [
   join(data, 'evidence'),
 ];
 
-function listening(child: ChildProcess): Promise<string> {
+function waitUntilListening(child: ChildProcess): Promise<string> {
   return new Promise((resolve, reject) => {
     let [said, complained] = ['', ''];
     const fail = (why: string): void =>

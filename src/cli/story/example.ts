@@ -11,7 +11,7 @@ import { parsePlay } from '../play/line.ts';
 import type { Names } from '../play/names.ts';
 import { Player } from '../play/player.ts';
 import { ServiceClient } from '../service-client.ts';
-import { note, Progress } from '../terminal.ts';
+import { printNote, Progress } from '../terminal.ts';
 import { readStory, YEAR } from './files.ts';
 
 /** This file marks a directory as holding the example. */
@@ -36,7 +36,7 @@ const storyHash = (): string => hash('sha256', readStory(YEAR) + readStory(PARTS
  * Reads the example in a directory. Returns undefined if there is none, or it is from another story.
  * @throws ConfigError if the directory holds something else
  */
-export function exampleIn(directory: string): Example | undefined {
+export function readExample(directory: string): Example | undefined {
   const file = join(directory, FILE);
   if (existsSync(file)) {
     const example = JSON.parse(readFileSync(file, 'utf8')) as Example;
@@ -57,11 +57,11 @@ export function exampleIn(directory: string): Example | undefined {
 export async function makeExample(directory: string): Promise<Example> {
   const making = `${directory}.making`;
   assertIdle(directory);
-  remove(making);
-  note('Making the example, this once: a community lives through its first year.');
-  const example = await played(making);
+  removeDataDirectory(making);
+  printNote('Making the example, this once: a community lives through its first year.');
+  const example = await playStoryInto(making);
   writeFileSync(join(making, FILE), `${JSON.stringify(example, undefined, 2)}\n`);
-  remove(directory);
+  removeDataDirectory(directory);
   renameSync(making, directory);
   return example;
 }
@@ -71,12 +71,12 @@ function assertIdle(directory: string): void {
   if (existsSync(logFileIn(directory))) lockDirectory(directory).release();
 }
 
-function remove(directory: string): void {
+function removeDataDirectory(directory: string): void {
   assertIdle(directory);
   rmSync(directory, { recursive: true, force: true });
 }
 
-async function played(directory: string): Promise<Example> {
+async function playStoryInto(directory: string): Promise<Example> {
   const config = readConfig(
     ['--data', directory, '--port', '0', '--clock', 'simulated', '--rate-limit', '0', '--log-level', 'error'],
     {},
@@ -97,14 +97,14 @@ async function played(directory: string): Promise<Example> {
       },
     });
     await player.play(lines);
-    note(`Played ${progress.end(lines.length)}.`);
-    return { story: storyHash(), cast: castOf(player.names) };
+    printNote(`Played ${progress.end(lines.length)}.`);
+    return { story: storyHash(), cast: readCast(player.names) };
   } finally {
     await service.close();
   }
 }
 
-const castOf = (names: Names): ExamplePart[] =>
+const readCast = (names: Names): ExamplePart[] =>
   (JSON.parse(readStory(PARTS)) as readonly StoryPart[]).map(({ key, name, fullName, party }) => ({
     key,
     person: names.text(`{${name}}`),

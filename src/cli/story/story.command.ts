@@ -6,17 +6,17 @@ import { openLogReader, logFileIn } from '#event-log';
 import { systemClock } from '#kernel';
 import type { VerifiedView } from '#runtime';
 import { Failure } from '../failure.ts';
-import { interruption } from '../interruption.ts';
+import { getInterruptSignal } from '../interruption.ts';
 import { Operator } from '../operator.ts';
 import { parsePlay, type PlacedLine } from '../play/line.ts';
 import { Player } from '../play/player.ts';
 import { ServiceClient } from '../service-client.ts';
-import { grouped, Progress, say, seconds } from '../terminal.ts';
-import { sayVerified, shown } from '../views.command.ts';
-import { rebuildHere, verifyHere } from '../views.ts';
+import { formatNumber, Progress, printLine, formatDuration } from '../terminal.ts';
+import { reportVerifiedViews, reportBuildProgressTo } from '../views.command.ts';
+import { rebuildLocally, verifyLocally } from '../views.ts';
 import { ChildService } from './child-service.ts';
 import { readStory, storyFile, YEAR } from './files.ts';
-import { askOfThePast } from './questions.ts';
+import { askQuestionsAboutThePast } from './questions.ts';
 
 export function addStoryCommand(program: Command): void {
   program
@@ -28,21 +28,21 @@ export function addStoryCommand(program: Command): void {
       const lines = parsePlay(readStory(YEAR), YEAR);
       const service = await ChildService.start(eventLog);
       try {
-        await tell(service, lines);
+        await playAndAsk(service, lines);
         await service.stop();
         await rebuildAndCompare(service);
       } finally {
         service.discard();
       }
-      say(`\nThat was 2147, in ${seconds(systemClock.monotonic() - started)}.`);
+      printLine(`\nThat was 2147, in ${formatDuration(systemClock.monotonic() - started)}.`);
     });
 }
 
 /** Plays the lines and asks the questions. */
-async function tell({ url, config }: ChildService, lines: readonly PlacedLine[]): Promise<void> {
-  say(`A service with a simulated clock listens on ${url}; its data is in ${config.data}.`);
-  say(`${storyFile(YEAR)} has ${grouped(lines.length)} lines.\n`);
-  const client = new ServiceClient(url, interruption());
+async function playAndAsk({ url, config }: ChildService, lines: readonly PlacedLine[]): Promise<void> {
+  printLine(`A service with a simulated clock listens on ${url}; its data is in ${config.data}.`);
+  printLine(`${storyFile(YEAR)} has ${formatNumber(lines.length)} lines.\n`);
+  const client = new ServiceClient(url, getInterruptSignal());
   const progress = new Progress('2147', 'lines');
   let day = '';
   const player = new Player({
@@ -51,7 +51,7 @@ async function tell({ url, config }: ChildService, lines: readonly PlacedLine[])
     file: YEAR,
     onPlayed: (line, index, names) => {
       day = line.at?.slice(0, 10) ?? day;
-      if (line.tell !== undefined) say(`  ${names.text(line.tell)}`);
+      if (line.tell !== undefined) printLine(`  ${names.text(line.tell)}`);
       progress.update(index + 1, lines.length, day);
     },
   });
@@ -59,26 +59,30 @@ async function tell({ url, config }: ChildService, lines: readonly PlacedLine[])
   const reader = openLogReader(logFileIn(config.data));
   const { position } = reader.head();
   reader.close();
-  say(
-    `\nPlayed ${progress.end(lines.length)}: ${grouped(sent)} requests over HTTP, ${grouped(refused)} refused as expected, ${grouped(position)} events.`,
+  printLine(
+    `\nPlayed ${progress.end(lines.length)}: ${formatNumber(sent)} requests over HTTP, ${formatNumber(refused)} refused as expected, ${formatNumber(position)} events.`,
   );
-  await askOfThePast(player);
+  await askQuestionsAboutThePast(player);
 }
 
 /** Verifies the service's views against the log, then deletes them, rebuilds them and verifies them again. */
 async function rebuildAndCompare({ config }: ChildService): Promise<void> {
-  say('\nEvery view as the service kept it over the year, compared row by row with what the log alone makes of it:\n');
-  sayVerified(await verifyHere(config, undefined, () => {}));
+  printLine(
+    '\nEvery view as the service kept it over the year, compared row by row with what the log alone makes of it:\n',
+  );
+  reportVerifiedViews(await verifyLocally(config, undefined, () => {}));
   rmSync(join(config.data, 'views'), { recursive: true });
   const progress = new Progress('Building', 'events');
-  const position = await rebuildHere(config, undefined, shown(progress));
-  const rebuilt = await verifyHere(config, undefined, () => {});
-  sayAgain(rebuilt, progress.end(position));
+  const position = await rebuildLocally(config, undefined, reportBuildProgressTo(progress));
+  const rebuilt = await verifyLocally(config, undefined, () => {});
+  reportRebuiltViews(rebuilt, progress.end(position));
 }
 
-function sayAgain(rebuilt: readonly VerifiedView[], built: string): void {
+function reportRebuiltViews(rebuilt: readonly VerifiedView[], built: string): void {
   const differing = rebuilt.find(({ problem }) => problem !== undefined);
   if (differing) throw new Failure('ViewsDiffer', `${differing.view}: ${differing.problem}`);
   const rows = rebuilt.reduce((sum, one) => sum + one.rows, 0);
-  say(`\nAll views thrown away and built from the log: ${built}. Again all ${grouped(rows)} rows are equal.`);
+  printLine(
+    `\nAll views thrown away and built from the log: ${built}. Again all ${formatNumber(rows)} rows are equal.`,
+  );
 }

@@ -75,11 +75,11 @@ export interface Barrier extends Unratified {
   readonly lifted?: { readonly by: string; readonly until: Instant };
 }
 
-export const barrierOf = (event: BarrierEvent): string =>
+export const barrierIdOf = (event: BarrierEvent): string =>
   event.type === 'BarrierRaised' ? event.data.proposal : event.data.barrier;
 
-export function barriersAfter(barriers: readonly Barrier[], event: Recorded<BarrierEvent>): readonly Barrier[] {
-  const id = barrierOf(event);
+export function applyBarrierEvent(barriers: readonly Barrier[], event: Recorded<BarrierEvent>): readonly Barrier[] {
+  const id = barrierIdOf(event);
   if (event.type === 'BarrierRaised') {
     const { title, scope, transit, until, ifRatified } = event.data;
     return [
@@ -110,7 +110,7 @@ export function barriersAfter(barriers: readonly Barrier[], event: Recorded<Barr
 /**
  * The barriers in force at the given time. It compares timestamps, so it is exact even before an expiry is recorded.
  */
-export const raisedAt = (barriers: readonly Barrier[], at: Instant): readonly Barrier[] =>
+export const barriersInForceAt = (barriers: readonly Barrier[], at: Instant): readonly Barrier[] =>
   barriers.filter(({ until, lifted }) => at < until && (!lifted || at >= lifted.until));
 
 /** A movement of goods from the community to an outside party. */
@@ -123,13 +123,13 @@ export interface Crossing {
 }
 
 /** Describes the barrier in one English sentence. */
-export const wordsOfBarrier = ({ scope: { materials, parties }, title, until }: Barrier): string =>
+export const describeBarrier = ({ scope: { materials, parties }, title, until }: Barrier): string =>
   `${materials === 'all' ? 'No material' : `Nothing of ${materials.join(', ')}`} leaves the community’s hands for ${parties === 'all-external' ? 'parties outside' : 'the parties it lists'} until ${until} (barrier “${title}”).`;
 
-export const keepsIn = ({ scope: { materials } }: Pick<Barrier, 'scope'>, material: string): boolean =>
+export const barrierCoversMaterial = ({ scope: { materials } }: Pick<Barrier, 'scope'>, material: string): boolean =>
   materials === 'all' || materials.includes(material);
 
-export const stops = (
+export const barrierBlocks = (
   { scope, transit, since }: Barrier,
   { material, party, inTransitSince = Infinity }: Crossing,
 ): boolean =>

@@ -1,6 +1,6 @@
 // The charter's events. They all go to one stream, which rarely changes.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import { barrierEvents, type BarrierEvent } from './barrier.ts';
 import type { Clause } from './clause.ts';
 import { emergencyEvents, type EmergencyEvent, type Unratified } from './emergency.ts';
@@ -38,20 +38,20 @@ export interface ProtocolOrigin {
 }
 
 /** A part of the charter that can change independently of the others. */
-export type Touched = 'rules' | `protocol ${string}` | `barrier ${string}`;
+export type CharterPart = 'rules' | `protocol ${string}` | `barrier ${string}`;
 
 /**
  * Defaults for communities founded before these rules existed. They must never change, even if the current defaults do.
  */
-const UNSAID = {
+const V1_RULE_DEFAULTS = {
   charter: { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } },
   lateSwing: { n: 0, d: 1 },
 };
 
-type FoundedBefore = Omit<Extract<CharterEvent, { type: 'CommunityFounded' }>['data'], 'rules'> & {
+type CommunityFoundedV1 = Omit<Extract<CharterEvent, { type: 'CommunityFounded' }>['data'], 'rules'> & {
   readonly rules: Omit<Rules, 'decision' | 'lateSwing'> & { readonly decision: Pick<Rules['decision'], 'ordinary'> };
 };
-type RefusedBefore = {
+type EnactmentRefusedV1 = {
   readonly proposal: string;
   readonly protocol: string;
   readonly reason: 'NeedsRebase';
@@ -73,7 +73,7 @@ export type CharterEvent =
         readonly language: string;
         readonly charterText: string;
         readonly firstFounder: string;
-        readonly firstFounderName: Sealed;
+        readonly firstFounderName: Encrypted;
         readonly founderInvitations: readonly FounderInvitation[];
         readonly rules: Rules;
         /** The founders start as keepers as well as stewards. */
@@ -150,7 +150,7 @@ export type CharterEvent =
       'EnactmentRefused',
       {
         readonly proposal: string;
-        readonly touched: Touched;
+        readonly touched: CharterPart;
         readonly reason: 'NeedsRebase' | 'Superseded';
         readonly frozenAt: number;
         readonly movedTo: number;
@@ -164,9 +164,13 @@ export const charterEvents = describeEvents<CharterEvent>({
     wire: 'community.founded.v2',
     visibility: 'public',
     upcasters: {
-      'community.founded.v1': ({ rules, ...founded }: FoundedBefore) => ({
+      'community.founded.v1': ({ rules, ...founded }: CommunityFoundedV1) => ({
         ...founded,
-        rules: { ...rules, decision: { ...rules.decision, charter: UNSAID.charter }, lateSwing: UNSAID.lateSwing },
+        rules: {
+          ...rules,
+          decision: { ...rules.decision, charter: V1_RULE_DEFAULTS.charter },
+          lateSwing: V1_RULE_DEFAULTS.lateSwing,
+        },
       }),
     },
   },
@@ -190,7 +194,7 @@ export const charterEvents = describeEvents<CharterEvent>({
     wire: 'community.enactment-refused.v2',
     visibility: 'public',
     upcasters: {
-      'community.enactment-refused.v1': ({ protocol, ...refused }: RefusedBefore) => ({
+      'community.enactment-refused.v1': ({ protocol, ...refused }: EnactmentRefusedV1) => ({
         ...refused,
         touched: `protocol ${protocol}` as const,
       }),

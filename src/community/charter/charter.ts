@@ -1,13 +1,13 @@
 // The charter's state: the community's identity, its rules and the protocols in force. It is one stream that rarely
 // changes. Every enactment and every movement of material is guarded on that stream.
 import { canonicalJson, contentHash, instantOf, msOf, type Fold, type Instant, type Recorded } from '#kernel';
-import type { Sealed } from '#runtime';
-import { barrierOf, barriersAfter, raisedAt, type Barrier } from './barrier.ts';
-import type { CharterEvent, FounderInvitation, Touched } from './charter.events.ts';
-import { isAbout, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
-import { holdsAfter, type Hold } from './hold.ts';
+import type { Encrypted } from '#runtime';
+import { barrierIdOf, applyBarrierEvent, barriersInForceAt, type Barrier } from './barrier.ts';
+import type { CharterEvent, FounderInvitation, CharterPart } from './charter.events.ts';
+import { coversMaterial, quotasIn, type Binding, type Clause, type Quota } from './clause.ts';
+import { applyHoldEvent, type Hold } from './hold.ts';
 import type { Order } from './order.ts';
-import { decidedInEmergency, ratified, type InEmergency } from './ratification.ts';
+import { emergencyDecisionOf, applyRatification, type EmergencyState } from './ratification.ts';
 import type { PersonId } from '../people/person.ts';
 import type { Rules } from './rules.ts';
 
@@ -49,10 +49,10 @@ export interface Suspension {
 }
 
 /** The result of trying to enact a proposal: the revision that it created, or the one that it conflicted with. */
-interface Settled {
+interface EnactmentResult {
   readonly charterRevision: number;
   /** The part of the charter that had changed, if that prevented the enactment. */
-  readonly refused?: Touched;
+  readonly refused?: CharterPart;
   readonly superseded?: true;
   readonly clauses?: readonly string[];
   readonly by?: string;
@@ -66,7 +66,7 @@ interface Settled {
 
 export type Charter =
   | { readonly status: 'absent' }
-  | (InEmergency & {
+  | (EmergencyState & {
       /** Forming until each founder has accepted the charter. */
       readonly status: 'forming' | 'in-force';
       readonly community: string;
@@ -75,7 +75,7 @@ export type Charter =
       readonly language: string;
       readonly rules: Rules;
       readonly firstFounder: string;
-      readonly firstFounderName: Sealed;
+      readonly firstFounderName: Encrypted;
       readonly foundersAreKeepers?: true;
       /** Founders' seats whose holders have not yet accepted the charter. */
       readonly openSeats: readonly FounderInvitation[];
@@ -84,24 +84,24 @@ export type Charter =
       /** Starts at 1, and goes up with each measure that changes the charter. */
       readonly revision: number;
       /** The latest enactment result for each proposal id. */
-      readonly settled: Readonly<Record<string, Settled>>;
+      readonly settled: Readonly<Record<string, EnactmentResult>>;
       /** Suspensions of clauses in the protocols in force. */
       readonly suspensions: readonly Suspension[];
       readonly holds?: readonly Hold[];
       /** The revision at which each part last changed. A missing part has not changed since the founding. */
-      readonly moved: Readonly<Partial<Record<Touched, number>>>;
+      readonly moved: Readonly<Partial<Record<CharterPart, number>>>;
       /** The proposal that last changed each part. Missing if the part simply expired. */
-      readonly movers: Readonly<Partial<Record<Touched, string>>>;
+      readonly movers: Readonly<Partial<Record<CharterPart, string>>>;
     });
 
 export type CharterInForce = Extract<Charter, { status: 'forming' | 'in-force' }> & { readonly status: 'in-force' };
 
 export const isInForce = (state: Charter): state is CharterInForce => state.status === 'in-force';
 
-export const inForceAs = (state: Charter, protocol: string): ProtocolInForce | undefined =>
+export const findProtocolInForce = (state: Charter, protocol: string): ProtocolInForce | undefined =>
   state.status === 'absent' ? undefined : state.protocols.find((one) => one.protocol === protocol);
 
-const isStanding = ({ over, until }: Suspension, at: Instant): boolean => !over && at < until;
+const isSuspensionActive = ({ over, until }: Suspension, at: Instant): boolean => !over && at < until;
 
 /** The protocols in force, each with the clauses that are suspended at the given time. */
 export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
@@ -109,7 +109,7 @@ export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
     ? []
     : state.protocols.map(({ protocol, title, clauses, clausesSince: since }) => {
         const suspended = state.suspensions
-          .filter((one) => one.protocol === protocol && isStanding(one, at))
+          .filter((one) => one.protocol === protocol && isSuspensionActive(one, at))
           .map(({ clause }) => clause);
         return suspended.length === 0
           ? { protocol, title, clauses, since }
@@ -117,29 +117,29 @@ export const bindingsOf = (state: Charter, at: Instant): readonly Binding[] =>
       });
 
 /** A vote can lift any barrier that has not expired, even one that is temporarily lifted already. */
-export const isLiftable = (state: Charter, barrier: string, at: Instant): boolean =>
+export const isBarrierLiftable = (state: Charter, barrier: string, at: Instant): boolean =>
   state.status !== 'absent' && state.barriers.some((one) => one.barrier === barrier && at < one.until);
 
 /** The barriers in force at the given time. */
 export const barriersRaised = (state: Charter, at: Instant): readonly Barrier[] =>
-  state.status === 'absent' ? [] : raisedAt(state.barriers, at);
+  state.status === 'absent' ? [] : barriersInForceAt(state.barriers, at);
 
 /** The clauses that cover a material, across all protocols in force. */
-export const clausesOn = (state: Charter, material: string): readonly Clause[] =>
+export const clausesOnMaterial = (state: Charter, material: string): readonly Clause[] =>
   state.status === 'absent'
     ? []
-    : state.protocols.flatMap(({ clauses }) => clauses.filter((clause) => isAbout(clause, material)));
+    : state.protocols.flatMap(({ clauses }) => clauses.filter((clause) => coversMaterial(clause, material)));
 
-export const quotasOn = (state: Charter, material: string): readonly Quota[] =>
-  quotasIn(clausesOn(state, material), material);
+export const quotasOnMaterial = (state: Charter, material: string): readonly Quota[] =>
+  quotasIn(clausesOnMaterial(state, material), material);
 
 /** The charter revision at which a part last changed. */
-export const lastMoved = (state: Charter, touched: Touched): number =>
+export const lastChangedRevision = (state: Charter, touched: CharterPart): number =>
   state.status === 'absent' ? 0 : (state.moved[touched] ?? 0);
 
 /** Ids of a protocol's clauses whose wording changed after `time`, which is in ms. */
-export const clausesMovedSince = (state: Charter, protocol: string, time: number): readonly string[] =>
-  Object.entries(inForceAs(state, protocol)?.clausesSince ?? {}).flatMap(([clause, since]) =>
+export const clausesChangedSince = (state: Charter, protocol: string, time: number): readonly string[] =>
+  Object.entries(findProtocolInForce(state, protocol)?.clausesSince ?? {}).flatMap(([clause, since]) =>
     msOf(since) > time ? clause : [],
   );
 
@@ -149,15 +149,20 @@ export const suspensionOf = (
   { protocol, clause }: Pick<Suspension, 'protocol' | 'clause'>,
   at: Instant,
 ): Suspension | undefined =>
-  suspensions.find((one) => one.protocol === protocol && one.clause === clause && isStanding(one, at));
+  suspensions.find((one) => one.protocol === protocol && one.clause === clause && isSuspensionActive(one, at));
 
 /** The proposal that last changed a part. Undefined if none has, or if the part simply expired. */
-export const lastMoverOf = (state: Charter, touched: Touched): string | undefined =>
+export const lastChangingProposal = (state: Charter, touched: CharterPart): string | undefined =>
   state.status === 'absent' ? undefined : state.movers[touched];
 
-type Present = Exclude<Charter, { status: 'absent' }>;
+type FoundedCharter = Exclude<Charter, { status: 'absent' }>;
 
-function partMoved(state: Present, touched: Touched, revision: number, mover?: string): Present {
+function markPartChanged(
+  state: FoundedCharter,
+  touched: CharterPart,
+  revision: number,
+  mover?: string,
+): FoundedCharter {
   const { [touched]: _, ...others } = state.movers;
   return {
     ...state,
@@ -167,26 +172,31 @@ function partMoved(state: Present, touched: Touched, revision: number, mover?: s
   };
 }
 
-const settledAs = (state: Present, proposal: string, settled: Settled): Present => ({
+const recordEnactmentResult = (state: FoundedCharter, proposal: string, settled: EnactmentResult): FoundedCharter => ({
   ...state,
   settled: { ...state.settled, [proposal]: settled },
 });
 
-const movedBy = (state: Present, proposal: string, touched: Touched, charterRevision: number): Present =>
-  settledAs(partMoved(state, touched, charterRevision, proposal), proposal, { charterRevision });
+const recordChangeByProposal = (
+  state: FoundedCharter,
+  proposal: string,
+  touched: CharterPart,
+  charterRevision: number,
+): FoundedCharter =>
+  recordEnactmentResult(markPartChanged(state, touched, charterRevision, proposal), proposal, { charterRevision });
 
-const without = (state: Present, protocol: string): Present => ({
+const removeProtocol = (state: FoundedCharter, protocol: string): FoundedCharter => ({
   ...state,
   protocols: state.protocols.filter((one) => one.protocol !== protocol),
   suspensions: state.suspensions.filter((one) => one.protocol !== protocol),
 });
 
 /** Works out when each clause came into force. An unchanged clause keeps its original date and revision. */
-function sinceWhen(
-  state: Present,
+function dateClauses(
+  state: FoundedCharter,
   { data: { protocol, clauses, charterRevision }, time }: Recorded<Extract<CharterEvent, { type: 'ProtocolEnacted' }>>,
 ) {
-  const before = inForceAs(state, protocol);
+  const before = findProtocolInForce(state, protocol);
   const stood = new Set(before?.clauses.map(canonicalJson));
   const each = <V>(of: Readonly<Record<string, V>> | undefined, now: V): Readonly<Record<string, V>> =>
     Object.fromEntries(
@@ -218,13 +228,18 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
   }
   if (state.status === 'absent') return state;
   if (event.type === 'HoldOrdered' || event.type === 'HoldRepeated' || event.type === 'HoldLifted') {
-    const held = { ...state, holds: holdsAfter(state.holds ?? [], event) };
+    const held = { ...state, holds: applyHoldEvent(state.holds ?? [], event) };
     if (event.type !== 'HoldRepeated') return held;
-    return settledAs(held, event.data.proposal, { charterRevision: state.revision });
+    return recordEnactmentResult(held, event.data.proposal, { charterRevision: state.revision });
   }
-  const decided = decidedInEmergency(event, state);
-  const changed = changedBy(decided ? { ...state, emergencies: [...state.emergencies, decided] } : state, event);
-  return decided || passes(state, event) ? { ...changed, moved: state.moved, movers: state.movers } : changed;
+  const decided = emergencyDecisionOf(event, state);
+  const changed = applyCharterEvent(
+    decided ? { ...state, emergencies: [...state.emergencies, decided] } : state,
+    event,
+  );
+  return decided || isTemporaryEmergencyChange(state, event)
+    ? { ...changed, moved: state.moved, movers: state.movers }
+    : changed;
 }
 
 /**
@@ -232,12 +247,15 @@ function evolve(state: Charter, event: Recorded<CharterEvent>): Charter {
  * decisions never mark a part of the charter as changed. Otherwise a few people could force a full vote on the same
  * part to be repeated.
  */
-const passes = ({ emergencies }: Present, event: CharterEvent): boolean =>
+const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: CharterEvent): boolean =>
   (event.type === 'BarrierLifted' && event.data.until !== undefined) ||
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
-function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type: 'CommunityFounded' }>>): Present {
+function applyCharterEvent(
+  state: FoundedCharter,
+  event: Recorded<Exclude<CharterEvent, { type: 'CommunityFounded' }>>,
+): FoundedCharter {
   switch (event.type) {
     case 'FounderInvitationReplaced': {
       const { replaces, ...seat } = event.data;
@@ -263,19 +281,24 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
         proposal,
         charterRevision,
         since: event.position,
-        ...sinceWhen(state, event),
+        ...dateClauses(state, event),
         ...(until === undefined ? {} : { until }),
       };
-      const moved = movedBy(without(state, protocol), proposal, `protocol ${protocol}`, charterRevision);
+      const moved = recordChangeByProposal(
+        removeProtocol(state, protocol),
+        proposal,
+        `protocol ${protocol}`,
+        charterRevision,
+      );
       return { ...moved, protocols: [...moved.protocols, enacted] };
     }
     case 'ProtocolRepealed': {
       const { protocol, proposal, charterRevision } = event.data;
-      return movedBy(without(state, protocol), proposal, `protocol ${protocol}`, charterRevision);
+      return recordChangeByProposal(removeProtocol(state, protocol), proposal, `protocol ${protocol}`, charterRevision);
     }
     case 'ProtocolEnded': {
       const { protocol, charterRevision } = event.data;
-      return partMoved(without(state, protocol), `protocol ${protocol}`, charterRevision);
+      return markPartChanged(removeProtocol(state, protocol), `protocol ${protocol}`, charterRevision);
     }
     case 'ClauseSuspended': {
       const { protocol, clause, until, by } = event.data;
@@ -295,20 +318,20 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
         one.protocol === protocol && one.clause === clause
           ? { ...one, until, ratified: { by: proposal, before: one.until } }
           : one;
-      return settledAs({ ...state, suspensions: state.suspensions.map(longer) }, proposal, {
+      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(longer) }, proposal, {
         charterRevision: state.revision,
       });
     }
     case 'SuspensionEnded': {
       const { protocol, clause, charterRevision } = event.data;
-      if (inForceAs(state, protocol)?.charterRevision !== charterRevision) return state;
+      if (findProtocolInForce(state, protocol)?.charterRevision !== charterRevision) return state;
       const ended = (one: Suspension): Suspension =>
         one.protocol === protocol && one.clause === clause ? { ...one, over: true } : one;
       return { ...state, suspensions: state.suspensions.map(ended) };
     }
     case 'RulesChanged': {
       const { rules, proposal, charterRevision } = event.data;
-      return { ...movedBy(state, proposal, 'rules', charterRevision), rules };
+      return { ...recordChangeByProposal(state, proposal, 'rules', charterRevision), rules };
     }
     case 'BarrierRaised':
     case 'BarrierLifted':
@@ -316,23 +339,26 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
     case 'BarrierEnded': {
       const { charterRevision } = event.data;
       const mover = 'proposal' in event.data ? event.data.proposal : undefined;
-      const moved = partMoved(
-        { ...state, barriers: barriersAfter(state.barriers, event) },
-        `barrier ${barrierOf(event)}`,
+      const moved = markPartChanged(
+        { ...state, barriers: applyBarrierEvent(state.barriers, event) },
+        `barrier ${barrierIdOf(event)}`,
         charterRevision,
         mover,
       );
-      return mover === undefined ? moved : settledAs(moved, mover, { charterRevision });
+      return mover === undefined ? moved : recordEnactmentResult(moved, mover, { charterRevision });
     }
     case 'EmergencyRatified': {
       const { proposal, decision, stands } = event.data;
-      const kept = settledAs({ ...state, ...ratified(state, decision, stands) }, proposal, {
+      const kept = recordEnactmentResult({ ...state, ...applyRatification(state, decision, stands) }, proposal, {
         charterRevision: state.revision,
       });
       const text = kept.protocols.find((one) => one.proposal === decision);
       // Once ratified, the protocol counts as an ordinary change, made at the revision that enacted it.
       return text
-        ? { ...partMoved(kept, `protocol ${text.protocol}`, text.charterRevision, decision), revision: state.revision }
+        ? {
+            ...markPartChanged(kept, `protocol ${text.protocol}`, text.charterRevision, decision),
+            revision: state.revision,
+          }
         : kept;
     }
     case 'EmergencyAnnulled': {
@@ -350,12 +376,18 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
       };
     }
     case 'MeasureRefused':
-      return settledAs(state, event.data.proposal, { charterRevision: state.revision, cause: event.data.cause });
+      return recordEnactmentResult(state, event.data.proposal, {
+        charterRevision: state.revision,
+        cause: event.data.cause,
+      });
     case 'RallyMandated':
     case 'ResolutionAdopted':
-      return settledAs(state, event.data.proposal, { charterRevision: state.revision });
+      return recordEnactmentResult(state, event.data.proposal, { charterRevision: state.revision });
     case 'MeasureOrdered':
-      return settledAs(state, event.data.proposal, { charterRevision: state.revision, ordered: event.data.order });
+      return recordEnactmentResult(state, event.data.proposal, {
+        charterRevision: state.revision,
+        ordered: event.data.order,
+      });
     case 'EnactmentRefused': {
       const { proposal, touched, frozenAt, movedTo, reason, clauses, by } = event.data;
       const why = {
@@ -363,7 +395,7 @@ function changedBy(state: Present, event: Recorded<Exclude<CharterEvent, { type:
         ...(clauses ? { clauses } : {}),
         ...(by === undefined ? {} : { by }),
       };
-      return settledAs(state, proposal, { charterRevision: movedTo, refused: touched, frozenAt, ...why });
+      return recordEnactmentResult(state, proposal, { charterRevision: movedTo, refused: touched, frozenAt, ...why });
     }
     default:
       return state;

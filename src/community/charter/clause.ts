@@ -3,7 +3,7 @@
 import { isUuid, type Duration, type Instant, type Quantity, type Role } from '#kernel';
 import type { Fraction } from './decision-rule.ts';
 
-interface Of<Kind extends string> {
+interface ClauseOfKind<Kind extends string> {
   readonly kind: Kind;
   /** Unique within its protocol. */
   readonly id: string;
@@ -21,7 +21,7 @@ interface Restriction extends OnMaterials {
 }
 
 /** Bars external parties from acquiring the materials, whether as owner or as custodian. */
-export interface Untouchable extends Of<'untouchable'>, Restriction {
+export interface Untouchable extends ClauseOfKind<'untouchable'>, Restriction {
   /** Ids of the barred parties, or every party outside the community. */
   readonly parties: readonly string[] | 'all-external';
   /** Ids of the parties exempt from this clause. Other clauses still apply to them. */
@@ -49,14 +49,14 @@ export interface Mandate {
 }
 
 /** Only a person with one of these roles may take custody of the materials. */
-export interface CertifiedKeeper extends Of<'certified-keeper'>, Restriction {
+export interface CertifiedKeeper extends ClauseOfKind<'certified-keeper'>, Restriction {
   readonly roles: readonly Role[];
   /** Ids of the parties that may take custody without one of the roles. */
   readonly exceptions?: readonly string[];
 }
 
 /** A second person must confirm every handover of the materials. */
-export interface TwoPerson extends Of<'two-person'>, Restriction {
+export interface TwoPerson extends ClauseOfKind<'two-person'>, Restriction {
   /** The role that the second person must hold. */
   readonly second: Role;
 }
@@ -64,14 +64,14 @@ export interface TwoPerson extends Of<'two-person'>, Restriction {
 /**
  * Limits how long one custodian may hold the materials. A party over the limit gets no more until it hands them over.
  */
-export interface Dwell extends Of<'dwell'>, OnMaterials {
+export interface Dwell extends ClauseOfKind<'dwell'>, OnMaterials {
   readonly longest: Duration;
   /** Ids of the parties that have no time limit. */
   readonly exceptions?: readonly string[];
 }
 
 /** Shares out the incoming materials among parties or purposes. Each may receive at most its share. */
-export interface Allocation extends Of<'allocation'>, OnMaterials {
+export interface Allocation extends ClauseOfKind<'allocation'>, OnMaterials {
   /** `to` is a party's id, or the code of a purpose that an offer names. */
   readonly shares: readonly { readonly to: string; readonly share: Fraction }[];
   /** Shares are calculated from the intake of this many days, including today. */
@@ -89,14 +89,14 @@ export interface Closure {
 }
 
 /** Extra restrictions that apply when somebody tries to get the materials out of the community. */
-export interface BarrierResponse extends Of<'barrier-response'>, Restriction {
+export interface BarrierResponse extends ClauseOfKind<'barrier-response'>, Restriction {
   readonly closes?: Closure;
   /** While a barrier covers the materials, only a person with one of these roles may take custody. */
   readonly hands?: readonly Role[];
 }
 
 /** Requires a regular report from every party that holds or receives the materials. */
-export interface Reporting extends Of<'reporting'>, OnMaterials {
+export interface Reporting extends ClauseOfKind<'reporting'>, OnMaterials {
   /** A description of what the report must cover. */
   readonly report: string;
   readonly every: Duration;
@@ -121,7 +121,7 @@ export interface Binding {
 }
 
 /** Ids of all the parties that a clause names. */
-export function partiesIn(clause: Clause): readonly string[] {
+export function partiesNamedIn(clause: Clause): readonly string[] {
   switch (clause.kind) {
     case 'untouchable': {
       const { parties, exceptions, carriers = [], mandates = [], quotas = [] } = clause;
@@ -143,15 +143,21 @@ export function partiesIn(clause: Clause): readonly string[] {
   }
 }
 
-export const isAbout = ({ materials }: Clause, material: string): boolean =>
+export const coversMaterial = ({ materials }: Clause, material: string): boolean =>
   materials === 'all' || materials.includes(material);
 
 export const freesProducts = (clause: Clause): boolean => 'freesProducts' in clause && clause.freesProducts === true;
 
 /** The kinds of clause that also cover products. Time limits, reports and shares end when the material is used up. */
-const RESTRICTIONS: readonly ClauseKind[] = ['untouchable', 'certified-keeper', 'two-person', 'barrier-response'];
+const KINDS_COVERING_PRODUCTS: readonly ClauseKind[] = [
+  'untouchable',
+  'certified-keeper',
+  'two-person',
+  'barrier-response',
+];
 
-export const bindsProducts = (clause: Clause): boolean => RESTRICTIONS.includes(clause.kind) && !freesProducts(clause);
+export const bindsProducts = (clause: Clause): boolean =>
+  KINDS_COVERING_PRODUCTS.includes(clause.kind) && !freesProducts(clause);
 
 /** A material, and all the materials that went into it. */
 export interface Composition {
@@ -159,42 +165,42 @@ export interface Composition {
   readonly madeOf?: readonly string[] | undefined;
 }
 
-export const materialsWithin = ({ material, madeOf = [] }: Composition): readonly string[] => [material, ...madeOf];
+export const materialAndInputs = ({ material, madeOf = [] }: Composition): readonly string[] => [material, ...madeOf];
 
-export const appliesTo = (clause: Clause, { material, madeOf = [] }: Composition): boolean =>
-  isAbout(clause, material) || (bindsProducts(clause) && madeOf.some((input) => isAbout(clause, input)));
+export const coversMaterialOrInputs = (clause: Clause, { material, madeOf = [] }: Composition): boolean =>
+  coversMaterial(clause, material) || (bindsProducts(clause) && madeOf.some((input) => coversMaterial(clause, input)));
 
 /** The quotas that the given clauses grant for a material. */
 export const quotasIn = (clauses: readonly Clause[], material: string): readonly Quota[] =>
   clauses.flatMap((clause) =>
-    clause.kind === 'untouchable' && isAbout(clause, material) ? (clause.quotas ?? []) : [],
+    clause.kind === 'untouchable' && coversMaterial(clause, material) ? (clause.quotas ?? []) : [],
   );
 
-export const materialsIn = ({ materials }: Clause): readonly string[] => (materials === 'all' ? [] : materials);
+export const materialsNamedIn = ({ materials }: Clause): readonly string[] => (materials === 'all' ? [] : materials);
 
 const UNITS = ['days', 'hours', 'minutes', 'seconds'] as const;
-export const lasting = (duration: Duration): string =>
+export const describeDuration = (duration: Duration): string =>
   UNITS.flatMap((unit) =>
     duration[unit] ? [`${duration[unit]} ${duration[unit] === 1 ? unit.slice(0, -1) : unit}`] : [],
   ).join(' ') || 'no time';
 
-const listed = (words: readonly string[], last: 'and' | 'or'): string =>
+const joinWords = (words: readonly string[], last: 'and' | 'or'): string =>
   words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
 
 /** The clause's rule in English, without the protocol's title or the clause's id. */
-function said(clause: Clause): string {
+function describeClauseRule(clause: Clause): string {
   const materials = clause.materials === 'all' ? 'any material' : clause.materials.join(', ');
   switch (clause.kind) {
     case 'untouchable':
       return `${clause.parties === 'all-external' ? 'No external party' : 'None of the parties it lists'} may acquire ${materials}, as owner or as custodian`;
     case 'certified-keeper':
-      return `Only a ${listed(clause.roles, 'or')} may take over ${materials}`;
+      return `Only a ${joinWords(clause.roles, 'or')} may take over ${materials}`;
     case 'two-person':
       return `Nobody passes on ${materials} alone: another ${clause.second} has to confirm it`;
     case 'dwell':
-      return `Nobody holds ${materials} for longer than ${lasting(clause.longest)}`;
+      return `Nobody holds ${materials} for longer than ${describeDuration(clause.longest)}`;
     case 'allocation':
-      return `What comes in of ${materials} within ${lasting({ days: clause.days })} goes to ${listed(
+      return `What comes in of ${materials} within ${describeDuration({ days: clause.days })} goes to ${joinWords(
         clause.shares.map(({ to, share }) => `${to} (${share.n}/${share.d})`),
         'and',
       )}, and to nobody else`;
@@ -202,18 +208,18 @@ function said(clause: Clause): string {
       return [
         ...(clause.closes
           ? [
-              `After ${clause.closes.attempts} refused requests within ${lasting(clause.closes.within)}, ${materials} is closed to a party for ${lasting(clause.closes.lasting)}`,
+              `After ${clause.closes.attempts} refused requests within ${describeDuration(clause.closes.within)}, ${materials} is closed to a party for ${describeDuration(clause.closes.lasting)}`,
             ]
           : []),
         ...(clause.hands
-          ? [`While a barrier keeps ${materials} in, only a ${listed(clause.hands, 'or')} takes it over`]
+          ? [`While a barrier keeps ${materials} in, only a ${joinWords(clause.hands, 'or')} takes it over`]
           : []),
       ].join('. ');
     case 'reporting':
-      return `Who holds or gets ${materials} reports every ${lasting(clause.every)}: ${clause.report}`;
+      return `Who holds or gets ${materials} reports every ${describeDuration(clause.every)}: ${clause.report}`;
   }
 }
 
 /** Describes a clause in one English sentence, citing its protocol. Parties appear as ids, not names. */
-export const wordsOf = (clause: Clause, title: string): string =>
-  `${said(clause)}${freesProducts(clause) ? '; products made of it are exempt' : ''} (“${title}”, clause ${clause.id}).`;
+export const describeClause = (clause: Clause, title: string): string =>
+  `${describeClauseRule(clause)}${freesProducts(clause) ? '; products made of it are exempt' : ''} (“${title}”, clause ${clause.id}).`;

@@ -1,8 +1,8 @@
 // Finds conflicts between a proposed protocol and those in force. Any denial wins, so one clause can block what another
 // means to allow. Without this check, nobody would notice until a transfer was refused.
 import type { Role, Instant } from '#kernel';
-import { isAbout, materialsIn, wordsOf, type Binding, type Clause } from './clause.ts';
-import { evaluate, type Acquired, type Movement } from './evaluation.ts';
+import { coversMaterial, materialsNamedIn, describeClause, type Binding, type Clause } from './clause.ts';
+import { evaluateClauses, type Acquired, type Movement } from './evaluation.ts';
 
 export interface Conflict {
   /** Id of the proposed clause. */
@@ -23,13 +23,13 @@ export interface Conflict {
   readonly hits: readonly string[];
 }
 
-interface Placed {
+interface ClauseInProtocol {
   readonly binding: Binding;
   readonly clause: Clause;
 }
 
 /** The parties that a clause explicitly allows to have its materials, and whether as owner or only as custodian. */
-function meantFor(clause: Clause): readonly { readonly party: string; readonly gets: Acquired }[] {
+function intendedRecipientsOf(clause: Clause): readonly { readonly party: string; readonly gets: Acquired }[] {
   if (clause.kind === 'allocation')
     return clause.shares.map(({ to: party }) => ({ party, gets: 'ownership-and-custody' }));
   if (clause.kind !== 'untouchable') return [];
@@ -42,26 +42,26 @@ function meantFor(clause: Clause): readonly { readonly party: string; readonly g
 }
 
 /** Finds a material that both clauses cover. */
-function shared(a: Clause, b: Clause): string | undefined {
+function findSharedMaterial(a: Clause, b: Clause): string | undefined {
   if (a.materials === 'all') return b.materials === 'all' ? 'anything' : b.materials[0];
-  return materialsIn(a).find((material) => isAbout(b, material));
+  return materialsNamedIn(a).find((material) => coversMaterial(b, material));
 }
 
 /** The parties that the first clause allows but the `blocker` clause bars. */
-function keptFrom(
-  { clause }: Placed,
-  by: Placed,
+function findBlockedRecipients(
+  { clause }: ClauseInProtocol,
+  blocker: ClauseInProtocol,
   material: string,
   isExternal: (party: string) => boolean,
   at: Instant,
 ): string[] {
-  if (by.clause.kind !== 'untouchable') return [];
-  const { quotas = [], mandates = [] } = by.clause;
-  const held = { protocol: by.binding.protocol, title: by.binding.title, clauses: [by.clause] };
-  return meantFor(clause).flatMap(({ party, gets }) => {
+  if (blocker.clause.kind !== 'untouchable') return [];
+  const { quotas = [], mandates = [] } = blocker.clause;
+  const held = { protocol: blocker.binding.protocol, title: blocker.binding.title, clauses: [blocker.clause] };
+  return intendedRecipientsOf(clause).flatMap(({ party, gets }) => {
     // A party with a quota or a mandate is allowed some of the time, so this is no conflict.
     if ([...quotas, ...mandates].some((one) => one.party === party)) return [];
-    const asked: Movement = {
+    const movement: Movement = {
       act: 'acceptance',
       material,
       party,
@@ -72,27 +72,27 @@ function keptFrom(
       attempts: [],
       at,
     };
-    return evaluate([held], asked).allowed ? [] : [party];
+    return evaluateClauses([held], movement).allowed ? [] : [party];
   });
 }
 
-const handsOf = (clause: Clause): readonly Role[] | undefined =>
+const requiredRolesOf = (clause: Clause): readonly Role[] | undefined =>
   clause.kind === 'certified-keeper' ? clause.roles : undefined;
 
-function between(
-  one: Placed,
-  other: Placed,
+function findClauseConflicts(
+  one: ClauseInProtocol,
+  other: ClauseInProtocol,
   isExternal: (party: string) => boolean,
   at: Instant,
 ): Pick<Conflict, 'how' | 'hits'>[] {
-  const material = shared(one.clause, other.clause);
+  const material = findSharedMaterial(one.clause, other.clause);
   if (material === undefined) return [];
   const [here, there] = [
-    keptFrom(one, other, material, isExternal, at),
-    keptFrom(other, one, material, isExternal, at),
+    findBlockedRecipients(one, other, material, isExternal, at),
+    findBlockedRecipients(other, one, material, isExternal, at),
   ];
   const [a, b] = [one.clause, other.clause];
-  const [ours, theirs] = [handsOf(a), handsOf(b)];
+  const [ours, theirs] = [requiredRolesOf(a), requiredRolesOf(b)];
   const apart = ours !== undefined && theirs !== undefined && !ours.some((role) => theirs.includes(role));
   const sharers =
     a.kind === 'allocation' && b.kind === 'allocation'
@@ -108,7 +108,7 @@ function between(
 }
 
 /** Compares a proposed protocol with every protocol in force, except the one that it would replace. */
-export function conflictsOf(
+export function findProtocolConflicts(
   proposed: Binding,
   inForce: readonly Binding[],
   isExternal: (party: string) => boolean,
@@ -118,13 +118,15 @@ export function conflictsOf(
   return proposed.clauses.flatMap((clause) =>
     others.flatMap((binding) =>
       binding.clauses.flatMap((against) =>
-        between({ binding: proposed, clause }, { binding, clause: against }, isExternal, at).map((found) => ({
-          clause: clause.id,
-          protocol: binding.protocol,
-          against: against.id,
-          words: wordsOf(against, binding.title),
-          ...found,
-        })),
+        findClauseConflicts({ binding: proposed, clause }, { binding, clause: against }, isExternal, at).map(
+          (found) => ({
+            clause: clause.id,
+            protocol: binding.protocol,
+            against: against.id,
+            words: describeClause(against, binding.title),
+            ...found,
+          }),
+        ),
       ),
     ),
   );

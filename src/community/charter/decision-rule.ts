@@ -60,7 +60,7 @@ const NONE: Fraction = { n: 0, d: 1 };
 const isHalf = ({ n, d }: Fraction): boolean => n * 2 === d;
 
 /** Returns a sentence that says what is wrong with the rule, or undefined if it can decide every vote. */
-export function faultOf({ quorum, turnout = NONE, threshold, floor }: DecisionRule): string | undefined {
+export function findDecisionRuleFault({ quorum, turnout = NONE, threshold, floor }: DecisionRule): string | undefined {
   if (![quorum, turnout, threshold, floor].every(isFraction)) {
     return `quorum, turnout, threshold and floor are fractions n/d of whole numbers with 0 ≤ n ≤ d ≤ ${MOST_IN_A_FRACTION}`;
   }
@@ -81,13 +81,13 @@ const compareFractions = (a: number, b: number, { n, d }: Fraction): number => {
 };
 
 /** Whether `part` is at least the given share of `whole`. */
-export const isShareOf = (part: number, whole: number, share: Fraction): boolean =>
+export const reachesShare = (part: number, whole: number, share: Fraction): boolean =>
   compareFractions(part, whole, share) >= 0;
 
-const larger = <F extends Fraction>(a: F, b: F): F => (a.n * b.d >= b.n * a.d ? a : b);
+const largerFraction = <F extends Fraction>(a: F, b: F): F => (a.n * b.d >= b.n * a.d ? a : b);
 
 /** Combines two rules into one that a proposal passes only if it would pass both. */
-export function stricterOf(a: DecisionRule, b: DecisionRule): DecisionRule {
+export function stricterDecisionRule(a: DecisionRule, b: DecisionRule): DecisionRule {
   const [higher, other] =
     a.threshold.n * b.threshold.d >= b.threshold.n * a.threshold.d
       ? [a.threshold, b.threshold]
@@ -101,10 +101,10 @@ export function stricterOf(a: DecisionRule, b: DecisionRule): DecisionRule {
         } as const)
       : {};
   return {
-    quorum: larger(a.quorum, b.quorum),
-    ...(a.turnout || b.turnout ? { turnout: larger(a.turnout ?? NONE, b.turnout ?? NONE) } : {}),
+    quorum: largerFraction(a.quorum, b.quorum),
+    ...(a.turnout || b.turnout ? { turnout: largerFraction(a.turnout ?? NONE, b.turnout ?? NONE) } : {}),
     threshold: { n: higher.n, d: higher.d, strict, ...tie },
-    floor: larger(a.floor, b.floor),
+    floor: largerFraction(a.floor, b.floor),
   };
 }
 
@@ -115,7 +115,7 @@ export const hasQuorum = (
 ): boolean => compareFractions(decisive, roll, quorum) >= 0 && compareFractions(any, roll, turnout) >= 0;
 
 /** A proposal needs at least one yes, and must reach the threshold and the floor. The tie rule is applied last. */
-export function approvalBy(
+export function decideApproval(
   { threshold, floor }: DecisionRule,
   { yes, no, roll }: Omit<Counts, 'abstain'>,
 ): Exclude<Outcome, 'NoQuorum' | 'Unopened'> {
@@ -126,7 +126,7 @@ export function approvalBy(
 }
 
 /** Checks the quorum and turnout first, then whether the proposal is approved. */
-export const outcomeOf = (rule: DecisionRule, { yes, no, abstain, roll }: Counts): Outcome =>
+export const decideVoteOutcome = (rule: DecisionRule, { yes, no, abstain, roll }: Counts): Outcome =>
   hasQuorum(rule, { decisive: yes + no, any: yes + no + abstain, roll })
-    ? approvalBy(rule, { yes, no, roll })
+    ? decideApproval(rule, { yes, no, roll })
     : 'NoQuorum';

@@ -2,7 +2,7 @@
 import { after, msOfDuration, type Duration, type Event, type Instant } from '#kernel';
 import type { BarrierScope } from './barrier.ts';
 import type { Clause } from './clause.ts';
-import { faultOf, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
+import { findDecisionRuleFault, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
 import type { Office } from '../membership/membership.ts';
 
 export interface EmergencyRule {
@@ -30,13 +30,16 @@ const BOUNDS = {
   every: [0, 365 * DAY],
 } as const;
 
-const isHigher = (a: Fraction & { readonly strict: boolean }, b: Fraction & { readonly strict: boolean }): boolean => {
+const isHigherThreshold = (
+  a: Fraction & { readonly strict: boolean },
+  b: Fraction & { readonly strict: boolean },
+): boolean => {
   const [mine, other] = [a.n * b.d, b.n * a.d];
   return mine > other || (mine === other && ((a.strict && !b.strict) || a.n === a.d));
 };
 
 /** Returns a sentence that says what is wrong with the limits, or undefined if they are valid. */
-export function faultOfEmergency(rule: EmergencyRule | undefined, ordinary: DecisionRule): string | undefined {
+export function findEmergencyRuleFault(rule: EmergencyRule | undefined, ordinary: DecisionRule): string | undefined {
   if (!rule || rule.conveners.length === 0) return undefined;
   for (const [name, [least, most]] of Object.entries(BOUNDS)) {
     const ms = msOfDuration(rule[name as keyof typeof BOUNDS]);
@@ -44,21 +47,21 @@ export function faultOfEmergency(rule: EmergencyRule | undefined, ordinary: Deci
       return `emergency.${name} lasts between ${least / 1000} seconds and ${most / DAY} days`;
   }
   if (!isFraction(rule.presence) || rule.presence.n === 0) return 'emergency.presence is a fraction above zero';
-  const fault = faultOf(rule.decision);
+  const fault = findDecisionRuleFault(rule.decision);
   if (fault !== undefined) return fault;
-  return isHigher(rule.decision.threshold, ordinary.threshold)
+  return isHigherThreshold(rule.decision.threshold, ordinary.threshold)
     ? undefined
     : 'an emergency asks for a higher threshold than an ordinary vote';
 }
 
 /** Checks that a decision lasts long enough to be ratified. `ratifying` is how long an ordinary vote takes, in ms. */
-export const faultOfEffect = (rule: EmergencyRule | undefined, ratifying: number): string | undefined =>
+export const findEmergencyEffectFault = (rule: EmergencyRule | undefined, ratifying: number): string | undefined =>
   rule && rule.conveners.length > 0 && msOfDuration(rule.effect) < ratifying
     ? `emergency.effect lasts for as long as an ordinary vote takes until it is enacted, here ${ratifying / 1000} seconds: else none could ratify what is decided`
     : undefined;
 
 /** Normalises the limits, so that equivalent limits compare as equal. */
-export const emergencyInOneWay = (
+export const normaliseEmergencyRule = (
   rule: EmergencyRule | undefined,
   fraction: (of: Fraction) => unknown,
   decision: (rule: DecisionRule) => unknown,
@@ -81,7 +84,7 @@ export interface Unratified {
 }
 
 /** When a decision taken now ends: at `until`, or sooner if the emergency limit `effect` runs out first. */
-export const endOf = (
+export const capByEmergencyLimit = (
   until: Instant,
   now: Instant,
   effect: Duration | undefined,
@@ -101,7 +104,7 @@ export interface Matter {
   readonly exceptions: readonly string[];
 }
 
-const WHOLE = { materials: 'all', parties: 'all', exceptions: [] } as const;
+const EVERYTHING = { materials: 'all', parties: 'all', exceptions: [] } as const;
 
 export const matterOfScope = (does: 'closes' | 'opens', { materials, parties, exceptions }: BarrierScope): Matter => ({
   does,
@@ -112,7 +115,7 @@ export const matterOfScope = (does: 'closes' | 'opens', { materials, parties, ex
 
 /** A clause that names no parties applies to everybody. */
 export function matterOfClause(clause: Clause): Matter {
-  if (!('materials' in clause)) return { does: 'reports', ...WHOLE };
+  if (!('materials' in clause)) return { does: 'reports', ...EVERYTHING };
   const parties = 'parties' in clause && typeof clause.parties !== 'string' ? clause.parties : 'all';
   return {
     does: 'closes',
@@ -123,7 +126,7 @@ export function matterOfClause(clause: Clause): Matter {
 }
 
 /** All rallies count as the same matter, because their free-text purposes cannot be compared. */
-export const RALLYING: Matter = { does: 'rallies', ...WHOLE };
+export const RALLY_MATTER: Matter = { does: 'rallies', ...EVERYTHING };
 
 /** Whether two decisions have the same effect on at least one common party and material. */
 export function isSameMatter(a: Matter, b: Matter): boolean {
@@ -141,7 +144,7 @@ export function isSameMatter(a: Matter, b: Matter): boolean {
 }
 
 /** The part of an emergency decision that was still in effect when it was ratified, with its new end time. */
-export type Stands =
+export type RatifiedEffect =
   | { readonly kind: 'protocol'; readonly protocol: string; readonly until: Instant }
   | { readonly kind: 'barrier'; readonly barrier: string; readonly until: Instant }
   /** A temporarily lifted barrier is now lifted permanently. */
@@ -160,7 +163,10 @@ export type EmergencyEvent =
       }
     >
   /** `decision` is the id of the emergency proposal or of the guardian's order. */
-  | Event<'EmergencyRatified', { readonly proposal: string; readonly decision: string; readonly stands?: Stands }>
+  | Event<
+      'EmergencyRatified',
+      { readonly proposal: string; readonly decision: string; readonly stands?: RatifiedEffect }
+    >
   /**
    * A dispute against the emergency vote was upheld. The same append ends whatever was still in effect. `suspended` is
    * a clause whose suspension goes back to its earlier end time.

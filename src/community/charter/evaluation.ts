@@ -13,10 +13,10 @@ import {
   type Role,
 } from '#kernel';
 import {
-  appliesTo,
-  isAbout,
-  lasting,
-  wordsOf,
+  coversMaterialOrInputs,
+  coversMaterial,
+  describeDuration,
+  describeClause,
   type Allocation,
   type BarrierResponse,
   type Binding,
@@ -42,7 +42,7 @@ export interface Taking {
 export type Takings = Readonly<Record<string, readonly Taking[]>>;
 
 /** The recipient of an allocation, and how much of its shares it has used. */
-export interface Allotted {
+export interface AllocationUsage {
   /** A party's id, or the code of a purpose. */
   readonly to: string;
   /** Keyed by `clauseKey`. `yielded` is the total to share out, and `taken` is what this recipient has had so far. */
@@ -72,7 +72,7 @@ export interface Movement extends Composition {
   /** True if a barrier in force covers the material. */
   readonly keptIn?: boolean;
   /** Set when the community is giving the material away, so that allocation clauses apply. */
-  readonly allotted?: Allotted;
+  readonly allotted?: AllocationUsage;
   readonly at: Instant;
 }
 
@@ -86,7 +86,7 @@ export interface Stay {
 }
 
 /** A check on whether the report that a clause requires is overdue. */
-export interface Due {
+export interface ReportDue {
   readonly act: 'due';
   readonly protocol: string;
   readonly clause: string;
@@ -95,7 +95,7 @@ export interface Due {
   readonly at: Instant;
 }
 
-export type Judged = Movement | Stay | Due;
+export type EvaluationSubject = Movement | Stay | ReportDue;
 
 export interface Denial {
   readonly protocol: string;
@@ -111,17 +111,18 @@ export type Verdict = { readonly allowed: true } | { readonly allowed: false; re
 export const clauseKey = (protocol: string, clause: string): string => `${protocol} ${clause}`;
 
 /** Whether this act gives the party physical custody. A request, an offer or a change of owner alone does not. */
-const isTakenOver = ({ act, gets }: Movement): boolean =>
+const takesCustody = ({ act, gets }: Movement): boolean =>
   (act === 'intake' || act === 'acceptance') && gets !== 'ownership';
 
-const past = (since: Instant, by: Parameters<typeof msOfDuration>[0]): number => msOf(since) + msOfDuration(by);
+const addDurationMs = (since: Instant, by: Parameters<typeof msOfDuration>[0]): number =>
+  msOf(since) + msOfDuration(by);
 
 /**
  * The clause's quotas that a movement can draw on. Quotas never apply to an intake, to a quantity without a mass, or to
  * products made from the materials.
  */
-const quotasFor = (clause: Untouchable, { act, material, mass, takings = {} }: Movement): readonly Quota[] =>
-  act === 'intake' || mass === undefined || !isAbout(clause, material)
+const applicableQuotas = (clause: Untouchable, { act, material, mass, takings = {} }: Movement): readonly Quota[] =>
+  act === 'intake' || mass === undefined || !coversMaterial(clause, material)
     ? []
     : (clause.quotas ?? []).filter(({ party }) => Object.hasOwn(takings, party));
 
@@ -129,31 +130,31 @@ const quotasFor = (clause: Untouchable, { act, material, mass, takings = {} }: M
  * How much of a quota is used, in its unit: everything still on its way, plus everything received in the window ending
  * at `at`.
  */
-export function takenUnder(
+export function sumQuotaUsage(
   { window, quantity }: Quota,
   clause: Untouchable,
   takings: readonly Taking[],
   at: Instant,
 ): Quantity {
   const counts = (taking: Taking): boolean =>
-    isAbout(clause, taking.material) && (taking.at === undefined || msOf(at) < past(taking.at, window));
+    coversMaterial(clause, taking.material) && (taking.at === undefined || msOf(at) < addDurationMs(taking.at, window));
   return takings.filter(counts).reduce((sum, { mass }) => add(sum, mass), { amount: '0', unit: quantity.unit });
 }
 
 /** True if at least one quota applies to the movement and none would be exceeded. */
 function isWithinQuotas(clause: Untouchable, movement: Movement): boolean {
   const { mass, takings = {}, at } = movement;
-  const quotas = quotasFor(clause, movement);
+  const quotas = applicableQuotas(clause, movement);
   return (
     mass !== undefined &&
     quotas.length > 0 &&
     quotas.every(
-      (quota) => compare(add(takenUnder(quota, clause, takings[quota.party] ?? [], at), mass), quota.quantity) <= 0,
+      (quota) => compare(add(sumQuotaUsage(quota, clause, takings[quota.party] ?? [], at), mass), quota.quantity) <= 0,
     )
   );
 }
 
-function lifts(clause: Untouchable, movement: Movement, protocols: readonly Binding[]): boolean {
+function isExemptFromUntouchable(clause: Untouchable, movement: Movement, protocols: readonly Binding[]): boolean {
   const { party, gets } = movement;
   const { exceptions, carriers = [], mandates = [] } = clause;
   if (exceptions.includes(party) || (gets === 'custody' && carriers.includes(party))) return true;
@@ -167,47 +168,49 @@ function lifts(clause: Untouchable, movement: Movement, protocols: readonly Bind
 }
 
 /** Explains a denial: the clause itself, plus details such as the remaining quota or the end of a lockout. */
-function saidTo(judged: Judged, clause: Clause, { protocol, title }: Binding): string {
+function explainDenial(subject: EvaluationSubject, clause: Clause, { protocol, title }: Binding): string {
   const inherited =
-    'material' in judged && !isAbout(clause, judged.material) ? ` This also binds ${judged.material} made of it.` : '';
-  const words = wordsOf(clause, title) + inherited;
-  if (clause.kind === 'dwell' && judged.act !== 'stay')
+    'material' in subject && !coversMaterial(clause, subject.material)
+      ? ` This also binds ${subject.material} made of it.`
+      : '';
+  const words = describeClause(clause, title) + inherited;
+  if (clause.kind === 'dwell' && subject.act !== 'stay')
     return `${words} The party has had some for longer, and gets no more until that is handed over.`;
-  if (clause.kind === 'reporting' && judged.act !== 'due')
+  if (clause.kind === 'reporting' && subject.act !== 'due')
     return `${words} The party is overdue with it, and gets no more until it has reported.`;
-  if (clause.kind === 'barrier-response' && 'attempts' in judged) {
-    const until = closedUntil(judged.attempts, clause, judged.at);
+  if (clause.kind === 'barrier-response' && 'attempts' in subject) {
+    const until = findLockoutEnd(subject.attempts, clause, subject.at);
     return until === undefined ? words : `${words} It is closed to the party until ${instantOf(until)}.`;
   }
-  if (clause.kind === 'allocation' && 'allotted' in judged) {
-    const { yielded, taken } = judged.allotted?.of[clauseKey(protocol, clause.id)] ?? {};
+  if (clause.kind === 'allocation' && 'allotted' in subject) {
+    const { yielded, taken } = subject.allotted?.of[clauseKey(protocol, clause.id)] ?? {};
     return yielded && taken
       ? `${words} Of ${yielded.amount} ${yielded.unit} that came in, ${taken.amount} have gone there.`
       : words;
   }
-  if (clause.kind !== 'untouchable' || !('external' in judged)) return words;
-  const left = quotasFor(clause, judged).map((quota) => {
+  if (clause.kind !== 'untouchable' || !('external' in subject)) return words;
+  const left = applicableQuotas(clause, subject).map((quota) => {
     const { amount, unit } = subtract(
       quota.quantity,
-      takenUnder(quota, clause, judged.takings?.[quota.party] ?? [], judged.at),
+      sumQuotaUsage(quota, clause, subject.takings?.[quota.party] ?? [], subject.at),
     );
-    return ` Of a quota of ${quota.quantity.amount} ${unit} within ${lasting(quota.window)}, ${amount.startsWith('-') ? '0' : amount} ${unit} are left.`;
+    return ` Of a quota of ${quota.quantity.amount} ${unit} within ${describeDuration(quota.window)}, ${amount.startsWith('-') ? '0' : amount} ${unit} are left.`;
   });
   return words + left.join('');
 }
 
 /** The index of the latest refused attempt that triggered a lockout, or -1 if none did. */
-const closingOne = (attempts: readonly Instant[], { attempts: many, within }: Closure, at: Instant): number =>
+const findLockoutTrigger = (attempts: readonly Instant[], { attempts: many, within }: Closure, at: Instant): number =>
   attempts.findLastIndex((last, i) => {
     const first = attempts[i - many + 1];
-    return first !== undefined && last <= at && msOf(last) <= past(first, within);
+    return first !== undefined && last <= at && msOf(last) <= addDurationMs(first, within);
   });
 
 /** When the party's lockout ends, in ms. Undefined if the party is not locked out. */
-function closedUntil(attempts: readonly Instant[], { closes }: BarrierResponse, at: Instant): number | undefined {
+function findLockoutEnd(attempts: readonly Instant[], { closes }: BarrierResponse, at: Instant): number | undefined {
   if (!closes) return undefined;
-  const last = attempts[closingOne(attempts, closes, at)];
-  const until = last === undefined ? 0 : past(last, closes.lasting);
+  const last = attempts[findLockoutTrigger(attempts, closes, at)];
+  const until = last === undefined ? 0 : addDurationMs(last, closes.lasting);
   return msOf(at) < until ? until : undefined;
 }
 
@@ -215,9 +218,12 @@ function closedUntil(attempts: readonly Instant[], { closes }: BarrierResponse, 
  * Drops the attempts that can no longer affect a lockout. For each closure, it keeps the most recent attempts and those
  * that triggered the last lockout. `attempts` must be oldest first.
  */
-export function attemptsCounted(attempts: readonly Instant[], closures: readonly Closure[]): readonly Instant[] {
+export function keepRelevantAttempts(attempts: readonly Instant[], closures: readonly Closure[]): readonly Instant[] {
   const ends = closures.flatMap((one) =>
-    [attempts.length - 1, closingOne(attempts, one, attempts.at(-1) ?? '')].map((end) => ({ end, many: one.attempts })),
+    [attempts.length - 1, findLockoutTrigger(attempts, one, attempts.at(-1) ?? '')].map((end) => ({
+      end,
+      many: one.attempts,
+    })),
   );
   return attempts.filter((_, i) => ends.some(({ end, many }) => i <= end && i > end - many));
 }
@@ -228,25 +234,30 @@ export function attemptsCounted(attempts: readonly Instant[], closures: readonly
  */
 function exceedsShare(
   { shares }: Allocation,
-  { to }: Allotted,
-  { yielded, taken }: Allotted['of'][string],
+  { to }: AllocationUsage,
+  { yielded, taken }: AllocationUsage['of'][string],
   mass: Quantity | undefined,
 ): boolean {
   const { n, d } = shares.find((one) => one.to === to)?.share ?? { n: 0, d: 1 };
   return mass === undefined || compare(times(add(taken, mass), d), times(yielded, n)) > 0;
 }
 
-function deniesMovement(clause: Clause, protocol: string, movement: Movement, protocols: readonly Binding[]): boolean {
+function clauseDeniesMovement(
+  clause: Clause,
+  protocol: string,
+  movement: Movement,
+  protocols: readonly Binding[],
+): boolean {
   const { party, external, roles, seconded, gets, overdue = [] } = movement;
   switch (clause.kind) {
     case 'untouchable':
       return (
         (clause.parties === 'all-external' ? external : clause.parties.includes(party)) &&
-        !lifts(clause, movement, protocols)
+        !isExemptFromUntouchable(clause, movement, protocols)
       );
     case 'certified-keeper':
       return (
-        isTakenOver(movement) &&
+        takesCustody(movement) &&
         !(clause.exceptions ?? []).includes(party) &&
         !clause.roles.some((role) => roles.includes(role))
       );
@@ -254,10 +265,10 @@ function deniesMovement(clause: Clause, protocol: string, movement: Movement, pr
       return movement.act === 'acceptance' && !seconded.some((second) => second.includes(clause.second));
     case 'barrier-response':
       return (
-        (external && closedUntil(movement.attempts, clause, movement.at) !== undefined) ||
+        (external && findLockoutEnd(movement.attempts, clause, movement.at) !== undefined) ||
         (movement.keptIn === true &&
           clause.hands !== undefined &&
-          isTakenOver(movement) &&
+          takesCustody(movement) &&
           !clause.hands.some((role) => roles.includes(role)))
       );
     case 'dwell':
@@ -268,8 +279,8 @@ function deniesMovement(clause: Clause, protocol: string, movement: Movement, pr
       );
     case 'allocation': {
       const { allotted, mass } = movement;
-      const stands = allotted?.of[clauseKey(protocol, clause.id)];
-      return allotted !== undefined && stands !== undefined && exceedsShare(clause, allotted, stands, mass);
+      const usage = allotted?.of[clauseKey(protocol, clause.id)];
+      return allotted !== undefined && usage !== undefined && exceedsShare(clause, allotted, usage, mass);
     }
     case 'reporting':
       return (
@@ -283,55 +294,62 @@ function deniesMovement(clause: Clause, protocol: string, movement: Movement, pr
   }
 }
 
-function denies(
+function clauseDenies(
   clause: Clause,
   { protocol, since = {} }: Binding,
-  judged: Judged,
+  subject: EvaluationSubject,
   protocols: readonly Binding[],
 ): boolean {
-  if (judged.act === 'due') {
+  if (subject.act === 'due') {
     return (
       clause.kind === 'reporting' &&
-      judged.protocol === protocol &&
-      judged.clause === clause.id &&
-      msOf(judged.at) >= past(judged.last, clause.every)
+      subject.protocol === protocol &&
+      subject.clause === clause.id &&
+      msOf(subject.at) >= addDurationMs(subject.last, clause.every)
     );
   }
-  if (!appliesTo(clause, judged)) return false;
-  if (judged.act === 'stay') {
+  if (!coversMaterialOrInputs(clause, subject)) return false;
+  if (subject.act === 'stay') {
     const from = since[clause.id];
-    const counted = from !== undefined && from > judged.since ? from : judged.since;
+    const countedFrom = from !== undefined && from > subject.since ? from : subject.since;
     return (
       clause.kind === 'dwell' &&
-      !(clause.exceptions ?? []).includes(judged.party) &&
-      msOf(judged.at) >= past(counted, clause.longest)
+      !(clause.exceptions ?? []).includes(subject.party) &&
+      msOf(subject.at) >= addDurationMs(countedFrom, clause.longest)
     );
   }
-  return deniesMovement(clause, protocol, judged, protocols);
+  return clauseDeniesMovement(clause, protocol, subject, protocols);
 }
 
 /**
  * A suspended clause normally does not apply. But a suspension must not let untouchable material out before there is a
  * vote, so every clause on such material still applies to external parties.
  */
-const bindThough = (protocols: readonly Binding[], judged: Judged): boolean =>
-  'external' in judged &&
-  judged.external &&
-  protocols.some(({ clauses }) => clauses.some((clause) => clause.kind === 'untouchable' && appliesTo(clause, judged)));
+const mustIgnoreSuspensions = (protocols: readonly Binding[], subject: EvaluationSubject): boolean =>
+  'external' in subject &&
+  subject.external &&
+  protocols.some(({ clauses }) =>
+    clauses.some((clause) => clause.kind === 'untouchable' && coversMaterialOrInputs(clause, subject)),
+  );
 
 /**
  * Checks an action against every clause in force, and returns all the clauses that deny it. One denial is enough to
  * refuse. An exception exempts a party only from the clause that lists it.
  */
-export function evaluate(protocols: readonly Binding[], judged: Judged): Verdict {
-  const allBind = bindThough(protocols, judged);
+export function evaluateClauses(protocols: readonly Binding[], subject: EvaluationSubject): Verdict {
+  const ignoresSuspensions = mustIgnoreSuspensions(protocols, subject);
   const denied = protocols.flatMap((binding) =>
     binding.clauses
       .filter(
         (clause) =>
-          denies(clause, binding, judged, protocols) && (allBind || !(binding.suspended ?? []).includes(clause.id)),
+          clauseDenies(clause, binding, subject, protocols) &&
+          (ignoresSuspensions || !(binding.suspended ?? []).includes(clause.id)),
       )
-      .map((clause) => ({ protocol: binding.protocol, clause: clause.id, words: saidTo(judged, clause, binding) })),
+      .map((clause) => ({
+        protocol: binding.protocol,
+        clause: clause.id,
+        words: explainDenial(subject, clause, binding),
+      })),
   );
   return denied.length === 0 ? { allowed: true } : { allowed: false, denied };
 }

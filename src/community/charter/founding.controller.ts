@@ -25,23 +25,23 @@ import {
   Views,
 } from '#http';
 import type { CharterEvent } from './charter.events.ts';
-import { linkingPersons } from '../people/joining.process.ts';
-import { communityShown } from '../directory/community.queries.ts';
+import { personLinkingProcess } from '../people/joining.process.ts';
+import { readCommunity } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
 import { StatedRules } from '../shared-commands/index.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
-import { issued, type IssuedInvitation } from '../people/issued.ts';
+import { withInvitationCode, type IssuedInvitation } from '../people/issued-invitation.ts';
 import { communityRejections } from '../rejections.ts';
 import { FOUNDING_RULES } from './rules.ts';
-import { listOf, shown } from '../directory/row-schema.ts';
-import { firstToken, LinkedAnswer } from '../people/token.controller.ts';
+import { listOf, responseSchemaFromRow } from '../directory/row-schema.ts';
+import { mintFirstToken, LinkedAnswer } from '../people/token.controller.ts';
 import { Doc, DocsFrom } from '#validation';
 
 type Founded = Extract<CharterEvent, { type: 'CommunityFounded' }>;
 type Replaced = Extract<CharterEvent, { type: 'FounderInvitationReplaced' }>;
 
-const COMMUNITY = shown(
+const COMMUNITY = responseSchemaFromRow(
   rowOf(communityView.tables.community, {
     status: { enum: ['forming', 'in-force'], description: '`forming` until every founder has accepted the charter.' },
     founders: { ...listOf({ type: 'string' }), description: 'Ids of the founders who have accepted the charter.' },
@@ -124,11 +124,11 @@ export class FoundingController {
   async found(@Command(FoundCommunity) command: FoundCommunity, @Acting() acting: Acting): Promise<FoundingAnswer> {
     const ack = await this.commands.run(command, acting);
     const owed = await this.obligations.settled(ack.position);
-    if (owed.some(({ process }) => process === linkingPersons.name))
+    if (owed.some(({ process }) => process === personLinkingProcess.name))
       throw communityRejections.LinkingDelayed({ retryAfter: 1 });
     const { founderInvitations } = ack.dataOf<Founded>('CommunityFounded');
-    const invitations = founderInvitations.map((invitation) => issued(invitation, this.secrets));
-    const first = this.issuer.enabled ? await firstToken(acting, this.commands, this.issuer) : undefined;
+    const invitations = founderInvitations.map((invitation) => withInvitationCode(invitation, this.secrets));
+    const first = this.issuer.enabled ? await mintFirstToken(acting, this.commands, this.issuer) : undefined;
     return new FoundingAnswer(ack, acting.actor, first, invitations);
   }
 
@@ -139,7 +139,7 @@ export class FoundingController {
   @Rejects('NotFound')
   async read(@Reading() at: Reading) {
     const { position, tables } = await this.views.read(communityView, at);
-    return answer(position, communityShown(tables) ?? notFound('community', 'community'));
+    return answer(position, readCommunity(tables) ?? notFound('community', 'community'));
   }
 
   @Post('community/founder-invitations/:invitation/replacement')
@@ -155,7 +155,10 @@ export class FoundingController {
     @Acting() acting: Acting,
   ): Promise<ReplacementAnswer> {
     const ack = await this.commands.run(command, acting);
-    return new ReplacementAnswer(ack, issued(ack.dataOf<Replaced>('FounderInvitationReplaced'), this.secrets));
+    return new ReplacementAnswer(
+      ack,
+      withInvitationCode(ack.dataOf<Replaced>('FounderInvitationReplaced'), this.secrets),
+    );
   }
 
   @Post('charter/acceptance')

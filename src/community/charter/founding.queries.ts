@@ -1,5 +1,5 @@
 // Query for a founding in progress: how many founders are needed, who has joined and who has accepted the charter.
-import { invitationsShown, type CommunityTables, type InvitationShown } from '../directory/community.queries.ts';
+import { listOpenInvitations, type CommunityTables, type InvitationShown } from '../directory/community.queries.ts';
 import { FIRST_SEAT, SELF } from '../directory/community.view.ts';
 import type { Viewer } from '#kernel';
 
@@ -17,7 +17,7 @@ export interface FoundingShown {
 }
 
 /** Returns undefined unless the community is still forming. */
-export function foundingShown(tables: CommunityTables, viewer: Viewer): FoundingShown | undefined {
+export function readFoundingProgress(tables: CommunityTables, viewer: Viewer): FoundingShown | undefined {
   const self = tables.community.get(SELF);
   if (self?.status !== 'forming') return undefined;
   const isFirst = viewer.person !== undefined && tables.seat.get(FIRST_SEAT)?.person === viewer.person;
@@ -26,6 +26,6 @@ export function foundingShown(tables: CommunityTables, viewer: Viewer): Founding
     agreed: self.founders as readonly string[],
     isFounder: viewer.person !== undefined && tables.seat.count({ person: viewer.person }) > 0,
     isFirst,
-    open: isFirst ? invitationsShown(tables, viewer, { limit: 100 }).rows : [],
+    open: isFirst ? listOpenInvitations(tables, viewer, { limit: 100 }).rows : [],
   };
 }

@@ -6,7 +6,7 @@ import { charter, type Charter } from './charter.ts';
 import type { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
 import type { Person } from '../people/person.ts';
 import { communityRejections as rejections } from '../rejections.ts';
-import { changed, FOUNDING_RULES, faultOfRules } from './rules.ts';
+import { applyRulesChange, FOUNDING_RULES, findRulesFault } from './rules.ts';
 
 /** The accepted charter counts as certificate no. 1 for every founder. */
 const CHARTER_CERTIFICATE = 1;
@@ -23,10 +23,10 @@ export interface FoundingContext {
 const seatLabel = (seat: number): string => `founder ${seat}`;
 
 /** Derives the ids of the founders' invitations. Pass the command's `newId` to get the same ids as the decider. */
-export const founderInvitations = (founders: number, newId: Act['newId']): readonly string[] =>
+export const founderInvitationIds = (founders: number, newId: Act['newId']): readonly string[] =>
   Array.from({ length: founders - 1 }, (_, index) => newId(seatLabel(index + 2)));
 
-export const founding = decider<CharterEvent, Charter>()({
+export const foundingDecider = decider<CharterEvent, Charter>()({
   name: charter.name,
   initial: charter.initial,
   evolve: charter.evolve,
@@ -34,8 +34,8 @@ export const founding = decider<CharterEvent, Charter>()({
     FoundCommunity(command: FoundCommunity, state, { actor, now, newId, codeHashOf }: FoundingContext & Act) {
       if (state.status !== 'absent') return refuse(rejections.CommunityAlreadyFounded());
       if (!isUuid(actor)) return refuse(rejections.PersonRequired());
-      const rules = changed(FOUNDING_RULES, command.rules ?? {});
-      const fault = faultOfRules(rules);
+      const rules = applyRulesChange(FOUNDING_RULES, command.rules ?? {});
+      const fault = findRulesFault(rules);
       if (fault !== undefined) return refuse(rejections.InvalidRules({ fault }));
       const { name, timeZone, language, charterText, founderName } = command;
       const expiresAt = after(now, rules.invitation);
@@ -49,7 +49,7 @@ export const founding = decider<CharterEvent, Charter>()({
           charterText,
           firstFounder: actor,
           firstFounderName: founderName,
-          founderInvitations: founderInvitations(command.founders, newId).map((invitation) => ({
+          founderInvitations: founderInvitationIds(command.founders, newId).map((invitation) => ({
             invitation,
             codeHash: codeHashOf(invitation),
             expiresAt,

@@ -14,7 +14,7 @@ export interface HoldSite {
   readonly facility?: string | null;
 }
 
-interface OfHold {
+interface HoldIdentity {
   readonly hold: string;
   readonly incident: string;
   /** The name of the place or facility. */
@@ -24,11 +24,16 @@ interface OfHold {
 export type HoldEvent =
   | Event<
       'HoldOrdered',
-      OfHold & { readonly place?: string; readonly facility?: string; readonly by: string; readonly until: Instant }
+      HoldIdentity & {
+        readonly place?: string;
+        readonly facility?: string;
+        readonly by: string;
+        readonly until: Instant;
+      }
     >
   /** A vote has put the same hold back in force, or extended it. */
-  | Event<'HoldRepeated', OfHold & { readonly proposal: string; readonly until: Instant }>
-  | Event<'HoldLifted', OfHold & { readonly by: string }>;
+  | Event<'HoldRepeated', HoldIdentity & { readonly proposal: string; readonly until: Instant }>
+  | Event<'HoldLifted', HoldIdentity & { readonly by: string }>;
 
 export const holdEvents = {
   HoldOrdered: { wire: 'community.hold-ordered.v1', visibility: 'community' },
@@ -60,7 +65,7 @@ export const holdRejections = defineRejections({
   HoldOver: [409, 'this hold has already ended', 'You do not need to do anything.'],
 });
 
-export interface Hold extends OfHold, HoldSite {
+export interface Hold extends HoldIdentity, HoldSite {
   /** The person who ordered the hold. After a vote repeats it, `proposal` is set instead. */
   readonly by?: string;
   readonly proposal?: string;
@@ -75,7 +80,7 @@ export const isSameSite = (a: HoldSite, b: HoldSite): boolean =>
 export const needsVoteUntil = ({ orderedAt }: Pick<Hold, 'orderedAt'>): Instant => after(orderedAt, REPEAT_NEEDS_VOTE);
 
 /** Keeps only the latest hold at each site, even if it has ended. */
-export function holdsAfter(holds: readonly Hold[], { type, data, time }: Recorded<HoldEvent>): readonly Hold[] {
+export function applyHoldEvent(holds: readonly Hold[], { type, data, time }: Recorded<HoldEvent>): readonly Hold[] {
   const now = instantOf(time);
   if (type === 'HoldOrdered') return [...holds.filter((one) => !isSameSite(one, data)), { ...data, orderedAt: now }];
   return holds.map((one) => {
@@ -85,11 +90,11 @@ export function holdsAfter(holds: readonly Hold[], { type, data, time }: Recorde
   });
 }
 
-export const isHolding = ({ until, lifted }: Pick<Hold, 'until' | 'lifted'>, at: Instant): boolean =>
+export const isHoldActive = ({ until, lifted }: Pick<Hold, 'until' | 'lifted'>, at: Instant): boolean =>
   !lifted && at < until;
 
 /** Returns the hold that a vote would repeat, or a rejection if it cannot be repeated. */
-export function holdToRepeat(
+export function findHoldToRepeat(
   { rules, holds = [] }: { readonly rules: Rules; readonly holds?: readonly Hold[] },
   id: string,
 ): Hold | Rejection {

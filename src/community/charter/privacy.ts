@@ -38,7 +38,7 @@ export const USUAL_PRIVACY: PrivacyRule = {
   release: { days: 7 },
 };
 
-interface Combined {
+interface PrivacyRelatedRules {
   readonly privacy?: PrivacyRule;
   readonly lateSwing: Fraction;
   readonly delegation?: { readonly allowed: boolean };
@@ -48,11 +48,11 @@ interface Combined {
  * Returns a sentence if the privacy rules are invalid or clash with other rules. Anything that reveals the running
  * tally before certification would also reveal ballots.
  */
-export function faultOfPrivacy({
+export function findPrivacyRuleFault({
   privacy: { usual, trustees, release } = USUAL_PRIVACY,
   lateSwing,
   delegation,
-}: Combined): string | undefined {
+}: PrivacyRelatedRules): string | undefined {
   if (!Number.isSafeInteger(trustees) || trustees < 0 || trustees === 1 || trustees > MOST_OPENING)
     return `sealed ballots are opened by 2 to ${MOST_OPENING} trustees together, or, with 0, by the service`;
   const ms = msOfDuration(release);

@@ -8,9 +8,9 @@ import {
   isSameMatter,
   matterOfClause,
   matterOfScope,
-  RALLYING,
+  RALLY_MATTER,
   type Matter,
-  type Stands,
+  type RatifiedEffect,
   type Unratified,
 } from './emergency.ts';
 
@@ -25,7 +25,7 @@ export interface EmergencyDecision extends Unratified {
 }
 
 /** The parts of the charter that emergency decisions can change. */
-export interface InEmergency {
+export interface EmergencyState {
   readonly protocols: readonly ProtocolInForce[];
   /** Barriers whose end has not been recorded yet. Use `barriersRaised` to get those in force. */
   readonly barriers: readonly Barrier[];
@@ -36,9 +36,9 @@ export interface InEmergency {
 /**
  * Returns the emergency decision in an event, or undefined for an ordinary one. Pass the state from before the event.
  */
-export function decidedInEmergency(
+export function emergencyDecisionOf(
   event: Recorded<CharterEvent>,
-  { barriers }: InEmergency,
+  { barriers }: EmergencyState,
 ): EmergencyDecision | undefined {
   switch (event.type) {
     case 'ProtocolEnacted':
@@ -51,7 +51,7 @@ export function decidedInEmergency(
           ? event.data.clauses.map(matterOfClause)
           : event.type === 'BarrierRaised'
             ? [matterOfScope('closes', event.data.scope)]
-            : [RALLYING];
+            : [RALLY_MATTER];
       const by = event.type === 'BarrierRaised' ? event.data.by : undefined;
       return { proposal, matters, until, ifRatified, ...(by === undefined ? {} : { by }) };
     }
@@ -69,8 +69,8 @@ export function decidedInEmergency(
 }
 
 /** Finds an unratified decision on the same matter, even if it has expired. */
-export const unratifiedOn = (
-  { emergencies }: Pick<InEmergency, 'emergencies'>,
+export const findUnratifiedDecision = (
+  { emergencies }: Pick<EmergencyState, 'emergencies'>,
   matters: readonly Matter[],
 ): EmergencyDecision | undefined =>
   emergencies.find((decision) =>
@@ -78,11 +78,11 @@ export const unratifiedOn = (
   );
 
 /** The part of a decision that is still in effect now, with the end time that ratification would give it. */
-export function standing(
-  { protocols, barriers }: InEmergency,
+export function findRemainingEffect(
+  { protocols, barriers }: EmergencyState,
   { proposal, matters, until, ifRatified }: EmergencyDecision,
   now: Instant,
-): Stands | undefined {
+): RatifiedEffect | undefined {
   if (now >= until) return undefined;
   const lifted = barriers.find((one) => one.lifted?.by === proposal);
   if (lifted) return { kind: 'lifting', barrier: lifted.barrier };
@@ -91,14 +91,14 @@ export function standing(
   if (text) return { kind: 'protocol', protocol: text.protocol, until: ifRatified };
   if (barriers.some((one) => one.barrier === proposal))
     return { kind: 'barrier', barrier: proposal, until: ifRatified };
-  return matters.includes(RALLYING) ? { kind: 'rally', until: ifRatified } : undefined;
+  return matters.includes(RALLY_MATTER) ? { kind: 'rally', until: ifRatified } : undefined;
 }
 
-export function ratified(
-  { protocols, barriers, emergencies }: InEmergency,
+export function applyRatification(
+  { protocols, barriers, emergencies }: EmergencyState,
   decision: string,
-  stands: Stands | undefined,
-): InEmergency {
+  stands: RatifiedEffect | undefined,
+): EmergencyState {
   const others = emergencies.filter(({ proposal }) => proposal !== decision);
   switch (stands?.kind) {
     case 'protocol':

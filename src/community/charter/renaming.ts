@@ -3,10 +3,10 @@
 import type { Rejection } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream } from '../membership/membership.ts';
-import { office, officeStream } from '../membership/office.ts';
+import { officeDecider, officeStream } from '../membership/office.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import { charter, CHARTER_STREAM, type Charter } from './charter.ts';
-import { materialsIn, partiesIn } from './clause.ts';
+import { materialsNamedIn, partiesNamedIn } from './clause.ts';
 
 export interface ProposedName {
   readonly name: string;
@@ -24,12 +24,12 @@ export interface RenamingContext {
 export const isNamedByProtocol = (state: Charter, id: string): boolean =>
   state.status !== 'absent' &&
   state.protocols.some(({ clauses }) =>
-    clauses.some((clause) => partiesIn(clause).includes(id) || materialsIn(clause).includes(id)),
+    clauses.some((clause) => partiesNamedIn(clause).includes(id) || materialsNamedIn(clause).includes(id)),
   );
 
-export const loadRenaming = (id: string, actor: string, load: Load): RenamingContext => ({
+export const loadRenamingContext = (id: string, actor: string, load: Load): RenamingContext => ({
   isNamedByProtocol: isNamedByProtocol(load(charter, CHARTER_STREAM), id),
-  hasOtherSteward: load(office, officeStream('steward')).some(
+  hasOtherSteward: load(officeDecider, officeStream('steward')).some(
     (person) => person !== actor && holdsRole(load(membership, memberStream(person)), 'steward'),
   ),
 });
@@ -37,7 +37,7 @@ export const loadRenaming = (id: string, actor: string, load: Load): RenamingCon
 /**
  * Decides what a rename request does. A new name replaces a pending one, and submitting the current name cancels it.
  */
-export function renamingStep(
+export function decideRenamingStep(
   name: string,
   present: { readonly name: string; readonly proposedName?: ProposedName | undefined },
   context: RenamingContext & { readonly actor: string; readonly isSteward: boolean },

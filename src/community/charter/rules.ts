@@ -1,10 +1,15 @@
 // The charter's rules: how decisions are made and how long things take. Set at founding, changed by vote.
 import { contentHash, msOfDuration, type Duration } from '#kernel';
-import { aftermathInOneWay, faultOfAftermath, type AftermathRules } from './aftermath.ts';
-import { emergencyInOneWay, faultOfEffect, faultOfEmergency, type EmergencyRule } from './emergency.ts';
-import { faultOf, inLowestTerms, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
+import { normaliseEnactmentRules, findEnactmentRulesFault, type EnactmentRules } from './enactment-rules.ts';
+import {
+  normaliseEmergencyRule,
+  findEmergencyEffectFault,
+  findEmergencyRuleFault,
+  type EmergencyRule,
+} from './emergency.ts';
+import { findDecisionRuleFault, inLowestTerms, isFraction, type DecisionRule, type Fraction } from './decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
-import { faultOfPrivacy, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
+import { findPrivacyRuleFault, USUAL_PRIVACY, type PrivacyRule } from './privacy.ts';
 import { NOTHING_PUBLIC, type Publicity } from './publicity.ts';
 
 /** `ordinary` is for protocols and resolutions. `charter` is for changes to the rules themselves. */
@@ -26,7 +31,7 @@ export interface DelegationRule {
   readonly cap?: number;
 }
 
-export interface Rules extends AftermathRules {
+export interface Rules extends EnactmentRules {
   /** If absent, delegation is not allowed. */
   readonly delegation?: DelegationRule;
   /** The decision rule for each class of proposal. */
@@ -99,10 +104,10 @@ export type RoleMinimum = Readonly<Partial<Record<Office, number>>>;
  * Sponsoring cannot be switched off. Otherwise the last steward could never be recalled, because stewards cannot admit
  * proposals about themselves.
  */
-export const sponsorsAsked = ({ sponsors }: { readonly sponsors?: number | undefined }): number => sponsors || 2;
+export const requiredSponsors = ({ sponsors }: { readonly sponsors?: number | undefined }): number => sponsors || 2;
 
 /** There must always be one steward. Otherwise nobody could be invited and no proposal admitted. */
-export const minimumOf = ({ roleMinimum = {} }: Rules, role: Office): number =>
+export const minimumHoldersOf = ({ roleMinimum = {} }: Rules, role: Office): number =>
   Math.max(roleMinimum[role] ?? 0, role === 'steward' ? 1 : 0);
 
 /**
@@ -138,7 +143,7 @@ export const FOUNDING_RULES: Rules = {
 export type RulesChange = Partial<Omit<Rules, 'decision'>> & { readonly decision?: Partial<DecisionRules> };
 
 /** Rules that are set per class of proposal are merged, so omitted classes keep their values too. */
-export const changed = (rules: Rules, { decision, contest, timelock, ...change }: RulesChange): Rules => ({
+export const applyRulesChange = (rules: Rules, { decision, contest, timelock, ...change }: RulesChange): Rules => ({
   ...rules,
   ...change,
   decision: { ...rules.decision, ...decision },
@@ -147,9 +152,10 @@ export const changed = (rules: Rules, { decision, contest, timelock, ...change }
 });
 
 /** Whether two sets of rules are equivalent: 7 days equals 168 hours, and 2/4 equals 1/2. */
-export const sameRules = (a: Rules, b: Rules): boolean => contentHash(inOneWay(a)) === contentHash(inOneWay(b));
+export const areRulesEquivalent = (a: Rules, b: Rules): boolean =>
+  contentHash(normaliseRules(a)) === contentHash(normaliseRules(b));
 
-function inOneWay({
+function normaliseRules({
   decision,
   lateSwing,
   corroborations,
@@ -173,7 +179,7 @@ function inOneWay({
   publicity = NOTHING_PUBLIC,
   ...durations
 }: Rules): object {
-  const ruled = ({ quorum, turnout = { n: 0, d: 1 }, threshold, floor }: DecisionRule): unknown[] => [
+  const normaliseDecisionRule = ({ quorum, turnout = { n: 0, d: 1 }, threshold, floor }: DecisionRule): unknown[] => [
     inLowestTerms(quorum),
     inLowestTerms(turnout),
     inLowestTerms(threshold),
@@ -181,15 +187,15 @@ function inOneWay({
     threshold.tie ?? null,
     inLowestTerms(floor),
   ];
-  const rules = DECISION_CLASSES.map((of) => ruled(decision[of]));
-  const aftermath = aftermathInOneWay(
+  const rules = DECISION_CLASSES.map((of) => normaliseDecisionRule(decision[of]));
+  const aftermath = normaliseEnactmentRules(
     {
       ...(contest ? { contest } : {}),
       ...(timelock ? { timelock } : {}),
       ...(veto ? { veto } : {}),
       ...(disputes ? { disputes } : {}),
     },
-    ruled,
+    normaliseDecisionRule,
   );
   const minimum = OFFICES.map((role) => roleMinimum[role] ?? 0);
   const lasting = Object.entries({ ...durations, outage })
@@ -200,12 +206,12 @@ function inOneWay({
     rules,
     aftermath,
     delegated,
-    emergency: emergencyInOneWay(emergency, inLowestTerms, ruled),
+    emergency: normaliseEmergencyRule(emergency, inLowestTerms, normaliseDecisionRule),
     private: { ...privacy, allowed: privacy.allowed.toSorted(), release: msOfDuration(privacy.release) },
     minimum,
     lateSwing: inLowestTerms(lateSwing),
     corroborations,
-    sponsors: sponsorsAsked({ sponsors }),
+    sponsors: requiredSponsors({ sponsors }),
     admission,
     largeDifference,
     earlyClose,
@@ -226,9 +232,9 @@ const LONGEST_WAIT = 90 * DAY;
 export const SHORTEST_OUTAGE = 600_000;
 
 /** The largest allowed role minimum. It is capped because a removal has to load that many memberships. */
-const MOST_NEEDED = 100;
+const MAX_ROLE_MINIMUM = 100;
 
-type Lasting = keyof Omit<
+type DurationRuleName = keyof Omit<
   Rules,
   | 'decision'
   | 'lateSwing'
@@ -247,11 +253,11 @@ type Lasting = keyof Omit<
   | 'showOfHands'
   | 'holds'
   | 'publicity'
-  | keyof AftermathRules
+  | keyof EnactmentRules
 >;
 
 /** Limits on each duration, in ms, so that no rule can make a step impossibly short or endless. */
-const BOUNDS: Readonly<Record<Lasting, readonly [least: number, most: number]>> = {
+const BOUNDS: Readonly<Record<DurationRuleName, readonly [least: number, most: number]>> = {
   reading: [0, 90 * DAY],
   voting: [1_000, 90 * DAY],
   membershipBeforeFreeze: [0, 365 * DAY],
@@ -260,7 +266,7 @@ const BOUNDS: Readonly<Record<Lasting, readonly [least: number, most: number]>> 
 };
 
 /** The minimum time from freezing an ordinary proposal to enacting it, in ms. */
-function ordinarily({ reading, voting, contest, timelock, veto }: Rules): number {
+function shortestOrdinaryDecisionMs({ reading, voting, contest, timelock, veto }: Rules): number {
   const waiting = Math.max(
     msOfDuration(timelock?.ordinary ?? {}),
     veto && veto.guardians > 0 ? msOfDuration(veto.window) : 0,
@@ -269,13 +275,14 @@ function ordinarily({ reading, voting, contest, timelock, veto }: Rules): number
 }
 
 /** Returns a sentence if emergency decisions would expire before an ordinary vote could ratify them. */
-const tooBrief = (rules: Rules): string | undefined => faultOfEffect(rules.emergency, ordinarily(rules));
+const findRatificationTimeFault = (rules: Rules): string | undefined =>
+  findEmergencyEffectFault(rules.emergency, shortestOrdinaryDecisionMs(rules));
 
 /**
  * Returns a sentence that says what is wrong with the rules, or undefined if they are valid. `before` is the set being
  * replaced: if its emergency period was already too short, that fault is tolerated.
  */
-export function faultOfRules(rules: Rules, before?: Rules): string | undefined {
+export function findRulesFault(rules: Rules, before?: Rules): string | undefined {
   for (const [name, [least, most]] of Object.entries(BOUNDS)) {
     const ms = msOfDuration(rules[name as keyof typeof BOUNDS]);
     if (!(ms >= least && ms <= most)) return `${name} lasts between ${least / 1000} seconds and ${most / DAY} days`;
@@ -291,18 +298,18 @@ export function faultOfRules(rules: Rules, before?: Rules): string | undefined {
     if (!(msOfDuration(time) >= 0 && msOfDuration(time) <= LONGEST_WAIT))
       return `${name} last at most ${LONGEST_WAIT / DAY} days`;
   }
-  const sponsors = sponsorsAsked(rules);
+  const sponsors = requiredSponsors(rules);
   if (!Number.isSafeInteger(sponsors) || sponsors < 1 || sponsors > MOST_SPONSORS)
     return `between 1 and ${MOST_SPONSORS} sponsors admit a proposal`;
   const { admission = 1 } = rules;
-  if (!Number.isSafeInteger(admission) || admission < 1 || admission > minimumOf(rules, 'steward'))
+  if (!Number.isSafeInteger(admission) || admission < 1 || admission > minimumHoldersOf(rules, 'steward'))
     return 'as many stewards admit an applicant as there are at the least, or fewer: `roleMinimum`';
   if (
     Object.values(rules.roleMinimum ?? {}).some(
-      (least) => !Number.isSafeInteger(least) || least < 0 || least > MOST_NEEDED,
+      (least) => !Number.isSafeInteger(least) || least < 0 || least > MAX_ROLE_MINIMUM,
     )
   ) {
-    return `a role is held by between 0 and ${MOST_NEEDED} at the least`;
+    return `a role is held by between 0 and ${MAX_ROLE_MINIMUM} at the least`;
   }
   const { cap, topics = [] } = rules.delegation ?? {};
   if (cap !== undefined && !(Number.isSafeInteger(cap) && cap >= 1))
@@ -311,10 +318,10 @@ export function faultOfRules(rules: Rules, before?: Rules): string | undefined {
   if (!isFraction(rules.lateSwing) || rules.lateSwing.n * 2 > rules.lateSwing.d)
     return 'lateSwing is a fraction of at most one half';
   return (
-    DECISION_CLASSES.map((of) => faultOf(rules.decision[of])).find((fault) => fault !== undefined) ??
-    faultOfAftermath(rules) ??
-    faultOfPrivacy(rules) ??
-    faultOfEmergency(rules.emergency, rules.decision.ordinary) ??
-    (before && tooBrief(before) ? undefined : tooBrief(rules))
+    DECISION_CLASSES.map((of) => findDecisionRuleFault(rules.decision[of])).find((fault) => fault !== undefined) ??
+    findEnactmentRulesFault(rules) ??
+    findPrivacyRuleFault(rules) ??
+    findEmergencyRuleFault(rules.emergency, rules.decision.ordinary) ??
+    (before && findRatificationTimeFault(before) ? undefined : findRatificationTimeFault(rules))
   );
 }

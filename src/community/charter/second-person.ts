@@ -2,7 +2,7 @@
 import { compare, inBaseUnit, isNegative, negated, type Quantity } from '#kernel';
 import type { Load } from '#runtime';
 import { holdsRole, membership, memberStream, type Office } from '../membership/membership.ts';
-import { office, officeStream } from '../membership/office.ts';
+import { officeDecider, officeStream } from '../membership/office.ts';
 import type { Charter } from './charter.ts';
 import { USUAL_LARGE_DIFFERENCE } from './rules.ts';
 
@@ -17,7 +17,7 @@ export function isLargeDifference(charter: Charter, difference: Quantity): boole
  * Who can confirm an action by `first`: the other keepers or, failing that, the other stewards. A sole officer confirms
  * their own.
  */
-export function secondsTo(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
+export function eligibleConfirmers(first: string, holdersOf: (role: Office) => readonly string[]): readonly string[] {
   const offices = [holdersOf('keeper'), holdersOf('steward')];
   const others = offices
     .map((holders) => holders.filter((person) => person !== first))
@@ -36,7 +36,7 @@ export const isOnlyOfficer = ({
   readonly seconds: readonly string[];
 }): boolean => seconds.includes(actor);
 
-export const loadSeconds = (first: string, load: Load): readonly string[] =>
-  secondsTo(first, (role) =>
-    load(office, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role)),
+export const loadEligibleConfirmers = (first: string, load: Load): readonly string[] =>
+  eligibleConfirmers(first, (role) =>
+    load(officeDecider, officeStream(role)).filter((person) => holdsRole(load(membership, memberStream(person)), role)),
   );

@@ -3,19 +3,19 @@ import { maySee, type Duration, type Instant, type Role, type Viewer } from '#ke
 import type { ListOptions, Page, ReaderOf, View } from '#runtime';
 import type { actsView } from '../people/acts.view.ts';
 import { SELF, type communityView } from './community.view.ts';
-import type { Gone } from '../membership/member-suspension.ts';
+import type { DepartureReason } from '../membership/member-suspension.ts';
 import {
-  standsOnRoll,
+  qualifiesForRoll,
   type Admission,
   type FreezePoint,
   type MembershipState,
   type Office,
 } from '../membership/membership.ts';
-import type { Former, PartyKind, PartyStanding, Scope } from '../parties/party.ts';
+import type { FormerAffiliate, PartyKind, PartyStanding, Scope } from '../parties/party.ts';
 import type { Purpose } from '../people/person.ts';
 import type { ProposedName } from '../charter/renaming.ts';
 import type { Rules } from '../charter/rules.ts';
-import { eachShown } from './visible-page.ts';
+import { mapPage } from './visible-page.ts';
 
 type TablesOf<V> = V extends View<infer T> ? ReaderOf<T> : never;
 export type CommunityTables = TablesOf<typeof communityView>;
@@ -23,7 +23,7 @@ export type ActsTables = TablesOf<typeof actsView>;
 type Row<T extends keyof CommunityTables> = NonNullable<ReturnType<CommunityTables[T]['get']>>;
 
 /** Decrypts a text. Returns undefined if the person's key was destroyed. */
-export type Open = (sealed: string) => string | undefined;
+export type DecryptText = (sealed: string) => string | undefined;
 export type Paging = Pick<ListOptions<never>, 'after' | 'limit' | 'order'>;
 
 export interface CommunityShown {
@@ -76,7 +76,7 @@ export interface MemberShown {
   readonly admittedBy: string | null;
   readonly endedAt: Instant | null;
   /** Why two stewards are striking the member off. `endsAt` is when the membership will end. */
-  readonly gone: Gone | null;
+  readonly gone: DepartureReason | null;
   readonly endsAt: Instant | null;
 }
 
@@ -124,7 +124,7 @@ export interface ActShown {
 }
 
 /** Returns undefined before the founding. Anyone may read this. */
-export function communityShown(tables: CommunityTables): CommunityShown | undefined {
+export function readCommunity(tables: CommunityTables): CommunityShown | undefined {
   const row = tables.community.get(SELF);
   if (!row) return undefined;
   const { key: _, since: _since, ...shown } = row;
@@ -132,15 +132,25 @@ export function communityShown(tables: CommunityTables): CommunityShown | undefi
 }
 
 /** A person's name. Null unless the viewer is a member, an auditor or that person. */
-export function nameOf(tables: CommunityTables, person: string, viewer: Viewer, open: Open): string | null {
+export function readPersonName(
+  tables: CommunityTables,
+  person: string,
+  viewer: Viewer,
+  open: DecryptText,
+): string | null {
   if (!maySee(viewer, ['community', { person }])) return null;
   const sealed = tables.person.get(person)?.name;
   return sealed === undefined ? null : (open(sealed) ?? null);
 }
 
 /** The name of a party, a person or the community itself, if the viewer may know it. */
-export function nameOfAnybody(tables: CommunityTables, id: string, viewer: Viewer, open: Open): string | undefined {
-  const name = tables.party.get(id)?.name ?? nameOf(tables, id, viewer, open);
+export function readAnyName(
+  tables: CommunityTables,
+  id: string,
+  viewer: Viewer,
+  open: DecryptText,
+): string | undefined {
+  const name = tables.party.get(id)?.name ?? readPersonName(tables, id, viewer, open);
   if (name !== null) return name;
   const self = tables.community.get(SELF);
   return self?.community === id ? self.name : undefined;
@@ -151,29 +161,33 @@ export const admissionsOf = (tables: Pick<CommunityTables, 'member'>, person: st
   (tables.member.get(person)?.admissions ?? []) as readonly Admission[];
 
 /** Lists the people on a proposal's roll. The tables must be read as of the freeze's log position. */
-export function rollIn({ member }: Pick<CommunityTables, 'member'>, freeze: FreezePoint, wait: Duration): string[] {
+export function listRollAtFreeze(
+  { member }: Pick<CommunityTables, 'member'>,
+  freeze: FreezePoint,
+  wait: Duration,
+): string[] {
   const persons: string[] = [];
   for (const { key, admissions } of member.scan())
-    if ((admissions as readonly Admission[]).some((one) => standsOnRoll(one, freeze, wait))) persons.push(key);
+    if ((admissions as readonly Admission[]).some((one) => qualifiesForRoll(one, freeze, wait))) persons.push(key);
   return persons;
 }
 
 /** A person's fixed terms of office, the earliest to end first. */
-export function termsHeld(tables: CommunityTables, person: string): Term[] {
+export function listTermsOfOffice(tables: CommunityTables, person: string): Term[] {
   const held = [...tables.role.scan({ person })] as { readonly role: string; readonly until: Instant | null }[];
   const terms = held.flatMap(({ role, until }) => (until === null ? [] : [{ role: role as Office, until }]));
   return terms.toSorted((a, b) => (a.until < b.until ? -1 : a.until > b.until ? 1 : a.role < b.role ? -1 : 1));
 }
 
 const showMember =
-  (tables: CommunityTables, viewer: Viewer, open: Open) =>
+  (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
   (row: Row<'member'>): MemberShown => {
     const { key: person, status, roles, as, appliedAt, admittedAt, admittedBy, endedAt, gone, endsAt } = row;
-    const name = nameOf(tables, person, viewer, open);
+    const name = readPersonName(tables, person, viewer, open);
     return {
       person,
       name,
-      terms: termsHeld(tables, person),
+      terms: listTermsOfOffice(tables, person),
       appliedAt,
       admittedAt,
       admittedBy,
@@ -184,24 +198,24 @@ const showMember =
   };
 
 /** Members and auditors see everybody. Anyone else sees only their own membership. */
-export function membersShown(
+export function listMembers(
   tables: CommunityTables,
   viewer: Viewer,
-  open: Open,
+  open: DecryptText,
   filter: Paging & { readonly status?: string },
 ): Page<MemberShown> {
   const show = showMember(tables, viewer, open);
   const { status, ...paging } = filter;
   if (maySee(viewer, ['community']))
-    return eachShown(tables.member.list({ ...paging, ...(status === undefined ? {} : { where: { status } }) }), show);
+    return mapPage(tables.member.list({ ...paging, ...(status === undefined ? {} : { where: { status } }) }), show);
   const own = viewer.person === undefined ? undefined : tables.member.get(viewer.person);
   return { rows: own && (status === undefined || own.status === status) ? [show(own)] : [] };
 }
 
-export function memberShown(
+export function readMember(
   tables: CommunityTables,
   viewer: Viewer,
-  open: Open,
+  open: DecryptText,
   person: string,
 ): MemberShown | undefined {
   const row = maySee(viewer, ['community', { person }]) ? tables.member.get(person) : undefined;
@@ -209,10 +223,10 @@ export function memberShown(
 }
 
 /** Members and auditors see every role holder. Anyone else sees only their own roles. */
-export function rolesShown(
+export function listRoleHolders(
   tables: CommunityTables,
   viewer: Viewer,
-  open: Open,
+  open: DecryptText,
   filter: Paging & { readonly role?: string; readonly person?: string },
 ): Page<HolderShown> {
   const { role: asked, person: of, ...paging } = filter;
@@ -222,12 +236,12 @@ export function rolesShown(
     ...own,
     ...(asked === undefined ? {} : { role: asked }),
   };
-  return eachShown(
+  return mapPage(
     tables.role.list({ ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) }),
     ({ role, person, grantedAt, until, proposal, resting }) => ({
       role: role as Office,
       person,
-      name: nameOf(tables, person, viewer, open),
+      name: readPersonName(tables, person, viewer, open),
       grantedAt,
       until,
       proposal,
@@ -237,7 +251,7 @@ export function rolesShown(
 }
 
 const showParty =
-  (tables: CommunityTables, viewer: Viewer, open: Open) =>
+  (tables: CommunityTables, viewer: Viewer, open: DecryptText) =>
   (row: Row<'party'>): PartyShown => {
     const { key: party, kind, name, registeredAt, standing, affiliates, formerNames } = row;
     const proposed = maySee(viewer, ['community']) ? tables.proposedName.get(party) : undefined;
@@ -254,7 +268,7 @@ const showParty =
     if (!maySee(viewer, ['community', { party }])) return shown;
     const representatives = [...tables.representative.scan({ party })].map(({ person, scope, until }) => ({
       person,
-      name: nameOf(tables, person, viewer, open),
+      name: readPersonName(tables, person, viewer, open),
       scope: scope as readonly Scope[],
       until,
     }));
@@ -266,19 +280,19 @@ export const affiliatesOf = ({ party }: Pick<CommunityTables, 'party'>, of: stri
   (party.get(of)?.affiliates ?? []) as readonly string[];
 
 /** The party's former affiliates, each with the time it was removed. */
-export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly Former[] =>
-  (party.get(of)?.formerly ?? []) as readonly Former[];
+export const formerAffiliatesOf = ({ party }: CommunityTables, of: string): readonly FormerAffiliate[] =>
+  (party.get(of)?.formerly ?? []) as readonly FormerAffiliate[];
 
 /** The list of parties is public, but their representatives are not. */
-export function partiesShown(
+export function listParties(
   tables: CommunityTables,
   viewer: Viewer,
-  open: Open,
+  open: DecryptText,
   filter: Paging & { readonly kind?: string; readonly standing?: string },
 ): Page<PartyShown> {
   const { kind, standing, ...paging } = filter;
   const where = { ...(kind === undefined ? {} : { kind }), ...(standing === undefined ? {} : { standing }) };
-  return eachShown(
+  return mapPage(
     tables.party.list({ ...paging, ...(Object.keys(where).length > 0 ? { where } : {}) }),
     showParty(tables, viewer, open),
   );
@@ -292,7 +306,7 @@ export interface AppointmentShown {
 }
 
 /** The parties that a person currently represents. Shown only to members and to that person. */
-export function appointmentsShown(
+export function listAppointments(
   { representative, party }: CommunityTables,
   viewer: Viewer,
   person: string,
@@ -304,7 +318,12 @@ export function appointmentsShown(
     .map(({ party: of, until }) => ({ party: of, name: party.get(of)?.name ?? '', until }));
 }
 
-export function partyShown(tables: CommunityTables, viewer: Viewer, open: Open, party: string): PartyShown | undefined {
+export function readParty(
+  tables: CommunityTables,
+  viewer: Viewer,
+  open: DecryptText,
+  party: string,
+): PartyShown | undefined {
   const row = tables.party.get(party);
   return row && showParty(tables, viewer, open)(row);
 }
@@ -328,24 +347,24 @@ const showInvitation = ({
 });
 
 /** Stewards and guardians see all open invitations. Anyone else sees only those they issued. */
-export function invitationsShown(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<InvitationShown> {
+export function listOpenInvitations(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<InvitationShown> {
   if (maySee(viewer, [{ role: 'steward' }, { role: 'guardian' }]))
-    return eachShown(tables.invitation.list(paging), showInvitation);
+    return mapPage(tables.invitation.list(paging), showInvitation);
   if (viewer.person === undefined) return { rows: [] };
-  return eachShown(tables.invitation.list({ ...paging, where: { issuedBy: viewer.person } }), showInvitation);
+  return mapPage(tables.invitation.list({ ...paging, where: { issuedBy: viewer.person } }), showInvitation);
 }
 
 /**
  * Reads an open invitation for anyone who has its link. Callers must not reveal who issued it unless the code is given
  * too.
  */
-export function invitationShown({ invitation }: CommunityTables, id: string): InvitationShown | undefined {
+export function readOpenInvitation({ invitation }: CommunityTables, id: string): InvitationShown | undefined {
   const row = invitation.get(id);
   return row && showInvitation(row);
 }
 
 /** What a person who has the code is told about an open invitation. */
-export interface InvitationRead {
+export interface InvitationPreview {
   /** The inviter's name, or null if it was erased. */
   readonly invitedBy: string | null;
   readonly purpose: Purpose;
@@ -354,11 +373,11 @@ export interface InvitationRead {
 }
 
 /** Returns undefined unless the invitation is open. */
-export function invitationRead(
+export function readInvitationPreview(
   { invitation, person }: CommunityTables,
-  open: Open,
+  open: DecryptText,
   id: string,
-): InvitationRead | undefined {
+): InvitationPreview | undefined {
   const row = invitation.get(id);
   if (!row) return undefined;
   const { purpose, party, issuedBy, expiresAt } = row;
@@ -367,8 +386,8 @@ export function invitationRead(
 }
 
 /** Everything done by the person or in the person's name, newest first. */
-export function actsOf(tables: ActsTables, person: string, paging: Omit<Paging, 'order'>): Page<ActShown> {
-  return eachShown(
+export function listActsOfPerson(tables: ActsTables, person: string, paging: Omit<Paging, 'order'>): Page<ActShown> {
+  return mapPage(
     tables.act.list({ ...paging, where: { person }, order: 'newest' }),
     ({ since, what, stream, at, actor, onBehalfOf }) => ({
       position: since,

@@ -27,7 +27,7 @@ export const FIRST_SEAT = 'first';
 
 type Rows = RowsOf<typeof communityTables>;
 
-function taken(rows: Rows, { person, role }: { readonly person: string; readonly role: Office }): void {
+function removeRole(rows: Rows, { person, role }: { readonly person: string; readonly role: Office }): void {
   const roles = rows.member.current(person)?.roles as readonly Role[];
   rows.member.change(person, { roles: roles.filter((one) => one !== role) });
   rows.role.close(officeKey(role, person));
@@ -37,15 +37,15 @@ const officesOf = ({ roles }: { readonly roles: readonly Role[] }): Office[] =>
   OFFICES.filter((role) => roles.includes(role));
 
 /** The person's admissions after an event that puts them on the roll or takes them off. */
-const admissionsIn = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
+const admissionsAfterEvent = (rows: Rows, event: Recorded<MembershipEvent>): readonly Admission[] =>
   admissionsAfter((rows.member.current(event.data.person)?.admissions ?? []) as readonly Admission[], event);
 
-function closes<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
+function closeIfOpen<K extends string>(table: { current(key: K): unknown; close(key: K): void }, key: K): void {
   if (table.current(key)) table.close(key);
 }
 
 /** A proposed suspension that awaits confirmation. Its reasons are encrypted. */
-export interface MovedRow {
+export interface SuspensionMotionRow {
   readonly motion: number;
   readonly by: string;
   readonly ground: Misconduct;
@@ -55,27 +55,29 @@ export interface MovedRow {
   readonly nextUntil: Instant;
 }
 
-const motionsOn = (rows: Rows, person: string) =>
-  (rows.suspension.current(person)?.motions ?? []) as readonly MovedRow[];
+const pendingMotionsOf = (rows: Rows, person: string) =>
+  (rows.suspension.current(person)?.motions ?? []) as readonly SuspensionMotionRow[];
 
 type Ended = Recorded<Extract<MembershipEvent, { type: 'MemberLeft' | 'MemberExpelled' }>>;
 
 /** Every change to the charter creates a new revision, whether it comes from a vote, an emergency or an expiry. */
-const revised = ({ data: { charterRevision } }: { readonly data: { readonly charterRevision: number } }, rows: Rows) =>
-  rows.community.change(SELF, { charterRevision });
+const updateCharterRevision = (
+  { data: { charterRevision } }: { readonly data: { readonly charterRevision: number } },
+  rows: Rows,
+) => rows.community.change(SELF, { charterRevision });
 
-function ended(rows: Rows, event: Ended, status: 'left' | 'expelled'): void {
+function endMembership(rows: Rows, event: Ended, status: 'left' | 'expelled'): void {
   const { data, time } = event;
   rows.member.change(data.person, {
     status,
     roles: [],
-    admissions: admissionsIn(rows, event),
+    admissions: admissionsAfterEvent(rows, event),
     endedAt: instantOf(time),
     endsAt: null,
   });
   for (const role of officesOf(data)) rows.role.close(officeKey(role, data.person));
-  closes(rows.suspension, data.person);
-  closes(rows.striking, data.person);
+  closeIfOpen(rows.suspension, data.person);
+  closeIfOpen(rows.striking, data.person);
 }
 
 export const communityView = view<
@@ -106,8 +108,8 @@ export const communityView = view<
     },
     FounderInvitationReplaced({ data, time, actor }, rows) {
       // The old invitation's row is already closed if somebody accepted it but never accepted the charter.
-      closes(rows.invitation, data.replaces);
-      closes(rows.seat, data.replaces);
+      closeIfOpen(rows.invitation, data.replaces);
+      closeIfOpen(rows.seat, data.replaces);
       const { invitation, expiresAt } = data;
       rows.invitation.open(invitation, {
         purpose: 'founder',
@@ -124,13 +126,13 @@ export const communityView = view<
     },
     RulesChanged: ({ data: { rules, charterRevision } }, rows) =>
       rows.community.change(SELF, { rules, charterRevision }),
-    ProtocolEnacted: revised,
-    ProtocolRepealed: revised,
-    ProtocolEnded: revised,
-    BarrierRaised: revised,
-    BarrierLifted: revised,
-    BarrierRestored: revised,
-    BarrierEnded: revised,
+    ProtocolEnacted: updateCharterRevision,
+    ProtocolRepealed: updateCharterRevision,
+    ProtocolEnded: updateCharterRevision,
+    BarrierRaised: updateCharterRevision,
+    BarrierLifted: updateCharterRevision,
+    BarrierRestored: updateCharterRevision,
+    BarrierEnded: updateCharterRevision,
     CommunityInForce: ({ time }, rows) =>
       rows.community.change(SELF, { status: 'in-force', inForceSince: instantOf(time) }),
 
@@ -147,7 +149,7 @@ export const communityView = view<
       });
     },
     // An invitation accepted through a poster has no row of its own.
-    InvitationAccepted: ({ data }, rows) => closes(rows.invitation, data.invitation),
+    InvitationAccepted: ({ data }, rows) => closeIfOpen(rows.invitation, data.invitation),
     InvitationRevoked: ({ data }, rows) => rows.invitation.close(data.invitation),
 
     PersonLinked({ data: { person, name, purpose, invitation = FIRST_SEAT }, time }, rows) {
@@ -166,7 +168,7 @@ export const communityView = view<
       const name = rows.person.current(person)?.name;
       if (name !== undefined) rows.naming.add({ person, name });
       rows.nameCorrection.add({ person });
-      closes(rows.relinking, person);
+      closeIfOpen(rows.relinking, person);
     },
 
     MembershipApplied({ data, time }, rows) {
@@ -199,7 +201,7 @@ export const communityView = view<
         roles,
         as,
         admittedAt: instantOf(time),
-        admissions: admissionsIn(rows, event),
+        admissions: admissionsAfterEvent(rows, event),
         admittedBy,
         endedAt: null,
         gone: null,
@@ -208,7 +210,7 @@ export const communityView = view<
       };
       if (rows.member.current(person)) rows.member.change(person, admitted);
       else rows.member.open(person, { appliedAt: null, ...admitted });
-      closes(rows.striking, person);
+      closeIfOpen(rows.striking, person);
       for (const role of officesOf(event.data)) {
         rows.role.open(officeKey(role, person), {
           role,
@@ -243,7 +245,7 @@ export const communityView = view<
       }
       for (const { person, name } of data.renamed ?? []) rows.person.change(person, { name });
       for (const { person, name } of [...data.members, ...(data.renamed ?? [])]) rows.naming.add({ person, name });
-      if (data.left === 0) closes(rows.import, data.import);
+      if (data.left === 0) closeIfOpen(rows.import, data.import);
     },
     ImportProposed: ({ data }, rows) =>
       rows.import.open(data.import, {
@@ -265,20 +267,20 @@ export const communityView = view<
     },
     StrikingConfirmed({ data: { person, because, effectiveAt } }, rows) {
       // There is no pending motion if the member was struck off for being missing from a register.
-      closes(rows.striking, person);
+      closeIfOpen(rows.striking, person);
       rows.member.change(person, { gone: because, endsAt: effectiveAt });
     },
     StrikingStopped({ data }, rows) {
-      closes(rows.striking, data.person);
+      closeIfOpen(rows.striking, data.person);
       rows.member.change(data.person, { gone: null, endsAt: null });
     },
-    MemberLeft: (event, rows) => ended(rows, event, 'left'),
-    MemberExpelled: (event, rows) => ended(rows, event, 'expelled'),
+    MemberLeft: (event, rows) => endMembership(rows, event, 'left'),
+    MemberExpelled: (event, rows) => endMembership(rows, event, 'expelled'),
 
     SuspensionMoved({ data: { person, by, ground, reasons, until, lapsesAt }, position, time }, rows) {
       const begunAt = instantOf(time);
       const motions = [
-        ...motionsOn(rows, person).filter((one) => one.by !== by),
+        ...pendingMotionsOf(rows, person).filter((one) => one.by !== by),
         { motion: position, by, ground, reasons, since: begunAt, until, nextUntil: lapsesAt },
       ];
       const moved = {
@@ -300,7 +302,7 @@ export const communityView = view<
     MemberSuspended({ data, time }, rows) {
       const { person, by, ground, until, appealUntil } = data;
       rows.member.change(person, { status: 'suspended' });
-      const { reasons } = motionsOn(rows, person).find((one) => one.by === by[0]) as MovedRow;
+      const { reasons } = pendingMotionsOf(rows, person).find((one) => one.by === by[0]) as SuspensionMotionRow;
       rows.suspension.change(person, {
         state: 'suspended',
         ground,
@@ -323,12 +325,12 @@ export const communityView = view<
     },
     SuspensionConfirmed(event, rows) {
       const { person } = event.data;
-      rows.member.change(person, { admissions: admissionsIn(rows, event) });
+      rows.member.change(person, { admissions: admissionsAfterEvent(rows, event) });
       rows.suspension.change(person, { state: 'confirmed', nextUntil: null });
     },
     MemberReinstated(event, rows) {
       const { person } = event.data;
-      rows.member.change(person, { status: 'member', admissions: admissionsIn(rows, event) });
+      rows.member.change(person, { status: 'member', admissions: admissionsAfterEvent(rows, event) });
       rows.suspension.close(person);
       for (const role of officesOf(event.data)) rows.role.change(officeKey(role, person), { resting: false });
     },
@@ -347,9 +349,9 @@ export const communityView = view<
       if (rows.role.current(key)) rows.role.change(key, row);
       else rows.role.open(key, row);
     },
-    RoleRecalled: ({ data }, rows) => taken(rows, data),
-    RoleEnded: ({ data }, rows) => taken(rows, data),
-    RoleLaidDown: ({ data }, rows) => taken(rows, data),
+    RoleRecalled: ({ data }, rows) => removeRole(rows, data),
+    RoleEnded: ({ data }, rows) => removeRole(rows, data),
+    RoleLaidDown: ({ data }, rows) => removeRole(rows, data),
 
     RelinkingMoved({ data: { person, by, expiresAt, relinking, letterHash }, time }, rows) {
       const moved = {

@@ -1,7 +1,7 @@
 // Converts a list's query string into the options of a view's `list`.
 
 /** Renames `cursor` to `after`. */
-export const listing = <F extends { readonly cursor?: string }>({
+export const toListOptions = <F extends { readonly cursor?: string }>({
   cursor,
   ...rest
 }: F): Omit<F, 'cursor'> & { readonly after?: string } => ({

@@ -3,14 +3,14 @@ import { Injectable, Logger } from '@nestjs/common';
 import { answer, Secrets, timedAnswer, Views, type Answer } from '#http';
 import type { Viewer } from '#kernel';
 import { KeyFileDamaged, KeyMissing, SealBroken, type Page } from '#runtime';
-import { nameOfAnybody } from './community.queries.ts';
+import { readAnyName } from './community.queries.ts';
 import { communityView } from './community.view.ts';
 
 type Ids<K extends string> = Readonly<Record<K, string | null>>;
 type Named<R> = R & { readonly names: Readonly<Record<string, string>> };
 
 /** Schema of `names`, for rows whose `columns` hold ids. */
-export const namesOf = (columns: readonly string[]): object => ({
+export const namesSchema = (columns: readonly string[]): object => ({
   type: 'object',
   description:
     'The names behind the ids in this row. A name is left out if the caller may not know it, or if it is erased or unreadable.',
@@ -35,7 +35,7 @@ export class Names {
   ) {}
 
   /** Returns a function that adds `names` to a row. Each name is decrypted only once. */
-  async adding<K extends string>(
+  async createNameAdder<K extends string>(
     position: number,
     viewer: Viewer,
     columns: readonly K[],
@@ -47,7 +47,7 @@ export class Names {
       if (!known.has(id))
         known.set(
           id,
-          nameOfAnybody(tables, id, viewer, (sealed) => this.open(sealed)),
+          readAnyName(tables, id, viewer, (sealed) => this.tryDecrypt(sealed)),
         );
       const name = known.get(id);
       return name === undefined ? [] : [[column, name]];
@@ -61,7 +61,7 @@ export class Names {
     columns: readonly K[],
     row: Ids<NoInfer<K>>,
   ): Promise<Answer> {
-    const named = await this.adding(position, viewer, columns);
+    const named = await this.createNameAdder(position, viewer, columns);
     return answerFor(viewer)(position, named(row));
   }
 
@@ -71,12 +71,12 @@ export class Names {
     columns: readonly K[],
     page: Page<Ids<NoInfer<K>>>,
   ): Promise<Answer> {
-    const named = await this.adding(position, viewer, columns);
+    const named = await this.createNameAdder(position, viewer, columns);
     return answerFor(viewer)(position, { ...page, rows: page.rows.map(named) });
   }
 
   /** One lost or damaged key must not break a whole list. The logged warning says what to restore. */
-  private open(sealed: string): string | undefined {
+  private tryDecrypt(sealed: string): string | undefined {
     try {
       return this.secrets.open(sealed);
     } catch (error) {

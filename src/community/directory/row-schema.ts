@@ -1,18 +1,18 @@
 // Builds response schemas from the schemas of view rows.
 type Schema = Readonly<Record<string, unknown>>;
 
-const KEPT_BY_THE_VIEW = ['key', 'since'];
+const INTERNAL_COLUMNS = ['key', 'since'];
 
 /**
  * Takes a row's schema, drops the `without` columns and adds `properties`. Everything is required except `optional`.
  */
-export function shown(
+export function responseSchemaFromRow(
   row: Schema,
   without: readonly string[],
   properties: Schema,
   optional: Schema = {},
 ): Record<string, unknown> {
-  const left = [...KEPT_BY_THE_VIEW, ...without];
+  const left = [...INTERNAL_COLUMNS, ...without];
   const columns = Object.entries(row['properties'] as Schema).filter(([name]) => !left.includes(name));
   const required = { ...Object.fromEntries(columns), ...properties };
   return { type: 'object', properties: { ...required, ...optional }, required: Object.keys(required) };

@@ -2,8 +2,8 @@
 import type { Event, Fold, Instant, Viewer } from '#kernel';
 import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, isBarred, isMember, membership, memberStream } from '../membership/membership.ts';
-import { appointmentOf, isExternal, isKnown, party, partyStream, type KnownParty } from '../parties/party.ts';
-import { isLinked, partiesOf, person, personStream } from '../people/person.ts';
+import { appointmentOf, isExternal, isKnownParty, party, partyStream, type KnownParty } from '../parties/party.ts';
+import { isLinked, partiesEverRepresented, person, personStream } from '../people/person.ts';
 
 /** A viewer who is identified, as opposed to the public. */
 export type Somebody = Viewer & { readonly person: string };
@@ -14,10 +14,10 @@ export const PUBLIC: Viewer = { linked: false, member: false, roles: [], parties
 export type LoadNow = <E extends Event, S>(fold: Fold<E, S>, stream: string) => S;
 
 /** The parties that a person currently represents. */
-export const representedBy = (id: string, load: LoadNow, now: Instant): readonly KnownParty[] =>
-  partiesOf(load(person, personStream(id))).flatMap((one) => {
+export const loadRepresentedParties = (id: string, load: LoadNow, now: Instant): readonly KnownParty[] =>
+  partiesEverRepresented(load(person, personStream(id))).flatMap((one) => {
     const of = load(party, partyStream(one));
-    return isKnown(of) && appointmentOf(of, id, now) ? of : [];
+    return isKnownParty(of) && appointmentOf(of, id, now) ? of : [];
   });
 
 export function viewerOf(id: string | undefined, load: LoadNow, now: Instant): Viewer {
@@ -26,7 +26,7 @@ export function viewerOf(id: string | undefined, load: LoadNow, now: Instant): V
   const standing = load(membership, memberStream(id));
   const parties: string[] = [];
   let until: Instant | undefined;
-  for (const one of partiesOf(known)) {
+  for (const one of partiesEverRepresented(known)) {
     const of = load(party, partyStream(one));
     const appointment = appointmentOf(of, id, now);
     if (!appointment || (isBarred(standing) && !isExternal(of))) continue;

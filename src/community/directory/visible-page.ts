@@ -3,7 +3,7 @@ import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 
 /** How many pages with no visible rows to skip before returning an empty page. */
-const MOST_PASSED_OVER = 20;
+const MAX_SKIPPED_PAGES = 20;
 
 /**
  * Returns the rows of a page that the viewer may see, which may be fewer than the limit. It skips pages with nothing
@@ -18,19 +18,19 @@ export function visiblePage<R>(
   for (let passed = 0; ; passed += 1) {
     const rows = page.rows.filter((row) => maySee(viewer, audienceOf(row)));
     const { next } = page;
-    if (rows.length > 0 || next === undefined || passed === MOST_PASSED_OVER)
+    if (rows.length > 0 || next === undefined || passed === MAX_SKIPPED_PAGES)
       return next === undefined ? { rows } : { rows, next };
     page = read(next);
   }
 }
 
-export const eachShown = <R, S>({ rows, next }: Page<R>, show: (row: R) => S): Page<S> => ({
+export const mapPage = <R, S>({ rows, next }: Page<R>, show: (row: R) => S): Page<S> => ({
   rows: rows.map(show),
   ...(next === undefined ? {} : { next }),
 });
 
 /** The requested page of a list: a cursor and a row limit. */
-export interface PageOf {
+export interface RequestedPage {
   readonly after?: string | undefined;
   readonly limit?: number | undefined;
 }
@@ -38,6 +38,9 @@ export interface PageOf {
 /**
  * Converts a page request into a table reader's options. `later` overrides the cursor when `visiblePage` skips ahead.
  */
-export function paging({ after, limit }: PageOf, later = after): { readonly after?: string; readonly limit?: number } {
+export function toPageOptions(
+  { after, limit }: RequestedPage,
+  later = after,
+): { readonly after?: string; readonly limit?: number } {
   return { ...(limit === undefined ? {} : { limit }), ...(later === undefined ? {} : { after: later }) };
 }

@@ -3,7 +3,7 @@
 type Types = Readonly<Record<string, readonly [usual: string, ...others: string[]]>>;
 
 /** Safe media types, by file extension. Browsers display or save these without running anything. */
-const PASSIVE: Types = {
+const SAFE_TYPES: Types = {
   jpg: ['image/jpeg'],
   png: ['image/png'],
   webp: ['image/webp'],
@@ -53,7 +53,7 @@ const PASSIVE: Types = {
 /**
  * A browser might run scripts in these or load resources from them, so they are served as `application/octet-stream`.
  */
-const ACTIVE: Types = {
+const SCRIPTABLE_TYPES: Types = {
   html: ['text/html'],
   xhtml: ['application/xhtml+xml'],
   svg: ['image/svg+xml'],
@@ -62,10 +62,10 @@ const ACTIVE: Types = {
   json: ['text/json'],
 };
 
-const KNOWN = Object.entries({ ...PASSIVE, ...ACTIVE });
-const endingOf = (mediaType: string): string => KNOWN.find(([, types]) => types.includes(mediaType))?.[0] ?? 'bin';
+const KNOWN = Object.entries({ ...SAFE_TYPES, ...SCRIPTABLE_TYPES });
+const extensionOf = (mediaType: string): string => KNOWN.find(([, types]) => types.includes(mediaType))?.[0] ?? 'bin';
 
-export const EVIDENCE_TYPE_BY_ENDING = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
+export const EVIDENCE_TYPE_BY_EXTENSION = Object.fromEntries(KNOWN.map(([ending, [usual]]) => [ending, usual]));
 
 /**
  * Accepts any media type except URL-encoded forms. curl sends that type by default, and the body would be read as text,
@@ -78,17 +78,20 @@ export const isEvidenceType = (mediaType: string): boolean =>
 const LARGEST_PICTURE = 64 * 1024 * 1024;
 
 /** Whether we can make a copy of the file without metadata, in a format that every browser can display. */
-export const isCleanable = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
-  size <= LARGEST_PICTURE && ['jpg', 'png', 'webp'].includes(endingOf(mediaType));
+export const canStripMetadata = ({ mediaType, size }: { readonly mediaType: string; readonly size: number }): boolean =>
+  size <= LARGEST_PICTURE && ['jpg', 'png', 'webp'].includes(extensionOf(mediaType));
 
 /**
  * The headers for serving evidence. It is always a download, so an uploaded file can never run as a page or script on
  * this origin.
  */
-export function downloadOf(hash: string, mediaType: string): { readonly type: string; readonly disposition: string } {
-  const ending = endingOf(mediaType);
+export function downloadHeaders(
+  hash: string,
+  mediaType: string,
+): { readonly type: string; readonly disposition: string } {
+  const ending = extensionOf(mediaType);
   return {
-    type: ending in PASSIVE ? mediaType : 'application/octet-stream',
+    type: ending in SAFE_TYPES ? mediaType : 'application/octet-stream',
     disposition: `attachment; filename="${hash}.${ending}"`,
   };
 }

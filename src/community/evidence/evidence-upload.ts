@@ -5,7 +5,7 @@ import { isEvidenceType } from './evidence-types.ts';
 import { evidenceRejections } from './evidence.ts';
 
 /** Error codes from a disk that is full, missing or not writable. */
-const STORE_FAILED = new Set([
+const DISK_ERROR_CODES = new Set([
   'ENOSPC',
   'EDQUOT',
   'EFBIG',
@@ -31,22 +31,22 @@ export async function receiveEvidence(
   if (!isEvidenceType(mediaType)) throw evidenceRejections.MediaTypeNotTaken({ mediaType });
   // The store destroys its input stream at the size limit. Give it a pass-through, because destroying the request would
   // cut off our response.
-  const passed = new PassThrough();
+  const passThrough = new PassThrough();
   // Avoids an unhandled error if the upload breaks off before the store starts reading.
-  passed.on('error', () => {});
-  let cut = false;
+  passThrough.on('error', () => {});
+  let isTruncated = false;
   const cutOff = (): void => {
-    if (content.readableEnded || passed.destroyed) return;
-    cut = true;
-    passed.destroy(new Error('the upload ended early'));
+    if (content.readableEnded || passThrough.destroyed) return;
+    isTruncated = true;
+    passThrough.destroy(new Error('the upload ended early'));
   };
   content.once('error', cutOff).once('close', cutOff);
-  content.pipe(passed);
+  content.pipe(passThrough);
   try {
-    return await blobs.put(passed, limit);
+    return await blobs.put(passThrough, limit);
   } catch (error) {
-    if (cut) throw evidenceRejections.EvidenceIncomplete();
-    if (STORE_FAILED.has((error as NodeJS.ErrnoException).code ?? ''))
+    if (isTruncated) throw evidenceRejections.EvidenceIncomplete();
+    if (DISK_ERROR_CODES.has((error as NodeJS.ErrnoException).code ?? ''))
       throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 5 });
     throw error;
   }

@@ -3,7 +3,7 @@ import { buffer } from 'node:stream/consumers';
 import { Injectable, StreamableFile } from '@nestjs/common';
 import { Blobs, Commands, EvidenceLimit, LogReader, type Acting, type FileContent } from '#http';
 import { Rejection, type Viewer } from '#kernel';
-import { downloadOf, isCleanable } from './evidence-types.ts';
+import { downloadHeaders, canStripMetadata } from './evidence-types.ts';
 import { receiveEvidence } from './evidence-upload.ts';
 import { FileEvidence } from './evidence.commands.ts';
 import { evidenceRejections, evidenceStream, type EvidenceEvent } from './evidence.ts';
@@ -35,7 +35,7 @@ export class EvidenceFiles {
   async file(file: FileContent, acting: Acting, viewer: Viewer): Promise<Filing> {
     // Check before storing the upload. The decider checks again.
     if (!viewer.member) throw evidenceRejections.MayNotFileEvidence();
-    return this.fileWith(new FileEvidence(), file, acting);
+    return this.storeAndFile(new FileEvidence(), file, acting);
   }
 
   /**
@@ -43,9 +43,9 @@ export class EvidenceFiles {
    * filing.
    * @throws Rejection
    */
-  async fileWith(blank: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
+  async storeAndFile(emptyCommand: FileEvidence, file: FileContent, acting: Acting): Promise<Filing> {
     const { hash, size } = await receiveEvidence(this.blobs, file, this.limit.bytes);
-    const command: FileEvidence = Object.assign(blank, { hash, size, mediaType: file.mediaType });
+    const command: FileEvidence = Object.assign(emptyCommand, { hash, size, mediaType: file.mediaType });
     try {
       const filed = await this.commands.run(command, acting);
       const { mediaType } = filed.dataOf<EvidenceEvent>('EvidenceFiled');
@@ -61,8 +61,8 @@ export class EvidenceFiles {
    * @throws Rejection EvidenceStoreUnavailable
    */
   async original({ key: hash, mediaType }: FileOnRecord): Promise<StreamableFile> {
-    const { content, size } = await this.stored(hash);
-    return new StreamableFile(content, { ...downloadOf(hash, mediaType), length: size });
+    const { content, size } = await this.loadBlob(hash);
+    return new StreamableFile(content, { ...downloadHeaders(hash, mediaType), length: size });
   }
 
   /**
@@ -70,12 +70,12 @@ export class EvidenceFiles {
    * @throws Rejection PictureNotCleanable, EvidenceStoreUnavailable
    */
   async picture(file: FileOnRecord): Promise<StreamableFile> {
-    const picture = isCleanable(file) && withoutMetadata(await buffer((await this.stored(file.key)).content));
+    const picture = canStripMetadata(file) && withoutMetadata(await buffer((await this.loadBlob(file.key)).content));
     if (!picture) throw evidenceRejections.PictureNotCleanable();
     return new StreamableFile(picture.bytes, { type: picture.type });
   }
 
-  private async stored(hash: string) {
+  private async loadBlob(hash: string) {
     const stored = await this.blobs.get(hash);
     if (!stored) throw evidenceRejections.EvidenceStoreUnavailable({ retryAfter: 60 });
     return stored;

@@ -66,19 +66,23 @@ interface FilingContext extends Act {
 }
 
 /** Records a file as evidence. The caller must already have checked that `by` may file evidence. */
-export function filing({ hash, size, mediaType }: FileEvidence, state: Evidence, by: string): Decision<EvidenceEvent> {
+export function decideFiling(
+  { hash, size, mediaType }: FileEvidence,
+  state: Evidence,
+  by: string,
+): Decision<EvidenceEvent> {
   if (state.status === 'filed') return refuse(evidenceRejections.EvidenceAlreadyFiled({ hash }));
   if (size === 0) return refuse(evidenceRejections.EvidenceEmpty());
   if (!isEvidenceType(mediaType)) return refuse(evidenceRejections.MediaTypeNotTaken({ mediaType }));
   return accept({ type: 'EvidenceFiled', data: { hash, size, mediaType, by } });
 }
 
-export const evidence = decider<EvidenceEvent, Evidence>()({
+export const evidenceDecider = decider<EvidenceEvent, Evidence>()({
   name: 'evidence',
   initial: { status: 'absent' },
   decide: {
     FileEvidence: (command: FileEvidence, state: Evidence, { membership, actor }: FilingContext) =>
-      isMember(membership) ? filing(command, state, actor) : refuse(evidenceRejections.MayNotFileEvidence()),
+      isMember(membership) ? decideFiling(command, state, actor) : refuse(evidenceRejections.MayNotFileEvidence()),
   },
   evolve: (state: Evidence, event: Recorded<EvidenceEvent>): Evidence =>
     event.type === 'EvidenceFiled' ? { status: 'filed' } : state,

@@ -14,7 +14,7 @@ const textAt = (bytes: Buffer, at: number, length: number): string => bytes.toSt
 const startsWith = (bytes: Buffer, text: string): boolean => textAt(bytes, 0, text.length) === text;
 
 /** The Exif orientation, from 1 to 8, or undefined if it is missing or unreadable. */
-function orientationIn(exif: Buffer): number | undefined {
+function readOrientation(exif: Buffer): number | undefined {
   const tiff = startsWith(exif, EXIF) ? exif.subarray(EXIF.length) : exif;
   const read = (at: number, size: number): number => {
     if (at + size > tiff.length) return 0;
@@ -29,15 +29,15 @@ function orientationIn(exif: Buffer): number | undefined {
 }
 
 /** Exif data that holds the original's orientation and nothing else: a TIFF header and a directory with one entry. */
-function orientationOnly(exif: Buffer): Buffer {
+function exifWithOrientationOnly(exif: Buffer): Buffer {
   const tiff = Buffer.from('4d4d002a00000008 0001 011200030000000100010000 00000000'.replaceAll(' ', ''), 'hex');
-  tiff.writeUInt16BE(orientationIn(exif) ?? 1, 18);
+  tiff.writeUInt16BE(readOrientation(exif) ?? 1, 18);
   return tiff;
 }
 
 const MARKER = { fill: 0xff, scan: 0xda, end: 0xd9, app0: 0xe0, app1: 0xe1, app2: 0xe2, app14: 0xee, comment: 0xfe };
 
-function segment(marker: number, content: Buffer): Buffer {
+function jpegSegment(marker: number, content: Buffer): Buffer {
   const head = Buffer.from([0xff, marker, 0, 0]);
   head.writeUInt16BE(content.length + 2, 2);
   return Buffer.concat([head, content]);
@@ -47,9 +47,9 @@ function segment(marker: number, content: Buffer): Buffer {
  * The content to keep for a JPEG segment, or undefined to drop it. Application segments are kept only if they affect
  * colours or orientation.
  */
-function keptOf(marker: number, content: Buffer): Buffer | undefined {
+function cleanSegment(marker: number, content: Buffer): Buffer | undefined {
   if (marker === MARKER.app1 && startsWith(content, EXIF))
-    return Buffer.concat([Buffer.from(EXIF), orientationOnly(content)]);
+    return Buffer.concat([Buffer.from(EXIF), exifWithOrientationOnly(content)]);
   const isMetadata = (marker >= MARKER.app0 && marker <= MARKER.app0 + 15) || marker === MARKER.comment;
   const affectsColours =
     (marker === MARKER.app0 && startsWith(content, 'JFIF')) ||
@@ -85,8 +85,8 @@ function cleanJpeg(jpeg: Buffer): Buffer | undefined {
     }
     if (at + 4 > jpeg.length) return undefined;
     const end = at + 2 + jpeg.readUInt16BE(at + 2);
-    const kept = keptOf(marker, jpeg.subarray(at + 4, end));
-    if (kept) parts.push(segment(marker, kept));
+    const kept = cleanSegment(marker, jpeg.subarray(at + 4, end));
+    if (kept) parts.push(jpegSegment(marker, kept));
     at = marker === MARKER.scan ? endOfScan(jpeg, end) : end;
     parts.push(jpeg.subarray(end, at));
   }
@@ -108,7 +108,7 @@ function cleanPng(png: Buffer): Buffer | undefined {
     const name = textAt(png, at + 4, 4);
     const chunk = png.subarray(at, at + 12 + png.readUInt32BE(at));
     if (PNG_DRAWING.has(name)) parts.push(chunk);
-    if (name === 'eXIf') parts.push(pngChunk(name, orientationOnly(chunk.subarray(8, -4))));
+    if (name === 'eXIf') parts.push(pngChunk(name, exifWithOrientationOnly(chunk.subarray(8, -4))));
     if (name === 'IEND') return Buffer.concat(parts);
     at += chunk.length;
   }
@@ -133,21 +133,21 @@ function cleanWebp(file: Buffer): Buffer | undefined {
     if (content.length < size || n === MOST_PARTS) return undefined;
     if (name === 'VP8X') content[0] = (content[0] ?? 0) & ~HAS_XMP;
     if (WEBP_DRAWING.has(name)) parts.push(riffChunk(name, content));
-    if (name === 'EXIF') parts.push(riffChunk(name, orientationOnly(content)));
+    if (name === 'EXIF') parts.push(riffChunk(name, exifWithOrientationOnly(content)));
     at += 8 + size + (size % 2);
   }
   return riffChunk('RIFF', Buffer.concat(parts));
 }
 
-const typed = (type: string, bytes: Buffer | undefined): Picture | undefined => bytes && { type, bytes };
+const toPicture = (type: string, bytes: Buffer | undefined): Picture | undefined => bytes && { type, bytes };
 
 /**
  * Detects the format from the content, not the declared media type. Returns undefined unless the file is an intact
  * JPEG, PNG or WebP.
  */
 export function withoutMetadata(file: Buffer): Picture | undefined {
-  if (startsWith(file, '\xff\xd8')) return typed('image/jpeg', cleanJpeg(file));
-  if (startsWith(file, '\x89PNG\r\n\x1a\n')) return typed('image/png', cleanPng(file));
-  if (startsWith(file, 'RIFF') && textAt(file, 8, 4) === 'WEBP') return typed('image/webp', cleanWebp(file));
+  if (startsWith(file, '\xff\xd8')) return toPicture('image/jpeg', cleanJpeg(file));
+  if (startsWith(file, '\x89PNG\r\n\x1a\n')) return toPicture('image/png', cleanPng(file));
+  if (startsWith(file, 'RIFF') && textAt(file, 8, 4) === 'WEBP') return toPicture('image/webp', cleanWebp(file));
   return undefined;
 }

@@ -16,7 +16,7 @@ export interface AdmissionContext {
 
 const isGivenAtAdmission = (role: Role): boolean => (ROLES_AT_ADMISSION as readonly Role[]).includes(role);
 
-export const admission = decider<MembershipEvent, Membership>()({
+export const admissionDecider = decider<MembershipEvent, Membership>()({
   name: membership.name,
   initial: membership.initial,
   evolve: membership.evolve,

@@ -1,7 +1,7 @@
 // Events that change a member's standing (refusal, suspension, appeal, reinstatement, leaving, expulsion), and the
 // suspension part of a membership's state.
 import { describeEvents, msOf, type Event, type Instant, type Recorded, type Role } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { PersonId } from '../people/person.ts';
 
 /** The grounds for a suspension. All are actions, never opinions, proposals or votes. */
@@ -25,26 +25,26 @@ export type AppealFinding = (typeof APPEAL_FINDINGS)[number];
  * - no-judge: no impartial judge could be drawn
  * - lifted: a steward who imposed it lifted it
  */
-export type Reinstating = 'term-over' | 'overturned' | 'no-ruling' | 'no-judge' | 'lifted';
+export type ReinstatementReason = 'term-over' | 'overturned' | 'no-ruling' | 'no-judge' | 'lifted';
 
-export const WAYS_GONE = ['died', 'moved-away'] as const;
-export type Gone = (typeof WAYS_GONE)[number];
+export const DEPARTURE_REASONS = ['died', 'moved-away'] as const;
+export type DepartureReason = (typeof DEPARTURE_REASONS)[number];
 
 type OfPerson = { readonly person: PersonId };
 /** `roles` lists the roles that the event suspends, restores or ends. */
 type WithRoles = OfPerson & { readonly roles: readonly Role[] };
 
 export type StandingEvent =
-  | Event<'ApplicationRefused', OfPerson & { readonly by: PersonId; readonly reasons: Sealed }>
+  | Event<'ApplicationRefused', OfPerson & { readonly by: PersonId; readonly reasons: Encrypted }>
   /** Reopens the application, for another steward to decide. */
-  | Event<'RefusalAppealed', OfPerson & { readonly statement: Sealed }>
+  | Event<'RefusalAppealed', OfPerson & { readonly statement: Encrypted }>
   /** One steward has proposed a suspension. It lapses unless a second steward confirms it by `lapsesAt`. */
   | Event<
       'SuspensionMoved',
       OfPerson & {
         readonly by: PersonId;
         readonly ground: Misconduct;
-        readonly reasons: Sealed;
+        readonly reasons: Encrypted;
         readonly until: Instant;
         readonly lapsesAt: Instant;
       }
@@ -58,7 +58,7 @@ export type StandingEvent =
         readonly appealUntil: Instant;
       }
     >
-  | Event<'SuspensionAppealed', OfPerson & { readonly statement: Sealed; readonly rulingUntil: Instant }>
+  | Event<'SuspensionAppealed', OfPerson & { readonly statement: Encrypted; readonly rulingUntil: Instant }>
   /** Anyone can repeat the draw from `seed` and `candidates`. */
   | Event<
       'JudgesDrawn',
@@ -70,43 +70,43 @@ export type StandingEvent =
     >
   | Event<
       'SuspensionJudged',
-      OfPerson & { readonly judge: PersonId; readonly finding: AppealFinding; readonly reasons: Sealed }
+      OfPerson & { readonly judge: PersonId; readonly finding: AppealFinding; readonly reasons: Encrypted }
     >
   /** The suspension is final. While it lasts, the person is left off new rolls. */
   | Event<'SuspensionConfirmed', OfPerson & { readonly because: 'no-appeal' | 'upheld' }>
-  | Event<'MemberReinstated', WithRoles & { readonly because: Reinstating }>
+  | Event<'MemberReinstated', WithRoles & { readonly because: ReinstatementReason }>
   /**
    * A steward reports that a member has died or moved away. Once a second steward confirms, it can be stopped until
    * `effectiveAt`.
    */
-  | Event<'StrikingMoved', OfPerson & { readonly by: PersonId; readonly because: Gone }>
+  | Event<'StrikingMoved', OfPerson & { readonly by: PersonId; readonly because: DepartureReason }>
   | Event<
       'StrikingConfirmed',
-      OfPerson & { readonly by: PersonId; readonly because: Gone; readonly effectiveAt: Instant }
+      OfPerson & { readonly by: PersonId; readonly because: DepartureReason; readonly effectiveAt: Instant }
     >
   | Event<'StrikingStopped', OfPerson & { readonly by: PersonId }>
   /** `because` is set if the member was struck off, and absent if they resigned. */
-  | Event<'MemberLeft', WithRoles & { readonly because?: Gone }>
+  | Event<'MemberLeft', WithRoles & { readonly because?: DepartureReason }>
   | Event<'MemberExpelled', WithRoles & { readonly proposal: string }>;
 
-const known = ({ person }: OfPerson) => ['community', { person }] as const;
-const inConfidence = ({ person }: OfPerson) => [{ role: 'steward' }, { role: 'guardian' }, { person }];
+const visibleToMembersAndPerson = ({ person }: OfPerson) => ['community', { person }] as const;
+const visibleToOfficersAndPerson = ({ person }: OfPerson) => [{ role: 'steward' }, { role: 'guardian' }, { person }];
 
 export const standingEvents = describeEvents<StandingEvent>({
-  ApplicationRefused: { wire: 'community.application-refused.v1', visibility: known },
-  RefusalAppealed: { wire: 'community.refusal-appealed.v1', visibility: known },
-  SuspensionMoved: { wire: 'community.suspension-moved.v1', visibility: inConfidence },
-  MemberSuspended: { wire: 'community.member-suspended.v1', visibility: known },
-  SuspensionAppealed: { wire: 'community.suspension-appealed.v1', visibility: known },
-  JudgesDrawn: { wire: 'community.judges-drawn.v1', visibility: known },
-  SuspensionJudged: { wire: 'community.suspension-judged.v1', visibility: known },
-  SuspensionConfirmed: { wire: 'community.suspension-confirmed.v1', visibility: known },
-  MemberReinstated: { wire: 'community.member-reinstated.v1', visibility: known },
-  StrikingMoved: { wire: 'community.striking-moved.v1', visibility: known },
-  StrikingConfirmed: { wire: 'community.striking-confirmed.v1', visibility: known },
-  StrikingStopped: { wire: 'community.striking-stopped.v1', visibility: known },
-  MemberLeft: { wire: 'community.member-left.v1', visibility: known },
-  MemberExpelled: { wire: 'community.member-expelled.v1', visibility: known },
+  ApplicationRefused: { wire: 'community.application-refused.v1', visibility: visibleToMembersAndPerson },
+  RefusalAppealed: { wire: 'community.refusal-appealed.v1', visibility: visibleToMembersAndPerson },
+  SuspensionMoved: { wire: 'community.suspension-moved.v1', visibility: visibleToOfficersAndPerson },
+  MemberSuspended: { wire: 'community.member-suspended.v1', visibility: visibleToMembersAndPerson },
+  SuspensionAppealed: { wire: 'community.suspension-appealed.v1', visibility: visibleToMembersAndPerson },
+  JudgesDrawn: { wire: 'community.judges-drawn.v1', visibility: visibleToMembersAndPerson },
+  SuspensionJudged: { wire: 'community.suspension-judged.v1', visibility: visibleToMembersAndPerson },
+  SuspensionConfirmed: { wire: 'community.suspension-confirmed.v1', visibility: visibleToMembersAndPerson },
+  MemberReinstated: { wire: 'community.member-reinstated.v1', visibility: visibleToMembersAndPerson },
+  StrikingMoved: { wire: 'community.striking-moved.v1', visibility: visibleToMembersAndPerson },
+  StrikingConfirmed: { wire: 'community.striking-confirmed.v1', visibility: visibleToMembersAndPerson },
+  StrikingStopped: { wire: 'community.striking-stopped.v1', visibility: visibleToMembersAndPerson },
+  MemberLeft: { wire: 'community.member-left.v1', visibility: visibleToMembersAndPerson },
+  MemberExpelled: { wire: 'community.member-expelled.v1', visibility: visibleToMembersAndPerson },
 });
 
 /** A suspension that one steward has proposed. */
@@ -155,7 +155,7 @@ export interface SuspensionState {
   readonly outlasting?: Instant;
 }
 
-export function suspensionAfter(state: SuspensionState, event: Recorded<StandingEvent>): SuspensionState {
+export function applySuspensionEvent(state: SuspensionState, event: Recorded<StandingEvent>): SuspensionState {
   const { motions = [], suspension, suspended = [] } = state;
   switch (event.type) {
     case 'SuspensionMoved': {
@@ -177,11 +177,11 @@ export function suspensionAfter(state: SuspensionState, event: Recorded<Standing
         ...(suspension && event.type !== 'MemberReinstated' ? { outlasting: suspension.until } : {}),
       };
     default:
-      return suspension ? { ...state, suspension: proceedingAfter(suspension, event) } : state;
+      return suspension ? { ...state, suspension: applyAppealEvent(suspension, event) } : state;
   }
 }
 
-function proceedingAfter(suspension: MemberSuspension, event: Recorded<StandingEvent>): MemberSuspension {
+function applyAppealEvent(suspension: MemberSuspension, event: Recorded<StandingEvent>): MemberSuspension {
   const { appeal } = suspension;
   if (event.type === 'SuspensionConfirmed') return { ...suspension, confirmed: true };
   if (event.type === 'SuspensionAppealed') {
@@ -197,13 +197,13 @@ function proceedingAfter(suspension: MemberSuspension, event: Recorded<StandingE
 
 const YEAR = 365 * 86_400_000;
 /** At most 30 days of suspension in a year. Anything longer needs a vote on expulsion. */
-const MOST = 30 * 86_400_000;
+const MAX_SUSPENSION_MS = 30 * 86_400_000;
 
 /** How much longer the member may be suspended from now, in ms. The limit is 30 days in any 365. */
-export function suspensionLeft({ suspended = [] }: SuspensionState, now: Instant): number {
+export function remainingSuspensionAllowance({ suspended = [] }: SuspensionState, now: Instant): number {
   const from = msOf(now) - YEAR;
   return Math.max(
     0,
-    suspended.reduce((left, { since, until }) => left - Math.max(0, until - Math.max(since, from)), MOST),
+    suspended.reduce((left, { since, until }) => left - Math.max(0, until - Math.max(since, from)), MAX_SUSPENSION_MS),
   );
 }

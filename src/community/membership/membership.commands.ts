@@ -1,7 +1,7 @@
 // Commands on memberships.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, ValidateIf } from 'class-validator';
 import { Doc, Optional } from '#validation';
-import { ANOTHER } from './membership.ts';
+import { NOT_A_NAMESAKE } from './membership.ts';
 import { ROLES, type Role } from '#kernel';
 import type { Entered } from '../people/relinking.events.ts';
 
@@ -43,6 +43,6 @@ export class AdmitMember {
 
   @Doc('Send `new` to confirm that the applicant is not the member of the same name who was imported from a register.')
   @Optional()
-  @IsIn([ANOTHER])
-  readonly member?: typeof ANOTHER;
+  @IsIn([NOT_A_NAMESAKE])
+  readonly member?: typeof NOT_A_NAMESAKE;
 }

@@ -22,16 +22,16 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { memberShown, membersShown, partiesShown, partyShown } from '../directory/community.queries.ts';
+import { readMember, listMembers, listParties, readParty } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { InviteRepresentative } from '../people/invitation.commands.ts';
 import type { InvitationEvent } from '../people/invitation.ts';
-import { listing } from '../directory/listing.ts';
-import { issued } from '../people/issued.ts';
+import { toListOptions } from '../directory/listing.ts';
+import { withInvitationCode } from '../people/issued-invitation.ts';
 import { AdmitMember } from './membership.commands.ts';
-import { WAYS_GONE } from './member-suspension.ts';
-import { ANOTHER, MEMBERSHIP_STATES, OFFICES, type MembershipState } from './membership.ts';
+import { DEPARTURE_REASONS } from './member-suspension.ts';
+import { NOT_A_NAMESAKE, MEMBERSHIP_STATES, OFFICES, type MembershipState } from './membership.ts';
 import {
   DeclareAffiliate,
   RegisterParty,
@@ -41,7 +41,7 @@ import {
 import { PARTY_KINDS, PARTY_STANDINGS, SCOPES, type PartyKind, type PartyStanding } from '../parties/party.ts';
 import { Namesakes } from '../register/namesakes.ts';
 import { communityRejections } from '../rejections.ts';
-import { listOf, shown } from '../directory/row-schema.ts';
+import { listOf, responseSchemaFromRow } from '../directory/row-schema.ts';
 import { RefuseApplication } from './standing.commands.ts';
 import { ROLES, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
@@ -75,12 +75,12 @@ const name = {
   description: 'The person’s name; null if it was erased or you may not see it.',
 };
 
-const MEMBER = shown(
+const MEMBER = responseSchemaFromRow(
   rowOf(communityView.tables.member, {
     status: { enum: MEMBERSHIP_STATES, description: 'The status of the membership.' },
     roles: { ...listOf({ enum: ROLES }), description: 'The member’s roles. A suspended member cannot use them.' },
     as: { enum: WAYS_IN, description: 'How the person became a member; null if they never did.' },
-    gone: { enum: WAYS_GONE, description: 'Why two stewards are striking the member off, if they are.' },
+    gone: { enum: DEPARTURE_REASONS, description: 'Why two stewards are striking the member off, if they are.' },
     appliedAt: 'When the person applied; null if they did not.',
     admittedAt: 'When the person was admitted; null if they were not.',
     admittedBy: 'Id of the steward who admitted them; null for founders and people imported from a register.',
@@ -105,7 +105,7 @@ const MEMBER = shown(
   },
 );
 
-const REPRESENTATIVE = shown(
+const REPRESENTATIVE = responseSchemaFromRow(
   rowOf(communityView.tables.representative, {
     scope: { ...listOf({ enum: SCOPES }), description: 'What the representative may do for the party.' },
     until: 'When the appointment ends.',
@@ -114,7 +114,7 @@ const REPRESENTATIVE = shown(
   { person: id, name },
 );
 
-const PARTY = shown(
+const PARTY = responseSchemaFromRow(
   rowOf(communityView.tables.party, {
     kind: { enum: PARTY_KINDS, description: 'What kind of organisation or place the party is.' },
     standing: { enum: PARTY_STANDINGS, description: 'The party’s standing with the community.' },
@@ -163,7 +163,7 @@ export class MemberController {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      membersShown(tables, viewer, (sealed) => this.secrets.open(sealed), listing(filter)),
+      listMembers(tables, viewer, (sealed) => this.secrets.open(sealed), toListOptions(filter)),
     );
   }
 
@@ -175,7 +175,7 @@ export class MemberController {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      memberShown(tables, viewer, (sealed) => this.secrets.open(sealed), person) ?? notFound('member', person),
+      readMember(tables, viewer, (sealed) => this.secrets.open(sealed), person) ?? notFound('member', person),
     );
   }
 
@@ -197,7 +197,11 @@ export class MemberController {
   async admit(@Command(AdmitMember) command: AdmitMember, @Acting() acting: Acting, @Viewing() viewer: Viewer) {
     // Check for a namesake only for stewards, because the answer reveals names. Skip a retry: it passed the check the
     // first time.
-    if (viewer.roles.includes('steward') && command.member !== ANOTHER && !this.log.findCommand(acting.commandId))
+    if (
+      viewer.roles.includes('steward') &&
+      command.member !== NOT_A_NAMESAKE &&
+      !this.log.findCommand(acting.commandId)
+    )
       await this.asksWhoItIs(command.person);
     return this.commands.run(command, acting);
   }
@@ -213,7 +217,7 @@ export class MemberController {
   private async asksWhoItIs(applicant: string): Promise<void> {
     const now = await this.views.read(communityView, { waitFor: this.log.head().position });
     if (now.tables.member.get(applicant)?.status !== 'applied') return;
-    const persons = await this.namesakes.registered(applicant, now);
+    const persons = await this.namesakes.findImportedNamesakes(applicant, now);
     if (persons.length > 0) throw communityRejections.NamedAsRegistered({ persons });
   }
 }
@@ -245,7 +249,7 @@ export class PartyController {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      partiesShown(tables, viewer, (sealed) => this.secrets.open(sealed), listing(filter)),
+      listParties(tables, viewer, (sealed) => this.secrets.open(sealed), toListOptions(filter)),
     );
   }
 
@@ -257,7 +261,7 @@ export class PartyController {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      partyShown(tables, viewer, (sealed) => this.secrets.open(sealed), party) ?? notFound('party', party),
+      readParty(tables, viewer, (sealed) => this.secrets.open(sealed), party) ?? notFound('party', party),
     );
   }
 
@@ -271,7 +275,7 @@ export class PartyController {
     @Acting() acting: Acting,
   ): Promise<InvitationAnswer> {
     const ack = await this.commands.run(command, acting);
-    return new InvitationAnswer(ack, issued(ack.dataOf<Issued>('InvitationIssued'), this.secrets));
+    return new InvitationAnswer(ack, withInvitationCode(ack.dataOf<Issued>('InvitationIssued'), this.secrets));
   }
 
   @Delete(':party/representatives/:person')

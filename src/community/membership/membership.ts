@@ -12,8 +12,8 @@ import {
 } from '#kernel';
 import {
   standingEvents,
-  suspensionAfter,
-  type Gone,
+  applySuspensionEvent,
+  type DepartureReason,
   type StandingEvent,
   type SuspensionState,
 } from './member-suspension.ts';
@@ -42,7 +42,7 @@ export type Office = (typeof OFFICES)[number];
 export const ROLES_AT_ADMISSION = ['member', 'keeper'] as const satisfies readonly Role[];
 
 /** A steward sends this to confirm that an applicant is a different person from any member of the same name. */
-export const ANOTHER = 'new';
+export const NOT_A_NAMESAKE = 'new';
 
 export type MembershipEvent =
   | StandingEvent
@@ -108,7 +108,7 @@ export interface Membership extends SuspensionState {
   /** Stewards who would admit the applicant, and the roles that each would give. */
   readonly support?: readonly { readonly by: PersonId; readonly roles: readonly Role[] }[];
   /** Set while the member is being struck off. `effectiveAt` is set once a second steward has confirmed. */
-  readonly striking?: { readonly by: PersonId; readonly because: Gone; readonly effectiveAt?: Instant };
+  readonly striking?: { readonly by: PersonId; readonly because: DepartureReason; readonly effectiveAt?: Instant };
   /** When the membership ended, in ms. */
   readonly endedAt?: number;
 }
@@ -116,7 +116,7 @@ export interface Membership extends SuspensionState {
 /** True for a member who is not suspended. */
 export const isMember = (state: Membership): boolean => state.status === 'member';
 
-export const belongs = ({ status }: Membership): boolean => status === 'member' || status === 'suspended';
+export const isMemberOrSuspended = ({ status }: Membership): boolean => status === 'member' || status === 'suspended';
 
 /** A suspended or expelled person may not act for the community or its facilities. */
 export const isBarred = ({ status }: Membership): boolean => status === 'suspended' || status === 'expelled';
@@ -147,11 +147,11 @@ export interface FreezePoint {
   readonly time: number;
 }
 
-const holdsAt = ({ position, until = Infinity }: Admission, at: number): boolean => position <= at && at < until;
+const coversPosition = ({ position, until = Infinity }: Admission, at: number): boolean => position <= at && at < until;
 
 /** The admission must cover the freeze's position, and be at least `wait` old. Founders need not wait. */
-export const standsOnRoll = (admission: Admission, freeze: FreezePoint, wait: Duration): boolean =>
-  holdsAt(admission, freeze.position) &&
+export const qualifiesForRoll = (admission: Admission, freeze: FreezePoint, wait: Duration): boolean =>
+  coversPosition(admission, freeze.position) &&
   (admission.as === 'founder' || admission.time + msOfDuration(wait) <= freeze.time);
 
 /**
@@ -162,7 +162,7 @@ export const isOnRoll = (
   { admissions = [] }: Pick<Membership, 'admissions'>,
   freeze: FreezePoint,
   wait: Duration,
-): boolean => admissions.some((admission) => standsOnRoll(admission, freeze, wait));
+): boolean => admissions.some((admission) => qualifiesForRoll(admission, freeze, wait));
 
 /** Whether the person could be on a roll frozen now. That includes a member whose suspension is not yet final. */
 export const hasSuffrage = (admissions: readonly Admission[] = []): boolean =>
@@ -177,7 +177,7 @@ export const ROLL_EVENTS = [
   'MemberExpelled',
 ] as const satisfies readonly MembershipEvent['type'][];
 
-function closed(before: readonly Admission[], until: number): readonly Admission[] {
+function closeLastAdmission(before: readonly Admission[], until: number): readonly Admission[] {
   const last = before.at(-1);
   return last && last.until === undefined ? [...before.slice(0, -1), { ...last, until }] : before;
 }
@@ -186,7 +186,7 @@ function closed(before: readonly Admission[], until: number): readonly Admission
  * The admissions of an imported member who has just got an identity. `before` already has one if the caller has read
  * the register.
  */
-function identified(
+function admissionsAfterFirstSignIn(
   before: readonly Admission[],
   { as, onPaper }: Pick<Admission, 'as'> & { readonly onPaper?: true },
   entered: Entered,
@@ -202,45 +202,45 @@ export function admissionsAfter(before: readonly Admission[], event: Recorded<Me
   switch (event.type) {
     case 'MemberAdmitted':
       return event.data.entered
-        ? identified(before, event.data, event.data.entered, position)
+        ? admissionsAfterFirstSignIn(before, event.data, event.data.entered, position)
         : [...before, { position, time: event.time, as: event.data.as }];
     case 'SuspensionConfirmed':
     case 'MemberExpelled':
-      return closed(before, position);
+      return closeLastAdmission(before, position);
     case 'MemberReinstated':
       return last?.until === undefined ? before : [...before, { position, time: last.time, as: last.as }];
     case 'MemberLeft':
       // Only resigning gives up existing votes. A member who is struck off stays on earlier rolls.
-      return event.data.because ? closed(before, position) : [];
+      return event.data.because ? closeLastAdmission(before, position) : [];
     default:
       return before;
   }
 }
 
-function without(state: Membership, role: Office): Membership {
+function removeRole(state: Membership, role: Office): Membership {
   const { [role]: _, ...terms } = state.terms ?? {};
   return { ...state, roles: state.roles.filter((one) => one !== role), terms };
 }
 
-const carriedOut = (state: Membership, proposal: string): Membership => ({
+const markCarriedOut = (state: Membership, proposal: string): Membership => ({
   ...state,
   carriedOut: [...(state.carriedOut ?? []), proposal],
 });
 
 /** Ends the membership, but keeps the record of which proposals were carried out. */
-const ended = (state: Membership, status: 'left' | 'expelled', time: number): Membership => {
+const endMembership = (state: Membership, status: 'left' | 'expelled', time: number): Membership => {
   const { terms: _, striking: __, ...rest } = state;
   return { ...rest, status, roles: [], endedAt: time };
 };
 
 function evolve(before: Membership, event: Recorded<MembershipEvent>): Membership {
-  const state = moved(before, event);
+  const state = applyMembershipEvent(before, event);
   const admissions = before.admissions ?? [];
   const after = admissionsAfter(admissions, event);
   return after === admissions ? state : { ...state, admissions: after };
 }
 
-function moved(state: Membership, event: Recorded<MembershipEvent>): Membership {
+function applyMembershipEvent(state: Membership, event: Recorded<MembershipEvent>): Membership {
   switch (event.type) {
     case 'MembershipApplied': {
       const { refusal: _, support: __, ...rest } = state;
@@ -269,24 +269,24 @@ function moved(state: Membership, event: Recorded<MembershipEvent>): Membership 
       const { role, until, proposal } = event.data;
       const { [role]: _, ...terms } = state.terms ?? {};
       const roles = state.roles.includes(role) ? state.roles : [...state.roles, role];
-      return carriedOut(
+      return markCarriedOut(
         { ...state, roles, terms: until === undefined ? terms : { ...terms, [role]: until } },
         proposal,
       );
     }
     case 'RoleRecalled':
-      return carriedOut(without(state, event.data.role), event.data.proposal);
+      return markCarriedOut(removeRole(state, event.data.role), event.data.proposal);
     case 'RoleEnded':
     case 'RoleLaidDown':
-      return without(state, event.data.role);
+      return removeRole(state, event.data.role);
     default:
-      return stoodAfter(state, event);
+      return applyStandingEvent(state, event);
   }
 }
 
-function stoodAfter(state: Membership, event: Recorded<StandingEvent>): Membership {
+function applyStandingEvent(state: Membership, event: Recorded<StandingEvent>): Membership {
   const { motions: _, suspension: __, suspended: ___, ...rest } = state;
-  const next: Membership = { ...rest, ...suspensionAfter(state, event) };
+  const next: Membership = { ...rest, ...applySuspensionEvent(state, event) };
   switch (event.type) {
     case 'StrikingMoved':
     case 'StrikingConfirmed': {
@@ -309,9 +309,9 @@ function stoodAfter(state: Membership, event: Recorded<StandingEvent>): Membersh
     case 'MemberReinstated':
       return { ...next, status: 'member' };
     case 'MemberLeft':
-      return ended(next, 'left', event.time);
+      return endMembership(next, 'left', event.time);
     case 'MemberExpelled':
-      return carriedOut(ended(next, 'expelled', event.time), event.data.proposal);
+      return markCarriedOut(endMembership(next, 'expelled', event.time), event.data.proposal);
     default:
       return next;
   }

@@ -1,40 +1,43 @@
 // Processes that keep each role's list of holders up to date, and end terms when they expire.
-import { owes, process, type Process } from '#runtime';
+import { commandToRun, process, type Process } from '#runtime';
 import { OFFICES, type MembershipEvent, type Office } from './membership.ts';
 import type { Role } from '#kernel';
 import type { EndRole, KeepOffice } from './office.commands.ts';
 import { officeKey, type OfficeEvent } from './office.ts';
 
 type OfRole = { readonly data: { readonly person: string; readonly role: Office } };
-const itsKey = ({ data: { person, role } }: OfRole): string => officeKey(role, person);
-const moved = (event: OfRole) => ({ key: itsKey(event), data: { person: event.data.person, role: event.data.role } });
+const officeKeyOf = ({ data: { person, role } }: OfRole): string => officeKey(role, person);
+const officeUpdateFor = (event: OfRole) => ({
+  key: officeKeyOf(event),
+  data: { person: event.data.person, role: event.data.role },
+});
 
 type WithRoles = { readonly data: { readonly person: string; readonly roles: readonly Role[] } };
 const officesIn = ({ data: { roles } }: WithRoles): Office[] => OFFICES.filter((role) => roles.includes(role));
-const movedAll = (event: WithRoles) =>
-  officesIn(event).map((role) => moved({ data: { person: event.data.person, role } }));
-const allKeys = (event: WithRoles): string[] => officesIn(event).map((role) => officeKey(role, event.data.person));
+const officeUpdatesForAllRoles = (event: WithRoles) =>
+  officesIn(event).map((role) => officeUpdateFor({ data: { person: event.data.person, role } }));
+const officeKeysOf = (event: WithRoles): string[] => officesIn(event).map((role) => officeKey(role, event.data.person));
 
 /** Admissions trigger it too, so that the lists also include roles granted before the lists existed. */
-export const officeKeeping = process<MembershipEvent | OfficeEvent>()({
+export const officeKeepingProcess = process<MembershipEvent | OfficeEvent>()({
   name: 'office-keeping',
   version: 2,
   opens: {
-    MemberAdmitted: movedAll,
-    RoleGranted: moved,
-    RoleRecalled: moved,
-    RoleEnded: moved,
-    RoleLaidDown: moved,
-    MemberSuspended: movedAll,
-    MemberReinstated: movedAll,
-    MemberLeft: movedAll,
-    MemberExpelled: movedAll,
+    MemberAdmitted: officeUpdatesForAllRoles,
+    RoleGranted: officeUpdateFor,
+    RoleRecalled: officeUpdateFor,
+    RoleEnded: officeUpdateFor,
+    RoleLaidDown: officeUpdateFor,
+    MemberSuspended: officeUpdatesForAllRoles,
+    MemberReinstated: officeUpdatesForAllRoles,
+    MemberLeft: officeUpdatesForAllRoles,
+    MemberExpelled: officeUpdatesForAllRoles,
   },
-  discharges: { OfficeEntered: itsKey, OfficeVacated: itsKey },
-  run: ({ data }) => owes<KeepOffice>('KeepOffice', data as KeepOffice),
+  discharges: { OfficeEntered: officeKeyOf, OfficeVacated: officeKeyOf },
+  run: ({ data }) => commandToRun<KeepOffice>('KeepOffice', data as KeepOffice),
 });
 
-export const termEnding = process<MembershipEvent>()({
+export const termEndingProcess = process<MembershipEvent>()({
   name: 'term-ending',
   version: 2,
   opens: {
@@ -42,14 +45,14 @@ export const termEnding = process<MembershipEvent>()({
       until === undefined ? undefined : { key: officeKey(role, person), due: until, data: { person, role, until } },
   },
   discharges: {
-    RoleGranted: itsKey,
-    RoleRecalled: itsKey,
-    RoleEnded: itsKey,
-    RoleLaidDown: itsKey,
-    MemberLeft: allKeys,
-    MemberExpelled: allKeys,
+    RoleGranted: officeKeyOf,
+    RoleRecalled: officeKeyOf,
+    RoleEnded: officeKeyOf,
+    RoleLaidDown: officeKeyOf,
+    MemberLeft: officeKeysOf,
+    MemberExpelled: officeKeysOf,
   },
-  run: ({ data }) => owes<EndRole>('EndRole', data as EndRole),
+  run: ({ data }) => commandToRun<EndRole>('EndRole', data as EndRole),
 });
 
-export const officeProcesses: readonly Process[] = [officeKeeping, termEnding];
+export const officeProcesses: readonly Process[] = [officeKeepingProcess, termEndingProcess];

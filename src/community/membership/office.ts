@@ -7,7 +7,7 @@ import { CHARTER_STREAM, charter } from '../charter/charter.ts';
 import { holdsRole, membership, memberStream, OFFICES, type Membership, type Office } from './membership.ts';
 import type { KeepOffice } from './office.commands.ts';
 import type { PersonId } from '../people/person.ts';
-import { minimumOf } from '../charter/rules.ts';
+import { minimumHoldersOf } from '../charter/rules.ts';
 
 export const officeStream = (role: Office): string => `office-${role}`;
 
@@ -25,7 +25,7 @@ export const officeEvents = describeEvents<OfficeEvent>({
 /** The holders' ids, in the order they were added. */
 export type OfficeRegister = readonly PersonId[];
 
-export const office = decider<OfficeEvent, OfficeRegister>()({
+export const officeDecider = decider<OfficeEvent, OfficeRegister>()({
   name: 'office',
   initial: [],
   decide: {
@@ -45,12 +45,12 @@ export const office = decider<OfficeEvent, OfficeRegister>()({
 });
 
 /** The person's roles that would be left with fewer holders than the charter requires. */
-export function indispensable(roles: readonly string[], person: PersonId, load: Load): Office[] {
+export function findIndispensableRoles(roles: readonly string[], person: PersonId, load: Load): Office[] {
   const self = load(charter, CHARTER_STREAM);
   return OFFICES.filter((role) => roles.includes(role)).filter((role) => {
-    let missing = self.status === 'absent' ? 0 : minimumOf(self.rules, role);
+    let missing = self.status === 'absent' ? 0 : minimumHoldersOf(self.rules, role);
     if (missing === 0) return false;
-    for (const other of load(office, officeStream(role))) {
+    for (const other of load(officeDecider, officeStream(role))) {
       if (missing === 0) break;
       if (other !== person && holdsRole(load(membership, memberStream(other)), role)) missing -= 1;
     }

@@ -12,7 +12,7 @@ export interface HoldingContext {
 
 type Context = HoldingContext & Act;
 
-export const officeholding = decider<MembershipEvent, Membership>()({
+export const officeholdingDecider = decider<MembershipEvent, Membership>()({
   name: membership.name,
   initial: membership.initial,
   evolve: membership.evolve,

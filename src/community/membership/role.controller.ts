@@ -18,12 +18,12 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { rolesShown } from '../directory/community.queries.ts';
+import { listRoleHolders } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
-import { listing } from '../directory/listing.ts';
+import { toListOptions } from '../directory/listing.ts';
 import { OFFICES, type Office } from './membership.ts';
 import { LayDownRole } from './office.commands.ts';
-import { shown } from '../directory/row-schema.ts';
+import { responseSchemaFromRow } from '../directory/row-schema.ts';
 import type { Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 
@@ -34,7 +34,7 @@ class RoleFilter extends Paging {
   readonly role?: Office;
 }
 
-const HOLDER = shown(
+const HOLDER = responseSchemaFromRow(
   rowOf(communityView.tables.role, {
     role: { enum: OFFICES, description: 'The role held.' },
     until: 'When the term ends; null if it has no end date.',
@@ -65,7 +65,7 @@ export class RoleController {
     const { position, tables } = await this.views.read(communityView, at);
     return answer(
       position,
-      rolesShown(tables, viewer, (sealed) => this.secrets.open(sealed), listing(filter)),
+      listRoleHolders(tables, viewer, (sealed) => this.secrets.open(sealed), toListOptions(filter)),
     );
   }
 

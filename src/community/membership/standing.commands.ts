@@ -5,9 +5,9 @@ import { Doc, IsInstant, IsText, Optional } from '#validation';
 import {
   APPEAL_FINDINGS,
   MISCONDUCT,
-  WAYS_GONE,
+  DEPARTURE_REASONS,
   type AppealFinding,
-  type Gone,
+  type DepartureReason,
   type Misconduct,
 } from './member-suspension.ts';
 
@@ -18,8 +18,8 @@ class OnMember {
 
 export class MoveStriking extends OnMember {
   @Doc('Why the member should be struck off.')
-  @IsIn(WAYS_GONE)
-  readonly because!: Gone;
+  @IsIn(DEPARTURE_REASONS)
+  readonly because!: DepartureReason;
 }
 
 export class ConfirmStriking extends OnMember {}

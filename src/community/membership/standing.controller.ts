@@ -34,7 +34,7 @@ import {
 } from './standing.commands.ts';
 import {
   SUSPENSION_STATES,
-  suspensionShown,
+  readMemberSuspension,
   type JudgesShown,
   type MotionShown,
   type SuspensionShown,
@@ -194,7 +194,7 @@ export class SuspensionOfMemberController {
   async one(@PathId('person') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const shown =
-      suspensionShown(tables, viewer, (sealed) => this.secrets.open(sealed), id) ?? notFound('suspension', id);
+      readMemberSuspension(tables, viewer, (sealed) => this.secrets.open(sealed), id) ?? notFound('suspension', id);
     if (shown.state === 'moved' || shown.reasons !== null || shown.statement !== null)
       await this.disclosures.record(viewer, 'suspension', [id]);
     return answer(position, shown);

@@ -1,11 +1,11 @@
 // Queries on suspensions, strikings off, relinkings and imports, including those that await the viewer's action.
 import { maySee, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
-import type { CommunityTables, Open, Paging } from '../directory/community.queries.ts';
-import type { MovedRow } from '../directory/community.view.ts';
-import type { AppealFinding, Gone, Misconduct } from './member-suspension.ts';
+import type { CommunityTables, DecryptText, Paging } from '../directory/community.queries.ts';
+import type { SuspensionMotionRow } from '../directory/community.view.ts';
+import type { AppealFinding, DepartureReason, Misconduct } from './member-suspension.ts';
 import type { Somebody } from '../directory/viewer.ts';
-import { eachShown } from '../directory/visible-page.ts';
+import { mapPage } from '../directory/visible-page.ts';
 
 export const SUSPENSION_STATES = ['moved', 'suspended', 'appealed', 'confirmed'] as const;
 export type SuspensionStage = (typeof SUSPENSION_STATES)[number];
@@ -17,7 +17,7 @@ export interface JudgesShown {
 }
 
 /** A suspension that one steward has proposed and another must confirm. */
-export type MotionShown = Omit<MovedRow, 'reasons'> & { readonly reasons: string | null };
+export type MotionShown = Omit<SuspensionMotionRow, 'reasons'> & { readonly reasons: string | null };
 
 export interface SuspensionShown {
   readonly person: string;
@@ -45,10 +45,10 @@ export interface SuspensionShown {
  * Undefined if there is no suspension or the viewer may not see it. Only officers and the member see an unconfirmed
  * one.
  */
-export function suspensionShown(
+export function readMemberSuspension(
   { suspension }: CommunityTables,
   viewer: Viewer,
-  open: Open,
+  open: DecryptText,
   person: string,
 ): SuspensionShown | undefined {
   const row = suspension.get(person);
@@ -71,7 +71,7 @@ export function suspensionShown(
     reasons: read(reasons),
     statement: read(statement),
     lot: lot as JudgesShown | null,
-    motions: (motions as readonly MovedRow[]).map((one) => ({ ...one, reasons: read(one.reasons) })),
+    motions: (motions as readonly SuspensionMotionRow[]).map((one) => ({ ...one, reasons: read(one.reasons) })),
     ...({ state, ground, by, opinions } as Pick<SuspensionShown, 'state' | 'ground' | 'by' | 'opinions'>),
   };
 }
@@ -79,7 +79,7 @@ export function suspensionShown(
 /** A summary of the viewer's own suspension. */
 export type OwnSuspension = Pick<SuspensionShown, 'state' | 'ground' | 'until' | 'nextUntil'>;
 
-export function ownSuspension({ suspension }: CommunityTables, person: string): OwnSuspension | null {
+export function readOwnSuspension({ suspension }: CommunityTables, person: string): OwnSuspension | null {
   const row = suspension.get(person);
   return row
     ? ({ state: row.state, ground: row.ground, until: row.until, nextUntil: row.nextUntil } as OwnSuspension)
@@ -96,13 +96,13 @@ export interface AwaitedSuspension {
 }
 
 /** The first `limit` rows that match. It filters before it limits, so that other rows cannot crowd out the matches. */
-function waitingIn<R>(rows: Iterable<R>, limit: number, waits: (row: R) => boolean): R[] {
+function takeMatching<R>(rows: Iterable<R>, limit: number, waits: (row: R) => boolean): R[] {
   const waiting: R[] = [];
   for (const row of rows) if (waits(row) && waiting.push(row) === limit) break;
   return waiting;
 }
 
-export function suspensionsAwaiting(
+export function listSuspensionsAwaiting(
   { suspension }: CommunityTables,
   { person, roles }: Somebody,
   now: Instant,
@@ -113,7 +113,7 @@ export function suspensionsAwaiting(
     until !== null && waiting.push({ person: key, state, until, motion }) === limit;
   if (roles.includes('steward')) {
     for (const { key, motions } of suspension.scan({ state: 'moved' })) {
-      for (const { by, nextUntil, motion } of motions as readonly MovedRow[])
+      for (const { by, nextUntil, motion } of motions as readonly SuspensionMotionRow[])
         if (by !== person && nextUntil > now && add(key, 'moved', nextUntil, motion)) return waiting;
     }
   }
@@ -127,7 +127,7 @@ export function suspensionsAwaiting(
 
 /** A report by stewards that a member has died or moved away. */
 export interface StrikingShown {
-  readonly because: Gone;
+  readonly because: DepartureReason;
   /** The steward who reported it. Null once a second steward has confirmed. */
   readonly by: string | null;
   /** When the membership will end. Null until a second steward has confirmed. */
@@ -135,15 +135,15 @@ export interface StrikingShown {
 }
 
 /** Shown only to members and to the person concerned. */
-export function strikingShown(
+export function readStrikingOff(
   { striking, member }: CommunityTables,
   viewer: Viewer,
   person: string,
 ): StrikingShown | undefined {
   if (!maySee(viewer, ['community', { person }])) return undefined;
   const [moved, row] = [striking.get(person), member.get(person)];
-  if (moved) return { because: moved.because as Gone, by: moved.movedBy, endsAt: null };
-  return row?.endsAt ? { because: row.gone as Gone, by: null, endsAt: row.endsAt } : undefined;
+  if (moved) return { because: moved.because as DepartureReason, by: moved.movedBy, endsAt: null };
+  return row?.endsAt ? { because: row.gone as DepartureReason, by: null, endsAt: row.endsAt } : undefined;
 }
 
 export interface RelinkingShown {
@@ -188,7 +188,7 @@ export function relinkingOf({ relinking }: CommunityTables, person: string): Rel
 }
 
 /** Finds the relinking that an identity has claimed, so that its device can show the progress. */
-export function relinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
+export function findRelinkingClaimedBy({ relinking }: CommunityTables, identity: string): RelinkingShown | undefined {
   for (const row of relinking.scan())
     if ((row.claimedBy as readonly string[]).includes(identity)) return showRelinking(row);
   return undefined;
@@ -197,7 +197,7 @@ export function relinkingClaimedBy({ relinking }: CommunityTables, identity: str
 /**
  * The people whose new identity this steward can confirm. A steward cannot confirm their own, or one that they started.
  */
-export function relinkingsAwaiting(
+export function listRelinkingsAwaiting(
   { relinking }: CommunityTables,
   { person, roles }: Somebody,
   now: Instant,
@@ -210,13 +210,17 @@ export function relinkingsAwaiting(
     movedBy !== person &&
     key !== person &&
     (claimedBy as readonly string[]).length > 0;
-  return waitingIn(relinking.scan(), limit, waits).map(({ key }) => key);
+  return takeMatching(relinking.scan(), limit, waits).map(({ key }) => key);
 }
 
 /** The people whom another steward has proposed to strike off, for this steward to confirm. */
-export function strikingsAwaiting({ striking }: CommunityTables, { person, roles }: Somebody, limit: number): string[] {
+export function listStrikingsAwaiting(
+  { striking }: CommunityTables,
+  { person, roles }: Somebody,
+  limit: number,
+): string[] {
   if (!roles.includes('steward')) return [];
-  return waitingIn(striking.scan(), limit, ({ key, movedBy }) => movedBy !== person && key !== person).map(
+  return takeMatching(striking.scan(), limit, ({ key, movedBy }) => movedBy !== person && key !== person).map(
     ({ key }) => key,
   );
 }
@@ -227,9 +231,13 @@ export interface AwaitedImport {
   readonly persons: number;
 }
 
-export function importsAwaiting(tables: CommunityTables, { person, roles }: Somebody, limit: number): AwaitedImport[] {
+export function listImportsAwaiting(
+  tables: CommunityTables,
+  { person, roles }: Somebody,
+  limit: number,
+): AwaitedImport[] {
   if (!roles.includes('steward')) return [];
-  return waitingIn(
+  return takeMatching(
     tables.import.scan(),
     limit,
     ({ by, entersAt }) => entersAt === null && !(by as readonly string[]).includes(person),
@@ -241,14 +249,18 @@ const mayReadRelinkings = (viewer: Viewer): boolean => maySee(viewer, [{ role: '
 /**
  * Relinkings of members who have lost every device. It leaves out the far more numerous letters to imported members.
  */
-export function devicesLost(tables: CommunityTables, viewer: Viewer, limit: number): readonly RelinkingShown[] {
+export function listLostDeviceRelinkings(
+  tables: CommunityTables,
+  viewer: Viewer,
+  limit: number,
+): readonly RelinkingShown[] {
   return mayReadRelinkings(viewer)
     ? tables.relinking.list({ where: { letterHash: null }, limit }).rows.map(showRelinking)
-    : relinkingsShown(tables, viewer, {}).rows;
+    : listRelinkings(tables, viewer, {}).rows;
 }
 
 /** Imported members who have answered their letter and are waiting for a steward to confirm them. */
-export function lettersAnswered(
+export function listAnsweredLetters(
   { relinking }: CommunityTables,
   { person, roles }: Somebody,
   now: Instant,
@@ -261,12 +273,12 @@ export function lettersAnswered(
     expiresAt > now &&
     key !== person &&
     (claimedBy as readonly string[]).length > 0;
-  return waitingIn(relinking.scan(), limit, waits).map(showRelinking);
+  return takeMatching(relinking.scan(), limit, waits).map(showRelinking);
 }
 
 /** Stewards and guardians see all relinkings in progress. Anyone else sees only their own. */
-export function relinkingsShown(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
-  if (mayReadRelinkings(viewer)) return eachShown(tables.relinking.list(paging), showRelinking);
+export function listRelinkings(tables: CommunityTables, viewer: Viewer, paging: Paging): Page<RelinkingShown> {
+  if (mayReadRelinkings(viewer)) return mapPage(tables.relinking.list(paging), showRelinking);
   const own = viewer.person === undefined ? null : relinkingOf(tables, viewer.person);
   return { rows: own ? [own] : [] };
 }

@@ -1,5 +1,5 @@
 // Texts for a member's page: their status and roles, and the actions that others can take.
-import type { AppealFinding, Gone, MembershipState, Misconduct } from '../index.ts';
+import type { AppealFinding, DepartureReason, MembershipState, Misconduct } from '../index.ts';
 import type { ClaimState } from '#governance';
 import { count, first, spelled } from '#web/words/en/grammar.ts';
 
@@ -51,20 +51,20 @@ export const standing = {
     gone: 'They have died or moved away',
     goneHow:
       'Another steward has to confirm it. Then the membership ends after two weeks, unless they or a steward say otherwise.',
-    ways: { died: 'Died', 'moved-away': 'Moved away' } as Readonly<Record<Gone, string>>,
+    ways: { died: 'Died', 'moved-away': 'Moved away' } as Readonly<Record<DepartureReason, string>>,
     sayGone: 'Report it',
     stewards: 'What you can do as a steward',
   },
 
   striking: {
     title: (name: string) => `Is ${name} gone?`,
-    moved: (by: string, name: string, because: Gone) =>
+    moved: (by: string, name: string, because: DepartureReason) =>
       `${by} says that ${name} has ${because === 'died' ? 'died' : 'moved away'}.`,
     next: 'If another steward confirms it, the membership ends after two weeks. Until then they, or any steward, can stop that.',
     confirm: (name: string) => `Yes, ${name} is gone`,
     stop: (name: string) => `No, ${name} is still here`,
     ends: (name: string, when: string) => `${name}’s membership ends ${when}`,
-    confirmed: (because: Gone) =>
+    confirmed: (because: DepartureReason) =>
       `Two stewards say that they have ${because === 'died' ? 'died' : 'moved away'}. They, or any steward, can stop it until then.`,
   },
 

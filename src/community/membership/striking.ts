@@ -1,9 +1,9 @@
 // Striking off ends the membership of somebody who has died or moved away. Two stewards must agree. The member or any
 // steward then has two weeks to stop it.
 import { accept, after, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import {
-  belongs,
+  isMemberOrSuspended,
   holdsRole,
   isMember,
   membership,
@@ -17,7 +17,7 @@ import type { ConfirmStriking, MoveStriking, StopStriking, StrikeMember, StrikeM
 import { personIdOf } from './person-id.ts';
 import type { RegisterEvent } from '../register/register.ts';
 
-const TO_STOP = { days: 14 };
+const TIME_TO_STOP = { days: 14 };
 
 export interface StrikingContext {
   /** The membership of the person who sends the command. */
@@ -30,7 +30,7 @@ export interface StrikingContext {
 
 type Context = StrikingContext & Act;
 
-export const strikingOff = decider<MembershipEvent, Membership>()({
+export const strikingOffDecider = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
     MoveStriking(
@@ -39,7 +39,7 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
       { officer, entered, actor }: Context,
     ): Decision<MembershipEvent> {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
-      if (!belongs(state) && !entered) return refuse(rejections.NotAMember());
+      if (!isMemberOrSuspended(state) && !entered) return refuse(rejections.NotAMember());
       if (state.striking?.effectiveAt !== undefined) return refuse(rejections.StrikingUnderWay());
       return accept({ type: 'StrikingMoved', data: { person, by: actor, because } });
     },
@@ -51,7 +51,7 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
       if (striking.by === actor) return refuse(rejections.AnotherSteward());
       return accept({
         type: 'StrikingConfirmed',
-        data: { person, by: actor, because: striking.because, effectiveAt: after(now, TO_STOP) },
+        data: { person, by: actor, because: striking.because, effectiveAt: after(now, TIME_TO_STOP) },
       });
     },
 
@@ -60,10 +60,10 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
      * confirmed the register.
      */
     StrikeMissing({ person }: StrikeMissing, state, { entered, actor, now }: Context): Decision<MembershipEvent> {
-      if (actor !== SYSTEM_ACTOR || (!belongs(state) && !entered)) return refuse(rejections.NotAMember());
+      if (actor !== SYSTEM_ACTOR || (!isMemberOrSuspended(state) && !entered)) return refuse(rejections.NotAMember());
       return accept({
         type: 'StrikingConfirmed',
-        data: { person, by: actor, because: 'moved-away', effectiveAt: after(now, TO_STOP) },
+        data: { person, by: actor, because: 'moved-away', effectiveAt: after(now, TIME_TO_STOP) },
       });
     },
 
@@ -85,7 +85,7 @@ export const strikingOff = decider<MembershipEvent, Membership>()({
   },
 });
 
-export const membersStriking = process<MembershipEvent>()({
+export const strikingOffProcess = process<MembershipEvent>()({
   name: 'members-striking',
   version: 2,
   opens: { StrikingConfirmed: (event) => ({ key: personIdOf(event), due: event.data.effectiveAt }) },
@@ -95,14 +95,14 @@ export const membersStriking = process<MembershipEvent>()({
     MemberLeft: personIdOf,
     MemberExpelled: personIdOf,
   },
-  run: ({ key }) => owes<StrikeMember>('StrikeMember', { person: key }),
+  run: ({ key }) => commandToRun<StrikeMember>('StrikeMember', { person: key }),
 });
 
 /** Starts striking off members who are missing from a register, unless they have left in the meantime. */
-export const missingStriking = process<MembershipEvent | RegisterEvent>()({
+export const missingMembersProcess = process<MembershipEvent | RegisterEvent>()({
   name: 'missing-striking',
   version: 1,
   opens: { MembersEntered: ({ data }) => (data.missing ?? []).map((person) => ({ key: person })) },
   discharges: { StrikingConfirmed: personIdOf, MemberLeft: personIdOf, MemberExpelled: personIdOf },
-  run: ({ key }) => owes<StrikeMissing>('StrikeMissing', { person: key }),
+  run: ({ key }) => commandToRun<StrikeMissing>('StrikeMissing', { person: key }),
 });

@@ -16,13 +16,13 @@ import {
   type Rejection,
 } from '#kernel';
 import type { Load } from '#runtime';
-import { lotOf } from './sortition.ts';
+import { drawOf } from './sortition.ts';
 import {
-  suspensionLeft,
+  remainingSuspensionAllowance,
   type Appeal,
   type AppealFinding,
   type MemberSuspension,
-  type Reinstating,
+  type ReinstatementReason,
 } from './member-suspension.ts';
 import {
   holdsRole,
@@ -33,7 +33,7 @@ import {
   type MembershipEvent,
   type Office,
 } from './membership.ts';
-import { office, officeStream } from './office.ts';
+import { officeDecider, officeStream } from './office.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import type {
   AppealDecision,
@@ -57,9 +57,9 @@ export interface SuspendingContext {
 type Context = SuspendingContext & Act;
 
 /** How long a second steward has to confirm a suspension. */
-const TO_CONFIRM = { days: 3 };
-const TO_APPEAL = { days: 7 };
-const TO_RULE = { days: 7 };
+const TIME_TO_CONFIRM = { days: 3 };
+const TIME_TO_APPEAL = { days: 7 };
+const TIME_TO_RULE = { days: 7 };
 const JUDGES = 3;
 
 /**
@@ -69,9 +69,9 @@ const JUDGES = 3;
 export const BY_VOTE_ONLY: readonly Office[] = ['steward', 'guardian', 'arbiter', 'auditor'];
 
 /** The arbiters who are not involved in the suspension or, if there are none, the uninvolved stewards. */
-export function judgesFor({ suspension }: Membership, person: string, load: Load): string[] {
+export function loadJudgeCandidates({ suspension }: Membership, person: string, load: Load): string[] {
   const impartial = (role: Office): string[] =>
-    load(office, officeStream(role)).filter(
+    load(officeDecider, officeStream(role)).filter(
       (one) => one !== person && !suspension?.by.includes(one) && holdsRole(load(membership, memberStream(one)), role),
     );
   const arbiters = suspension ? impartial('arbiter') : [];
@@ -87,14 +87,14 @@ const seedOf = (person: string, { filed }: Appeal): string =>
 /**
  * The suspension's end time, which defaults to the latest allowed. Returns a rejection if `until` is past or too late.
  */
-function endOf(state: Membership, until: Instant | undefined, now: Instant): Instant | Rejection {
-  const latest = instantOf(msOf(now) + suspensionLeft(state, now));
+function resolveSuspensionEnd(state: Membership, until: Instant | undefined, now: Instant): Instant | Rejection {
+  const latest = instantOf(msOf(now) + remainingSuspensionAllowance(state, now));
   const ends = until === undefined ? latest : instantOf(msOf(until));
   return ends > now && ends <= latest ? ends : rejections.SuspensionLimit({ latest });
 }
 
 /** Returns a rejection if no steward could suspend this member. */
-function hindrance(state: Membership, indispensable: readonly Office[]): Rejection | undefined {
+function whyCannotSuspend(state: Membership, indispensable: readonly Office[]): Rejection | undefined {
   if (state.status === 'suspended') return rejections.SuspendedAlready();
   if (!isMember(state)) return rejections.NotAMember();
   const offices = BY_VOTE_ONLY.filter((role) => state.roles.includes(role));
@@ -102,7 +102,7 @@ function hindrance(state: Membership, indispensable: readonly Office[]): Rejecti
   return indispensable.length > 0 ? rejections.RoleMinimum({ roles: indispensable }) : undefined;
 }
 
-const reinstated = (person: string, { roles }: Membership, because: Reinstating): MembershipEvent => ({
+const reinstatementEvent = (person: string, { roles }: Membership, because: ReinstatementReason): MembershipEvent => ({
   type: 'MemberReinstated',
   data: { person, roles, because },
 });
@@ -116,19 +116,19 @@ function rulingOf({ judges = [], opinions }: Appeal): AppealFinding | undefined 
 }
 
 /** The event to record for a deadline that has passed, or undefined if none has. */
-function dueOf(
+function eventForPassedDeadline(
   person: string,
   state: Membership,
   { until, appealUntil, appeal, confirmed }: MemberSuspension,
   now: Instant,
 ): MembershipEvent | undefined {
-  if (now >= until) return reinstated(person, state, 'term-over');
+  if (now >= until) return reinstatementEvent(person, state, 'term-over');
   if (confirmed) return undefined;
-  if (appeal) return now >= appeal.rulingUntil ? reinstated(person, state, 'no-ruling') : undefined;
+  if (appeal) return now >= appeal.rulingUntil ? reinstatementEvent(person, state, 'no-ruling') : undefined;
   return now >= appealUntil ? { type: 'SuspensionConfirmed', data: { person, because: 'no-appeal' } } : undefined;
 }
 
-export const suspending = decider<MembershipEvent, Membership>()({
+export const memberSuspensionDecider = decider<MembershipEvent, Membership>()({
   ...membership,
   decide: {
     MoveSuspension(
@@ -137,13 +137,13 @@ export const suspending = decider<MembershipEvent, Membership>()({
       { officer, indispensable, actor, now }: Context,
     ): Decision<MembershipEvent> {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
-      const hindered = hindrance(state, indispensable);
+      const hindered = whyCannotSuspend(state, indispensable);
       if (hindered) return refuse(hindered);
-      const ends = endOf(state, until, now);
+      const ends = resolveSuspensionEnd(state, until, now);
       if (typeof ends !== 'string') return refuse(ends);
       return accept({
         type: 'SuspensionMoved',
-        data: { person, by: actor, ground, reasons, until: ends, lapsesAt: after(now, TO_CONFIRM) },
+        data: { person, by: actor, ground, reasons, until: ends, lapsesAt: after(now, TIME_TO_CONFIRM) },
       });
     },
 
@@ -153,12 +153,12 @@ export const suspending = decider<MembershipEvent, Membership>()({
       { officer, indispensable, actor, now }: Context,
     ): Decision<MembershipEvent> {
       if (!holdsRole(officer, 'steward')) return refuse(rejections.StewardRequired());
-      const hindered = hindrance(state, indispensable);
+      const hindered = whyCannotSuspend(state, indispensable);
       if (hindered) return refuse(hindered);
       const motion = state.motions?.find((one) => one.motion === read);
       if (!motion || now >= motion.lapsesAt) return refuse(rejections.NoSuspensionMoved());
       if (motion.by === actor) return refuse(rejections.AnotherSteward());
-      const until = endOf(state, motion.until, now);
+      const until = resolveSuspensionEnd(state, motion.until, now);
       if (typeof until !== 'string') return refuse(until);
       return accept({
         type: 'MemberSuspended',
@@ -168,7 +168,7 @@ export const suspending = decider<MembershipEvent, Membership>()({
           by: [motion.by, actor],
           ground: motion.ground,
           until,
-          appealUntil: after(now, TO_APPEAL),
+          appealUntil: after(now, TIME_TO_APPEAL),
         },
       });
     },
@@ -177,7 +177,7 @@ export const suspending = decider<MembershipEvent, Membership>()({
       if (!state.suspension) return refuse(rejections.NotSuspended());
       if (!holdsRole(officer, 'steward') || !state.suspension.by.includes(actor))
         return refuse(rejections.NotTheirSuspension());
-      return accept(reinstated(person, state, 'lifted'));
+      return accept(reinstatementEvent(person, state, 'lifted'));
     },
 
     /** Appeals against a refused application or a suspension, whichever applies. */
@@ -198,7 +198,7 @@ export const suspending = decider<MembershipEvent, Membership>()({
         return refuse(rejections.NothingToAppeal());
       return accept({
         type: 'SuspensionAppealed',
-        data: { person: actor, statement, rulingUntil: after(now, TO_RULE) },
+        data: { person: actor, statement, rulingUntil: after(now, TIME_TO_RULE) },
       });
     },
 
@@ -208,9 +208,9 @@ export const suspending = decider<MembershipEvent, Membership>()({
       const seed = seedOf(person, appeal);
       const sorted = candidates.toSorted();
       // Draw an odd number of judges, so that there is always a majority.
-      const judges = lotOf(seed, sorted, sorted.length < JUDGES ? 1 : JUDGES);
+      const judges = drawOf(seed, sorted, sorted.length < JUDGES ? 1 : JUDGES);
       const drawn: MembershipEvent = { type: 'JudgesDrawn', data: { person, seed, candidates: sorted, judges } };
-      return judges.length > 0 ? accept(drawn) : accept(drawn, reinstated(person, state, 'no-judge'));
+      return judges.length > 0 ? accept(drawn) : accept(drawn, reinstatementEvent(person, state, 'no-judge'));
     },
 
     JudgeSuspension(
@@ -230,12 +230,15 @@ export const suspending = decider<MembershipEvent, Membership>()({
         judged,
         ruling === 'upheld'
           ? { type: 'SuspensionConfirmed', data: { person, because: 'upheld' } }
-          : reinstated(person, state, 'overturned'),
+          : reinstatementEvent(person, state, 'overturned'),
       );
     },
 
     SettleSuspension({ person }: SettleSuspension, state, { actor, now }: Context): Decision<MembershipEvent> {
-      const due = state.suspension && actor === SYSTEM_ACTOR ? dueOf(person, state, state.suspension, now) : undefined;
+      const due =
+        state.suspension && actor === SYSTEM_ACTOR
+          ? eventForPassedDeadline(person, state, state.suspension, now)
+          : undefined;
       return due ? accept(due) : refuse(rejections.NotSuspended());
     },
   },

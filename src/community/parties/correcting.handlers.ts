@@ -1,17 +1,17 @@
 // Corrects a party's name. RetireParty is handled by custody, which knows whether a party was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
-import { loadRenaming } from '../charter/renaming.ts';
+import { loadRenamingContext } from '../charter/renaming.ts';
 import { membership, memberStream } from '../membership/membership.ts';
-import { partyRenaming } from './correcting.ts';
+import { partyRenamingDecider } from './correcting.ts';
 import { RenameParty } from './party.commands.ts';
 import { partyStream } from './party.ts';
 
 @CommandHandler(RenameParty)
-export class RenamePartyHandler extends DeciderHandler(partyRenaming, RenameParty, {
+export class RenamePartyHandler extends DeciderHandler(partyRenamingDecider, RenameParty, {
   stream: ({ party }) => partyStream(party),
   context: ({ party }, load, { actor }) => ({
     officer: load(membership, memberStream(actor)),
-    ...loadRenaming(party, actor, load),
+    ...loadRenamingContext(party, actor, load),
   }),
 }) {}

@@ -2,12 +2,12 @@
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { isNamedByProtocol, renamingStep, type RenamingContext } from '../charter/renaming.ts';
+import { isNamedByProtocol, decideRenamingStep, type RenamingContext } from '../charter/renaming.ts';
 import { holdsRole, isMember, membership, memberStream, type Membership } from '../membership/membership.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 import type { RenameParty, RetireParty } from './party.commands.ts';
-import { isKnown, party, type KnownParty, type Party, type PartyEvent } from './party.ts';
-import { kindsRegisteredBy } from './representation.ts';
+import { isKnownParty, party, type KnownParty, type Party, type PartyEvent } from './party.ts';
+import { registrablePartyKinds } from './representation.ts';
 
 interface ByOfficer {
   /** The membership of the person who sends the command. */
@@ -20,16 +20,16 @@ export interface RetiringContext extends ByOfficer {
   readonly isUsed: boolean;
 }
 
-export const loadRetiring = (id: string, actor: string, load: Load): Omit<RetiringContext, 'isUsed'> => ({
+export const loadRetiringContext = (id: string, actor: string, load: Load): Omit<RetiringContext, 'isUsed'> => ({
   officer: load(membership, memberStream(actor)),
   isNamedByProtocol: isNamedByProtocol(load(charter, CHARTER_STREAM), id),
 });
 
 /** Anyone who may register this kind of party may also correct it. */
 const mayCorrect = (officer: Membership, { kind }: KnownParty): boolean =>
-  isMember(officer) && kindsRegisteredBy(officer.roles).includes(kind);
+  isMember(officer) && registrablePartyKinds(officer.roles).includes(kind);
 
-export const partyRenaming = decider<PartyEvent, Party>()({
+export const partyRenamingDecider = decider<PartyEvent, Party>()({
   ...party,
   decide: {
     RenameParty(
@@ -37,10 +37,10 @@ export const partyRenaming = decider<PartyEvent, Party>()({
       state,
       context: ByOfficer & RenamingContext & Act,
     ): Decision<PartyEvent> {
-      if (!isKnown(state)) return refuse(rejections.PartyNotRegistered());
+      if (!isKnownParty(state)) return refuse(rejections.PartyNotRegistered());
       if (!mayCorrect(context.officer, state)) return refuse(rejections.StewardRequired());
       if (state.status === 'retired') return refuse(rejections.PartyRetired());
-      const step = renamingStep(name, state, { ...context, isSteward: holdsRole(context.officer, 'steward') });
+      const step = decideRenamingStep(name, state, { ...context, isSteward: holdsRole(context.officer, 'steward') });
       switch (step) {
         case 'rename':
           return accept({ type: 'PartyRenamed', data: { party: id, name } });
@@ -55,11 +55,11 @@ export const partyRenaming = decider<PartyEvent, Party>()({
   },
 });
 
-export const partyRetiring = decider<PartyEvent, Party>()({
+export const partyRetirementDecider = decider<PartyEvent, Party>()({
   ...party,
   decide: {
     RetireParty({ party: id }: RetireParty, state, context: RetiringContext & Act) {
-      if (!isKnown(state)) return refuse(rejections.PartyNotRegistered());
+      if (!isKnownParty(state)) return refuse(rejections.PartyNotRegistered());
       if (!mayCorrect(context.officer, state)) return refuse(rejections.StewardRequired());
       if (state.status === 'retired') return refuse(rejections.PartyRetired());
       if (context.isUsed || context.isNamedByProtocol || state.carriedOut.length > 0)

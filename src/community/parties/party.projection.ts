@@ -3,7 +3,7 @@ import { instantOf } from '#kernel';
 import type { Projection, RowsOf } from '#runtime';
 import { formerNamesAfter } from '../charter/renaming.ts';
 import type { communityTables } from '../directory/community.rows.ts';
-import { formerlyAfter, type Former, type PartyEvent } from './party.ts';
+import { addFormerAffiliate, type FormerAffiliate, type PartyEvent } from './party.ts';
 
 type Rows = RowsOf<typeof communityTables>;
 
@@ -47,7 +47,10 @@ export const partyProjection: Projection<PartyEvent, typeof communityTables> = {
     rows.party.change(party, { affiliates: [...affiliatesIn(rows, party), affiliate] }),
   AffiliateStruckOff(event, rows) {
     const { party, affiliate } = event.data;
-    const formerly = formerlyAfter((rows.party.current(party)?.formerly ?? []) as readonly Former[], event);
+    const formerly = addFormerAffiliate(
+      (rows.party.current(party)?.formerly ?? []) as readonly FormerAffiliate[],
+      event,
+    );
     rows.party.change(party, { affiliates: affiliatesIn(rows, party).filter((one) => one !== affiliate), formerly });
   },
   RepresentativeAppointed({ data: { party, person, scope, until } }, rows) {

@@ -77,16 +77,16 @@ export interface Representative {
 }
 
 /** A former affiliate, and when it was removed. */
-export interface Former {
+export interface FormerAffiliate {
   readonly party: PartyId;
   readonly until: Instant;
 }
 
 /** Keeps only the latest removal of each affiliate. */
-export const formerlyAfter = (
-  before: readonly Former[],
+export const addFormerAffiliate = (
+  before: readonly FormerAffiliate[],
   { data: { affiliate }, time }: Recorded<Extract<PartyEvent, { type: 'AffiliateStruckOff' }>>,
-): readonly Former[] => [
+): readonly FormerAffiliate[] => [
   ...before.filter(({ party: one }) => one !== affiliate),
   { party: affiliate, until: instantOf(time) },
 ];
@@ -103,7 +103,7 @@ export type Party =
       /** Ids of the parties that share this party's quotas. */
       readonly affiliates: readonly PartyId[];
       /** Former affiliates. What they took before their removal still counts towards the quotas. */
-      readonly formerly: readonly Former[];
+      readonly formerly: readonly FormerAffiliate[];
       /** Ids of the proposals about this party that have been carried out. */
       readonly carriedOut: readonly string[];
     };
@@ -114,7 +114,7 @@ export type PartyStanding = (typeof PARTY_STANDINGS)[number];
 export type KnownParty = Exclude<Party, { status: 'absent' }>;
 
 /** True if the party was ever registered, even if it is now expelled or retired. */
-export const isKnown = (state: Party): state is KnownParty => state.status !== 'absent';
+export const isKnownParty = (state: Party): state is KnownParty => state.status !== 'absent';
 
 /** Whether a party can still be dealt with, and so belongs in the lists to choose from. */
 export const isActiveParty = ({ standing }: { readonly standing: string }): boolean =>
@@ -124,15 +124,15 @@ export const isActiveParty = ({ standing }: { readonly standing: string }): bool
 export const isRegistered = (state: Party): state is KnownParty => isActiveParty({ standing: state.status });
 
 /** Whether the party is outside the community, and so covered by `all-external` clauses. */
-export const isExternal = (state: Party): boolean => isKnown(state) && state.kind !== 'facility';
+export const isExternal = (state: Party): boolean => isKnownParty(state) && state.kind !== 'facility';
 
 /** The person's current appointment as the party's representative, if any. */
 export const appointmentOf = (state: Party, person: PersonId, now: Instant): Representative | undefined =>
-  isKnown(state) ? state.representatives.find((one) => one.person === person && now < one.until) : undefined;
+  isKnownParty(state) ? state.representatives.find((one) => one.person === person && now < one.until) : undefined;
 
 /** The people who currently represent the party. */
 export const representativesOf = (state: Party, now: Instant): readonly PersonId[] =>
-  isKnown(state) ? state.representatives.flatMap(({ person, until }) => (now < until ? person : [])) : [];
+  isKnownParty(state) ? state.representatives.flatMap(({ person, until }) => (now < until ? person : [])) : [];
 
 /** Whether the person currently represents the party within the given scope. */
 export const isRepresentedBy = (state: Party, person: PersonId, now: Instant, scope: Scope): boolean =>
@@ -177,7 +177,7 @@ function evolve(state: Party, event: Recorded<PartyEvent>): Party {
       return {
         ...state,
         affiliates: state.affiliates.filter((one) => one !== event.data.affiliate),
-        formerly: formerlyAfter(state.formerly, event),
+        formerly: addFormerAffiliate(state.formerly, event),
       };
     case 'RepresentativeRemoved':
       return { ...state, representatives: state.representatives.filter((one) => one.person !== event.data.person) };

@@ -10,7 +10,15 @@ import type {
   RemoveRepresentative,
   StrikeOffAffiliate,
 } from './party.commands.ts';
-import { isKnown, isRegistered, party, PARTY_KINDS, type Party, type PartyEvent, type PartyKind } from './party.ts';
+import {
+  isKnownParty,
+  isRegistered,
+  party,
+  PARTY_KINDS,
+  type Party,
+  type PartyEvent,
+  type PartyKind,
+} from './party.ts';
 import { communityRejections as rejections } from '../rejections.ts';
 
 export interface RepresentationContext {
@@ -24,17 +32,17 @@ export interface RepresentationContext {
 }
 
 /** Stewards register any party. Keepers register buyers, so that a sale never waits for a steward. */
-export const kindsRegisteredBy = (roles: readonly Role[]): readonly PartyKind[] =>
+export const registrablePartyKinds = (roles: readonly Role[]): readonly PartyKind[] =>
   roles.includes('steward') ? PARTY_KINDS : roles.includes('keeper') ? ['external'] : [];
 
-export const representation = decider<PartyEvent, Party>()({
+export const representationDecider = decider<PartyEvent, Party>()({
   name: party.name,
   initial: party.initial,
   evolve: party.evolve,
   decide: {
     RegisterParty(command: RegisterParty, _state, { charter, membership, newId }: RepresentationContext & Act) {
       if (!isInForce(charter)) return refuse(rejections.CommunityNotInForce());
-      const mayRegister = kindsRegisteredBy(isMember(membership) ? membership.roles : []).includes(command.kind);
+      const mayRegister = registrablePartyKinds(isMember(membership) ? membership.roles : []).includes(command.kind);
       if (!mayRegister) return refuse(rejections.StewardRequired());
       return accept({ type: 'PartyRegistered', data: { party: newId(), kind: command.kind, name: command.name } });
     },
@@ -67,13 +75,13 @@ export const representation = decider<PartyEvent, Party>()({
       { membership }: RepresentationContext & Act,
     ) {
       if (!holdsRole(membership, 'steward')) return refuse(rejections.StewardRequired());
-      if (!isKnown(state) || !state.affiliates.includes(affiliate)) return refuse(rejections.NotAffiliated());
+      if (!isKnownParty(state) || !state.affiliates.includes(affiliate)) return refuse(rejections.NotAffiliated());
       return accept({ type: 'AffiliateStruckOff', data: { party: of, affiliate } });
     },
 
     RemoveRepresentative(command: RemoveRepresentative, state, { membership }: RepresentationContext & Act) {
       if (!holdsRole(membership, 'steward')) return refuse(rejections.StewardRequired());
-      const represented = isKnown(state) && state.representatives.some(({ person }) => person === command.person);
+      const represented = isKnownParty(state) && state.representatives.some(({ person }) => person === command.person);
       if (!represented) return refuse(rejections.NotRepresented());
       return accept({ type: 'RepresentativeRemoved', data: { party: command.party, person: command.person } });
     },

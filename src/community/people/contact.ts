@@ -15,7 +15,7 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
 import type { PersonId } from './person.ts';
 
@@ -66,13 +66,13 @@ export const NOTICE_LANGUAGES = ['en', 'de', 'pt'] as const;
 export type NoticeLanguage = (typeof NOTICE_LANGUAGES)[number];
 
 /** Picks the first supported language from the given BCP 47 tags, or English if none is supported. */
-export const languageOf = (...wanted: readonly (string | null)[]): NoticeLanguage =>
+export const pickNoticeLanguage = (...wanted: readonly (string | null)[]): NoticeLanguage =>
   wanted.flatMap((one) => NOTICE_LANGUAGES.find((known) => known === one?.split('-', 1)[0]?.toLowerCase()) ?? [])[0] ??
   NOTICE_LANGUAGES[0];
 
 /** The locale for dates in a notice. It keeps the region, as in `pt-BR`, if the language is supported. */
-export function localeOf(language: string): string {
-  const written = languageOf(language);
+export function noticeLocaleOf(language: string): string {
+  const written = pickNoticeLanguage(language);
   return language.toLowerCase().split('-', 1)[0] === written ? language : written;
 }
 
@@ -80,7 +80,7 @@ export type ContactEvent =
   /** The address must be confirmed by `until`. Any earlier address stays in use until it is. */
   | Event<
       'ContactEntered',
-      { readonly person: PersonId; readonly contact: string; readonly address: Sealed; readonly until: Instant }
+      { readonly person: PersonId; readonly contact: string; readonly address: Encrypted; readonly until: Instant }
     >
   | Event<'ContactConfirmed', { readonly person: PersonId; readonly contact: string }>
   | Event<'ContactWithdrawn', { readonly person: PersonId }>
@@ -90,24 +90,24 @@ export type ContactEvent =
       { readonly person: PersonId; readonly off: readonly OptionalNotice[]; readonly language?: NoticeLanguage }
     >;
 
-const own = ({ person }: { readonly person: PersonId }) => [{ person }];
+const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person }];
 
 type NoticesChosen = Extract<ContactEvent, { type: 'NoticesChosen' }>['data'];
 
 /** Version 1 had no `result` notice. Turn it off for people who had turned off both vote notices. */
-const withoutResults = (before: NoticesChosen): NoticesChosen =>
+const upcastNoticesChosenV1 = (before: NoticesChosen): NoticesChosen =>
   before.off.includes('vote-opens') && before.off.includes('vote-closes')
     ? { ...before, off: [...before.off, 'result'] }
     : before;
 
 export const contactEvents = describeEvents<ContactEvent>({
-  ContactEntered: { wire: 'community.contact-entered.v1', visibility: own },
-  ContactConfirmed: { wire: 'community.contact-confirmed.v1', visibility: own },
-  ContactWithdrawn: { wire: 'community.contact-withdrawn.v1', visibility: own },
+  ContactEntered: { wire: 'community.contact-entered.v1', visibility: visibleToOwner },
+  ContactConfirmed: { wire: 'community.contact-confirmed.v1', visibility: visibleToOwner },
+  ContactWithdrawn: { wire: 'community.contact-withdrawn.v1', visibility: visibleToOwner },
   NoticesChosen: {
     wire: 'community.notices-chosen.v2',
-    visibility: own,
-    upcasters: { 'community.notices-chosen.v1': withoutResults },
+    visibility: visibleToOwner,
+    upcasters: { 'community.notices-chosen.v1': upcastNoticesChosenV1 },
   },
 });
 
@@ -127,7 +127,7 @@ export const contactRejections = defineRejections({
 });
 
 const A_DAY = 86_400_000;
-const MOST_A_DAY = 5;
+const MAX_ADDRESSES_PER_DAY = 5;
 
 export interface Contact {
   /** Id of the confirmed address, unless it was withdrawn. */
@@ -143,7 +143,11 @@ function evolve(state: Contact, event: Recorded<ContactEvent>): Contact {
   switch (event.type) {
     case 'ContactEntered': {
       const { contact: id, until } = event.data;
-      return { ...rest, awaiting: { contact: id, until }, entered: [...state.entered, event.time].slice(-MOST_A_DAY) };
+      return {
+        ...rest,
+        awaiting: { contact: id, until },
+        entered: [...state.entered, event.time].slice(-MAX_ADDRESSES_PER_DAY),
+      };
     }
     case 'ContactConfirmed':
       return { ...rest, inUse: event.data.contact };
@@ -171,19 +175,19 @@ export const CONTACT_KEY = 'contact';
 export const contactCode = (key: Uint8Array, id: string): string =>
   createHmac('sha256', key).update(id).digest('hex').slice(0, 12);
 
-const isSame = (a: string, b: string): boolean =>
+const isEqualInConstantTime = (a: string, b: string): boolean =>
   a.length === b.length && timingSafeEqual(Buffer.from(a), Buffer.from(b));
 
 interface Context {
   readonly codeOf: (contact: string) => string;
 }
 
-export const contacting = decider<ContactEvent, Contact>()({
+export const contactDecider = decider<ContactEvent, Contact>()({
   ...contact,
   name: 'contacting',
   decide: {
     EnterContact({ address }: EnterContact, { entered }, { actor, now, newId }: Context & Act) {
-      const [first = -Infinity] = entered.length < MOST_A_DAY ? [] : entered;
+      const [first = -Infinity] = entered.length < MAX_ADDRESSES_PER_DAY ? [] : entered;
       if (msOf(now) - first < A_DAY)
         return refuse(contactRejections.TooManyAddresses({ again: instantOf(first + A_DAY) }));
       return accept({
@@ -194,7 +198,8 @@ export const contacting = decider<ContactEvent, Contact>()({
 
     ConfirmContact({ code }: ConfirmContact, { awaiting }, { actor, now, codeOf }: Context & Act) {
       if (!awaiting || now >= awaiting.until) return refuse(contactRejections.NothingToConfirm());
-      if (!isSame(code.toLowerCase(), codeOf(awaiting.contact))) return refuse(contactRejections.WrongCode());
+      if (!isEqualInConstantTime(code.toLowerCase(), codeOf(awaiting.contact)))
+        return refuse(contactRejections.WrongCode());
       return accept({ type: 'ContactConfirmed', data: { person: actor, contact: awaiting.contact } });
     },
 

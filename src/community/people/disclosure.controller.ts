@@ -5,10 +5,10 @@ import { IsIn, IsUUID } from 'class-validator';
 import { answer, Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, rowOf, Viewing, Views } from '#http';
 import { Disclosures } from './disclosures.service.ts';
 import { Doc, Optional } from '#validation';
-import { listing } from '../directory/listing.ts';
+import { toListOptions } from '../directory/listing.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { MATTERS, type DisclosedMatter } from './disclosure.ts';
-import { disclosuresShown, disclosuresView } from './disclosure.view.ts';
+import { listDisclosures, disclosuresView } from './disclosure.view.ts';
 
 class DisclosureFilter extends Paging {
   @Doc('Only what the person with this id has read.')
@@ -53,6 +53,6 @@ export class DisclosureController {
   async list(@Reading() at: Reading, @Listing(DisclosureFilter) filter: DisclosureFilter, @Viewing() viewer: Somebody) {
     if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');
     const { position, tables } = await this.views.read(disclosuresView, at);
-    return answer(position, disclosuresShown(tables, viewer, listing(filter)));
+    return answer(position, listDisclosures(tables, viewer, toListOptions(filter)));
   }
 }

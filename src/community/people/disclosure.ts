@@ -33,21 +33,21 @@ export const disclosureEvents = describeEvents<DisclosureEvent>({
 /** The day's entries so far, as built by `disclosureKey`. */
 type Disclosed = ReadonlySet<string>;
 
-const entryOf = (matter: DisclosedMatter, person = 'everybody'): string => `${matter} ${person}`;
+const disclosureKey = (matter: DisclosedMatter, person = 'everybody'): string => `${matter} ${person}`;
 
-export const disclosure = decider<DisclosureEvent, Disclosed>()({
+export const disclosureDecider = decider<DisclosureEvent, Disclosed>()({
   name: 'disclosure',
   initial: new Set(),
   decide: {
     RecordDisclosure({ reader, matter, persons }: RecordDisclosure, state): Decision<DisclosureEvent> {
-      const unrecorded = [...new Set(persons)].filter((person) => !state.has(entryOf(matter, person)));
-      const isOnRecord = persons.length === 0 ? state.has(entryOf(matter)) : unrecorded.length === 0;
+      const unrecorded = [...new Set(persons)].filter((person) => !state.has(disclosureKey(matter, person)));
+      const isOnRecord = persons.length === 0 ? state.has(disclosureKey(matter)) : unrecorded.length === 0;
       return isOnRecord ? accept() : accept({ type: 'MatterDisclosed', data: { reader, matter, persons: unrecorded } });
     },
   },
   evolve: (state: Disclosed, { data: { matter, persons } }: Recorded<DisclosureEvent>): Disclosed =>
     new Set([
       ...state,
-      ...(persons.length === 0 ? [entryOf(matter)] : persons.map((person) => entryOf(matter, person))),
+      ...(persons.length === 0 ? [disclosureKey(matter)] : persons.map((person) => disclosureKey(matter, person))),
     ]),
 });

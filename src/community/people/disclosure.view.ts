@@ -1,7 +1,7 @@
 // A view of who has read confidential information, with one row per person concerned.
 import { instantOf, maySee } from '#kernel';
 import { temporal, view, type Page, type Read, type ReaderOf } from '#runtime';
-import { paging, type PageOf } from '../directory/visible-page.ts';
+import { toPageOptions, type RequestedPage } from '../directory/visible-page.ts';
 import type { Somebody } from '../directory/viewer.ts';
 import { COMMON_MATTERS, type DisclosedMatter, type DisclosureEvent } from './disclosure.ts';
 import type { PersonId } from './person.ts';
@@ -27,20 +27,20 @@ export const disclosuresView = view<DisclosureEvent>()({
   },
 });
 
-export interface DisclosuresAsked extends PageOf {
+export interface DisclosureQuery extends RequestedPage {
   readonly reader?: PersonId;
   readonly person?: PersonId;
   readonly matter?: DisclosedMatter;
 }
 
 /** Newest first. Auditors see all entries. Others see those about themselves or about everybody. */
-export function disclosuresShown(
+export function listDisclosures(
   { disclosure: rows }: ReaderOf<typeof tables>,
   viewer: Somebody,
-  { after, limit, ...where }: DisclosuresAsked,
+  { after, limit, ...where }: DisclosureQuery,
 ): Page<Read<typeof tables.disclosure.columns>> {
   const { person = viewer.person, matter } = where;
-  const page = { ...paging({ after, limit }), order: 'newest' } as const;
+  const page = { ...toPageOptions({ after, limit }), order: 'newest' } as const;
   if (maySee(viewer, []) || COMMON_MATTERS.some((one) => one === matter)) return rows.find({ ...page, where });
   return person === viewer.person ? rows.find({ ...page, where: { ...where, person } }) : { rows: [] };
 }

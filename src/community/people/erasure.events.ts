@@ -13,11 +13,11 @@ interface Step {
 export type PersonErased = Event<'PersonErased', Step>;
 export type ErasureEvent = Event<'ErasureRequested', Step> | Event<'ErasureRequestDropped', Step> | PersonErased;
 
-const concerned = ({ person }: Step): Audience[] => [{ role: 'steward' }, { person }];
+const visibleToStewardsAndPerson = ({ person }: Step): Audience[] => [{ role: 'steward' }, { person }];
 
 export const erasureEvents = describeEvents<ErasureEvent>({
-  ErasureRequested: { wire: 'community.erasure-requested.v1', visibility: concerned },
-  ErasureRequestDropped: { wire: 'community.erasure-request-dropped.v1', visibility: concerned },
+  ErasureRequested: { wire: 'community.erasure-requested.v1', visibility: visibleToStewardsAndPerson },
+  ErasureRequestDropped: { wire: 'community.erasure-request-dropped.v1', visibility: visibleToStewardsAndPerson },
   PersonErased: {
     wire: 'community.person-erased.v1',
     visibility: 'community',

@@ -71,7 +71,7 @@ export class AnswerPoster extends AcceptInvitation {
 /**
  * Builds the command that accepts an invitation or answers a poster. A retry with the same id builds the same command.
  */
-export function acceptanceOf(
+export function buildAcceptanceCommand(
   said: Pick<AcceptInvitation, 'invitation' | 'code' | 'name'>,
   isPoster: boolean,
   commandId: string,

@@ -28,28 +28,28 @@ import {
   Views,
 } from '#http';
 import { isSameCode, personIdOf, type Viewer } from '#kernel';
-import { linkingPersons } from './joining.process.ts';
-import { invitationRead, invitationsShown, type InvitationRead } from '../directory/community.queries.ts';
+import { personLinkingProcess } from './joining.process.ts';
+import { readInvitationPreview, listOpenInvitations, type InvitationPreview } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import {
-  acceptanceOf,
+  buildAcceptanceCommand,
   AcceptInvitation,
   InviteMember,
   ReadInvitation,
   RevokeInvitation,
 } from './invitation.commands.ts';
-import { ANSWERS_AN_HOUR, invitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
-import { listing } from '../directory/listing.ts';
-import { issued, type IssuedInvitation } from './issued.ts';
+import { POSTER_ANSWERS_PER_HOUR, invitationCode, INVITATION_KEY, type InvitationEvent } from './invitation.ts';
+import { toListOptions } from '../directory/listing.ts';
+import { withInvitationCode, type IssuedInvitation } from './issued-invitation.ts';
 import { PURPOSES } from './person.ts';
 import { communityRejections } from '../rejections.ts';
-import { shown } from '../directory/row-schema.ts';
-import { firstToken, LinkedAnswer } from './token.controller.ts';
+import { responseSchemaFromRow } from '../directory/row-schema.ts';
+import { mintFirstToken, LinkedAnswer } from './token.controller.ts';
 import { Doc } from '#validation';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 
-const INVITATION = shown(
+const INVITATION = responseSchemaFromRow(
   rowOf(communityView.tables.invitation, {
     purpose: { enum: PURPOSES, description: 'What the person is invited to become.' },
     party: 'Id of the party a representative would act for; otherwise null.',
@@ -62,7 +62,7 @@ const INVITATION = shown(
   { invitation: { type: 'string' } },
 );
 
-const READ = objectOf<InvitationRead>({
+const READ = objectOf<InvitationPreview>({
   invitedBy: { type: ['string', 'null'], description: 'Name of the person inviting you; null if it was erased.' },
   purpose: { enum: PURPOSES, description: 'What the person is invited to become.' },
   party: {
@@ -116,7 +116,7 @@ export class InvitationController {
   @Rejects('CommunityNotInForce', 'StewardRequired')
   async invite(@Command(InviteMember) command: InviteMember, @Acting() acting: Acting): Promise<InvitationAnswer> {
     const ack = await this.commands.run(command, acting);
-    return new InvitationAnswer(ack, issued(ack.dataOf<Issued>('InvitationIssued'), this.secrets));
+    return new InvitationAnswer(ack, withInvitationCode(ack.dataOf<Issued>('InvitationIssued'), this.secrets));
   }
 
   @Get()
@@ -125,7 +125,7 @@ export class InvitationController {
   @Answers(INVITATION, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
-    return answer(position, invitationsShown(tables, viewer, listing(filter)));
+    return answer(position, listOpenInvitations(tables, viewer, toListOptions(filter)));
   }
 
   @Delete(':invitation')
@@ -148,7 +148,9 @@ export class InvitationController {
   async read(@Command(ReadInvitation) { invitation, code }: ReadInvitation) {
     const isProven = isSameCode(code, invitationCode(this.secrets.key(INVITATION_KEY), invitation));
     const { tables } = await this.views.read(communityView);
-    const read = isProven ? invitationRead(tables, (sealed) => this.secrets.open(sealed), invitation) : undefined;
+    const read = isProven
+      ? readInvitationPreview(tables, (sealed) => this.secrets.open(sealed), invitation)
+      : undefined;
     if (!read) throw communityRejections.InvitationNotValid();
     return read;
   }
@@ -178,19 +180,19 @@ export class InvitationController {
   ): Promise<LinkedAnswer> {
     const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
     const isPoster = tables.invitation.get(said.invitation)?.several ?? false;
-    if (isPoster) this.hourly.take('poster', request, ANSWERS_AN_HOUR);
-    const command = acceptanceOf(said, isPoster, asking.commandId);
+    if (isPoster) this.hourly.take('poster', request, POSTER_ANSWERS_PER_HOUR);
+    const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
     const { invitation } = command;
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${invitation}`)) : asking;
     const ack = await this.commands.run(command, acting);
     const owed = await this.obligations.settled(ack.position);
-    if (owed.some(({ process, key }) => process === linkingPersons.name && key === invitation))
+    if (owed.some(({ process, key }) => process === personLinkingProcess.name && key === invitation))
       throw communityRejections.LinkingDelayed({ retryAfter: 1 });
     return new LinkedAnswer(
       ack,
       acting.actor,
-      isNew ? await firstToken(acting, this.commands, this.issuer) : undefined,
+      isNew ? await mintFirstToken(acting, this.commands, this.issuer) : undefined,
     );
   }
 }

@@ -1,14 +1,14 @@
 // An invitation works once and expires. Its holder proves it with a code that only they and the service know.
 import { createHmac, hash } from 'node:crypto';
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { Scope } from '../parties/party.ts';
 import type { PersonId } from './person.ts';
 
 export const invitationStream = (invitation: string): string => `invitation-${invitation}`;
 
 /** What the invited person will become. */
-export type Terms =
+export type InvitationTerms =
   | { readonly purpose: 'founder' | 'member' }
   | {
       readonly purpose: 'representative';
@@ -26,7 +26,7 @@ export type InvitationEvent =
         readonly codeHash: string;
         readonly expiresAt: Instant;
         readonly several?: true;
-      } & Terms
+      } & InvitationTerms
     >
   /** `poster` is the id of the poster's invitation, if the person came through one. */
   | Event<
@@ -34,9 +34,9 @@ export type InvitationEvent =
       {
         readonly invitation: string;
         readonly person: PersonId;
-        readonly name: Sealed;
+        readonly name: Encrypted;
         readonly poster?: string;
-      } & Terms
+      } & InvitationTerms
     >
   | Event<'InvitationRevoked', { readonly invitation: string }>;
 
@@ -53,15 +53,20 @@ export type Invitation =
   | { readonly status: 'absent' }
   | {
       readonly status: 'open' | 'revoked';
-      readonly terms: Terms;
+      readonly terms: InvitationTerms;
       readonly codeHash: string;
       readonly expiresAt: Instant;
       readonly several?: true;
     }
-  | { readonly status: 'accepted'; readonly terms: Terms; readonly person: PersonId; readonly name: Sealed };
+  | {
+      readonly status: 'accepted';
+      readonly terms: InvitationTerms;
+      readonly person: PersonId;
+      readonly name: Encrypted;
+    };
 
 /** Copies only the terms out of a larger object. */
-export const termsOf = (terms: Terms): Terms =>
+export const pickInvitationTerms = (terms: InvitationTerms): InvitationTerms =>
   terms.purpose === 'representative'
     ? { purpose: terms.purpose, party: terms.party, scope: terms.scope, until: terms.until }
     : { purpose: terms.purpose };
@@ -70,10 +75,21 @@ function evolve(state: Invitation, event: Recorded<InvitationEvent>): Invitation
   switch (event.type) {
     case 'InvitationIssued': {
       const { codeHash, expiresAt, several } = event.data;
-      return { status: 'open', terms: termsOf(event.data), codeHash, expiresAt, ...(several ? { several } : {}) };
+      return {
+        status: 'open',
+        terms: pickInvitationTerms(event.data),
+        codeHash,
+        expiresAt,
+        ...(several ? { several } : {}),
+      };
     }
     case 'InvitationAccepted':
-      return { status: 'accepted', terms: termsOf(event.data), person: event.data.person, name: event.data.name };
+      return {
+        status: 'accepted',
+        terms: pickInvitationTerms(event.data),
+        person: event.data.person,
+        name: event.data.name,
+      };
     case 'InvitationRevoked':
       return state.status === 'open' ? { ...state, status: 'revoked' } : state;
     default:
@@ -91,7 +107,7 @@ export const invitation: Fold<InvitationEvent, Invitation> = {
  * The hourly limit on poster responses from one IP address. It is high because a whole assembly may share an address,
  * and stewards review every applicant anyway.
  */
-export const ANSWERS_AN_HOUR = 100;
+export const POSTER_ANSWERS_PER_HOUR = 100;
 
 /** Names the service-wide key from which invitation codes are derived. */
 export const INVITATION_KEY = 'invitation';

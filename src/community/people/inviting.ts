@@ -8,7 +8,7 @@ import type {
   InviteRepresentative,
   RevokeInvitation,
 } from './invitation.commands.ts';
-import { codeHash, invitation, type Invitation, type InvitationEvent, type Terms } from './invitation.ts';
+import { codeHash, invitation, type Invitation, type InvitationEvent, type InvitationTerms } from './invitation.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import { isRegistered, type Party } from '../parties/party.ts';
 import { isLinkedAs, type Person } from './person.ts';
@@ -17,7 +17,7 @@ import { communityRejections as rejections } from '../rejections.ts';
 /** Longest term of a representative. */
 const LONGEST_TERM = { days: 3 * 365 };
 /** A poster's invitation lasts a year. That is safe because stewards review each applicant. */
-const POSTER = { days: 365 };
+const POSTER_LIFETIME = { days: 365 };
 
 export interface InvitingContext {
   readonly charter: Charter;
@@ -29,11 +29,15 @@ export interface InvitingContext {
   readonly codeHashOf: (invitation: string) => string;
 }
 
-function issue(terms: Terms, several: boolean, { charter, membership, now, newId, codeHashOf }: InvitingContext & Act) {
+function issueInvitation(
+  terms: InvitationTerms,
+  several: boolean,
+  { charter, membership, now, newId, codeHashOf }: InvitingContext & Act,
+) {
   if (!isInForce(charter)) return refuse(rejections.CommunityNotInForce());
   if (!holdsRole(membership, 'steward')) return refuse(rejections.StewardRequired());
   const id = newId();
-  const expiresAt = after(now, several ? POSTER : charter.rules.invitation);
+  const expiresAt = after(now, several ? POSTER_LIFETIME : charter.rules.invitation);
   const data = {
     invitation: id,
     codeHash: codeHashOf(id),
@@ -44,20 +48,24 @@ function issue(terms: Terms, several: boolean, { charter, membership, now, newId
   return accept<InvitationEvent>({ type: 'InvitationIssued', data });
 }
 
-export const inviting = decider<InvitationEvent, Invitation>()({
+export const invitationDecider = decider<InvitationEvent, Invitation>()({
   name: invitation.name,
   initial: invitation.initial,
   evolve: invitation.evolve,
   decide: {
     InviteMember: ({ several = false }: InviteMember, _state, context: InvitingContext & Act) =>
-      issue({ purpose: 'member' }, several, context),
+      issueInvitation({ purpose: 'member' }, several, context),
 
     InviteRepresentative(command: InviteRepresentative, _state, context: InvitingContext & Act) {
       const { now } = context;
       if (!isRegistered(context.party)) return refuse(rejections.PartyNotRegistered({ party: command.party }));
       const until = instantOf(msOf(command.until));
       if (until <= now || until > after(now, LONGEST_TERM)) return refuse(rejections.InvalidTerm());
-      return issue({ purpose: 'representative', party: command.party, scope: command.scope, until }, false, context);
+      return issueInvitation(
+        { purpose: 'representative', party: command.party, scope: command.scope, until },
+        false,
+        context,
+      );
     },
 
     RevokeInvitation(command: RevokeInvitation, state, { membership }: InvitingContext & Act) {
@@ -78,13 +86,13 @@ export interface AcceptingContext {
 }
 
 interface Offer {
-  readonly terms: Terms;
+  readonly terms: InvitationTerms;
   readonly codeHash: string;
   readonly expiresAt: Instant;
 }
 
 /** A founder's invitation is stored in the charter. Every other invitation has its own stream. */
-function offerOf(id: string, state: Invitation, charter: Charter): Offer | undefined {
+function findInvitationOffer(id: string, state: Invitation, charter: Charter): Offer | undefined {
   if (state.status === 'open' || state.status === 'revoked') return state;
   if (state.status !== 'absent' || charter.status === 'absent') return undefined;
   const seat = charter.openSeats.find((open) => open.invitation === id);
@@ -92,7 +100,11 @@ function offerOf(id: string, state: Invitation, charter: Charter): Offer | undef
 }
 
 /** An identity can join as a founder or member only once, but may represent any number of parties. */
-function isKnownAs({ purpose }: Terms, actor: string, { charter, person, membership }: AcceptingContext): boolean {
+function hasAlreadyJoined(
+  { purpose }: InvitationTerms,
+  actor: string,
+  { charter, person, membership }: AcceptingContext,
+): boolean {
   // An identity that claims to be an existing person cannot also join as a new one.
   if (person.claims) return true;
   if (purpose === 'representative') return false;
@@ -101,7 +113,7 @@ function isKnownAs({ purpose }: Terms, actor: string, { charter, person, members
 }
 
 /** `offered` is the invitation that the code belongs to, which may be a poster's. */
-function acceptedBy(
+function decideInvitationAcceptance(
   command: AcceptInvitation,
   state: Invitation,
   offered: Invitation,
@@ -117,14 +129,14 @@ function acceptedBy(
   const { terms, expiresAt } = offer;
   if (now >= expiresAt || (terms.purpose === 'representative' && now >= terms.until))
     return refuse(rejections.InvitationExpired({ expiresAt }));
-  if (isKnownAs(terms, actor, context)) return refuse(rejections.AlreadyLinked());
+  if (hasAlreadyJoined(terms, actor, context)) return refuse(rejections.AlreadyLinked());
   return accept<InvitationEvent>({
     type: 'InvitationAccepted',
     data: { invitation: command.invitation, person: actor, name: command.name, ...terms, ...by },
   });
 }
 
-export const accepting = decider<InvitationEvent, Invitation>()({
+export const invitationAcceptanceDecider = decider<InvitationEvent, Invitation>()({
   name: invitation.name,
   initial: invitation.initial,
   evolve: invitation.evolve,
@@ -132,14 +144,16 @@ export const accepting = decider<InvitationEvent, Invitation>()({
     AcceptInvitation(command: AcceptInvitation, state, context: AcceptingContext & Act) {
       // A poster's invitation cannot be accepted directly, because it must stay open. `AnswerPoster` handles it.
       const offer =
-        state.status === 'open' && state.several ? undefined : offerOf(command.invitation, state, context.charter);
-      return acceptedBy(command, state, state, offer, context);
+        state.status === 'open' && state.several
+          ? undefined
+          : findInvitationOffer(command.invitation, state, context.charter);
+      return decideInvitationAcceptance(command, state, state, offer, context);
     },
 
     AnswerPoster(command: AnswerPoster, state, context: AcceptingContext & Act) {
       const { poster = invitation.initial } = context;
       const offer = 'several' in poster && poster.several ? poster : undefined;
-      return acceptedBy(command, state, poster, offer, context, { poster: command.poster });
+      return decideInvitationAcceptance(command, state, poster, offer, context, { poster: command.poster });
     },
   },
 });

@@ -1,5 +1,5 @@
 // Follow-up steps after somebody accepts an invitation or the charter: linking, applying, admission and appointment.
-import { process, owes } from '#runtime';
+import { process, commandToRun } from '#runtime';
 import type { CharterEvent } from '../charter/charter.events.ts';
 import type { InvitationEvent } from './invitation.ts';
 import type { AdmitFounder, ApplyForMembership } from '../membership/membership.commands.ts';
@@ -12,7 +12,7 @@ import type { PersonEvent } from './person.ts';
 const FIRST_FOUNDER = 'first-founder';
 
 /** Links a person once they accept an invitation. The first founder is linked when they found the community. */
-export const linkingPersons = process<InvitationEvent | CharterEvent | PersonEvent>()({
+export const personLinkingProcess = process<InvitationEvent | CharterEvent | PersonEvent>()({
   name: 'linking-persons',
   version: 1,
   opens: {
@@ -20,11 +20,11 @@ export const linkingPersons = process<InvitationEvent | CharterEvent | PersonEve
     InvitationAccepted: ({ data: { invitation, person } }) => ({ key: invitation, data: { person, invitation } }),
   },
   discharges: { PersonLinked: ({ data }) => data.invitation ?? FIRST_FOUNDER },
-  run: ({ data }) => owes<LinkPerson>('LinkPerson', data as LinkPerson),
+  run: ({ data }) => commandToRun<LinkPerson>('LinkPerson', data as LinkPerson),
 });
 
 /** Files an application for an invited member once they are linked. */
-export const applications = process<PersonEvent | MembershipEvent>()({
+export const applicationProcess = process<PersonEvent | MembershipEvent>()({
   name: 'applications',
   version: 1,
   opens: {
@@ -32,20 +32,20 @@ export const applications = process<PersonEvent | MembershipEvent>()({
       purpose === 'member' && !again ? { key: person, data: { person, invitation } } : undefined,
   },
   discharges: { MembershipApplied: ({ data }) => data.person },
-  run: ({ data }) => owes<ApplyForMembership>('ApplyForMembership', data as ApplyForMembership),
+  run: ({ data }) => commandToRun<ApplyForMembership>('ApplyForMembership', data as ApplyForMembership),
 });
 
 /** Admits the founders as members and stewards once the community is in force. */
-export const foundersAdmission = process<CharterEvent | MembershipEvent>()({
+export const founderAdmissionProcess = process<CharterEvent | MembershipEvent>()({
   name: 'founders-admission',
   version: 1,
   opens: { CommunityInForce: ({ data }) => data.founders.map((person) => ({ key: person })) },
   discharges: { MemberAdmitted: ({ data }) => data.person },
-  run: ({ key }) => owes<AdmitFounder>('AdmitFounder', { person: key }),
+  run: ({ key }) => commandToRun<AdmitFounder>('AdmitFounder', { person: key }),
 });
 
 /** Appoints an invited representative once they are linked. */
-export const appointments = process<PersonEvent | PartyEvent>()({
+export const appointmentProcess = process<PersonEvent | PartyEvent>()({
   name: 'appointments',
   version: 1,
   opens: {
@@ -55,5 +55,5 @@ export const appointments = process<PersonEvent | PartyEvent>()({
         : undefined,
   },
   discharges: { RepresentativeAppointed: ({ data }) => data.invitation },
-  run: ({ data }) => owes<AppointRepresentative>('AppointRepresentative', data as AppointRepresentative),
+  run: ({ data }) => commandToRun<AppointRepresentative>('AppointRepresentative', data as AppointRepresentative),
 });

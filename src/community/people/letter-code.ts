@@ -2,19 +2,19 @@
 import { createHmac } from 'node:crypto';
 
 /** Crockford's alphabet: no I, L, O, U. */
-const SIGNS = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
+const ALPHABET = '0123456789ABCDEFGHJKMNPQRSTVWXYZ';
 /** 16 characters hold 80 bits, too many to guess online or to crack from the hash. */
 const LENGTH = 16;
 
 /** The code as it is printed: `K7QF-2MXR-9TPA-H3WD`. `key` is the service's invitation key. */
 export function letterCode(key: Uint8Array, relinking: string): string {
   const bytes = createHmac('sha256', key).update(`letter ${relinking}`).digest().subarray(0, LENGTH);
-  const signs = [...bytes].map((byte) => SIGNS[byte % SIGNS.length]).join('');
+  const signs = [...bytes].map((byte) => ALPHABET[byte % ALPHABET.length]).join('');
   return (signs.match(/.{4}/g) as string[]).join('-');
 }
 
 /** Normalises a typed code, so that case, separators and lookalike letters do not matter. */
-export const typedLetterCode = (text: string): string =>
+export const normaliseLetterCode = (text: string): string =>
   text
     .toUpperCase()
     .replace(/[^0-9A-Z]/g, '')

@@ -13,7 +13,7 @@ export interface LinkingContext {
   readonly invitation: Invitation;
 }
 
-export const linking = decider<PersonEvent, Person>()({
+export const personLinkingDecider = decider<PersonEvent, Person>()({
   name: person.name,
   initial: person.initial,
   evolve: person.evolve,
@@ -57,7 +57,7 @@ export interface MintingContext {
   readonly contact?: Contact;
 }
 
-export const minting = decider<PersonEvent, Person>()({
+export const tokenDecider = decider<PersonEvent, Person>()({
   name: person.name,
   initial: person.initial,
   evolve: person.evolve,

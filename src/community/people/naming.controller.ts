@@ -14,7 +14,7 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { nameOf } from '../directory/community.queries.ts';
+import { readPersonName } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { CorrectName } from './naming.commands.ts';
 
@@ -38,7 +38,7 @@ export class NamingController {
     const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
     // The name is encrypted before the command is decided. Check first, so that no key is created for an unknown or
     // erased person.
-    if (nameOf(tables, command.person, viewer, (sealed) => this.secrets.open(sealed)) === null)
+    if (readPersonName(tables, command.person, viewer, (sealed) => this.secrets.open(sealed)) === null)
       notFound('person', command.person);
     return this.commands.run(command, acting);
   }

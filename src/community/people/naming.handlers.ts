@@ -2,17 +2,17 @@
 import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { membership, memberStream } from '../membership/membership.ts';
-import { enteredAs } from '../register/entered.ts';
+import { loadImportEntry } from '../register/imported-member.ts';
 import { CorrectName } from './naming.commands.ts';
-import { naming } from './naming.ts';
+import { nameCorrectionDecider } from './naming.ts';
 import { personStream } from './person.ts';
 
 @CommandHandler(CorrectName)
-export class CorrectNameHandler extends DeciderHandler(naming, CorrectName, {
+export class CorrectNameHandler extends DeciderHandler(nameCorrectionDecider, CorrectName, {
   stream: ({ person }) => personStream(person),
   context: async ({ person }, load, { actor }) => ({
     officer: load(membership, memberStream(actor)),
     isOnRecord:
-      load(membership, memberStream(person)).status !== 'none' || (await enteredAs(person, load)) !== undefined,
+      load(membership, memberStream(person)).status !== 'none' || (await loadImportEntry(person, load)) !== undefined,
   }),
 }) {}

@@ -12,7 +12,7 @@ export interface NamingContext {
   readonly isOnRecord: boolean;
 }
 
-export const naming = decider<PersonEvent, Person>()({
+export const nameCorrectionDecider = decider<PersonEvent, Person>()({
   ...person,
   decide: {
     CorrectName({ person: id, name }: CorrectName, state, { actor, officer, isOnRecord }: NamingContext & Act) {

@@ -1,7 +1,7 @@
 // A person in this community: the identity behind their opaque id, how they were linked, and the tokens minted for
 // them.
 import { describeEvents, type Event, type Fold, type Instant, type Recorded } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { PersonErased } from './erasure.events.ts';
 import { relinkingEvents, type RelinkingEvent } from './relinking.events.ts';
 
@@ -24,12 +24,12 @@ export type PersonEvent =
         readonly invitation?: string;
         /** The party's id, for a representative. */
         readonly party?: string;
-        readonly name: Sealed;
+        readonly name: Encrypted;
         /** True if the person was already linked as a founder or member. */
         readonly again: boolean;
       }
     >
-  | Event<'NameCorrected', { readonly person: PersonId; readonly name: Sealed }>
+  | Event<'NameCorrected', { readonly person: PersonId; readonly name: Encrypted }>
   | Event<
       'TokenMinted',
       {
@@ -64,7 +64,7 @@ export interface Link {
 export interface Person {
   /** Oldest first. Empty if the person never accepted an invitation to this community. */
   readonly links: readonly Link[];
-  readonly name?: Sealed;
+  readonly name?: Encrypted;
   /** The identity that signs in as this person after a relinking. If absent, the person's id is their identity. */
   readonly identity?: string;
   /** Earlier identities of this person that have since been replaced. */
@@ -86,7 +86,7 @@ export interface Relinking {
 }
 
 /** The person that an identity signs in as. Undefined if the identity was replaced or the person was erased. */
-export function personBehind(
+export function resolvePersonOfIdentity(
   identity: string,
   load: <E extends Event, S>(fold: Fold<E, S>, stream: string) => S,
 ): PersonId | undefined {
@@ -107,11 +107,11 @@ export const isLinkedAs = (state: Person, purpose: Purpose): boolean =>
   state.links.some((link) => link.purpose === purpose);
 
 /** The parties that the person was ever invited to represent. Only each party's stream says whether they still do. */
-export const partiesOf = (state: Person): readonly string[] => [
+export const partiesEverRepresented = (state: Person): readonly string[] => [
   ...new Set(state.links.flatMap(({ party }) => party ?? [])),
 ];
 
-function relinkedBy(state: Person, event: Recorded<Exclude<PersonEvent, { type: 'PersonLinked' }>>): Person {
+function applyRelinkingEvent(state: Person, event: Recorded<Exclude<PersonEvent, { type: 'PersonLinked' }>>): Person {
   const { relinking, ...rest } = state;
   switch (event.type) {
     case 'RelinkingMoved': {
@@ -147,7 +147,7 @@ const identitiesOf = ({ former = [], identity }: Person): readonly string[] =>
 function evolve(state: Person, event: Recorded<PersonEvent | PersonErased>): Person {
   if (event.type === 'PersonErased') return { links: [], former: identitiesOf(state), isErased: true };
   if (event.type === 'NameCorrected') return { ...state, name: event.data.name };
-  if (event.type !== 'PersonLinked') return relinkedBy(state, event);
+  if (event.type !== 'PersonLinked') return applyRelinkingEvent(state, event);
   const { purpose, invitation, party, name } = event.data;
   const link: Link = {
     purpose,

@@ -10,7 +10,7 @@ type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>['data'];
  * The path at which somebody claims to be the person. Undefined unless this steward started the latest relinking. The
  * code follows the #, so the browser never sends it.
  */
-export function returnPath(
+export function recoveryLinkPath(
   log: Pick<LogReader, 'readStream'>,
   key: Uint8Array,
   person: PersonId,

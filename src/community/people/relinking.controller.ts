@@ -24,19 +24,23 @@ import { Disclosures } from './disclosures.service.ts';
 import { personIdOf, type Viewer } from '#kernel';
 import { communityView } from '../directory/community.view.ts';
 import { InvitationAnswer } from './invitation.controller.ts';
-import { issued } from './issued.ts';
-import { listing } from '../directory/listing.ts';
+import { withInvitationCode } from './issued-invitation.ts';
+import { toListOptions } from '../directory/listing.ts';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from './relinking.commands.ts';
 import type { RelinkingEvent } from './relinking.events.ts';
-import { shown } from '../directory/row-schema.ts';
-import { relinkingsShown } from '../membership/standing.queries.ts';
-import { firstToken, LinkedAnswer } from './token.controller.ts';
+import { responseSchemaFromRow } from '../directory/row-schema.ts';
+import { listRelinkings } from '../membership/standing.queries.ts';
+import { mintFirstToken, LinkedAnswer } from './token.controller.ts';
 import { RELINKING_COLUMNS } from './relinking.schemas.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>;
 
 const person = { type: 'string', format: 'uuid' };
-const RELINKING = shown(rowOf(communityView.tables.relinking, RELINKING_COLUMNS), ['letterHash', 'letter'], { person });
+const RELINKING = responseSchemaFromRow(
+  rowOf(communityView.tables.relinking, RELINKING_COLUMNS),
+  ['letterHash', 'letter'],
+  { person },
+);
 
 @Controller('relinkings')
 export class RelinkingsController {
@@ -54,7 +58,7 @@ export class RelinkingsController {
   @Answers(RELINKING, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) filter: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
-    const page = relinkingsShown(tables, viewer, listing(filter));
+    const page = listRelinkings(tables, viewer, toListOptions(filter));
     await this.disclosures.record(
       viewer,
       'relinking',
@@ -83,7 +87,7 @@ export class RelinkingController {
   async move(@Command(MoveRelinking) command: MoveRelinking, @Acting() acting: Acting): Promise<InvitationAnswer> {
     const ack = await this.commands.run(command, acting);
     const { relinking: invitation, expiresAt } = ack.dataOf<Moved>('RelinkingMoved');
-    return new InvitationAnswer(ack, issued({ invitation, expiresAt }, this.secrets));
+    return new InvitationAnswer(ack, withInvitationCode({ invitation, expiresAt }, this.secrets));
   }
 
   @Post('claim')
@@ -103,7 +107,7 @@ export class RelinkingController {
     return new LinkedAnswer(
       ack,
       acting.actor,
-      isNew ? await firstToken(acting, this.commands, this.issuer) : undefined,
+      isNew ? await mintFirstToken(acting, this.commands, this.issuer) : undefined,
     );
   }
 

@@ -38,16 +38,16 @@ export interface Entered {
   readonly time: number;
 }
 
-const inConfidence = ({ person }: { readonly person: PersonId }) => [
+const visibleToOfficersAndPerson = ({ person }: { readonly person: PersonId }) => [
   { role: 'steward' },
   { role: 'guardian' },
   { person },
 ];
 
 export const relinkingEvents = describeEvents<RelinkingEvent>({
-  RelinkingMoved: { wire: 'community.relinking-moved.v1', visibility: inConfidence },
-  PersonClaimed: { wire: 'community.person-claimed.v1', visibility: inConfidence },
-  RelinkingConfirmed: { wire: 'community.relinking-confirmed.v1', visibility: inConfidence },
-  RelinkingStopped: { wire: 'community.relinking-stopped.v1', visibility: inConfidence },
+  RelinkingMoved: { wire: 'community.relinking-moved.v1', visibility: visibleToOfficersAndPerson },
+  PersonClaimed: { wire: 'community.person-claimed.v1', visibility: visibleToOfficersAndPerson },
+  RelinkingConfirmed: { wire: 'community.relinking-confirmed.v1', visibility: visibleToOfficersAndPerson },
+  RelinkingStopped: { wire: 'community.relinking-stopped.v1', visibility: visibleToOfficersAndPerson },
   IdentityReplaced: { wire: 'community.identity-replaced.v1', visibility: ({ person }) => ['community', { person }] },
 });

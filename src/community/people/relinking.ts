@@ -2,9 +2,9 @@
 // could object are notified, and have a week to stop it. The person keeps their id, and so everything they own and
 // every role.
 import { accept, after, decider, isUuid, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import { codeHash } from './invitation.ts';
-import { typedLetterCode } from './letter-code.ts';
+import { normaliseLetterCode } from './letter-code.ts';
 import type { AdmitRegistered } from '../membership/membership.commands.ts';
 import { holdsRole, isBarred, type Membership, type MembershipEvent } from '../membership/membership.ts';
 import type { PersonErased } from './erasure.events.ts';
@@ -21,11 +21,11 @@ import type {
 import { personIdOf } from '../membership/person-id.ts';
 
 /** How long there is for the person to claim the relinking and for a second steward to confirm it. */
-const TO_CONFIRM = { days: 7 };
+const TIME_TO_CONFIRM = { days: 7 };
 /** A letter needs longer, because it has to be printed, delivered and opened. */
-const BY_LETTER = { days: 42 };
+const TIME_TO_CONFIRM_BY_LETTER = { days: 42 };
 /** How long any steward, or the person if they never lost their identity, has to stop the relinking. */
-const TO_STOP = { days: 7 };
+const TIME_TO_STOP = { days: 7 };
 
 export interface RelinkingContext {
   /** The membership of the person who sends the command. */
@@ -45,14 +45,15 @@ export interface RelinkingContext {
 type Context = RelinkingContext & Act;
 
 /** Stewards cannot start or confirm their own relinking. */
-const mayJudge = ({ officer, actor }: Context, of: PersonId): boolean => holdsRole(officer, 'steward') && actor !== of;
+const mayHandleRelinking = ({ officer, actor }: Context, of: PersonId): boolean =>
+  holdsRole(officer, 'steward') && actor !== of;
 
-export const relinking = decider<PersonEvent, Person>()({
+export const relinkingDecider = decider<PersonEvent, Person>()({
   ...person,
   decide: {
     MoveRelinking({ person: of, byLetter = false }: MoveRelinking, state, context: Context): Decision<PersonEvent> {
       const { actor, now, newId, entered, codeHashOf, letterHashOf } = context;
-      if (!mayJudge(context, of)) return refuse(rejections.StewardRequired());
+      if (!mayHandleRelinking(context, of)) return refuse(rejections.StewardRequired());
       if (!isLinked(state) && !entered) return refuse(rejections.PersonNotLinked());
       if (state.relinking?.confirmed) return refuse(rejections.RelinkingUnderWay());
       // Letters are only for imported members. Anyone who had an identity must see a steward in person.
@@ -66,7 +67,7 @@ export const relinking = decider<PersonEvent, Person>()({
           relinking: id,
           by: actor,
           codeHash: codeHashOf(id),
-          expiresAt: after(now, byLetter ? BY_LETTER : TO_CONFIRM),
+          expiresAt: after(now, byLetter ? TIME_TO_CONFIRM_BY_LETTER : TIME_TO_CONFIRM),
           ...letter,
         },
       });
@@ -82,7 +83,7 @@ export const relinking = decider<PersonEvent, Person>()({
       const moved = other.relinking;
       const isRight =
         moved !== undefined &&
-        (codeHash(code) === moved.codeHash || codeHash(typedLetterCode(code)) === moved.letterHash);
+        (codeHash(code) === moved.codeHash || codeHash(normaliseLetterCode(code)) === moved.letterHash);
       if (!isRight || moved.confirmed || now >= moved.expiresAt) return refuse(rejections.RelinkingNotValid());
       const isAnothers = claimed !== undefined && isIdentityOf(actor, claimed);
       if (isLinked(state) || isAnothers || actor === of || state.claims?.relinking === moved.relinking)
@@ -92,7 +93,7 @@ export const relinking = decider<PersonEvent, Person>()({
 
     ConfirmRelinking({ person: of, identity }: ConfirmRelinking, state, context: Context): Decision<PersonEvent> {
       const { actor, now, other } = context;
-      if (!mayJudge(context, of)) return refuse(rejections.StewardRequired());
+      if (!mayHandleRelinking(context, of)) return refuse(rejections.StewardRequired());
       const moved = state.relinking;
       if (!moved || moved.confirmed || now >= moved.expiresAt || other.claims?.relinking !== moved.relinking)
         return refuse(rejections.NoRelinking());
@@ -100,7 +101,12 @@ export const relinking = decider<PersonEvent, Person>()({
       // A first identity takes effect at once, because there is no earlier one whose holder could object.
       return accept({
         type: 'RelinkingConfirmed',
-        data: { person: of, identity, by: [moved.by, actor], effectiveAt: isLinked(state) ? after(now, TO_STOP) : now },
+        data: {
+          person: of,
+          identity,
+          by: [moved.by, actor],
+          effectiveAt: isLinked(state) ? after(now, TIME_TO_STOP) : now,
+        },
       });
     },
 
@@ -127,16 +133,16 @@ export const relinking = decider<PersonEvent, Person>()({
   },
 });
 
-export const identityReplacing = process<PersonEvent | PersonErased>()({
+export const identityReplacementProcess = process<PersonEvent | PersonErased>()({
   name: 'identity-replacing',
   version: 1,
   opens: { RelinkingConfirmed: (event) => ({ key: personIdOf(event), due: event.data.effectiveAt }) },
   discharges: { RelinkingStopped: personIdOf, IdentityReplaced: personIdOf, PersonErased: personIdOf },
-  run: ({ key }) => owes<ReplaceIdentity>('ReplaceIdentity', { person: key }),
+  run: ({ key }) => commandToRun<ReplaceIdentity>('ReplaceIdentity', { person: key }),
 });
 
 /** Admits an imported member once they have an identity. Their membership dates from the import. */
-export const registeredAdmission = process<PersonEvent | MembershipEvent>()({
+export const importedMemberAdmissionProcess = process<PersonEvent | MembershipEvent>()({
   name: 'registered-admission',
   version: 1,
   opens: {
@@ -144,5 +150,5 @@ export const registeredAdmission = process<PersonEvent | MembershipEvent>()({
       entered ? { key: of, data: { person: of, entered } } : undefined,
   },
   discharges: { MemberAdmitted: personIdOf },
-  run: ({ data }) => owes<AdmitRegistered>('AdmitRegistered', data as AdmitRegistered),
+  run: ({ data }) => commandToRun<AdmitRegistered>('AdmitRegistered', data as AdmitRegistered),
 });

@@ -6,7 +6,7 @@ import { derivedId, SYSTEM_ACTOR } from '#kernel';
 import { CommandExecutor } from '#runtime';
 
 /** How long a request waits for the renewal to be written, in ms. */
-const PATIENCE = 1_000;
+const RENEWAL_TIMEOUT_MS = 1_000;
 
 @Injectable()
 export class SignInRenewals implements Renewals {
@@ -25,6 +25,6 @@ export class SignInRenewals implements Renewals {
     const renewal = this.executor
       .execute({ command, actor: SYSTEM_ACTOR, commandId })
       .catch((error: unknown) => this.logger.warn(`a sign-in was not renewed: ${String(error)}`));
-    await Promise.race([renewal, sleep(PATIENCE, undefined, { ref: false })]);
+    await Promise.race([renewal, sleep(RENEWAL_TIMEOUT_MS, undefined, { ref: false })]);
   }
 }

@@ -74,11 +74,11 @@ export const signInLinkCode = (key: Uint8Array, { person, link, until }: SignInL
 const LINK = /^([0-9a-f-]{36})\.([0-9a-f-]{36})\.([0-9a-z]{1,7})$/;
 
 /** A link's path stores its expiry in whole seconds. */
-const wholeSeconds = (at: Instant): Instant => instantOf(Math.floor(msOf(at) / 1000) * 1000);
+const floorToSeconds = (at: Instant): Instant => instantOf(Math.floor(msOf(at) / 1000) * 1000);
 
 /** A sign-in link's path. The code follows the #, so the browser never sends it and no access log records it. */
 export function signInPath(key: Uint8Array, { person, link, until: exactly }: SignInLink): string {
-  const until = wholeSeconds(exactly);
+  const until = floorToSeconds(exactly);
   return `/sign-in/${person}.${link}.${(msOf(until) / 1000).toString(36)}#${signInLinkCode(key, { person, link, until })}`;
 }
 
@@ -86,7 +86,7 @@ export function signInPath(key: Uint8Array, { person, link, until: exactly }: Si
  * The first founder's sign-in link. Its id is derived from the person and the expiry, so it can be recognised later.
  */
 export function foundingLink(person: PersonId, exactly: Instant): SignInLink {
-  const until = wholeSeconds(exactly);
+  const until = floorToSeconds(exactly);
   return { person, link: derivedId(person, until), until };
 }
 
@@ -141,12 +141,12 @@ export interface SigningInContext {
 }
 
 /** How long a sign-in lasts before the founding, when there is no charter to set the period. */
-const BEFORE_THE_CHARTER = { days: 30 };
+const LIFETIME_BEFORE_FOUNDING = { days: 30 };
 
 const expiryOf = ({ charter, now }: SigningInContext & Act): Instant =>
-  after(now, charter.status === 'absent' ? BEFORE_THE_CHARTER : charter.rules.token);
+  after(now, charter.status === 'absent' ? LIFETIME_BEFORE_FOUNDING : charter.rules.token);
 
-export const signIns = decider<SignInEvent, SignIns>()({
+export const signInDecider = decider<SignInEvent, SignIns>()({
   name: 'sign-ins',
   initial: { devices: [], links: [] },
   evolve,
@@ -154,7 +154,7 @@ export const signIns = decider<SignInEvent, SignIns>()({
     SignIn(command: SignIn, _state, context: SigningInContext & Act) {
       const { actor } = context;
       if (actor !== command.person && actor !== OPERATOR) return refuse(signInRejections.NotOnesSignIn());
-      return signedIn(command, context);
+      return acceptSignIn(command, context);
     },
 
     SignInByLink(command: SignInByLink, state, context: SigningInContext & Act) {
@@ -169,7 +169,7 @@ export const signIns = decider<SignInEvent, SignIns>()({
       // An imported member must get an identity from two stewards. The operator cannot bypass that with a link.
       if (context.charter.status !== 'absent' && !isLinked(context.of))
         return refuse(signInRejections.SignInLinkNotValid());
-      return signedIn(command, context, link);
+      return acceptSignIn(command, context, link);
     },
 
     RenewSignIn({ person, signIn }: RenewSignIn, state, context: SigningInContext & Act) {
@@ -185,7 +185,7 @@ export const signIns = decider<SignInEvent, SignIns>()({
   },
 });
 
-function signedIn({ person, device }: SignIn, context: SigningInContext & Act, link?: string) {
+function acceptSignIn({ person, device }: SignIn, context: SigningInContext & Act, link?: string) {
   const { of, newId } = context;
   const data = {
     person,

@@ -4,8 +4,8 @@ import { edgeRejections, type CallerStanding, type Identity } from '#http';
 import { instantOf, OPERATOR, type Clock, type Viewer } from '#kernel';
 import type { StreamCache } from '#runtime';
 import { viewerOf, type LoadNow } from '../directory/viewer.ts';
-import { isLinked, person, personBehind, personStream } from './person.ts';
-import { signIns, signInStream, type Device } from './sign-in.ts';
+import { isLinked, person, resolvePersonOfIdentity, personStream } from './person.ts';
+import { signInDecider, signInStream, type Device } from './sign-in.ts';
 
 export class Standing implements CallerStanding {
   private readonly load: LoadNow;
@@ -40,19 +40,19 @@ export class Standing implements CallerStanding {
 
   /** The person that an identity now signs in as. Undefined if it was replaced or erased. */
   personBehind({ id }: Pick<Identity, 'id'>): string | undefined {
-    return id === OPERATOR ? id : personBehind(id, this.load);
+    return id === OPERATOR ? id : resolvePersonOfIdentity(id, this.load);
   }
 
   /** The person's signed-in browsers, including those that signed in before their relinking took effect. */
   devicesOf(id: string): readonly Device[] {
-    return this.streamsOf(id).flatMap((one) => this.load(signIns, signInStream(one)).devices);
+    return this.streamsOf(id).flatMap((one) => this.load(signInDecider, signInStream(one)).devices);
   }
 
   /** The id whose stream holds this sign-in: the person's own, or that of their new identity. */
   signedInAs(id: string, signIn: string): string {
     return (
       this.streamsOf(id).find((one) =>
-        this.load(signIns, signInStream(one)).devices.some((device) => device.signIn === signIn),
+        this.load(signInDecider, signInStream(one)).devices.some((device) => device.signIn === signIn),
       ) ?? id
     );
   }

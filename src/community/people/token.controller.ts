@@ -65,7 +65,12 @@ export class LinkedAnswer extends Acknowledgement {
 }
 
 /** Records the token in the log, then signs it. A retry of the same command returns the same token. */
-async function mint(command: MintToken, acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<TokenAnswer> {
+async function mintToken(
+  command: MintToken,
+  acting: Acting,
+  commands: Commands,
+  issuer: LocalIssuer,
+): Promise<TokenAnswer> {
   if (!issuer.enabled) throw communityRejections.TokensFromElsewhere({ issuer: issuer.issuer });
   const ack = await commands.run(command, acting);
   const { tokenId, expiresAt, identity = command.person } = ack.dataOf<Minted>('TokenMinted');
@@ -76,11 +81,11 @@ async function mint(command: MintToken, acting: Acting, commands: Commands, issu
  * Mints the first token of a person who was just linked. It uses a derived command id, so a retry returns the same
  * token.
  */
-export async function firstToken(acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<MintedToken> {
+export async function mintFirstToken(acting: Acting, commands: Commands, issuer: LocalIssuer): Promise<MintedToken> {
   const command = Object.assign(new MintToken(), { person: acting.actor });
   // Drop If-Match, which referred to the linking command's stream.
   const { ifPosition: _, ...own } = acting;
-  return mint(command, { ...own, commandId: derivedId(acting.commandId, 'token') }, commands, issuer);
+  return mintToken(command, { ...own, commandId: derivedId(acting.commandId, 'token') }, commands, issuer);
 }
 
 @Controller('tokens')
@@ -99,6 +104,6 @@ export class TokenController {
   @Answers(TokenAnswer)
   @Rejects('NotOwnToken', 'PersonNotLinked', 'TokensFromElsewhere')
   mint(@Command(MintToken) command: MintToken, @Acting() acting: Acting): Promise<TokenAnswer> {
-    return mint(command, acting, this.commands, this.issuer);
+    return mintToken(command, acting, this.commands, this.issuer);
   }
 }

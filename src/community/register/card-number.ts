@@ -24,10 +24,10 @@ export function cellText(cell: string): string {
   return (formula ?? quoted ?? cell).replace(/[\s\p{Cc}]+/gu, ' ').trim();
 }
 
-export const isSpoiled = (number: string): boolean => SPOILED.some((form) => form.test(number));
+export const isMangledNumber = (number: string): boolean => SPOILED.some((form) => form.test(number));
 
 /** Ignores letter case, spaces and hyphens, and leading zeros if the number is all digits. */
-export function plainNumber(number: string): string {
+export function normaliseRegisterNumber(number: string): string {
   const joined = number
     .normalize('NFKC')
     .toUpperCase()
@@ -37,11 +37,13 @@ export function plainNumber(number: string): string {
 }
 
 /** Registers pad their numbers with zeros to at most this many digits. */
-const WIDEST = 20;
+const MAX_PADDED_DIGITS = 20;
 
 /** The forms under which a number may be stored, the likeliest first. Early imports kept only the written form, zeros included. */
-export function storedForms(number: string): readonly string[] {
-  const plain = plainNumber(number);
-  const padded = /^\d+$/.test(plain) ? Array.from({ length: WIDEST }, (_, n) => plain.padStart(n + 1, '0')) : [];
+export function possibleStoredNumbers(number: string): readonly string[] {
+  const plain = normaliseRegisterNumber(number);
+  const padded = /^\d+$/.test(plain)
+    ? Array.from({ length: MAX_PADDED_DIGITS }, (_, n) => plain.padStart(n + 1, '0'))
+    : [];
   return [...new Set([number.trim(), plain, ...padded])];
 }

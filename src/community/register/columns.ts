@@ -8,7 +8,7 @@ export type Column = (typeof REGISTER_MEANINGS)[number];
 /**
  * Compared without spaces, punctuation or letter case. Row numbers are left out, because they change between exports.
  */
-const HEADS: Readonly<Record<Column, readonly string[]>> = {
+const HEADINGS: Readonly<Record<Column, readonly string[]>> = {
   number: [
     'number',
     'no',
@@ -99,12 +99,14 @@ const HEADS: Readonly<Record<Column, readonly string[]>> = {
   member: ['member'],
 };
 
-const plain = (head: string): string => wordsOf(head).join('');
+const normaliseHeading = (head: string): string => wordsOf(head).join('');
 const KNOWN = new Map(
-  (Object.keys(HEADS) as Column[]).flatMap((column) => HEADS[column].map((head) => [plain(head), column] as const)),
+  (Object.keys(HEADINGS) as Column[]).flatMap((column) =>
+    HEADINGS[column].map((head) => [normaliseHeading(head), column] as const),
+  ),
 );
 
-export const columnOf = (head: string): Column | undefined => KNOWN.get(plain(head));
+export const columnForHeading = (head: string): Column | undefined => KNOWN.get(normaliseHeading(head));
 
 export interface Columns {
   /** Each column's index, from 0. */
@@ -115,35 +117,35 @@ export interface Columns {
   readonly missing: readonly ('number' | 'name')[];
 }
 
-export const missingAmong = (has: (column: Column) => boolean): ('number' | 'name')[] => [
+export const findMissingColumns = (has: (column: Column) => boolean): ('number' | 'name')[] => [
   ...(has('number') ? [] : ['number' as const]),
   ...(has('name') || has('lastName') ? [] : ['name' as const]),
 ];
 
 /** If several headings fit a column, the one with the column's exact name wins. */
-export function columnsIn(heads: readonly string[]): Columns {
+export function matchColumns(heads: readonly string[]): Columns {
   const at = new Map<Column, number>();
   const unclear: string[] = [];
-  for (const column of Object.keys(HEADS) as Column[]) {
-    const found = heads.flatMap((head, place) => (columnOf(head) === column ? [place] : []));
-    const [only = found.find((place) => plain(heads[place] as string) === column.toLowerCase())] =
+  for (const column of Object.keys(HEADINGS) as Column[]) {
+    const found = heads.flatMap((head, place) => (columnForHeading(head) === column ? [place] : []));
+    const [only = found.find((place) => normaliseHeading(heads[place] as string) === column.toLowerCase())] =
       found.length === 1 ? found : [];
     if (only !== undefined) at.set(column, only);
     else unclear.push(...found.map((place) => heads[place] as string));
   }
-  return { at, unclear, missing: missingAmong((column) => at.has(column)) };
+  return { at, unclear, missing: findMissingColumns((column) => at.has(column)) };
 }
 
-function contains(name: string, part: string): boolean {
+function containsAllWords(name: string, part: string): boolean {
   const words = new Set(wordsOf(name));
   return wordsOf(part).every((word) => words.has(word));
 }
 
 /** Joins the first and last name, without repeating a part if one column already holds both. */
-export function nameIn(cell: (column: Column) => string): string {
+export function readFullName(cell: (column: Column) => string): string {
   const last = cell('lastName') || cell('name');
   // Beside a column of surnames, `Name` holds the first name or the whole name.
   const first = cell('firstName') || cell('name');
-  if (last === '' || contains(last, first)) return last;
-  return contains(first, last) ? first : `${first} ${last}`;
+  if (last === '' || containsAllWords(last, first)) return last;
+  return containsAllWords(first, last) ? first : `${first} ${last}`;
 }

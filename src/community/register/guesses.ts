@@ -1,12 +1,12 @@
 // Guesses what the columns of a register hold. A known heading is trusted. For anything else, the steward is asked.
 import { isUuid } from '#kernel';
 import { wordsOf } from '#runtime';
-import { ANOTHER } from '../membership/membership.ts';
-import { FILTER, warningWords, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
-import { columnOf, columnsIn, missingAmong, REGISTER_MEANINGS, type Column } from './columns.ts';
+import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import { FILTER, warningWordsPattern, type Guess, type SurveyedColumn, type TableKind } from '../sheets/index.ts';
+import { columnForHeading, matchColumns, findMissingColumns, REGISTER_MEANINGS, type Column } from './columns.ts';
 
 /** Cells that suggest that somebody should not get a vote. */
-export const WARNING_WORDS = warningWords({
+export const WARNING_WORDS = warningWordsPattern({
   anywhere: `deceased resigned lapsed expired inactive cancel+ed terminated suspended archived moved.away non.?member verstorben
     gestorben ausgetreten verzogen weggezogen abgemeldet gekündigt inaktiv ehemalig ausgeschieden falecid inativ inactiv desistiu`,
   alone:
@@ -40,11 +40,11 @@ const IN_GOOD_STANDING = /^(a[ck]?tiv[eoa]?|current|member|mitglied|ok|paid)$/i;
 const DATE = /\d[./-]\d+[./-]\d/;
 const SAYS_NO = /^(0|n|no|nein|não|false)$/i;
 
-const wordsIn = (heading: string): string =>
+const splitHeadingWords = (heading: string): string =>
   wordsOf(heading.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').replace('#', ' no ')).join(' ');
 
-function hintIn(heading: string): Hint | undefined {
-  const words = wordsIn(heading);
+function hintForHeading(heading: string): Hint | undefined {
+  const words = splitHeadingWords(heading);
   if (ABOUT_STANDING.test(words)) return 'filter';
   return (Object.keys(HINTS) as Hint[]).find((hint) => HINTS[hint].test(words));
 }
@@ -53,19 +53,19 @@ const holdsNames = (column: SurveyedColumn): boolean => column.mostly((cell) => 
 const holdsNumbers = (column: SurveyedColumn): boolean =>
   column.isDistinct && column.mostly((cell) => /\d/.test(cell) && !DATE.test(cell) && !/@|\p{Ll}{3}/u.test(cell));
 
-function mayDecideLines(column: SurveyedColumn): boolean {
+function mayBeFilterColumn(column: SurveyedColumn): boolean {
   const { heading, samples, varies, hasWarnings } = column;
   const saysNobodyLeft =
     samples.every((cell) => SAYS_NO.test(cell)) && /deceas|dead|verstorb|falec|archiv|delet|suspend/i.test(heading);
   if (samples.length === 0 || saysNobodyLeft) return false;
   // A date that only some people have is often the day they left.
   const marksSome = column.holdsFlags || (column.hasGaps && column.mostly((cell) => DATE.test(cell)));
-  if (marksSome && hintIn(heading) !== 'other' && !samples.every((cell) => /^[mfw]$/i.test(cell))) return true;
-  const mayMatter = hintIn(heading) === 'filter' || columnOf(heading) === 'member';
+  if (marksSome && hintForHeading(heading) !== 'other' && !samples.every((cell) => /^[mfw]$/i.test(cell))) return true;
+  const mayMatter = hintForHeading(heading) === 'filter' || columnForHeading(heading) === 'member';
   return hasWarnings || (mayMatter && (varies || !samples.every((cell) => IN_GOOD_STANDING.test(cell))));
 }
 
-function guessesFor(columns: readonly SurveyedColumn[]): Guess<Column>[] {
+function guessColumns(columns: readonly SurveyedColumn[]): Guess<Column>[] {
   const guesses: Guess<Column>[] = columns.map(() => ({}));
   const set = (column: SurveyedColumn | undefined, guess: Guess<Column>): void => {
     if (column) guesses[columns.indexOf(column)] = guess;
@@ -73,30 +73,30 @@ function guessesFor(columns: readonly SurveyedColumn[]): Guess<Column>[] {
   const holder = (meaning: Column) => columns[guesses.findIndex((guess) => (guess.meaning ?? guess.doubt) === meaning)];
   const free = () =>
     columns.filter(({ filled }, index) => filled > 0 && !guesses[index]?.meaning && !guesses[index]?.doubt);
-  const hinted = (hint: Hint | undefined) => free().filter(({ heading }) => hintIn(heading) === hint);
+  const hinted = (hint: Hint | undefined) => free().filter(({ heading }) => hintForHeading(heading) === hint);
   /** Suggests a single candidate as the answer. If there are several, the steward chooses. */
   const ask = (meaning: Column, candidates: readonly SurveyedColumn[]): void => {
     for (const column of candidates)
       set(column, candidates.length === 1 ? { meaning, doubt: meaning } : { doubt: meaning });
   };
 
-  const { at } = columnsIn(columns.map(({ heading }) => heading));
+  const { at } = matchColumns(columns.map(({ heading }) => heading));
   for (const [meaning, index] of at) guesses[index] = { meaning };
   for (const meaning of REGISTER_MEANINGS.filter((one) => !at.has(one)))
     ask(
       meaning,
-      columns.filter(({ heading }) => columnOf(heading) === meaning),
+      columns.filter(({ heading }) => columnForHeading(heading) === meaning),
     );
 
   // Other programs put a name, a number or "yes" under "Member".
   const member = holder('member');
-  if (member?.filled && !member.samples.some((cell) => cell === ANOTHER || isUuid(cell))) set(member, {});
+  if (member?.filled && !member.samples.some((cell) => cell === NOT_A_NAMESAKE || isUuid(cell))) set(member, {});
 
   const number = holder('number');
-  const numbers = hinted('number').filter((column) => holdsNumbers(column) && !columnOf(column.heading));
+  const numbers = hinted('number').filter((column) => holdsNumbers(column) && !columnForHeading(column.heading));
   if (!number) ask('number', numbers.length > 0 ? numbers : hinted(undefined).filter(holdsNumbers).slice(0, 1));
-  else if (ANY_NUMBER.test(wordsIn(number.heading))) {
-    const followsStreet = STREET.test(wordsIn(columns[columns.indexOf(number) - 1]?.heading ?? ''));
+  else if (ANY_NUMBER.test(splitHeadingWords(number.heading))) {
+    const followsStreet = STREET.test(splitHeadingWords(columns[columns.indexOf(number) - 1]?.heading ?? ''));
     if (numbers.length > 0 || followsStreet) ask('number', [number, ...numbers]);
   }
 
@@ -114,17 +114,17 @@ function guessesFor(columns: readonly SurveyedColumn[]): Guess<Column>[] {
   ) {
     // Only half of the name was found, so ask whether another column holds the rest.
     set(
-      unknownNames.find((column) => !mayDecideLines(column)),
+      unknownNames.find((column) => !mayBeFilterColumn(column)),
       { doubt: 'firstName' },
     );
   }
 
-  for (const column of free().filter(mayDecideLines)) set(column, { meaning: FILTER });
+  for (const column of free().filter(mayBeFilterColumn)) set(column, { meaning: FILTER });
   return guesses;
 }
 
-export const registerTable = (columns: readonly SurveyedColumn[]): TableKind<Column> => ({
+export const registerTableKind = (columns: readonly SurveyedColumn[]): TableKind<Column> => ({
   meanings: REGISTER_MEANINGS,
-  guesses: guessesFor(columns),
-  missing: (meanings) => missingAmong((meaning) => meanings.includes(meaning)),
+  guesses: guessColumns(columns),
+  missing: (meanings) => findMissingColumns((meaning) => meanings.includes(meaning)),
 });

@@ -4,29 +4,32 @@ import { quorumOf } from '../charter/decision-rule.ts';
 import type { Rules } from '../charter/rules.ts';
 import { SELF } from '../directory/community.view.ts';
 import type { CommunityTables } from '../directory/community.queries.ts';
-import { neededOf } from './register.ts';
+import { stewardsNeededForImport } from './register.ts';
 
 /** How many people on a register are new, renamed or missing. */
-export interface Changed {
+export interface ImportCounts {
   readonly persons: number;
   readonly renamed: number;
   readonly missing: number;
 }
 
 /** A number before and after the import. */
-export interface Outlook {
+export interface BeforeAndAfter {
   readonly now: number;
   readonly afterwards: number;
 }
 
-export interface Effect {
-  readonly members: Outlook;
+export interface ImportEffect {
+  readonly members: BeforeAndAfter;
   /** The number of yes or no ballots that an ordinary vote needs. */
-  readonly quorum: Outlook;
+  readonly quorum: BeforeAndAfter;
 }
 
 /** Shown as a warning: importing many people who cannot vote yet can make every vote miss its quorum. */
-export function effectOf({ community, member }: CommunityTables, { persons, missing }: Changed): Effect {
+export function computeImportEffect(
+  { community, member }: CommunityTables,
+  { persons, missing }: ImportCounts,
+): ImportEffect {
   const { rules } = community.get(SELF) as { readonly rules: unknown };
   const { ordinary } = (rules as Rules).decision;
   const now = member.count({ status: 'member' });
@@ -37,7 +40,7 @@ export function effectOf({ community, member }: CommunityTables, { persons, miss
   };
 }
 
-export interface ImportShown extends Changed, Effect {
+export interface ImportShown extends ImportCounts, ImportEffect {
   readonly import: string;
   /** The steward who uploaded it, and those who have confirmed it. */
   readonly by: readonly string[];
@@ -46,18 +49,29 @@ export interface ImportShown extends Changed, Effect {
 }
 
 /** The import that has not yet taken effect, if any. */
-export function importUnderWay(tables: CommunityTables): ImportShown | undefined {
+export function findPendingImport(tables: CommunityTables): ImportShown | undefined {
   const [row] = tables.import.list({ limit: 1 }).rows;
   if (!row) return undefined;
   const { key, by, persons, renamed, missing, entersAt } = row;
-  return { import: key, by: by as readonly string[], persons, renamed, missing, entersAt, ...effectOf(tables, row) };
+  return {
+    import: key,
+    by: by as readonly string[],
+    persons,
+    renamed,
+    missing,
+    entersAt,
+    ...computeImportEffect(tables, row),
+  };
 }
 
 /** How many more stewards must confirm the import. Undefined if the community has too few stewards. */
-export function stewardsWanting({ role }: CommunityTables, { by }: Pick<ImportShown, 'by'>): number | undefined {
+export function countMissingConfirmations(
+  { role }: CommunityTables,
+  { by }: Pick<ImportShown, 'by'>,
+): number | undefined {
   const stewards = new Set(
     [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) => (resting ? [] : [person])),
   );
-  const needed = neededOf(stewards.size);
+  const needed = stewardsNeededForImport(stewards.size);
   return needed > stewards.size ? undefined : needed - by.filter((one) => stewards.has(one)).length;
 }

@@ -2,7 +2,7 @@
 import { temporal, view } from '#runtime';
 import type { ImportEvent } from './register.ts';
 
-export const registerLayouts = view<ImportEvent>()({
+export const registerLayoutsView = view<ImportEvent>()({
   name: 'register-layouts',
   version: 2,
   tables: { layout: temporal({ layout: 'json' }), skipped: temporal({ lines: 'integer' }) },

@@ -34,14 +34,14 @@ const MOST_WORDS = 5;
 /**
  * A name's words without titles, sorted because registers put the last name first. "ü", "ue" and "u" are treated alike.
  */
-function wordsIn(name: string): readonly string[] {
+function normaliseNameWords(name: string): readonly string[] {
   const words = [...new Set(wordsOf(name).map((word) => word.replace(/([aou])e/g, '$1')))];
   const untitled = words.filter((word) => !TITLES.has(word));
   return (untitled.length > 0 ? untitled : words).toSorted();
 }
 
 /** Every subset of two or more words, except the whole name. */
-function partsOf(words: readonly string[]): string[] {
+function partialNamesOf(words: readonly string[]): string[] {
   if (words.length > MOST_WORDS) return [];
   const parts: string[] = [];
   for (let chosen = 1; chosen < 2 ** words.length - 1; chosen += 1) {
@@ -62,11 +62,11 @@ export interface NameForms {
  * Two names may be the same person's if their `whole` forms match, or if one's `whole` is among the other's `parts`.
  */
 export function nameForms(name: string): NameForms {
-  const words = wordsIn(name);
-  return { words, whole: words.join(' '), parts: partsOf(words) };
+  const words = normaliseNameWords(name);
+  return { words, whole: words.join(' '), parts: partialNamesOf(words) };
 }
 
-const written = (name: string): string =>
+const sortedSpelling = (name: string): string =>
   (
     name
       .normalize('NFC')
@@ -77,4 +77,4 @@ const written = (name: string): string =>
     .join(' ');
 
 /** Whether a name has really changed. Word order, case and punctuation do not count. */
-export const isRenamed = (before: string, now: string): boolean => written(before) !== written(now);
+export const isRenamed = (before: string, now: string): boolean => sortedSpelling(before) !== sortedSpelling(now);

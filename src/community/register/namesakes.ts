@@ -2,8 +2,8 @@
 // under another number. So when names match, the steward who imports the register, or who later admits an applicant,
 // must say whether they are the same person.
 import { hmacOf, isUuid } from '#kernel';
-import { inTurns, type Snapshot } from '#runtime';
-import type { CommunityTables, Open } from '../directory/community.queries.ts';
+import { runInSteps, type Snapshot } from '#runtime';
+import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
 import type { communityView } from '../directory/community.view.ts';
 import type { MembershipState } from '../membership/membership.ts';
 import { nameForms } from './names.ts';
@@ -11,41 +11,41 @@ import type { RegisterRow, RowFault } from './register-file.ts';
 import type { PartAsked, StagedPart } from './staged-persons.ts';
 
 /** People who have a vote or may get one, plus expelled members, who must not return through a register. */
-const HERE: readonly MembershipState[] = ['applied', 'member', 'suspended', 'expelled'];
+const STATES_TO_MATCH: readonly MembershipState[] = ['applied', 'member', 'suspended', 'expelled'];
 
 /** How many rows to process before yielding to the event loop. */
 const STEP = 200;
 
 /** The most namesakes reported for one line. */
-const NAMESAKES_TOLD = 10;
+const MAX_NAMESAKES_REPORTED = 10;
 
 /**
  * A member who joined as just "Zara" could be any Zara on the register. If more lines than this match, none is
  * reported.
  */
-const FEW = 5;
+const MAX_SINGLE_NAME_MATCHES = 5;
 
 type MemberRow = NonNullable<ReturnType<CommunityTables['member']['get']>>;
 
 /** Whether the member came from a register, not from an invitation. */
-export const isRegistered = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appliedAt'>): boolean =>
+export const isImportedMember = ({ as, appliedAt }: Pick<MemberRow, 'as' | 'appliedAt'>): boolean =>
   as !== 'founder' && appliedAt === null;
-const isHere = (row: MemberRow | undefined): boolean =>
-  row !== undefined && HERE.includes(row.status as MembershipState);
+const isMatchCandidate = (row: MemberRow | undefined): boolean =>
+  row !== undefined && STATES_TO_MATCH.includes(row.status as MembershipState);
 
 /**
  * Takes the person id derived from a register number, and returns the member's id. They differ if the member joined on
  * their own.
  */
-export const memberNumbered = ({ member, registered }: CommunityTables, person: string): string | undefined =>
+export const findMemberByRegisterId = ({ member, registered }: CommunityTables, person: string): string | undefined =>
   member.get(person) ? person : registered.get(person)?.member;
 
 /** Finds the member with a line's number, either as written or normalised. */
-export const memberOnLine = (
+export const findMemberForLine = (
   tables: CommunityTables,
   { person, plain }: Pick<RegisterRow, 'person' | 'plain'>,
 ): string | undefined =>
-  memberNumbered(tables, person) ?? (plain === undefined ? undefined : memberNumbered(tables, plain));
+  findMemberByRegisterId(tables, person) ?? (plain === undefined ? undefined : findMemberByRegisterId(tables, plain));
 
 /** Person ids, indexed by the keyed hash of each form of their name. */
 type Names = Map<number, string | string[]>;
@@ -56,7 +56,7 @@ type Now = Snapshot<typeof communityView.tables>;
  * is. A name that changes without a correction, such as on becoming a representative, is picked up at the next import.
  */
 export class Namesakes {
-  private readonly open: Open;
+  private readonly open: DecryptText;
   private readonly key: () => Uint8Array;
   private readonly staged: (asked: PartAsked, asOf: number) => Promise<StagedPart | undefined>;
   /** Holds only keyed hashes, so that an erased person's name does not stay in memory. */
@@ -74,7 +74,7 @@ export class Namesakes {
 
   /** `key` returns the service's register key. `staged` reads one part of an import. */
   constructor(
-    open: Open,
+    open: DecryptText,
     key: () => Uint8Array,
     staged: (asked: PartAsked, asOf: number) => Promise<StagedPart | undefined>,
   ) {
@@ -84,68 +84,79 @@ export class Namesakes {
   }
 
   /** Ids of the imported members, including those in a pending import, who have the same name as the applicant. */
-  async registered(applicant: string, { position, tables }: Now): Promise<readonly string[]> {
+  async findImportedNamesakes(applicant: string, { position, tables }: Now): Promise<readonly string[]> {
     const [onItsWay] = tables.import.list({ limit: 1 }).rows;
-    await this.afterOthers(async () => {
-      if (this.expectsRenaming && !onItsWay?.renamed) this.forget();
+    await this.runExclusively(async () => {
+      if (this.expectsRenaming && !onItsWay?.renamed) this.clearIndex();
       this.expectsRenaming = Boolean(onItsWay?.renamed);
-      await inTurns(this.readOn(position, tables));
+      await runInSteps(this.updateIndex(position, tables));
       if (onItsWay?.key !== this.coming?.import)
         this.coming = onItsWay && { import: onItsWay.key, named: await this.readImport(onItsWay.key, position) };
     });
     const name = this.open(tables.person.get(applicant)?.name ?? '');
     if (name === undefined) return [];
-    const marks = this.marksLike(name);
-    const here = this.hereAs(marks, tables).filter((one) => isRegistered(tables.member.get(one) as MemberRow));
-    return [...new Set([...here, ...(this.coming ? namedIn(this.coming.named, marks) : [])])];
+    const marks = this.lookupHashesFor(name);
+    const here = this.findByHashes(marks, tables).filter((one) =>
+      isImportedMember(tables.member.get(one) as MemberRow),
+    );
+    return [...new Set([...here, ...(this.coming ? lookUpInIndex(this.coming.named, marks) : [])])];
   }
 
   /** Finds lines that may refer to an existing member, or that name a member who does not exist. */
-  async unclearIn(rows: readonly RegisterRow[], { position, tables }: Now): Promise<readonly RowFault[]> {
-    await this.afterOthers(() => {
+  async findAmbiguousLines(rows: readonly RegisterRow[], { position, tables }: Now): Promise<readonly RowFault[]> {
+    await this.runExclusively(() => {
       // Rebuild the index to pick up changed names. Imports are rare enough to afford this.
-      this.forget();
+      this.clearIndex();
       this.expectsRenaming = true;
-      return inTurns(this.readOn(position, tables));
+      return runInSteps(this.updateIndex(position, tables));
     });
-    return inTurns(this.faultsIn(rows, tables));
+    return runInSteps(this.scanForNamesakes(rows, tables));
   }
 
-  private *faultsIn(rows: readonly RegisterRow[], tables: CommunityTables): Generator<undefined, readonly RowFault[]> {
-    const numbered = new Set(rows.flatMap((row) => [row.person, memberOnLine(tables, row) ?? row.person]));
+  private *scanForNamesakes(
+    rows: readonly RegisterRow[],
+    tables: CommunityTables,
+  ): Generator<undefined, readonly RowFault[]> {
+    const numbered = new Set(rows.flatMap((row) => [row.person, findMemberForLine(tables, row) ?? row.person]));
     const faults: RowFault[] = [];
     const byOneName = new Map<string, RowFault[]>();
     for (const [at, row] of rows.entries()) {
       const { name, line, member } = row;
       if (at % STEP === STEP - 1) yield;
       if (member !== undefined) {
-        if (isUuid(member) && (numbered.has(member) || !isHere(tables.member.get(member))))
+        if (isUuid(member) && (numbered.has(member) || !isMatchCandidate(tables.member.get(member))))
           faults.push({ line, fault: 'no-such-member' });
         continue;
       }
       // A line whose number is already known needs no question.
-      if (memberOnLine(tables, row) !== undefined) continue;
-      const persons = this.hereAs(this.marksLike(name), tables, { but: numbered, most: NAMESAKES_TOLD });
+      if (findMemberForLine(tables, row) !== undefined) continue;
+      const persons = this.findByHashes(this.lookupHashesFor(name), tables, {
+        but: numbered,
+        most: MAX_NAMESAKES_REPORTED,
+      });
       if (persons.length > 0) faults.push({ line, fault: 'namesake', persons, text: name });
       else
-        for (const one of this.calledByOne(name, tables, numbered))
+        for (const one of this.findSingleNameMatches(name, tables, numbered))
           byOneName.set(one, [
-            ...(byOneName.get(one) ?? []).slice(0, FEW),
+            ...(byOneName.get(one) ?? []).slice(0, MAX_SINGLE_NAME_MATCHES),
             { line, fault: 'namesake', persons: [one], text: name },
           ]);
     }
-    return [...faults, ...together([...byOneName.values()].filter(({ length }) => length <= FEW).flat())];
+    return [
+      ...faults,
+      ...mergeFaultsByLine([...byOneName.values()].filter(({ length }) => length <= MAX_SINGLE_NAME_MATCHES).flat()),
+    ];
   }
 
   /** Members with a one-word name that is one of the words in `name`. */
-  private calledByOne(name: string, tables: CommunityTables, but: ReadonlySet<string>): readonly string[] {
+  private findSingleNameMatches(name: string, tables: CommunityTables, but: ReadonlySet<string>): readonly string[] {
     const { words } = nameForms(name);
     return words.length < 2
       ? []
-      : this.hereAs(
-          words.map((word) => this.markOf(word)),
+      : this.findByHashes(
+          words.map((word) => this.hashName(word)),
           tables,
-          { but, most: NAMESAKES_TOLD },
+          { but, most: MAX_NAMESAKES_REPORTED },
         );
   }
 
@@ -153,16 +164,16 @@ export class Namesakes {
    * The people under these hashes who could have a vote and are not erased. `most` caps the list, as thousands may
    * share a name.
    */
-  private hereAs(
+  private findByHashes(
     marks: readonly number[],
     { member, person }: CommunityTables,
     { but, most }: { readonly but?: ReadonlySet<string>; readonly most?: number } = {},
   ): readonly string[] {
     const found: string[] = [];
-    for (const one of namedIn(this.named, marks)) {
+    for (const one of lookUpInIndex(this.named, marks)) {
       if (
         !but?.has(one) &&
-        isHere(member.get(one)) &&
+        isMatchCandidate(member.get(one)) &&
         this.open(person.get(one)?.name ?? '') !== undefined &&
         found.push(one) === most
       )
@@ -172,21 +183,21 @@ export class Namesakes {
   }
 
   /** Runs index updates one at a time, so that no name is indexed twice. */
-  private afterOthers(read: () => Promise<void>): Promise<void> {
+  private runExclusively(read: () => Promise<void>): Promise<void> {
     const reading = this.reading.then(read);
     this.reading = reading.catch(() => undefined);
     return reading;
   }
 
-  private forget(): void {
+  private clearIndex(): void {
     this.named.clear();
     [this.last, this.position] = [undefined, 0];
   }
 
-  private *readOn(position: number, { person, nameCorrection }: CommunityTables): Generator<undefined, void> {
+  private *updateIndex(position: number, { person, nameCorrection }: CommunityTables): Generator<undefined, void> {
     if (position <= this.position) return;
     const corrections = nameCorrection.count();
-    if (corrections !== this.corrections) this.forget();
+    if (corrections !== this.corrections) this.clearIndex();
     this.corrections = corrections;
     let read = 0;
     for (const { key, name } of person.scan(undefined, this.last)) {
@@ -212,24 +223,24 @@ export class Namesakes {
     const name = this.open(sealed);
     if (name === undefined) return;
     const { whole, parts } = nameForms(name);
-    addTo(named, this.markOf(whole), person);
-    for (const part of parts) addTo(named, this.markOf(partly(part)), person);
+    addToIndex(named, this.hashName(whole), person);
+    for (const part of parts) addToIndex(named, this.hashName(asPartialName(part)), person);
   }
 
   /** The hashes to look up for a name. They match people with the same, more or fewer forenames. */
-  private marksLike(name: string): readonly number[] {
+  private lookupHashesFor(name: string): readonly number[] {
     const { whole, parts } = nameForms(name);
-    return [whole, partly(whole), ...parts].map((form) => this.markOf(form));
+    return [whole, asPartialName(whole), ...parts].map((form) => this.hashName(form));
   }
 
   /** 48 bits is enough: collisions are rare even among a million names, and only cause one extra question. */
-  private markOf(form: string): number {
+  private hashName(form: string): number {
     return Number.parseInt(hmacOf(this.key(), form, 'hex').slice(0, 12), 16);
   }
 }
 
 /** Merges faults, so that each line has only one. */
-function together(faults: readonly RowFault[]): RowFault[] {
+function mergeFaultsByLine(faults: readonly RowFault[]): RowFault[] {
   const byLine = Map.groupBy(faults, ({ line }) => line);
   return [...byLine.values()].map((all) => ({
     ...(all[0] as RowFault),
@@ -238,13 +249,13 @@ function together(faults: readonly RowFault[]): RowFault[] {
 }
 
 /** Prefixes a partial name, to keep it distinct from a whole name with the same words. */
-const partly = (form: string): string => `… ${form}`;
+const asPartialName = (form: string): string => `… ${form}`;
 
-function addTo(named: Names, mark: number, person: string): void {
+function addToIndex(named: Names, mark: number, person: string): void {
   const before = named.get(mark);
   if (Array.isArray(before)) before.push(person);
   else named.set(mark, before === undefined ? person : [before, person]);
 }
 
-const namedIn = (named: Names, marks: readonly number[]): ReadonlySet<string> =>
+const lookUpInIndex = (named: Names, marks: readonly number[]): ReadonlySet<string> =>
   new Set(marks.flatMap((mark) => named.get(mark) ?? []));

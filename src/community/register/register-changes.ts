@@ -1,7 +1,7 @@
 // Works out what a register would change: who is new, renamed, given a number or missing.
-import { ANOTHER } from '../membership/membership.ts';
-import type { CommunityTables, Open } from '../directory/community.queries.ts';
-import { isRegistered, memberNumbered, memberOnLine } from './namesakes.ts';
+import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import type { CommunityTables, DecryptText } from '../directory/community.queries.ts';
+import { isImportedMember, findMemberByRegisterId, findMemberForLine } from './namesakes.ts';
 import { isRenamed } from './names.ts';
 import type { RegisterRow } from './register-file.ts';
 
@@ -30,11 +30,12 @@ const ENDED = ['left', 'expelled'];
 const STEP = 200;
 
 /** The existing member that the line says it refers to, if any. */
-const saidOn = ({ member }: RegisterRow): string | undefined => (member === ANOTHER ? undefined : member);
+const statedMemberOf = ({ member }: RegisterRow): string | undefined =>
+  member === NOT_A_NAMESAKE ? undefined : member;
 
-function changeBy(row: RegisterRow, tables: CommunityTables, open: Open): Change | undefined {
+function changeForRow(row: RegisterRow, tables: CommunityTables, open: DecryptText): Change | undefined {
   const { person, name, plain } = row;
-  const [said, known] = [saidOn(row), memberOnLine(tables, row)];
+  const [said, known] = [statedMemberOf(row), findMemberForLine(tables, row)];
   if (known === undefined || (known !== person && said !== undefined && said !== known)) {
     return {
       kind: said === undefined ? 'new' : 'number',
@@ -46,37 +47,37 @@ function changeBy(row: RegisterRow, tables: CommunityTables, open: Open): Change
   }
   const registered = tables.member.get(known);
   // A register never renames a member who joined by invitation.
-  const before = registered && isRegistered(registered) ? open(tables.person.get(known)?.name ?? '') : undefined;
+  const before = registered && isImportedMember(registered) ? open(tables.person.get(known)?.name ?? '') : undefined;
   if (before !== undefined && isRenamed(before, name)) return { kind: 'renamed', person: known, name, before };
-  return plain !== undefined && memberNumbered(tables, plain) === undefined
+  return plain !== undefined && findMemberByRegisterId(tables, plain) === undefined
     ? { kind: 'plain', person: plain, name, member: known }
     : undefined;
 }
 
 /** If `isWhole`, the file lists everybody, so members who are not in it count as missing. */
-export function* changesIn(
+export function* findRegisterChanges(
   rows: readonly RegisterRow[],
   tables: CommunityTables,
-  open: Open,
+  open: DecryptText,
   isWhole: boolean,
 ): Generator<undefined, readonly Change[]> {
   const changes: Change[] = [];
   const here = new Set<string>();
   for (const [at, row] of rows.entries()) {
     if (at % STEP === STEP - 1) yield;
-    const change = changeBy(row, tables, open);
+    const change = changeForRow(row, tables, open);
     if (change) changes.push(change);
-    here.add(saidOn(row) ?? memberOnLine(tables, row) ?? row.person);
+    here.add(statedMemberOf(row) ?? findMemberForLine(tables, row) ?? row.person);
   }
-  if (isWhole) yield* missingIn(here, tables, open, changes);
+  if (isWhole) yield* findMissingMembers(here, tables, open, changes);
   return changes.toSorted((a, b) => RANK[a.kind] - RANK[b.kind]);
 }
 
 /** Finds members who were on an earlier register but not on this one. It skips those already being struck off. */
-function* missingIn(
+function* findMissingMembers(
   here: ReadonlySet<string>,
   tables: CommunityTables,
-  open: Open,
+  open: DecryptText,
   changes: Change[],
 ): Generator<undefined, void> {
   const found = new Set([...tables.registered.scan()].map(({ member }) => member));
@@ -84,7 +85,7 @@ function* missingIn(
   for (const row of tables.member.scan({ status: 'member' })) {
     if (++read % STEP === 0) yield;
     const { key: person, endsAt } = row;
-    if (here.has(person) || endsAt !== null || !(isRegistered(row) || found.has(person))) continue;
+    if (here.has(person) || endsAt !== null || !(isImportedMember(row) || found.has(person))) continue;
     changes.push({ kind: 'missing', person, name: open(tables.person.get(person)?.name ?? '') ?? '' });
   }
 }
@@ -96,7 +97,7 @@ export interface FormerMember {
   readonly line: number;
 }
 
-export function* formerMembersIn(
+export function* findFormerMembers(
   rows: readonly RegisterRow[],
   tables: CommunityTables,
 ): Generator<undefined, readonly FormerMember[]> {
@@ -104,7 +105,7 @@ export function* formerMembersIn(
   if (ENDED.every((status) => tables.member.count({ status }) === 0)) return former;
   for (const [at, row] of rows.entries()) {
     if (at % STEP === STEP - 1) yield;
-    const person = saidOn(row) ?? memberOnLine(tables, row);
+    const person = statedMemberOf(row) ?? findMemberForLine(tables, row);
     if (person !== undefined && ENDED.includes(tables.member.get(person)?.status ?? ''))
       former.push({ person, name: row.name, line: row.line });
   }
@@ -112,7 +113,7 @@ export function* formerMembersIn(
 }
 
 /** A `plain` change is internal bookkeeping that nobody sees. */
-export const isNoticed = ({ kind }: Change): boolean => kind !== 'plain';
+export const isVisibleChange = ({ kind }: Change): boolean => kind !== 'plain';
 
-export const countOf = (changes: readonly Change[], kind: ChangeKind): number =>
+export const countChanges = (changes: readonly Change[], kind: ChangeKind): number =>
   changes.filter((one) => one.kind === kind).length;

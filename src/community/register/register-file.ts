@@ -1,12 +1,12 @@
 // Reads the people in a register's table, and reports errors line by line.
 import { createHmac, type Hmac } from 'node:crypto';
 import { isUuid } from '#kernel';
-import { ANOTHER } from '../membership/membership.ts';
-import { cellText, isSpoiled, plainNumber } from './card-number.ts';
-import { nameIn, type Column } from './columns.ts';
+import { NOT_A_NAMESAKE } from '../membership/membership.ts';
+import { cellText, isMangledNumber, normaliseRegisterNumber } from './card-number.ts';
+import { readFullName, type Column } from './columns.ts';
 import type { UploadLimit } from '../sheets/index.ts';
-import { TOTAL, walk, type RegisterTable } from './register-table.ts';
-import { personNumbered, registerRejections } from './register.ts';
+import { TOTAL, forEachRecord, type RegisterTable } from './register-table.ts';
+import { personIdForNumber, registerRejections } from './register.ts';
 
 /**
  * What can be wrong with a line:
@@ -71,14 +71,14 @@ export interface RegisterFile {
 }
 
 /** The most characters in a number or a name. */
-const LONGEST = 100;
+const MAX_CELL_LENGTH = 100;
 export const REGISTER_UPLOAD: UploadLimit = {
   bytes: 64 * 1024 * 1024,
   tooLarge: registerRejections.RegisterTooLarge,
   incomplete: registerRejections.RegisterIncomplete,
 };
 export const MOST_PERSONS = 500_000;
-export const FAULTS_TOLD = 1_000;
+export const MAX_FAULTS_REPORTED = 1_000;
 /** Letters that were saved in one encoding and read in another: `MÃ¼ller`, `M\uFFFDller`, `K”nig`. */
 const GARBLED =
   /[\uFFFD\u0080-\u009F]|[ÃÂ][\u00A0-\u00BF\u0152\u0153\u0160\u0161\u0178\u017D\u017E\u0192\u02C6\u02DC\u2013-\u2122]|\p{L}[„”]\p{L}/u;
@@ -86,16 +86,16 @@ const GARBLED =
 const NAMES = ['name', 'lastName', 'firstName'] as const;
 
 /** For each line number, the id of the existing member that it refers to, or `new`. */
-export type Answers = ReadonlyMap<number, string>;
+export type NamesakeAnswers = ReadonlyMap<number, string>;
 
-interface HowToRead {
+interface ReadRegisterOptions {
   /** Checks the well-formed lines against existing members. */
   readonly unclearIn?: (rows: readonly RegisterRow[]) => Promise<readonly RowFault[]>;
   /** Overrides the `member` column. */
-  readonly answers?: Answers | undefined;
+  readonly answers?: NamesakeAnswers | undefined;
 }
 
-class Reading {
+class RegisterReader {
   readonly rows: RegisterRow[] = [];
   readonly faults: RowFault[] = [];
   total = 0;
@@ -108,9 +108,9 @@ class Reading {
   /** Keyed hash over all rows, in order. */
   readonly digest: Hmac;
 
-  private readonly answers: Answers;
+  private readonly answers: NamesakeAnswers;
 
-  constructor(table: RegisterTable, key: Uint8Array, answers: Answers = new Map()) {
+  constructor(table: RegisterTable, key: Uint8Array, answers: NamesakeAnswers = new Map()) {
     this.table = table;
     this.key = key;
     this.answers = answers;
@@ -119,7 +119,7 @@ class Reading {
 
   fault(fault: RowFault): void {
     this.total += 1;
-    if (this.faults.length < FAULTS_TOLD) this.faults.push(fault);
+    if (this.faults.length < MAX_FAULTS_REPORTED) this.faults.push(fault);
   }
 
   /** Call after the last line. An extra empty field can mean that a comma in a name shifted the other fields. */
@@ -135,8 +135,8 @@ class Reading {
     if (this.rows.length + this.total === MOST_PERSONS)
       throw registerRejections.RegisterTooLarge({ persons: MOST_PERSONS });
     const cell = (column: Column): string => cellText(record[step.meanings.indexOf(column)] ?? '');
-    const [number, name, member] = [cell('number'), nameIn(cell), this.answers.get(line) ?? cell('member')];
-    if (isTotal(record, number, name)) return;
+    const [number, name, member] = [cell('number'), readFullName(cell), this.answers.get(line) ?? cell('member')];
+    if (isTotalLine(record, number, name)) return;
     // Extra fields usually mean an unquoted comma in a name, and only half of the name would be read.
     if (record.slice(width).some((more) => more !== '')) return this.fault({ line, fault: 'malformed' });
     if (record.length > width) this.wider.push(line);
@@ -145,12 +145,17 @@ class Reading {
       return;
     }
     if (number === '' || name === '') return this.fault({ line, fault: number === '' ? 'no-number' : 'no-name' });
-    if (number.length > LONGEST || name.length > LONGEST) return this.fault({ line, fault: 'too-long' });
-    if (isSpoiled(number)) return this.fault({ line, fault: 'spoiled-number', text: number });
+    if (number.length > MAX_CELL_LENGTH || name.length > MAX_CELL_LENGTH)
+      return this.fault({ line, fault: 'too-long' });
+    if (isMangledNumber(number)) return this.fault({ line, fault: 'spoiled-number', text: number });
     if (GARBLED.test(name)) return this.fault({ line, fault: 'not-utf-8' });
-    if (member !== '' && member !== ANOTHER && !isUuid(member)) return this.fault({ line, fault: 'no-such-member' });
-    const person = personNumbered(this.key, number);
-    const plain = plainNumber(number) === number ? person : personNumbered(this.key, plainNumber(number));
+    if (member !== '' && member !== NOT_A_NAMESAKE && !isUuid(member))
+      return this.fault({ line, fault: 'no-such-member' });
+    const person = personIdForNumber(this.key, number);
+    const plain =
+      normaliseRegisterNumber(number) === number
+        ? person
+        : personIdForNumber(this.key, normaliseRegisterNumber(number));
     const sameAs = this.lines.get(plain);
     if (sameAs !== undefined) return this.fault({ line, fault: 'duplicate', sameAs });
     this.lines.set(plain, line);
@@ -166,7 +171,7 @@ class Reading {
 }
 
 /** Detects a "Total" line, which is not a person. */
-function isTotal(record: readonly string[], number: string, name: string): boolean {
+function isTotalLine(record: readonly string[], number: string, name: string): boolean {
   const [label] = TOTAL.exec(record.find((cell) => cell !== '') ?? '') ?? [];
   // Count Basie is a person, even where his number is missing.
   return label !== undefined && (name === '' || name === label || /\d/.test(name) || number === label);
@@ -179,10 +184,10 @@ function isTotal(record: readonly string[], number: string, name: string): boole
 export async function readRegister(
   table: RegisterTable,
   key: Uint8Array,
-  { unclearIn, answers }: HowToRead = {},
+  { unclearIn, answers }: ReadRegisterOptions = {},
 ): Promise<RegisterFile> {
-  const reading = new Reading(table, key, answers);
-  const { brokenAt } = await walk(table.csv, (record, line) => reading.take(record, line));
+  const reading = new RegisterReader(table, key, answers);
+  const { brokenAt } = await forEachRecord(table.csv, (record, line) => reading.take(record, line));
   if (brokenAt === undefined) {
     reading.end();
     // Check for namesakes only if the whole file was readable, because the result depends on every line.

@@ -3,10 +3,10 @@ import { Readable } from 'node:stream';
 import { setImmediate as turn } from 'node:timers/promises';
 import { CsvError, parse, type InfoRecord } from 'csv-parse';
 import {
-  columnStep,
+  resolveColumns,
   MOST_COLUMNS,
   openTable,
-  sheetText,
+  readSheetText,
   SurveyedColumn,
   type ColumnAnswers,
   type ColumnStep,
@@ -14,14 +14,14 @@ import {
   type TableFault,
 } from '../sheets/index.ts';
 import { cellText } from './card-number.ts';
-import { columnOf, columnsIn, type Column } from './columns.ts';
-import { registerTable, WARNING_WORDS } from './guesses.ts';
+import { columnForHeading, matchColumns, type Column } from './columns.ts';
+import { registerTableKind, WARNING_WORDS } from './guesses.ts';
 import { registerRejections } from './register.ts';
 
 /** In bytes. */
 const LONGEST_LINE = 10_000;
 /** How many lines to parse before yielding to the event loop. A file may have hundreds of thousands. */
-const AT_ONCE = 500;
+const LINES_PER_TURN = 500;
 /** Matches the label of a totals row below the last person. */
 export const TOTAL = /^(?:summe|gesamt\p{L}*|insgesamt|zusammen|anzahl|totals?|sum|count|grand total)\b:?/iu;
 
@@ -32,22 +32,22 @@ export interface RegisterTable {
   readonly step: ColumnStep<Column>;
 }
 
-interface Walked {
+interface ScanResult {
   readonly headings: readonly string[];
   readonly headLine: number;
   /** The first line that could not be parsed. */
   readonly brokenAt?: number;
 }
 
-const isSame = (record: readonly string[], headings: readonly string[]): boolean =>
+const isHeaderRow = (record: readonly string[], headings: readonly string[]): boolean =>
   headings.every((heading, index) => heading.toLowerCase() === (record[index] ?? '').toLowerCase());
 
 /** Calls `take` for each record. It skips header rows, which printed lists repeat on every page. */
-export async function walk(
+export async function forEachRecord(
   csv: Buffer,
   take: (record: readonly string[], line: number, headings: readonly string[]) => void,
-): Promise<Walked> {
-  const { text, delimiter, above, hasHeadings, hasLines } = sheetText(csv, columnOf);
+): Promise<ScanResult> {
+  const { text, delimiter, above, hasHeadings, hasLines } = readSheetText(csv, columnForHeading);
   if (!hasLines) throw registerRejections.EmptyRegister();
   // One file can mix line endings if it was edited in several programs.
   const parser = parse({
@@ -73,9 +73,9 @@ export async function walk(
       last = info.lines + above;
       headings ??= hasHeadings ? record : record.map(() => '');
       // Spreadsheets save an empty row as a line of separators.
-      if (record.some((cell) => cell !== '') && !(hasHeadings && isSame(record, headings)))
+      if (record.some((cell) => cell !== '') && !(hasHeadings && isHeaderRow(record, headings)))
         take(record, last, headings);
-      if ((records += 1) % AT_ONCE === 0) await turn();
+      if ((records += 1) % LINES_PER_TURN === 0) await turn();
     }
     return { headings: headings ?? [], headLine: above + 1 };
   } catch (error) {
@@ -87,20 +87,24 @@ export async function walk(
   }
 }
 
-const invalid = (
+const invalidRegister = (
   fault: { readonly line: number; readonly fault: string; readonly columns?: readonly string[] },
   more: object = {},
 ) => registerRejections.InvalidRegister({ faults: [fault], total: 1, ...more });
 
-const unreadable = (fault: TableFault) => invalid({ line: 1, fault });
+const unreadableRegister = (fault: TableFault) => invalidRegister({ line: 1, fault });
 
 /** Builds the rejection for missing or ambiguous columns. Its `question` holds all that the steward needs to answer. */
-function unclear({ headings, headLine: line }: Walked, { report }: ColumnStep<Column>, isAnswered: boolean) {
-  const known = columnsIn(headings);
+function unclearColumnsRejection(
+  { headings, headLine: line }: ScanResult,
+  { report }: ColumnStep<Column>,
+  isAnswered: boolean,
+) {
+  const known = matchColumns(headings);
   const missing = isAnswered || report.remembered ? report.missing : known.missing;
   const open = report.columns.filter(({ question }) => question).map(({ heading }) => heading);
   const isLacking = missing.length > 0 && known.unclear.length === 0;
-  return invalid(
+  return invalidRegister(
     isLacking ? { line, fault: 'no-such-column', columns: missing } : { line, fault: 'unclear-column', columns: open },
     { question: report },
   );
@@ -113,18 +117,18 @@ export async function openRegister(
   { layouts, today }: { readonly layouts?: LayoutMemory; readonly today?: string } = {},
 ): Promise<RegisterTable> {
   const table = await openTable(bytes, answers.sheet);
-  if ('fault' in table) throw unreadable(table.fault);
-  if ('sheets' in table) throw invalid({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
+  if ('fault' in table) throw unreadableRegister(table.fault);
+  if ('sheets' in table) throw invalidRegister({ line: 1, fault: 'unclear-sheet' }, { sheets: table.sheets });
   let columns: SurveyedColumn[] | undefined;
-  const walked = await walk(table.csv, (record, _, headings) => {
-    if (headings.length > MOST_COLUMNS) throw unreadable('too-large');
+  const walked = await forEachRecord(table.csv, (record, _, headings) => {
+    if (headings.length > MOST_COLUMNS) throw unreadableRegister('too-large');
     columns ??= headings.map((heading) => new SurveyedColumn(cellText(heading), WARNING_WORDS, today));
     if (TOTAL.test(record.find(Boolean) ?? '') && record.filter(Boolean).length <= 2) return;
     for (const [index, column] of columns.entries()) column.take(cellText(record[index] ?? ''));
   });
-  if (walked.brokenAt !== undefined && !columns) throw invalid({ line: walked.brokenAt, fault: 'malformed' });
+  if (walked.brokenAt !== undefined && !columns) throw invalidRegister({ line: walked.brokenAt, fault: 'malformed' });
   if (!columns) throw registerRejections.EmptyRegister();
-  const step = columnStep(columns, registerTable(columns), answers, layouts);
-  if (!step.isClear) throw unclear(walked, step, step.layout !== undefined);
+  const step = resolveColumns(columns, registerTableKind(columns), answers, layouts);
+  if (!step.isClear) throw unclearColumnsRejection(walked, step, step.layout !== undefined);
   return { csv: table.csv, width: columns.length, step };
 }

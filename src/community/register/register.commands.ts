@@ -2,7 +2,7 @@
 import { IsUUID } from 'class-validator';
 import { Doc, IsText } from '#validation';
 import type { Layout } from '../sheets/index.ts';
-import type { Registered } from './register.ts';
+import type { StagedRow } from './register.ts';
 
 /** The service builds this from the file. No client supplies its fields. */
 export class BeginImport {
@@ -18,7 +18,7 @@ class OnImport {
 
 export class StageRows extends OnImport {
   readonly part!: number;
-  readonly rows!: readonly Registered[];
+  readonly rows!: readonly StagedRow[];
 }
 
 export class ProposeImport extends OnImport {

@@ -23,21 +23,21 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { memberShown } from '../directory/community.queries.ts';
+import { readMember } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { communityRejections } from '../rejections.ts';
 import type { Viewer } from '#kernel';
-import { assertSteward, RegisterImports } from './import.controller.ts';
-import { storedForms } from './card-number.ts';
-import { importUnderWay } from './import.queries.ts';
-import { memberNumbered } from './namesakes.ts';
+import { assertSteward, RegisterImports } from './register-imports.service.ts';
+import { possibleStoredNumbers } from './card-number.ts';
+import { findPendingImport } from './import.queries.ts';
+import { findMemberByRegisterId } from './namesakes.ts';
 import { ConfirmImport, RejectImport } from './register.commands.ts';
-import { bytesOf } from '../sheets/index.ts';
+import { readUploadBytes } from '../sheets/index.ts';
 import { TableAnswers } from '../sheets/table.commands.ts';
 import { REGISTER_MEANINGS } from './columns.ts';
 import { MOST_PERSONS, REGISTER_UPLOAD } from './register-file.ts';
-import { BROUGHT, CONCERNED, IMPORT, ON_REGISTER, type Brought } from './register.schemas.ts';
-import { PART, personNumbered, REGISTER_KEY } from './register.ts';
+import { IMPORT_RESULT, AFFECTED_PEOPLE, IMPORT, ON_REGISTER, type ImportResult } from './register.schemas.ts';
+import { IMPORT_PART_SIZE, personIdForNumber, REGISTER_KEY } from './register.ts';
 
 class PartOfImport {
   @Doc('Which part to return: 0 for the first, then the previous answer’s `next`.')
@@ -45,7 +45,7 @@ class PartOfImport {
   @Type(() => Number)
   @IsInt()
   @Min(0)
-  @Max(MOST_PERSONS / PART)
+  @Max(MOST_PERSONS / IMPORT_PART_SIZE)
   readonly part: number = 0;
 }
 
@@ -87,7 +87,7 @@ export class RegisterController {
       `The meanings for \`column\` are ${REGISTER_MEANINGS.join(', ')}. ` +
       'A dry run shows who is new, renamed or missing, and records nothing. Resend with the same key to resume an interrupted import.',
   )
-  @Answers(BROUGHT)
+  @Answers(IMPORT_RESULT)
   @Rejects(
     'CommunityNotInForce',
     'StewardRequired',
@@ -104,11 +104,11 @@ export class RegisterController {
     @Acting() acting: Acting,
     @Viewing() viewer: Viewer,
     @Listing(Bringing) { missing, ...answers }: Bringing,
-  ): Promise<Brought> {
+  ): Promise<ImportResult> {
     assertSteward(viewer);
-    const table = await this.imports.opened(await bytesOf(file.content, REGISTER_UPLOAD), answers);
+    const table = await this.imports.openFile(await readUploadBytes(file.content, REGISTER_UPLOAD), answers);
     const brought = { table, isWhole: missing === 'strike-off' };
-    return acting.dryRun ? this.imports.tries(brought, viewer) : this.imports.brings(brought, acting, viewer);
+    return acting.dryRun ? this.imports.dryRun(brought, viewer) : this.imports.stageAndPropose(brought, acting, viewer);
   }
 
   @Get('imports/:import')
@@ -119,7 +119,7 @@ export class RegisterController {
   async underWay(@PathId('import') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const { position, tables } = await this.views.read(communityView, at);
-    const shown = importUnderWay(tables);
+    const shown = findPendingImport(tables);
     return answer(position, shown?.import === id ? shown : notFound('import', id));
   }
 
@@ -149,7 +149,7 @@ export class RegisterController {
     'The people affected by an import',
     'Shows stewards who is new, renamed, missing or given a number, a thousand people at a time.',
   )
-  @Answers(CONCERNED)
+  @Answers(AFFECTED_PEOPLE)
   @Rejects('StewardRequired', 'NotFound', 'TooMuchContention', 'ShuttingDown')
   async persons(
     @PathId('import') id: string,
@@ -158,7 +158,7 @@ export class RegisterController {
     @Viewing() viewer: Viewer,
   ) {
     const { position } = await this.views.read(communityView, at);
-    return answer(position, await this.imports.concerned(id, part, viewer, position));
+    return answer(position, await this.imports.listAffectedPeople(id, part, viewer, position));
   }
 
   @Get('person')
@@ -172,9 +172,11 @@ export class RegisterController {
   async person(@Reading() at: Reading, @Listing(NumberAsked) { number }: NumberAsked, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(communityView, at);
     const key = this.secrets.key(REGISTER_KEY);
-    const [person] = storedForms(number).flatMap((form) => memberNumbered(tables, personNumbered(key, form)) ?? []);
+    const [person] = possibleStoredNumbers(number).flatMap(
+      (form) => findMemberByRegisterId(tables, personIdForNumber(key, form)) ?? [],
+    );
     const member =
-      person === undefined ? undefined : memberShown(tables, viewer, (sealed) => this.secrets.open(sealed), person);
+      person === undefined ? undefined : readMember(tables, viewer, (sealed) => this.secrets.open(sealed), person);
     if (!member) return notFound('number', number);
     return answer(position, { person: member.person, name: member.name });
   }

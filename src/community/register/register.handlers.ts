@@ -3,7 +3,7 @@ import { handles, type CommandBinding, type Load } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
 import { communityView } from '../directory/community.view.ts';
 import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
-import { office, officeStream } from '../membership/office.ts';
+import { officeDecider, officeStream } from '../membership/office.ts';
 import {
   BeginImport,
   ConfirmImport,
@@ -15,13 +15,13 @@ import {
 import {
   importStream,
   partStream,
-  register,
-  registering,
+  registerFold,
+  registerImportDecider,
   REGISTER_STREAM,
-  staging,
-  stagingImport,
+  importStagingFold,
+  importStagingDecider,
   type Register,
-  type Registered,
+  type StagedRow,
 } from './register.ts';
 
 /** `none` is the status of a member who exists only through a register. */
@@ -31,19 +31,19 @@ const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended
  * The next part's rows that still applied when the import was confirmed: new people who were not yet members, and
  * existing members to rename or strike off.
  */
-async function nextRows({ last }: Register, load: Load): Promise<readonly Registered[]> {
+async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
   if (last?.confirmedAt === undefined) return [];
-  const staged = load(staging, partStream(last.import, last.entered));
+  const staged = load(importStagingFold, partStream(last.import, last.entered));
   // A missing member may have left while the import waited for objections.
   const hasGone = (person: string): boolean => !STRIKABLE.includes(load(membership, memberStream(person)).status);
   const rows = staged.rows.filter(({ person, change }) => change !== 'missing' || !hasGone(person));
   return load.closedSet(communityView, last.confirmedAt, ({ member }) =>
-    rows.filter(({ person, change }) => isDue(change, member.get(person))),
+    rows.filter(({ person, change }) => isChangeStillNeeded(change, member.get(person))),
   );
 }
 
-function isDue(
-  change: Registered['change'],
+function isChangeStillNeeded(
+  change: StagedRow['change'],
   row: { readonly status: string; readonly endsAt: unknown } | undefined,
 ): boolean {
   if (change === 'missing') return row?.status === 'member' && row.endsAt === null;
@@ -51,30 +51,30 @@ function isDue(
 }
 
 /** Counts the stewards who back the proposed import, including the sender, and all stewards. */
-const stewardsFor = ({ last }: Register, actor: string, load: Load) => ({
+const countImportSupport = ({ last }: Register, actor: string, load: Load) => ({
   wantedBy: [...(last?.by ?? []), actor].filter((one) => holdsRole(load(membership, memberStream(one)), 'steward'))
     .length,
-  stewards: load(office, officeStream('steward')).length,
+  stewards: load(officeDecider, officeStream('steward')).length,
 });
 
 export const registerBindings: readonly CommandBinding[] = [
-  handles(stagingImport, [BeginImport, StageRows], {
+  handles(importStagingDecider, [BeginImport, StageRows], {
     stream: (command, { newId }) =>
       command instanceof StageRows ? partStream(command.import, command.part) : importStream(newId()),
     context: (_, load, { actor }) => ({
       charter: load(charter, CHARTER_STREAM),
       membership: load(membership, memberStream(actor)),
-      register: load(register, REGISTER_STREAM),
+      register: load(registerFold, REGISTER_STREAM),
     }),
   }),
-  handles(registering, [ProposeImport, ConfirmImport, RejectImport, EnterMembers], {
+  handles(registerImportDecider, [ProposeImport, ConfirmImport, RejectImport, EnterMembers], {
     stream: () => REGISTER_STREAM,
     context: async (command, load, { actor }, state) => ({
       charter: load(charter, CHARTER_STREAM),
       membership: load(membership, memberStream(actor)),
-      begun: command instanceof ProposeImport ? load(staging, importStream(command.import)).begun : undefined,
-      rows: command instanceof EnterMembers ? await nextRows(state, load) : [],
-      ...(command instanceof ConfirmImport ? stewardsFor(state, actor, load) : { wantedBy: 0, stewards: 0 }),
+      begun: command instanceof ProposeImport ? load(importStagingFold, importStream(command.import)).begun : undefined,
+      rows: command instanceof EnterMembers ? await loadNextImportRows(state, load) : [],
+      ...(command instanceof ConfirmImport ? countImportSupport(state, actor, load) : { wantedBy: 0, stewards: 0 }),
     }),
   }),
 ];

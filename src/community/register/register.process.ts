@@ -1,9 +1,9 @@
 // Admits a confirmed import's members in batches.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { EnterMembers } from './register.commands.ts';
 import type { RegisterEvent } from './register.ts';
 
-export const enteringMembers = process<RegisterEvent>()({
+export const memberImportProcess = process<RegisterEvent>()({
   name: 'entering-members',
   version: 1,
   opens: {
@@ -11,5 +11,5 @@ export const enteringMembers = process<RegisterEvent>()({
     MembersEntered: ({ data }) => (data.left === 0 ? undefined : { key: data.import }),
   },
   discharges: { MembersEntered: ({ data }) => data.import, ImportRejected: ({ data }) => data.import },
-  run: ({ key }) => owes<EnterMembers>('EnterMembers', { import: key }),
+  run: ({ key }) => commandToRun<EnterMembers>('EnterMembers', { import: key }),
 });

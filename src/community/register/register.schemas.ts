@@ -2,11 +2,11 @@
 import { objectOf } from '#http';
 import type { ReadColumn } from '../sheets/index.ts';
 import { READ_COLUMNS } from '../sheets/table.schemas.ts';
-import type { Changed, Effect, ImportShown, Outlook } from './import.queries.ts';
+import type { ImportCounts, ImportEffect, ImportShown, BeforeAndAfter } from './import.queries.ts';
 import type { ChangeKind, FormerMember } from './register-changes.ts';
 
 /** The names of the people who would be affected, up to `MOST_NAMED` in each group. */
-export interface Named {
+export interface AffectedNames {
   readonly new: readonly string[];
   readonly renamed: readonly { readonly from: string; readonly to: string }[];
   readonly missing: readonly string[];
@@ -15,14 +15,14 @@ export interface Named {
 /** The most names listed in each group. */
 export const MOST_NAMED = 1_000;
 
-export interface Brought extends Changed, Effect {
+export interface ImportResult extends ImportCounts, ImportEffect {
   /** Null for a dry run. */
   readonly import: string | null;
   readonly known: number;
   readonly former: readonly FormerMember[];
   readonly position: number;
   /** Set only for a dry run. Otherwise the names are read from the import. */
-  readonly names: Named | null;
+  readonly names: AffectedNames | null;
   readonly columns?: readonly ReadColumn[];
   readonly skipped?: number;
 }
@@ -33,7 +33,7 @@ export interface OnRegister {
   readonly name: string | null;
 }
 
-export interface Concerned extends OnRegister {
+export interface AffectedPerson extends OnRegister {
   readonly change: Exclude<ChangeKind, 'plain'>;
   /** The name on record, if the register has a different one. */
   readonly before: string | null;
@@ -42,9 +42,9 @@ export interface Concerned extends OnRegister {
 const text = { type: 'string' };
 const uuid = { type: 'string', format: 'uuid' };
 const count = { type: 'integer', minimum: 0 };
-const named = (items: object) => ({ type: 'array', maxItems: MOST_NAMED, items });
-const outlook = (description: string) => ({
-  ...objectOf<Outlook>({
+const nameListSchema = (items: object) => ({ type: 'array', maxItems: MOST_NAMED, items });
+const beforeAndAfterSchema = (description: string) => ({
+  ...objectOf<BeforeAndAfter>({
     now: { ...count, description: 'The number now.' },
     afterwards: { ...count, description: 'The number after the import.' },
   }),
@@ -55,11 +55,11 @@ const CHANGED = {
   persons: { ...count, description: 'How many people would become members.' },
   renamed: { ...count, description: 'How many members have a different name on the register.' },
   missing: { ...count, description: 'How many members are no longer on the register and would be struck off.' },
-  members: outlook('How many members the community has.'),
-  quorum: outlook('How many yes or no ballots an ordinary vote needs in order to count.'),
+  members: beforeAndAfterSchema('How many members the community has.'),
+  quorum: beforeAndAfterSchema('How many yes or no ballots an ordinary vote needs in order to count.'),
 };
 
-export const BROUGHT = objectOf<Brought, 'columns' | 'skipped'>(
+export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
   {
     ...CHANGED,
     import: {
@@ -69,7 +69,7 @@ export const BROUGHT = objectOf<Brought, 'columns' | 'skipped'>(
     },
     known: { ...count, description: 'How many people in the file are already members.' },
     former: {
-      ...named(
+      ...nameListSchema(
         objectOf<FormerMember>({
           person: { ...uuid, description: 'The former member’s id.' },
           name: { ...text, description: 'The name in the file.' },
@@ -82,10 +82,10 @@ export const BROUGHT = objectOf<Brought, 'columns' | 'skipped'>(
     position: { type: 'integer', minimum: 1, description: 'The log position this answer reflects.' },
     names: {
       anyOf: [
-        objectOf<Named>({
-          new: { ...named(text), description: 'People who would become members.' },
+        objectOf<AffectedNames>({
+          new: { ...nameListSchema(text), description: 'People who would become members.' },
           renamed: {
-            ...named(
+            ...nameListSchema(
               objectOf({
                 from: { ...text, description: 'The name on record.' },
                 to: { ...text, description: 'The name in the file.' },
@@ -93,7 +93,7 @@ export const BROUGHT = objectOf<Brought, 'columns' | 'skipped'>(
             ),
             description: 'Members whose name would change.',
           },
-          missing: { ...named(text), description: 'Members who would be struck off.' },
+          missing: { ...nameListSchema(text), description: 'Members who would be struck off.' },
         }),
         { type: 'null' },
       ],
@@ -123,10 +123,10 @@ const someone = {
 };
 export const ON_REGISTER = objectOf<OnRegister>(someone);
 
-export const CONCERNED = objectOf<{ readonly rows: readonly Concerned[]; readonly next: number | null }>({
+export const AFFECTED_PEOPLE = objectOf<{ readonly rows: readonly AffectedPerson[]; readonly next: number | null }>({
   rows: {
     type: 'array',
-    items: objectOf<Concerned>({
+    items: objectOf<AffectedPerson>({
       ...someone,
       change: {
         enum: ['new', 'renamed', 'number', 'missing'],

@@ -17,7 +17,7 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import { isInForce, type Charter } from '../charter/charter.ts';
 import { holdsRole, type Membership } from '../membership/membership.ts';
 import type { PersonId } from '../people/person.ts';
@@ -39,9 +39,9 @@ export const importStream = (id: string): string => `register-${id}`;
 export const partStream = (id: string, part: number): string => `${importStream(id)}-${part}`;
 
 /** A person on a register. Their register number is never stored, only the person id derived from it. */
-export interface Registered {
+export interface StagedRow {
   readonly person: PersonId;
-  readonly name: Sealed;
+  readonly name: Encrypted;
   /** Id of the existing member that this row refers to. If set, only the number is new. */
   readonly member?: PersonId;
   /** The id derived from the normalised number, if that differs. */
@@ -50,7 +50,7 @@ export interface Registered {
   readonly change?: 'renamed' | 'missing' | 'plain';
 }
 
-const REGISTER = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
+const REGISTER_ID_NAMESPACE = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
 
 /**
  * Names the service's key for deriving person ids from register numbers. Without it, nobody can find an id by trying
@@ -58,11 +58,11 @@ const REGISTER = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b04';
  */
 export const REGISTER_KEY = 'register';
 
-export const personNumbered = (key: Uint8Array, number: string): PersonId =>
-  derivedId(REGISTER, keyedHash(key, number));
+export const personIdForNumber = (key: Uint8Array, number: string): PersonId =>
+  derivedId(REGISTER_ID_NAMESPACE, keyedHash(key, number));
 
 /** The number of people per event. Even with the longest names, the event stays small enough to append. */
-export const PART = 1_000;
+export const IMPORT_PART_SIZE = 1_000;
 
 interface OfImport {
   readonly import: string;
@@ -77,7 +77,7 @@ export type ImportEvent =
       'ImportBegun',
       OfImport & { readonly by: PersonId; readonly digest: string; readonly layout?: Layout; readonly skipped?: number }
     >
-  | Event<'RowsStaged', OfImport & { readonly part: number; readonly rows: readonly Registered[] }>;
+  | Event<'RowsStaged', OfImport & { readonly part: number; readonly rows: readonly StagedRow[] }>;
 
 export type RegisterEvent =
   | Event<
@@ -109,15 +109,15 @@ export type RegisterEvent =
       OfImport & {
         readonly part: number;
         readonly left: number;
-        readonly members: readonly Registered[];
-        readonly known?: readonly Known[];
-        readonly renamed?: readonly Registered[];
+        readonly members: readonly StagedRow[];
+        readonly known?: readonly NumberAlias[];
+        readonly renamed?: readonly StagedRow[];
         readonly missing?: readonly PersonId[];
       }
     >;
 
 /** Maps `person`, the id derived from a register number, to an existing `member`. */
-type Known = Required<Pick<Registered, 'person' | 'member'>>;
+type NumberAlias = Required<Pick<StagedRow, 'person' | 'member'>>;
 
 export const importEvents = describeEvents<ImportEvent>({
   ImportBegun: { wire: 'community.import-begun.v1', visibility: 'officers' },
@@ -176,39 +176,39 @@ export const registerRejections = defineRejections({
 /** The state of an import's stream, or of one of its parts. */
 export interface Staged {
   readonly begun?: { readonly by: PersonId; readonly digest: string };
-  readonly rows: readonly Registered[];
+  readonly rows: readonly StagedRow[];
 }
 
-function stagedAfter(state: Staged, event: Recorded<ImportEvent>): Staged {
+function evolveStaged(state: Staged, event: Recorded<ImportEvent>): Staged {
   if (event.type === 'RowsStaged') return { rows: event.data.rows };
   return event.type === 'ImportBegun' ? { rows: [], begun: { by: event.data.by, digest: event.data.digest } } : state;
 }
 
-export const staging = { name: 'import', initial: { rows: [] } as Staged, evolve: stagedAfter };
+export const importStagingFold = { name: 'import', initial: { rows: [] } as Staged, evolve: evolveStaged };
 
 /** Returns a rejection if another import is still in progress. */
-const underWay = ({ last }: Register): Rejection | undefined =>
+const rejectIfImportPending = ({ last }: Register): Rejection | undefined =>
   last && last.status !== 'settled' ? registerRejections.ImportUnderWay({ import: last.import }) : undefined;
 
-interface Bringing {
+interface ImporterContext {
   readonly charter: Charter;
   readonly membership: Membership;
 }
 
-const mayBringIn = ({ charter, membership }: Bringing) => {
+const whyCannotImport = ({ charter, membership }: ImporterContext) => {
   if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
   return holdsRole(membership, 'steward') ? undefined : communityRejections.StewardRequired();
 };
 
-export const stagingImport = decider<ImportEvent, Staged>()({
-  ...staging,
+export const importStagingDecider = decider<ImportEvent, Staged>()({
+  ...importStagingFold,
   decide: {
     BeginImport(
       { digest, layout, skipped }: BeginImport,
       _,
-      context: Bringing & { readonly register: Register } & Act,
+      context: ImporterContext & { readonly register: Register } & Act,
     ): Decision<ImportEvent> {
-      const barred = mayBringIn(context) ?? underWay(context.register);
+      const barred = whyCannotImport(context) ?? rejectIfImportPending(context.register);
       return barred
         ? refuse(barred)
         : accept({
@@ -217,8 +217,8 @@ export const stagingImport = decider<ImportEvent, Staged>()({
           });
     },
 
-    StageRows({ import: id, part, rows }: StageRows, _, context: Bringing & Act): Decision<ImportEvent> {
-      const barred = mayBringIn(context);
+    StageRows({ import: id, part, rows }: StageRows, _, context: ImporterContext & Act): Decision<ImportEvent> {
+      const barred = whyCannotImport(context);
       return barred ? refuse(barred) : accept({ type: 'RowsStaged', data: { import: id, part, rows } });
     },
   },
@@ -227,10 +227,11 @@ export const stagingImport = decider<ImportEvent, Staged>()({
 /**
  * An import always needs at least three stewards. Otherwise two could collude to fill the roll with invented people.
  */
-const FEWEST = 3;
+const MIN_STEWARDS_FOR_IMPORT = 3;
 
 /** More than half of the stewards, and at least three. */
-export const neededOf = (stewards: number): number => Math.max(FEWEST, Math.floor(stewards / 2) + 1);
+export const stewardsNeededForImport = (stewards: number): number =>
+  Math.max(MIN_STEWARDS_FOR_IMPORT, Math.floor(stewards / 2) + 1);
 
 /** The state of the most recently proposed import. */
 export interface Register {
@@ -277,7 +278,7 @@ function evolve(state: Register, event: Recorded<RegisterEvent>): Register {
   }
 }
 
-export const register = { name: 'register', initial: {} as Register, evolve };
+export const registerFold = { name: 'register', initial: {} as Register, evolve };
 
 /**
  * Whether an import is being entered right now. Once a part is in, the time is ignored, because another replica's clock
@@ -286,23 +287,23 @@ export const register = { name: 'register', initial: {} as Register, evolve };
 export const isBeingEntered = ({ last }: Register, now: Instant): boolean =>
   last?.status === 'confirmed' && (last.entered > 0 || (last.entersAt !== undefined && now >= last.entersAt));
 
-interface Context extends Bringing {
+interface Context extends ImporterContext {
   readonly begun: Staged['begun'];
   /** How many stewards back the import, including the sender. `stewards` is the total. */
   readonly wantedBy: number;
   readonly stewards: number;
   /** The rows of the next part that still need to be applied. */
-  readonly rows: readonly Registered[];
+  readonly rows: readonly StagedRow[];
 }
 
 /** The additional register numbers under which this row's member should be found. */
-function numbersOf({ person, member, plain }: Registered): Known[] {
+function numberAliasesOf({ person, member, plain }: StagedRow): NumberAlias[] {
   const numbers = [...(member === undefined ? [] : [person]), ...(plain === undefined ? [] : [plain])];
   return numbers.map((number) => ({ person: number, member: member ?? person }));
 }
 
-export const registering = decider<RegisterEvent, Register>()({
-  ...register,
+export const registerImportDecider = decider<RegisterEvent, Register>()({
+  ...registerFold,
   decide: {
     /** Sent once every part has been staged. */
     ProposeImport(
@@ -310,7 +311,7 @@ export const registering = decider<RegisterEvent, Register>()({
       state,
       context: Context & Act,
     ): Decision<RegisterEvent> {
-      const barred = mayBringIn(context) ?? underWay(state);
+      const barred = whyCannotImport(context) ?? rejectIfImportPending(state);
       if (barred) return refuse(barred);
       const { begun, actor } = context;
       if (begun?.by !== actor) return refuse(registerRejections.NoSuchImport());
@@ -329,18 +330,19 @@ export const registering = decider<RegisterEvent, Register>()({
     },
 
     ConfirmImport({ import: id }: ConfirmImport, { last }, context: Context & Act): Decision<RegisterEvent> {
-      const barred = mayBringIn(context);
+      const barred = whyCannotImport(context);
       if (barred) return refuse(barred);
       const { charter, actor, now, wantedBy, stewards } = context;
       if (last?.import !== id || last.status !== 'proposed') return refuse(registerRejections.NoSuchImport());
       if (last.by.includes(actor)) return refuse(registerRejections.OwnImport());
-      if (wantedBy < neededOf(stewards)) return accept({ type: 'ImportSupported', data: { import: id, by: actor } });
+      if (wantedBy < stewardsNeededForImport(stewards))
+        return accept({ type: 'ImportSupported', data: { import: id, by: actor } });
       const { objections = {} } = charter.status === 'absent' ? {} : charter.rules;
       return accept({ type: 'ImportConfirmed', data: { import: id, by: actor, entersAt: after(now, objections) } });
     },
 
     RejectImport({ import: id, reason }: RejectImport, { last }, context: Context & Act): Decision<RegisterEvent> {
-      const barred = mayBringIn(context);
+      const barred = whyCannotImport(context);
       if (barred) return refuse(barred);
       const isOpen =
         last?.import === id &&
@@ -354,7 +356,7 @@ export const registering = decider<RegisterEvent, Register>()({
       if (last?.import !== id || !isBeingEntered({ last }, now)) return refuse(registerRejections.NoSuchImport());
       const members = rows.filter(({ member, change }) => member === undefined && change === undefined);
       const also = {
-        known: rows.flatMap(numbersOf),
+        known: rows.flatMap(numberAliasesOf),
         renamed: rows.flatMap(({ person, name, change }) => (change === 'renamed' ? [{ person, name }] : [])),
         missing: rows.flatMap(({ person, change }) => (change === 'missing' ? [person] : [])),
       };

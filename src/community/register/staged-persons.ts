@@ -1,6 +1,6 @@
 // Reads the people in an uploaded register, one part at a time, for the stewards who must confirm it.
 import type { Inquiry } from '#runtime';
-import { importStream, partStream, staging, type Registered } from './register.ts';
+import { importStream, partStream, importStagingFold, type StagedRow } from './register.ts';
 
 export interface PartAsked {
   readonly import: string;
@@ -9,19 +9,19 @@ export interface PartAsked {
 }
 
 export interface StagedPart {
-  readonly rows: readonly Registered[];
+  readonly rows: readonly StagedRow[];
   /** Null if this is the last part. */
   readonly next: number | null;
 }
 
 /** Answers undefined if the import does not exist. */
-export const stagedPersons: Inquiry<PartAsked, StagedPart | undefined> = {
+export const stagedPersonsInquiry: Inquiry<PartAsked, StagedPart | undefined> = {
   name: 'staged-persons',
   answer(log, { import: id, part }) {
-    if (!log.fold(staging, importStream(id)).begun) return undefined;
-    const [here, following] = [part, part + 1].map((one) => log.fold(staging, partStream(id, one)).rows) as [
-      readonly Registered[],
-      readonly Registered[],
+    if (!log.fold(importStagingFold, importStream(id)).begun) return undefined;
+    const [here, following] = [part, part + 1].map((one) => log.fold(importStagingFold, partStream(id, one)).rows) as [
+      readonly StagedRow[],
+      readonly StagedRow[],
     ];
     return { rows: here, next: following.length > 0 ? part + 1 : null };
   },

@@ -12,7 +12,7 @@ import {
   Min,
 } from 'class-validator';
 import { Doc, Nested, Optional } from '#validation';
-import { VETO_GROUNDS, type VetoGround } from '../charter/aftermath.ts';
+import { VETO_GROUNDS, type VetoGround } from '../charter/enactment-rules.ts';
 import { MOST_IN_A_FRACTION, TIE_RULES, type TieRule } from '../charter/decision-rule.ts';
 import { OFFICES, type Office } from '../membership/membership.ts';
 import { MOST_OPENING, PRIVACIES, USUAL_PRIVACY, type Privacy } from '../charter/privacy.ts';
@@ -165,33 +165,33 @@ export class StatedDisputes {
   readonly ruling!: StatedDuration;
 }
 
-const Least = (): PropertyDecorator => (target, property) => {
+const IsRoleMinimum = (): PropertyDecorator => (target, property) => {
   for (const decorator of [Max(100), Min(0), IsInt(), Optional()]) decorator(target, property);
 };
 
 export class StatedRoleMinimum {
   @Doc('The minimum number of stewards.')
-  @Least()
+  @IsRoleMinimum()
   readonly steward?: number;
 
   @Doc('The minimum number of keepers.')
-  @Least()
+  @IsRoleMinimum()
   readonly keeper?: number;
 
   @Doc('The minimum number of guardians.')
-  @Least()
+  @IsRoleMinimum()
   readonly guardian?: number;
 
   @Doc('The minimum number of chroniclers.')
-  @Least()
+  @IsRoleMinimum()
   readonly chronicler?: number;
 
   @Doc('The minimum number of auditors.')
-  @Least()
+  @IsRoleMinimum()
   readonly auditor?: number;
 
   @Doc('The minimum number of arbiters.')
-  @Least()
+  @IsRoleMinimum()
   readonly arbiter?: number;
 }
 

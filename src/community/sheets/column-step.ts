@@ -103,19 +103,25 @@ export interface ColumnStep<M extends string> {
 const SAMPLES = 3;
 const LONGEST_SAMPLE = 60;
 
-const folded = (text: string): string => text.normalize().toLowerCase().replace(/\s+/g, ' ').trim();
-const valueKey = (index: number, value: string): string => `${index} ${folded(value)}`;
-const shortened = (text: string): string =>
+const normaliseText = (text: string): string => text.normalize().toLowerCase().replace(/\s+/g, ' ').trim();
+const valueKey = (index: number, value: string): string => `${index} ${normaliseText(value)}`;
+const truncateSample = (text: string): string =>
   text.length > LONGEST_SAMPLE ? `${text.slice(0, LONGEST_SAMPLE).toWellFormed()}…` : text;
 
-function parsed<M extends string>(columns: readonly SurveyedColumn[], kind: TableKind<M>, answers: ColumnAnswers) {
+function parseColumnAnswers<M extends string>(
+  columns: readonly SurveyedColumn[],
+  kind: TableKind<M>,
+  answers: ColumnAnswers,
+) {
   const meanings = new Map<number, Meaning<M>>();
   const values = new Map<string, boolean>();
   const filters = new Set<number>();
   const unmatched: string[] = [];
   const indexOf = (name: string): number => {
     if (/^[1-9]\d*$/.test(name) && Number(name) <= columns.length) return Number(name) - 1;
-    const named = columns.flatMap(({ heading }, index) => (folded(heading) === folded(name) ? [index] : []));
+    const named = columns.flatMap(({ heading }, index) =>
+      normaliseText(heading) === normaliseText(name) ? [index] : [],
+    );
     return named.length === 1 ? (named[0] as number) : -1;
   };
   for (const answer of answers.column ?? []) {
@@ -129,7 +135,7 @@ function parsed<M extends string>(columns: readonly SurveyedColumn[], kind: Tabl
     const index = indexOf(name);
     if (verdict === undefined || index < 0) unmatched.push(answer);
     else if ((meanings.get(index) ?? FILTER) === FILTER) {
-      if (verdict === 'skip' && columns[index]?.hides(value)) unmatched.push(answer);
+      if (verdict === 'skip' && columns[index]?.isLumpedWithOthers(value)) unmatched.push(answer);
       filters.add(index);
       values.set(valueKey(index, value), verdict === 'take');
     }
@@ -138,12 +144,12 @@ function parsed<M extends string>(columns: readonly SurveyedColumn[], kind: Tabl
   return { meanings, values, unmatched };
 }
 
-type Settled<M extends string> = Pick<ReadColumn, 'question'> & { readonly meaning: Meaning<M> | null };
+type ResolvedColumn<M extends string> = Pick<ReadColumn, 'question'> & { readonly meaning: Meaning<M> | null };
 
-class Settling<M extends string> {
+class ColumnResolver<M extends string> {
   private readonly columns: readonly SurveyedColumn[];
   private readonly kind: TableKind<M>;
-  private readonly said: ReturnType<typeof parsed<M>>;
+  private readonly said: ReturnType<typeof parseColumnAnswers<M>>;
   private readonly grouped: readonly ReturnType<SurveyedColumn['grouped']>[];
   private readonly hashKey: Uint8Array;
   private readonly key: string;
@@ -152,45 +158,45 @@ class Settling<M extends string> {
   constructor(columns: readonly SurveyedColumn[], kind: TableKind<M>, answers: ColumnAnswers, layouts: LayoutMemory) {
     this.columns = columns;
     this.kind = kind;
-    this.said = parsed(columns, kind, answers);
+    this.said = parseColumnAnswers(columns, kind, answers);
     this.grouped = columns.map((column) => column.grouped());
     this.hashKey = layouts.hashKey;
-    this.key = this.hash(columns.map(({ heading }) => folded(heading)).join('\n'));
+    this.key = this.hash(columns.map(({ heading }) => normaliseText(heading)).join('\n'));
     this.memory = layouts.recall(this.key);
   }
 
   step(): ColumnStep<M> {
-    const settled = this.columns.map((_, index) => this.settle(index));
+    const settled = this.columns.map((_, index) => this.resolveColumn(index));
     const meanings = settled.map(({ meaning }) => meaning ?? UNUSED);
-    const read = settled.map((one, index) => this.read(index, one, meanings));
+    const read = settled.map((one, index) => this.describeColumn(index, one, meanings));
     const missing = this.kind.missing(meanings);
     const { unmatched } = this.said;
     const columns = read.filter(({ heading, samples, meaning }) => heading || samples.length > 0 || meaning !== UNUSED);
     const skipping = read.flatMap(({ values = [] }, index) => {
-      const skipped = new Set(values.filter(({ counts }) => counts === false).map(({ value }) => folded(value)));
-      const skips = (cell: string): boolean => skipped.has(folded(this.grouped[index]?.valueOf(cell) ?? ''));
+      const skipped = new Set(values.filter(({ counts }) => counts === false).map(({ value }) => normaliseText(value)));
+      const skips = (cell: string): boolean => skipped.has(normaliseText(this.grouped[index]?.valueOf(cell) ?? ''));
       return skipped.size > 0 ? [{ index, skips }] : [];
     });
     return {
       report: { columns, missing, unmatched, remembered: this.memory !== undefined },
       isClear: missing.length + unmatched.length === 0 && read.every(({ question }) => question === undefined),
       meanings,
-      layout: this.said.meanings.size > 0 ? this.layout(meanings, read) : undefined,
+      layout: this.said.meanings.size > 0 ? this.buildLayout(meanings, read) : undefined,
       objecting: (cellAt) => skipping.filter(({ index, skips }) => skips(cellAt(index))).map(({ index }) => index),
     };
   }
 
-  private settle(index: number): Settled<M> {
+  private resolveColumn(index: number): ResolvedColumn<M> {
     const answer = this.said.meanings.get(index);
     if (answer !== undefined) return { meaning: answer };
     const isOpen = (one: Meaning<M> | undefined): one is Meaning<M> =>
       one !== undefined && !(this.isSingle(one) && [...this.said.meanings.values()].includes(one));
-    const { meaning, doubt } = this.unanswered(index);
+    const { meaning, doubt } = this.recallOrGuess(index);
     if (isOpen(doubt)) return { meaning: meaning ?? null, question: 'meaning' };
     return { meaning: isOpen(meaning) ? meaning : UNUSED };
   }
 
-  private unanswered(index: number): Guess<M> {
+  private recallOrGuess(index: number): Guess<M> {
     const guess = this.kind.guesses[index] ?? {};
     const meaning = this.memory?.meanings[index] as Meaning<M> | '' | undefined;
     if (!meaning) return guess;
@@ -199,16 +205,17 @@ class Settling<M extends string> {
     const hasHeadings = this.columns.filter(({ heading }) => heading !== '').length > 1;
     if (meaning !== UNUSED) return hasHeadings ? { meaning } : { meaning, doubt: meaning };
     // Ask again if an ignored column now has new values, such as "void".
-    const hasNews = guess.meaning === FILTER && this.groupsOf(index).some(({ value }) => !this.recalled(index, value));
+    const hasNews =
+      guess.meaning === FILTER && this.groupsOf(index).some(({ value }) => !this.recallVerdict(index, value));
     return hasNews ? guess : {};
   }
 
-  private read(index: number, settled: Settled<M>, meanings: readonly Meaning<M>[]): ReadColumn {
+  private describeColumn(index: number, settled: ResolvedColumn<M>, meanings: readonly Meaning<M>[]): ReadColumn {
     const { heading, samples } = this.columns[index] as SurveyedColumn;
     const shown = {
       column: index + 1,
-      heading: shortened(heading),
-      samples: samples.slice(0, SAMPLES).map(shortened),
+      heading: truncateSample(heading),
+      samples: samples.slice(0, SAMPLES).map(truncateSample),
       ...settled,
     };
     const meaning = settled.meaning ?? UNUSED;
@@ -217,7 +224,7 @@ class Settling<M extends string> {
     if (meaning !== FILTER) return shown;
     const values = this.groupsOf(index).map(({ value, lines, cells }): ReadValue => {
       const [obvious, ...others] = new Set(cells.map((cell) => this.kind.counts?.(heading, cell)));
-      const counts = this.said.values.get(valueKey(index, value)) ?? this.recalled(index, value);
+      const counts = this.said.values.get(valueKey(index, value)) ?? this.recallVerdict(index, value);
       return { value, lines, counts: counts ?? (others.length === 0 ? obvious : undefined) ?? null };
     });
     return values.some(({ counts }) => counts === null)
@@ -226,18 +233,18 @@ class Settling<M extends string> {
   }
 
   /** Ignoring an empty column is not remembered, because a later file may fill it. */
-  private layout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): Layout {
+  private buildLayout(meanings: readonly Meaning<M>[], read: readonly ReadColumn[]): Layout {
     const isUntried = (index: number): boolean =>
       this.columns[index]?.filled === 0 && this.memory?.meanings[index] !== UNUSED;
     return {
       key: this.key,
       meanings: meanings.map((meaning, index) => (meaning === UNUSED && isUntried(index) ? '' : meaning)),
-      values: this.toRemember(read),
+      values: this.valuesToRemember(read),
     };
   }
 
   /** If the user ignores a column that looks like a filter, remember that all its current values count. */
-  private toRemember(read: readonly ReadColumn[]): Layout['values'] {
+  private valuesToRemember(read: readonly ReadColumn[]): Layout['values'] {
     const verdicts = read.flatMap(({ meaning, values = [] }, index) => {
       const isDismissed = meaning === UNUSED && this.kind.guesses[index]?.meaning === FILTER;
       const known = isDismissed ? this.groupsOf(index).map(({ value }) => ({ value, counts: true })) : values;
@@ -254,7 +261,7 @@ class Settling<M extends string> {
     return this.grouped[index]?.groups ?? [];
   }
 
-  private recalled(index: number, value: string): boolean | undefined {
+  private recallVerdict(index: number, value: string): boolean | undefined {
     return this.memory?.values[this.hash(valueKey(index, value))];
   }
 
@@ -263,9 +270,9 @@ class Settling<M extends string> {
   }
 }
 
-export const columnStep = <M extends string>(
+export const resolveColumns = <M extends string>(
   columns: readonly SurveyedColumn[],
   kind: TableKind<M>,
   answers: ColumnAnswers = {},
   layouts: LayoutMemory = NO_MEMORY,
-): ColumnStep<M> => new Settling(columns, kind, answers, layouts).step();
+): ColumnStep<M> => new ColumnResolver(columns, kind, answers, layouts).step();

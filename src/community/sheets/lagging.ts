@@ -9,7 +9,7 @@ export const isLagging = (error: unknown): boolean =>
   error instanceof Rejection && error.name === 'ViewLagging' && error.details['state'] !== 'failed';
 
 /** Repeats a read for up to a minute while its view is behind. */
-export async function patiently<T>(read: () => Promise<T>): Promise<T> {
+export async function retryWhileLagging<T>(read: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries += 1) {
     try {
       return await read();

@@ -14,7 +14,7 @@ function fullYear(year: string, today: string): string {
 }
 
 /** Returns the date as written, then every day that it could mean. If the month is a word, only the year is read. */
-function readingsOf(cell: string, today: string): readonly [written: string, ...days: string[]] | undefined {
+function parsePossibleDates(cell: string, today: string): readonly [written: string, ...days: string[]] | undefined {
   const day = (year = '', month = '', date = ''): string =>
     `${fullYear(year, today)}-${month.padStart(2, '0')}-${date.padStart(2, '0')}`;
   const iso = YEAR_FIRST.exec(cell);
@@ -29,8 +29,8 @@ function readingsOf(cell: string, today: string): readonly [written: string, ...
 }
 
 /** Today counts as past. An ambiguous date is returned as written. Undefined if the cell is not a date. */
-export function pastOrFuture(cell: string, today: string): string | undefined {
-  const [written, ...days] = readingsOf(cell, today) ?? [];
+export function classifyDate(cell: string, today: string): string | undefined {
+  const [written, ...days] = parsePossibleDates(cell, today) ?? [];
   if (written === undefined) return undefined;
   if (days.every((day) => day <= today)) return PAST_DATES;
   return days.every((day) => day > today) ? FUTURE_DATES : written;

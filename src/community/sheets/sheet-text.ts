@@ -23,14 +23,14 @@ export function encodingOf(bytes: Buffer): string {
   return marked?.[2] ?? (isUtf8(bytes) ? 'utf-8' : 'windows-1252');
 }
 
-function* decoded(bytes: Buffer): Generator<string> {
+function* decodeInChunks(bytes: Buffer): Generator<string> {
   const decoder = new TextDecoder(encodingOf(bytes));
   for (let from = 0; from < bytes.length; from += PIECE)
     yield decoder.decode(bytes.subarray(from, from + PIECE), { stream: true });
   yield decoder.decode();
 }
 
-const separatorSaid = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
+const declaredSeparator = (line: string): string | undefined => /^"?sep=(.)"?/i.exec(line)?.[1];
 
 export interface SheetText {
   readonly delimiter: string;
@@ -60,7 +60,7 @@ const isFigure = (cell: string): boolean => cell.replace(/\D/g, '').length * 2 >
  * The delimiter that gives the most lines the same number of cells. A comma loses a tie, because it may be a decimal
  * mark.
  */
-function steadiest(lines: readonly string[], delimiters: readonly string[]): string {
+function detectDelimiter(lines: readonly string[], delimiters: readonly string[]): string {
   const steadiness = (delimiter: string): number => {
     const widths = lines.map((line) => roughCells(line, delimiter).length).filter((width) => width > 1);
     return Math.max(0, ...[...Map.groupBy(widths, (width) => width).values()].map(({ length }) => length));
@@ -78,8 +78,8 @@ interface Head {
  * Picks the line with the most known headings. Failing that, it picks the first line that fills most of the table's
  * width.
  */
-function headIn(all: readonly string[], columnOf: ColumnOf): Head {
-  const said = separatorSaid(all[0] ?? '');
+function findHeaderRow(all: readonly string[], columnOf: ColumnOf): Head {
+  const said = declaredSeparator(all[0] ?? '');
   const [lines, delimiters] = said === undefined ? [all, DELIMITERS] : [all.with(0, ''), [said]];
   const candidates = lines.flatMap((text, line) =>
     delimiters.map((delimiter) => {
@@ -88,7 +88,7 @@ function headIn(all: readonly string[], columnOf: ColumnOf): Head {
       return { line, delimiter, known, filled: cells.length, figures: cells.filter(isFigure).length };
     }),
   );
-  const steady = steadiest(lines, delimiters);
+  const steady = detectDelimiter(lines, delimiters);
   const parted = candidates.filter(({ delimiter }) => delimiter === steady);
   const width = Math.max(...parted.map(({ filled }) => filled));
   const [named] = candidates
@@ -102,8 +102,8 @@ function headIn(all: readonly string[], columnOf: ColumnOf): Head {
   return { line: first?.line ?? 0, delimiter: steady, hasHeadings: !first || first.figures === 0 || first.known > 1 };
 }
 
-export function sheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
-  const pieces = decoded(bytes);
+export function readSheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
+  const pieces = decodeInChunks(bytes);
   let beginning = '';
   while (beginning.length < LONGEST_HEAD) {
     const { value, done } = pieces.next();
@@ -111,7 +111,7 @@ export function sheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
     beginning += value;
   }
   const lines = beginning.slice(0, LONGEST_HEAD).split(LINE);
-  const { line, delimiter, hasHeadings } = headIn(lines.slice(0, LINES_ABOVE), columnOf);
+  const { line, delimiter, hasHeadings } = findHeaderRow(lines.slice(0, LINES_ABOVE), columnOf);
   let from = 0;
   for (let above = 0; above < line; above += 1)
     from +=
@@ -123,11 +123,11 @@ export function sheetText(bytes: Buffer, columnOf: ColumnOf): SheetText {
     title: titles.findLast(({ length }) => length > 0) ?? [],
     hasHeadings,
     hasLines: lines.length > 1,
-    text: following(beginning.slice(from), pieces),
+    text: prependChunk(beginning.slice(from), pieces),
   };
 }
 
-function* following(beginning: string, pieces: Iterable<string>): Generator<string> {
+function* prependChunk(beginning: string, pieces: Iterable<string>): Generator<string> {
   yield beginning;
   yield* pieces;
 }

@@ -1,5 +1,5 @@
 // Summarises a column's values line by line. It uses little memory, because a register may have half a million lines.
-import { pastOrFuture } from './past-or-future.ts';
+import { classifyDate } from './past-or-future.ts';
 
 /** If a column has more distinct values than this, the user chooses among groups of them. */
 const MOST_VALUES = 20;
@@ -54,7 +54,7 @@ export class SurveyedColumn {
     if (count !== undefined || this.counts.size <= MOST_VALUES) this.counts.set(cell, (count ?? 0) + 1);
     const word = this.warningIn(cell);
     if (word !== undefined && !this.warnings.get(word)?.push(cell)) this.warnings.set(word, [cell]);
-    const when = word === undefined ? this.whenIs(cell) : undefined;
+    const when = word === undefined ? this.dateGroupOf(cell) : undefined;
     if (when !== undefined) this.dates.set(when, (this.dates.get(when) ?? 0) + 1);
   }
 
@@ -109,7 +109,7 @@ export class SurveyedColumn {
       ...[...this.warnings].map(([value, cells]) => ({ value, lines: cells.length, cells })),
       ...[...this.dates].map(([value, lines]) => ({ value, lines, cells: [] })),
     ];
-    const valueOf = (cell: string): string => cell && (this.warningIn(cell) ?? this.whenIs(cell) ?? OTHER_VALUES);
+    const valueOf = (cell: string): string => cell && (this.warningIn(cell) ?? this.dateGroupOf(cell) ?? OTHER_VALUES);
     const other = {
       value: OTHER_VALUES,
       lines: named.reduce((rest, { lines }) => rest - lines, this.filled),
@@ -118,12 +118,12 @@ export class SurveyedColumn {
     return { groups: present([...named, other]), valueOf };
   }
 
-  private whenIs(cell: string): string | undefined {
-    return this.today === undefined ? undefined : pastOrFuture(cell, this.today);
+  private dateGroupOf(cell: string): string | undefined {
+    return this.today === undefined ? undefined : classifyDate(cell, this.today);
   }
 
   /** True if this value falls into the `(other)` group, and so cannot be selected on its own. */
-  hides(value: string): boolean {
+  isLumpedWithOthers(value: string): boolean {
     const namesGroup = /^(\(.+\))?$/.test(value) || this.dates.has(value) || this.warningIn(value) !== undefined;
     return !this.listsEachValue && !namesGroup;
   }
@@ -145,5 +145,10 @@ const anyOf = (words: string): string => words.trim().split(/\s+/).join('|');
  * Builds the pattern of warning words. `anywhere` lists prefixes that match anywhere in a cell. `alone` lists words
  * that must be the whole cell.
  */
-export const warningWords = ({ anywhere, alone }: { readonly anywhere: string; readonly alone: string }): RegExp =>
-  new RegExp(String.raw`(?<!\p{L})(?:${anyOf(anywhere)})\p{L}{0,12}|^(?:${anyOf(alone)})(?=[.!]?$)`, 'iu');
+export const warningWordsPattern = ({
+  anywhere,
+  alone,
+}: {
+  readonly anywhere: string;
+  readonly alone: string;
+}): RegExp => new RegExp(String.raw`(?<!\p{L})(?:${anyOf(anywhere)})\p{L}{0,12}|^(?:${anyOf(alone)})(?=[.!]?$)`, 'iu');

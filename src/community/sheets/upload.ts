@@ -8,7 +8,7 @@ export interface UploadLimit {
   readonly incomplete: () => Rejection;
 }
 
-export async function bytesOf(content: Readable, limit: UploadLimit): Promise<Buffer> {
+export async function readUploadBytes(content: Readable, limit: UploadLimit): Promise<Buffer> {
   const pieces: Buffer[] = [];
   let bytes = 0;
   try {

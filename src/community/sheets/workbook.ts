@@ -27,7 +27,7 @@ const OTHER_FORMAT = /^(\xD0\xCF.\xE0|%PDF|(\xEF\xBB\xBF)?\s*<(\?xml|!doctype|ht
  * Counts the bytes actually unpacked, because an archive can lie about its sizes. Returns undefined if there are too
  * many.
  */
-async function unpacked(bytes: Buffer): Promise<Map<string, Buffer> | undefined> {
+async function unzipXmlParts(bytes: Buffer): Promise<Map<string, Buffer> | undefined> {
   const parts = new Map<string, Uint8Array[]>();
   let size = 0;
   const archive = new Unzip((part) => {
@@ -53,7 +53,7 @@ async function unpacked(bytes: Buffer): Promise<Map<string, Buffer> | undefined>
 /**
  * Counts the cells that the library would create. It fills every gap, so one cell in a far corner could cost gigabytes.
  */
-function extentOf(xml: Buffer): number {
+function countSheetCells(xml: Buffer): number {
   let [row, lastRow, lastColumn] = [0, 0, 0];
   for (const [tag, name] of xml.toString('latin1').matchAll(/<(?:\w+:)?(row|c)\s[^<>]*>/g)) {
     const [, letters = '', digits = '0'] = /\sr\s*=\s*["']([A-Z]*)(\d+)["']/.exec(tag) ?? [];
@@ -84,16 +84,17 @@ function numberText(number: number): string {
   return String(Number(number.toPrecision(15))).replace(/\.\d{3}$/, '$&0');
 }
 
-function quoted(cell: unknown): string {
+function toCsvCell(cell: unknown): string {
   if (cell instanceof Date) return `"${dateText(cell)}"`;
   if (typeof cell === 'number') return `"${numberText(cell)}"`;
   if (typeof cell === 'boolean') return `"${cell}"`;
   return typeof cell === 'string' ? `"${cell.replace(/\s+/g, ' ').replaceAll('"', '""')}"` : '""';
 }
 
-async function sheetsIn(bytes: Buffer) {
-  const parts = await unpacked(bytes);
-  if (!parts || [...parts.values()].reduce((cells, xml) => cells + extentOf(xml), 0) > MOST_CELLS) return 'too-large';
+async function readSheets(bytes: Buffer) {
+  const parts = await unzipXmlParts(bytes);
+  if (!parts || [...parts.values()].reduce((cells, xml) => cells + countSheetCells(xml), 0) > MOST_CELLS)
+    return 'too-large';
   // Loaded lazily, because every thread of the service imports this file.
   const { default: readWorkbook } = await import('read-excel-file/universal');
   // Zip it again without compression, so that the library sees only the parts that were measured.
@@ -107,7 +108,7 @@ export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTa
   if (OTHER_FORMAT.test(start)) return { fault: 'not-csv' };
   if (!start.startsWith(ZIP)) return { csv: bytes };
   // Damaged archives, and others such as .ods, make the libraries throw errors of many kinds.
-  const sheets = await sheetsIn(bytes).catch(() => 'not-csv' as const);
+  const sheets = await readSheets(bytes).catch(() => 'not-csv' as const);
   if (typeof sheets === 'string') return { fault: sheets };
   if (sheets.length === 0) return { csv: Buffer.alloc(0) };
   const chosen = sheets.find((one) => (sheet === undefined ? sheets.length === 1 : one.sheet === sheet));
@@ -118,7 +119,7 @@ export async function openTable(bytes: Buffer, sheet?: string): Promise<OpenedTa
     // Check the size again, because many cells can refer to one long shared text.
     size += cells.reduce<number>((sum, cell) => sum + (typeof cell === 'string' ? cell.length : 0), 0);
     if (size > MOST_UNPACKED) return { fault: 'too-large' };
-    if (lines.push(cells.map(quoted).join('\t')) % 1_000 === 0) await turn();
+    if (lines.push(cells.map(toCsvCell).join('\t')) % 1_000 === 0) await turn();
   }
   return { csv: Buffer.from(`${lines.join('\n')}\n`), sheet: chosen.sheet };
 }

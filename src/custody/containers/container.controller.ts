@@ -19,7 +19,7 @@ import {
   Views,
   withProperties,
 } from '#http';
-import { Names, namesOf } from '#community/services';
+import { Names, namesSchema } from '#community/services';
 import {
   AcceptContainer,
   DeclineContainer,
@@ -30,10 +30,10 @@ import {
   UnpackLots,
   WithdrawContainer,
 } from './container.commands.ts';
-import { containerById, containersSeen, lotsInside } from './containers.queries.ts';
+import { containerById, listVisibleContainers, lotsInside } from './containers.queries.ts';
 import { containersView } from './containers.view.ts';
 
-const NAMED = ['custodian', 'offeredTo'] as const;
+const NAMED_COLUMNS = ['custodian', 'offeredTo'] as const;
 const containerRow = rowOf(
   containersView.tables.container,
   {
@@ -45,11 +45,11 @@ const containerRow = rowOf(
     offer: 'Id of the open offer, if any.',
     offeredTo: 'Id of the party that it is offered to.',
   },
-  { names: namesOf(NAMED) },
+  { names: namesSchema(NAMED_COLUMNS) },
 );
 
-const IN_HAND = ['NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'HeldInTrust'] as const;
-const PACKING = [
+const HOLDER_REJECTIONS = ['NotTheCustodian', 'InAnotherName', 'AlreadyOffered', 'HeldInTrust'] as const;
+const PACKING_REJECTIONS = [
   'NoLotChosen',
   'NoSuchLot',
   'LotIsEmpty',
@@ -58,8 +58,8 @@ const PACKING = [
   'ContainerHasOneHolder',
   'PlaceIsInOtherHands',
 ] as const;
-const ANSWERING = ['NoSuchContainer', 'NoSuchOffer', 'InAnotherName'] as const;
-const JUDGED = [
+const ANSWER_REJECTIONS = ['NoSuchContainer', 'NoSuchOffer', 'InAnotherName'] as const;
+const TRANSFER_REJECTIONS = [
   'CannotHold',
   'FacilityNotInUse',
   'FacilityDoesNotTake',
@@ -83,7 +83,7 @@ export class ContainerController {
     'Pack lots into a new container',
     'For anyone acting for their holder. Packed lots move only with the container.',
   )
-  @Rejects(...IN_HAND, ...PACKING, 'NoSuchPlace')
+  @Rejects(...HOLDER_REJECTIONS, ...PACKING_REJECTIONS, 'NoSuchPlace')
   register(@Command(RegisterContainer) command: RegisterContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -91,7 +91,7 @@ export class ContainerController {
   @Post(':container/packings')
   @ForLinkedPersons()
   @Describes('Pack more lots into a container', 'They move to the container’s place.')
-  @Rejects('NoSuchContainer', ...IN_HAND, ...PACKING, 'ContainerIsFull')
+  @Rejects('NoSuchContainer', ...HOLDER_REJECTIONS, ...PACKING_REJECTIONS, 'ContainerIsFull')
   pack(@Command(PackLots) command: PackLots, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -99,7 +99,7 @@ export class ContainerController {
   @Post(':container/unpackings')
   @ForLinkedPersons()
   @Describes('Take lots out of a container', 'They stay at its place. An empty container can be packed again.')
-  @Rejects('NoSuchContainer', ...IN_HAND, 'NoLotChosen', 'NotInContainer', 'LotOnHold')
+  @Rejects('NoSuchContainer', ...HOLDER_REJECTIONS, 'NoLotChosen', 'NotInContainer', 'LotOnHold')
   unpack(@Command(UnpackLots) command: UnpackLots, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -107,7 +107,7 @@ export class ContainerController {
   @Post(':container/moves')
   @ForLinkedPersons()
   @Describes('Move a container with all its lots', 'For anyone acting for its holder.')
-  @Rejects('NoSuchContainer', ...IN_HAND, 'NoSuchPlace', 'PlaceIsInOtherHands')
+  @Rejects('NoSuchContainer', ...HOLDER_REJECTIONS, 'NoSuchPlace', 'PlaceIsInOtherHands')
   move(@Command(MoveContainer) command: MoveContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -118,7 +118,14 @@ export class ContainerController {
     'Offer a container',
     'The protocols judge each lot. If one is refused, none is offered, and the refusal names that lot.',
   )
-  @Rejects('NoSuchContainer', ...IN_HAND, 'ContainerIsEmpty', 'NotTheOwner', 'OfferedToItsHolder', ...JUDGED)
+  @Rejects(
+    'NoSuchContainer',
+    ...HOLDER_REJECTIONS,
+    'ContainerIsEmpty',
+    'NotTheOwner',
+    'OfferedToItsHolder',
+    ...TRANSFER_REJECTIONS,
+  )
   offer(@Command(OfferContainer) command: OfferContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -129,7 +136,14 @@ export class ContainerController {
     'Accept a container',
     'For the recipient. The protocols now in force judge each lot, and all pass or none.',
   )
-  @Rejects(...ANSWERING, 'NotTheRecipient', 'NoSuchPlace', 'CustodyHasMoved', 'ContainerOfferBroken', ...JUDGED)
+  @Rejects(
+    ...ANSWER_REJECTIONS,
+    'NotTheRecipient',
+    'NoSuchPlace',
+    'CustodyHasMoved',
+    'ContainerOfferBroken',
+    ...TRANSFER_REJECTIONS,
+  )
   accept(@Command(AcceptContainer) command: AcceptContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -137,7 +151,7 @@ export class ContainerController {
   @Post(':container/offers/:offer/refusal')
   @ForLinkedPersons()
   @Describes('Decline a container', 'For the recipient.')
-  @Rejects(...ANSWERING, 'NotTheRecipient')
+  @Rejects(...ANSWER_REJECTIONS, 'NotTheRecipient')
   decline(@Command(DeclineContainer) command: DeclineContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -145,7 +159,7 @@ export class ContainerController {
   @Post(':container/offers/:offer/withdrawal')
   @ForLinkedPersons()
   @Describes('Withdraw the offer of a container', 'For its holder.')
-  @Rejects(...ANSWERING, 'NotTheCustodian')
+  @Rejects(...ANSWER_REJECTIONS, 'NotTheCustodian')
   withdraw(@Command(WithdrawContainer) command: WithdrawContainer, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -156,7 +170,12 @@ export class ContainerController {
   @Answers(containerRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(containersView, at);
-    return this.names.answerPage(position, viewer, NAMED, containersSeen(tables, viewer, { after: cursor, limit }));
+    return this.names.answerPage(
+      position,
+      viewer,
+      NAMED_COLUMNS,
+      listVisibleContainers(tables, viewer, { after: cursor, limit }),
+    );
   }
 
   @Get(':container')
@@ -170,6 +189,6 @@ export class ContainerController {
   async one(@PathId('container', 'The container’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(containersView, at);
     const row = { ...(containerById(tables, viewer, id) ?? notFound('container', id)), lots: lotsInside(tables, id) };
-    return this.names.answerRow(position, viewer, NAMED, row);
+    return this.names.answerRow(position, viewer, NAMED_COLUMNS, row);
   }
 }

@@ -7,8 +7,8 @@ import { loadDestination } from '../heaps/destination.ts';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold, type HeldLot } from '../lots/lot.ts';
-import { loadAcceptance, loadOffer } from '../lots/transfer.context.ts';
-import { loadMovement } from '../movements/in-hand.ts';
+import { loadAnswerContext, loadOfferContext } from '../lots/transfer.context.ts';
+import { loadMovementContext } from '../movements/in-hand.ts';
 import { custodyRejections } from '../rejections.ts';
 import {
   AcceptContainer,
@@ -21,11 +21,11 @@ import {
   WithdrawContainer,
 } from './container.commands.ts';
 import { containerStream, type Container, type KnownContainer } from './container.ts';
-import { packing } from './packing.ts';
+import { packingDecider } from './packing.ts';
 import { containerRejections } from './rejections.ts';
-import { answeringContainer, offeringContainer } from './shipping.ts';
+import { containerAnswerDecider, containerOfferDecider } from './shipping.ts';
 
-function known(state: Container): KnownContainer {
+function requireContainer(state: Container): KnownContainer {
   if (!state) throw containerRejections.NoSuchContainer();
   return state;
 }
@@ -36,8 +36,8 @@ const loadContents = ({ container, lots }: KnownContainer, load: Load): HeldLot[
     .filter((lot): lot is HeldLot => lot.status === 'held' && lot.container === container);
 
 /** A new container takes its holder from its first lot. */
-function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) {
-  const movement = loadMovement(lots, load, act);
+function loadNewContainerContext({ lots = [], place }: RegisterContainer, load: Load, act: Act) {
+  const movement = loadMovementContext(lots, load, act);
   const [first] = movement.lots;
   if (!first) throw containerRejections.NoLotChosen();
   if (first.status === 'absent') throw custodyRejections.NoSuchLot({ lot: lots[0] });
@@ -50,19 +50,19 @@ function loadNew({ lots = [], place }: RegisterContainer, load: Load, act: Act) 
 }
 
 /** The holder is read from the lots inside, so that the container follows them if the community takes them in trust. */
-function loadKnown(
+function loadContainerContext(
   { lots = [], place }: Partial<PackLots & MoveContainer>,
   load: Load,
   act: Act,
   state: KnownContainer,
 ) {
   const contents = loadContents(state, load);
-  const movement = loadMovement([...contents.map(({ lot }) => lot), ...lots], load, act);
+  const movement = loadMovementContext([...contents.map(({ lot }) => lot), ...lots], load, act);
   const holder = loadHolder((contents[0] ?? state).custodian, movement.charter, load);
   return { ...movement, contents, holder, ...loadDestination(place ?? state.place, load) };
 }
 
-function loadAnswer(place: string | undefined, load: Load, act: Act, state: KnownContainer) {
+function loadContainerAnswerContext(place: string | undefined, load: Load, act: Act, state: KnownContainer) {
   const contents = loadContents(state, load);
   const offered = contents.flatMap((lot) => {
     if (!lot.offer) return [];
@@ -70,7 +70,7 @@ function loadAnswer(place: string | undefined, load: Load, act: Act, state: Know
     return {
       lot,
       transfer,
-      context: { ...loadAcceptance(lot, { transfer, ...defined({ place }) }, load, act), ...act },
+      context: { ...loadAnswerContext(lot, { transfer, ...defined({ place }) }, load, act), ...act },
     };
   });
   return { offered, lapsed: contents.filter(({ offer }) => !offer) };
@@ -78,28 +78,30 @@ function loadAnswer(place: string | undefined, load: Load, act: Act, state: Know
 
 /** Accepts every lot in a container. An outsider's acceptance that a protocol forbids is recorded as a siphon attempt. */
 @CommandHandler(AcceptContainer)
-export class AcceptContainerHandler extends DeciderHandler(answeringContainer, AcceptContainer, {
+export class AcceptContainerHandler extends DeciderHandler(containerAnswerDecider, AcceptContainer, {
   stream: ({ container }) => containerStream(container),
-  context: ({ place }, load, act, state) => loadAnswer(place, load, act, known(state)),
+  context: ({ place }, load, act, state) => loadContainerAnswerContext(place, load, act, requireContainer(state)),
 }) {}
 
 export const containerBindings = [
-  handles(packing, [RegisterContainer, PackLots, UnpackLots, MoveContainer], {
+  handles(packingDecider, [RegisterContainer, PackLots, UnpackLots, MoveContainer], {
     stream: (command, act) => containerStream('container' in command ? command.container : act.newId()),
     context: (command, load, act, state) =>
-      'container' in command ? loadKnown(command, load, act, known(state)) : loadNew(command, load, act),
+      'container' in command
+        ? loadContainerContext(command, load, act, requireContainer(state))
+        : loadNewContainerContext(command, load, act),
   }),
-  handles(offeringContainer, [OfferContainer], {
+  handles(containerOfferDecider, [OfferContainer], {
     stream: ({ container }) => containerStream(container),
     context: (terms, load, act, state) => ({
-      contents: loadContents(known(state), load).map((lot) => ({
+      contents: loadContents(requireContainer(state), load).map((lot) => ({
         lot,
-        context: { ...loadOffer(lot, terms, load, act), ...act },
+        context: { ...loadOfferContext(lot, terms, load, act), ...act },
       })),
     }),
   }),
-  handles(answeringContainer, [DeclineContainer, WithdrawContainer], {
+  handles(containerAnswerDecider, [DeclineContainer, WithdrawContainer], {
     stream: ({ container }) => containerStream(container),
-    context: (_, load, act, state) => loadAnswer(undefined, load, act, known(state)),
+    context: (_, load, act, state) => loadContainerAnswerContext(undefined, load, act, requireContainer(state)),
   }),
 ];

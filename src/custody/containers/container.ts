@@ -69,7 +69,7 @@ export const containerFold: Fold<ContainerEvent | AnyLotEvent, Container> = {
 };
 
 /** Returns the lot as if it were unpacked, so that the container's own commands are not refused with `LotIsPacked`. */
-export function asLoose(lot: HeldLot): HeldLot {
+export function asUnpacked(lot: HeldLot): HeldLot {
   const { container: _, ...loose } = lot;
   return loose;
 }

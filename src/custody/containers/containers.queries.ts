@@ -1,5 +1,5 @@
 // Container queries. A container is visible to members, its holder and the party that it is offered to.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { maySee, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -10,8 +10,12 @@ export type ContainerRow = Read<Tables['container']['columns']>;
 
 const audienceOf = ({ custodian, offeredTo }: ContainerRow) => membersAnd(custodian, offeredTo ?? custodian);
 
-export const containersSeen = ({ container }: ReaderOf<Tables>, viewer: Viewer, page: PageOf): Page<ContainerRow> =>
-  visiblePage(viewer, audienceOf, (later) => container.list({ ...paging(page, later), order: 'newest' }));
+export const listVisibleContainers = (
+  { container }: ReaderOf<Tables>,
+  viewer: Viewer,
+  page: RequestedPage,
+): Page<ContainerRow> =>
+  visiblePage(viewer, audienceOf, (later) => container.list({ ...toPageOptions(page, later), order: 'newest' }));
 
 export function containerById({ container }: ReaderOf<Tables>, viewer: Viewer, id: string): ContainerRow | undefined {
   const row = container.get(id);

@@ -20,17 +20,17 @@ const tables = {
 
 type Rows = RowsOf<typeof tables>;
 
-function countOffered(rows: Rows, lot: string, by: number): void {
+function adjustOfferedCount(rows: Rows, lot: string, delta: number): void {
   const { container } = rows.packed.current(lot) ?? {};
   if (container === undefined) return;
-  const lots = (rows.offered.current(container)?.lots ?? 0) + by;
+  const lots = (rows.offered.current(container)?.lots ?? 0) + delta;
   rows.offered.change(container, { lots });
   if (lots === 0) rows.container.change(container, { offer: null, offeredTo: null });
 }
 
-const offerEnded = ({ data }: AnyLotEvent, rows: Rows): void => countOffered(rows, data.lot, -1);
+const onOfferEnded = ({ data }: AnyLotEvent, rows: Rows): void => adjustOfferedCount(rows, data.lot, -1);
 
-function followLot(rows: Rows, lot: string, custodian: string): void {
+function updateContainerCustodian(rows: Rows, lot: string, custodian: string): void {
   const packed = rows.packed.current(lot);
   if (packed) rows.container.change(packed.container, { custodian });
 }
@@ -52,12 +52,12 @@ export const containersView = view<ContainerEvent | AnyLotEvent>()({
       rows.container.change(container, { custodian: to, ...(unplaced && { place: null }) }),
     LotPacked: ({ data: { lot, container } }, rows) =>
       container === null ? rows.packed.close(lot) : rows.packed.open(lot, { container }),
-    CustodyOffered: ({ data }, rows) => countOffered(rows, data.lot, 1),
-    OfferAccepted: offerEnded,
-    OfferDeclined: offerEnded,
-    OfferWithdrawn: offerEnded,
-    OfferLapsed: offerEnded,
-    CustodyEntrusted: ({ data }, rows) => followLot(rows, data.lot, data.community),
-    CustodyReturned: ({ data }, rows) => followLot(rows, data.lot, data.person),
+    CustodyOffered: ({ data }, rows) => adjustOfferedCount(rows, data.lot, 1),
+    OfferAccepted: onOfferEnded,
+    OfferDeclined: onOfferEnded,
+    OfferWithdrawn: onOfferEnded,
+    OfferLapsed: onOfferEnded,
+    CustodyEntrusted: ({ data }, rows) => updateContainerCustodian(rows, data.lot, data.community),
+    CustodyReturned: ({ data }, rows) => updateContainerCustodian(rows, data.lot, data.person),
   },
 });

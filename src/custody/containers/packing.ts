@@ -1,15 +1,15 @@
 // Decides on packing, unpacking and moving a container. The actor must act for the container's holder.
 import { accept, decider, type Act } from '#kernel';
-import { placeFor, type Destination } from '../heaps/destination.ts';
+import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
 import { actsFor, isInNameOf, type Holder } from '../lots/holder.ts';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
-import { assertInHand, type MovementContext } from '../movements/in-hand.ts';
+import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
 import { MOST_LOTS, Movement } from '../movements/movement.ts';
-import { at } from '../movements/place.ts';
+import { placeFieldsOf } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import type { MoveContainer, PackLots, RegisterContainer, UnpackLots } from './container.commands.ts';
-import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
+import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
 
 /** The destination is the place where the container will be after the command. */
@@ -18,48 +18,49 @@ export interface PackingContext extends MovementContext, Destination, Act {
   readonly contents: readonly HeldLot[];
 }
 
-type Packing = ContainerEvent | AnyLotEvent;
+type PackingEvent = ContainerEvent | AnyLotEvent;
 
 /**
  * Starts a movement, after checking that the actor acts for the holder and that no lot inside is on offer or in trust.
  */
-function begin(context: PackingContext): Movement {
+function beginContainerMovement(context: PackingContext): Movement {
   const { holder, membership, contents, lots } = context;
   if (!actsFor(holder, { act: context, membership }, 'transfers')) throw custodyRejections.NotTheCustodian();
   if (!isInNameOf(context, holder)) throw custodyRejections.InAnotherName();
-  for (const lot of contents) assertInHand(asLoose(lot), context);
+  for (const lot of contents) assertMayChangeLot(asUnpacked(lot), context);
   return new Movement(context, lots);
 }
 
-const placed = (container: string, context: PackingContext) => ({
+const placementOf = (container: string, context: PackingContext) => ({
   container,
   custodian: context.holder.id,
-  ...at(placeFor(context.holder, context)),
+  ...placeFieldsOf(requireAllowedPlace(context.holder, context)),
 });
 
 function pack(container: string, ids: readonly LotId[], context: PackingContext): readonly AnyLotEvent[] {
   const { holder, contents, place } = context;
-  const movement = begin(context);
+  const movement = beginContainerMovement(context);
   if (ids.length === 0) throw rejections.NoLotChosen();
   if (contents.length + ids.length > MOST_LOTS) throw rejections.ContainerIsFull();
   for (const id of ids) {
     const lot = movement.lot(id);
-    assertInHand(lot, context);
+    assertMayChangeLot(lot, context);
     if (lot.custodian !== holder.id) throw rejections.ContainerHasOneHolder({ lot: id });
-    if (place.status === 'registered' && lot.place !== place.place) movement.move(id, placeFor(holder, context));
+    if (place.status === 'registered' && lot.place !== place.place)
+      movement.move(id, requireAllowedPlace(holder, context));
     movement.pack(id, container);
   }
   return movement.events;
 }
 
-export const packing = decider<Packing, Container>()({
+export const packingDecider = decider<PackingEvent, Container>()({
   ...containerFold,
   decide: {
     RegisterContainer({ name, lots = [] }: RegisterContainer, _, context: PackingContext) {
       const container = context.newId();
       const packed = pack(container, lots, context);
-      return accept<Packing>(
-        { type: 'ContainerRegistered', data: { ...placed(container, context), name: name.trim() } },
+      return accept<PackingEvent>(
+        { type: 'ContainerRegistered', data: { ...placementOf(container, context), name: name.trim() } },
         ...packed,
       );
     },
@@ -68,7 +69,7 @@ export const packing = decider<Packing, Container>()({
       accept(...pack(container, lots, context)),
 
     UnpackLots({ lots = [] }: UnpackLots, _, context: PackingContext) {
-      const movement = begin(context);
+      const movement = beginContainerMovement(context);
       if (lots.length === 0) throw rejections.NoLotChosen();
       for (const id of lots) {
         if (!context.contents.some(({ lot }) => lot === id)) throw rejections.NotInContainer({ lot: id });
@@ -78,9 +79,12 @@ export const packing = decider<Packing, Container>()({
     },
 
     MoveContainer({ container }: MoveContainer, _, context: PackingContext) {
-      const movement = begin(context);
+      const movement = beginContainerMovement(context);
       for (const { lot } of context.contents) movement.move(lot, context.place);
-      return accept<Packing>({ type: 'ContainerMoved', data: placed(container, context) }, ...movement.events);
+      return accept<PackingEvent>(
+        { type: 'ContainerMoved', data: placementOf(container, context) },
+        ...movement.events,
+      );
     },
   },
 });

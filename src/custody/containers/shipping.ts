@@ -1,25 +1,25 @@
 // Decides on handing over a container. Each lot is checked separately, and one refused lot stops the whole handover.
 import { accept, decider, refuse, Rejection, type Act, type Decision } from '#kernel';
-import { denied } from '../enforcement/denial.ts';
-import { UNRECKONED } from '../limits/account.ts';
+import { checkTransfer } from '../enforcement/check-transfer.ts';
+import { EMPTY_ACCOUNT_SUMMARY } from '../limits/account.ts';
 import { isOutside } from '../lots/holder.ts';
 import type { Passes } from '../lots/lot.events.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
 import type { AnswerContext, OfferContext } from '../lots/transfer.context.ts';
-import { answering, decideAcceptance, decideOffer } from '../lots/transfer.ts';
-import { at } from '../movements/place.ts';
+import { offerAnswerDecider, decideAcceptance, decideOffer } from '../lots/transfer.ts';
+import { placeFieldsOf } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import type { AcceptContainer, DeclineContainer, OfferContainer, WithdrawContainer } from './container.commands.ts';
-import { asLoose, containerFold, type Container, type ContainerEvent } from './container.ts';
+import { asUnpacked, containerFold, type Container, type ContainerEvent } from './container.ts';
 import { containerRejections as rejections } from './rejections.ts';
 
-type Shipping = ContainerEvent | AnyLotEvent;
+type ShippingEvent = ContainerEvent | AnyLotEvent;
 
-interface Offering extends Act {
+interface ContainerOfferContext extends Act {
   readonly contents: readonly { readonly lot: HeldLot; readonly context: OfferContext }[];
 }
 
-interface Answering extends Act {
+interface ContainerAnswerContext extends Act {
   /** The lots that are still on offer. */
   readonly offered: readonly { readonly lot: HeldLot; readonly transfer: string; readonly context: AnswerContext }[];
   /** The lots whose offer has lapsed. */
@@ -30,11 +30,11 @@ interface Answering extends Act {
  * Accepts only if every lot is accepted. Otherwise returns the first refusal, with the lot's id and any events that
  * record it.
  */
-function allOrNone<T extends { readonly lot: HeldLot }>(
+function decideAllOrNone<T extends { readonly lot: HeldLot }>(
   contents: readonly T[],
   decide: (one: T) => Decision<AnyLotEvent>,
-): Decision<Shipping> {
-  const events: Shipping[] = [];
+): Decision<ShippingEvent> {
+  const events: ShippingEvent[] = [];
   for (const one of contents) {
     const decision = decide(one);
     if (!decision.accepted) {
@@ -55,12 +55,12 @@ function allOrNone<T extends { readonly lot: HeldLot }>(
  * Whether the lot would count towards a quota or share. Such a lot cannot travel in a container, because quotas and
  * shares are reserved one transfer at a time, not atomically for several lots.
  */
-export function drawsOnAccount(
+export function countsTowardsQuotaOrShare(
   { material, madeOf, quantity }: HeldLot,
   gets: Passes,
   { charter, now, recipient, reckonings }: OfferContext,
 ): boolean {
-  const { allotted, overdue, attempts } = reckonings[recipient.id] ?? UNRECKONED;
+  const { allotted, overdue, attempts } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
   const withoutQuota = {
     act: 'offer',
     material,
@@ -72,49 +72,52 @@ export function drawsOnAccount(
     attempts,
     takings: {},
   } as const;
-  return allotted !== undefined || denied(charter, now, withoutQuota) !== undefined;
+  return allotted !== undefined || checkTransfer(charter, now, withoutQuota) !== undefined;
 }
 
-export const offeringContainer = decider<Shipping, Container>()({
+export const containerOfferDecider = decider<ShippingEvent, Container>()({
   ...containerFold,
   decide: {
-    OfferContainer({ container, to, passes }: OfferContainer, _, { contents, newId }: Offering) {
+    OfferContainer({ container, to, passes }: OfferContainer, _, { contents, newId }: ContainerOfferContext) {
       const from = contents[0]?.lot.custodian;
       if (from === undefined) return refuse(rejections.ContainerIsEmpty());
-      const all = allOrNone(contents, ({ lot, context }) => {
+      const all = decideAllOrNone(contents, ({ lot, context }) => {
         const decision = decideOffer(lot, { to, passes }, context, newId(lot.lot));
-        return decision.accepted && drawsOnAccount(lot, passes, context)
+        return decision.accepted && countsTowardsQuotaOrShare(lot, passes, context)
           ? refuse(rejections.LotMustTravelAlone())
           : decision;
       });
       return all.accepted
-        ? accept<Shipping>({ type: 'ContainerOffered', data: { container, offer: newId(), from, to } }, ...all.events)
+        ? accept<ShippingEvent>(
+            { type: 'ContainerOffered', data: { container, offer: newId(), from, to } },
+            ...all.events,
+          )
         : all;
     },
   },
 });
 
 /** An answer must name the open offer, so that nobody accepts a container that was repacked after they saw it. */
-function openOffer(id: string, state: Container, { offered }: Answering) {
+function requireOpenOffer(id: string, state: Container, { offered }: ContainerAnswerContext) {
   if (state?.offer?.offer !== id || offered.length === 0) throw custodyRejections.NoSuchOffer();
   return state.offer;
 }
 
-const ending =
+const decideOfferEnd =
   (how: 'DeclineOffer' | 'WithdrawOffer') =>
-  ({ offer }: DeclineContainer | WithdrawContainer, state: Container, act: Answering) => {
-    openOffer(offer, state, act);
-    return allOrNone(act.offered, ({ lot, transfer, context }) =>
-      answering.decide[how]({ lot: lot.lot, transfer }, asLoose(lot), context),
+  ({ offer }: DeclineContainer | WithdrawContainer, state: Container, act: ContainerAnswerContext) => {
+    requireOpenOffer(offer, state, act);
+    return decideAllOrNone(act.offered, ({ lot, transfer, context }) =>
+      offerAnswerDecider.decide[how]({ lot: lot.lot, transfer }, asUnpacked(lot), context),
     );
   };
 
-export const answeringContainer = decider<Shipping, Container>()({
+export const containerAnswerDecider = decider<ShippingEvent, Container>()({
   ...containerFold,
   decide: {
-    AcceptContainer({ container, offer: id }: AcceptContainer, state, act: Answering) {
-      const offer = openOffer(id, state, act);
-      const all = allOrNone(act.offered, ({ lot, transfer, context }) => {
+    AcceptContainer({ container, offer: id }: AcceptContainer, state, act: ContainerAnswerContext) {
+      const offer = requireOpenOffer(id, state, act);
+      const all = decideAllOrNone(act.offered, ({ lot, transfer, context }) => {
         const decision = decideAcceptance(lot, { transfer }, context);
         return decision.accepted && decision.first ? refuse(rejections.LotMustTravelAlone()) : decision;
       });
@@ -122,12 +125,12 @@ export const answeringContainer = decider<Shipping, Container>()({
       if (act.lapsed[0]) return refuse(rejections.ContainerOfferBroken({ lot: act.lapsed[0].lot }));
       const { place, recipient } = act.offered[0]?.context ?? {};
       const data = !place && recipient && isOutside(recipient) ? { ...offer, unplaced: true as const } : offer;
-      const moved: Shipping[] = place
-        ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...at(place) } }]
+      const moved: ShippingEvent[] = place
+        ? [{ type: 'ContainerMoved', data: { container, custodian: offer.to, ...placeFieldsOf(place) } }]
         : [];
-      return accept<Shipping>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
+      return accept<ShippingEvent>({ type: 'ContainerAccepted', data }, ...moved, ...all.events);
     },
-    DeclineContainer: ending('DeclineOffer'),
-    WithdrawContainer: ending('WithdrawOffer'),
+    DeclineContainer: decideOfferEnd('DeclineOffer'),
+    WithdrawContainer: decideOfferEnd('WithdrawOffer'),
   },
 });

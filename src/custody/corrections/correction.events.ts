@@ -16,8 +16,8 @@ export const ENTRY_CAUSES = [...CAUSES, 'recovered', 'arrival'] as const;
 export type EntryCause = (typeof ENTRY_CAUSES)[number];
 
 /** The reasons why a correction may need a second person's confirmation. */
-export const GROUNDS_FOR_A_SECOND = ['large', 'relied-on', 'not-the-author', 'arrival'] as const;
-export type GroundForASecond = (typeof GROUNDS_FOR_A_SECOND)[number];
+export const CONFIRMATION_REASONS = ['large', 'relied-on', 'not-the-author', 'arrival'] as const;
+export type ConfirmationReason = (typeof CONFIRMATION_REASONS)[number];
 
 export interface CorrectionTerms {
   readonly correction: string;
@@ -36,7 +36,7 @@ export interface CorrectionTerms {
 }
 
 export type CorrectionEvent =
-  | Event<'CorrectionProposed', CorrectionTerms & { readonly because: GroundForASecond }>
+  | Event<'CorrectionProposed', CorrectionTerms & { readonly because: ConfirmationReason }>
   /** `bookedOn` is the lot that holds the material now. `told` lists the other affected parties, who are notified. */
   | Event<'CorrectionMade', CorrectionTerms & { readonly bookedOn: LotId; readonly told: readonly PartyId[] }>
   | Event<'CorrectionDropped', Pick<CorrectionTerms, 'correction' | 'custodian'>>

@@ -14,35 +14,35 @@ import {
   type Act,
   type Quantity,
 } from '#kernel';
-import { denial, deniedByLimits, type Denied } from '../enforcement/denial.ts';
+import { toRejection, checkTransferLimits, type Violations } from '../enforcement/check-transfer.ts';
 import type { AccountEvent } from '../limits/account.events.ts';
 import { actsFor, speaksFor, canHold, isInNameOf, isOutside, type Holder } from '../lots/holder.ts';
-import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
-import { assertFree } from '../movements/in-hand.ts';
+import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
 import {
-  actOf,
-  bookingsFor,
-  carriedForward,
-  causeOf,
-  correctedTakings,
+  toBlockingAct,
+  correctionBookings,
+  amountCarriedForward,
+  entryCauseOf,
+  takingCorrectionEvents,
   isWithinOffer,
-  outflows,
-  sizeOf,
-  stepsInTheWay,
-  takingsOn,
-} from './consequences.ts';
+  outflowsSinceEntry,
+  absoluteQuantity,
+  findBlockingSteps,
+  affectedTakings,
+} from './correction-effects.ts';
 import type { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import {
   correctionFold,
   type Correction,
   type CorrectionEvent,
   type CorrectionTerms,
-  type GroundForASecond,
+  type ConfirmationReason,
 } from './correction.events.ts';
-import { arrivalOf, correctedChanges, partyOf, type Step, type Trail } from './history.ts';
+import { arrivalOf, correctedChanges, entryPartyOf, type Step, type Trail } from './history.ts';
 import { correctionRejections as rejections } from './rejections.ts';
 
 /** `membership` belongs to the proposer. `lot`, `owner` and `custodian` describe where the material is now. */
@@ -61,21 +61,23 @@ export interface CorrectionContext extends TrailContext {
 type Events = CorrectionEvent | AnyLotEvent | AccountEvent;
 
 /** The most blocking steps that a rejection lists. It keeps the latest ones. */
-const MOST_NAMED = 20;
+const MAX_BLOCKING_STEPS = 20;
 
-const amountOf = (trail: Trail): Quantity =>
-  arrivalOf(trail)?.arrived ?? sizeOf(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
+const currentEntryAmount = (trail: Trail): Quantity =>
+  arrivalOf(trail)?.arrived ??
+  absoluteQuantity(correctedChanges(trail).get(trail.entry.position) ?? trail.entry.change);
 export const changesHands = ({ kind }: Step): boolean => kind === 'handed-over' || kind === 'passed';
 
-function groundForASecond(
+function whyConfirmationIsNeeded(
   { was, quantity }: CorrectionTerms,
   { trail, charter, actor }: CorrectionContext,
-): GroundForASecond | undefined {
+): ConfirmationReason | undefined {
   const { entry, since } = trail;
   if (arrivalOf(trail)) return 'arrival';
   // Also compare with the original amount, so that many small corrections cannot add up to a large one.
-  if ([was, sizeOf(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from)))) return 'large';
-  if (outflows(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained)
+  if ([was, absoluteQuantity(entry.change)].some((from) => isLargeDifference(charter, subtract(quantity, from))))
+    return 'large';
+  if (outflowsSinceEntry(trail).length > 0 || since.some(changesHands) || trail.measurement || trail.explained)
     return 'relied-on';
   const versions = [entry, ...since.filter((step) => step.kind === 'booked' && step.corrects === entry.position)];
   return versions.every(({ by }) => by === actor) ? undefined : 'not-the-author';
@@ -85,7 +87,7 @@ function groundForASecond(
  * Checks an increase against the protocols. If the holder took the lot under a quota, the increase must fit that quota.
  * Otherwise it is checked like an intake.
  */
-function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefined {
+function checkIncrease(quantity: Quantity, context: TrailContext): Violations | undefined {
   const {
     lot,
     trail,
@@ -96,12 +98,12 @@ function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefin
     reckoning: { takings },
   } = context;
   const isUnderQuota =
-    takingsOn(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
-  if (!isUnderQuota) return deniedIntake(lot, context);
+    affectedTakings(trail).some(({ party }) => party === holder.id) && (owner.id === holder.id || !isOutside(owner));
+  if (!isUnderQuota) return findIntakeViolations(lot, context);
   // Skip the quota check, or a receiver could understate a load, use up the quota and so block the correction.
   if (isWithinOffer(trail, lot, quantity)) return undefined;
   const gets = owner.id === holder.id ? 'ownership-and-custody' : 'custody';
-  const asked = {
+  const check = {
     act: 'acceptance',
     material: lot.material,
     madeOf: lot.madeOf,
@@ -110,35 +112,35 @@ function deniedMore(quantity: Quantity, context: TrailContext): Denied | undefin
     gets,
     takings,
   } as const;
-  return deniedByLimits(charter, now, isOutside(holder) ? { ...asked, leaves: {} } : asked);
+  return checkTransferLimits(charter, now, isOutside(holder) ? { ...check, leaves: {} } : check);
 }
 
-function assertPossible(change: Quantity, context: CorrectionContext): void {
+function assertCorrectionPossible(change: Quantity, context: CorrectionContext): void {
   const { trail, lot, membership, heldBy } = context;
-  const steps = stepsInTheWay(trail, lot, change);
+  const steps = findBlockingSteps(trail, lot, change);
   if (steps) {
     const visible = steps.filter(({ custodian }) => isMember(membership) || custodian === heldBy.id);
-    throw rejections.CorrectionBlocked({ acts: visible.slice(-MOST_NAMED).map(actOf) });
+    throw rejections.CorrectionBlocked({ acts: visible.slice(-MAX_BLOCKING_STEPS).map(toBlockingAct) });
   }
-  assertFree(lot);
-  assertMayHave(change, context);
+  assertLotUnlocked(lot);
+  assertIncreaseAllowed(change, context);
 }
 
 /** Throws if the protocols forbid the amount that a correction adds to the lot now holding the material. */
-export function assertMayHave(change: Quantity, context: TrailContext): void {
+export function assertIncreaseAllowed(change: Quantity, context: TrailContext): void {
   const { trail, lot } = context;
-  const more = carriedForward(trail, change);
+  const more = amountCarriedForward(trail, change);
   if (!isPositive(more) || trail.measurement) return;
   if (!canHold(context.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
-  const denied = deniedMore(more, context);
-  if (denied) throw denial(denied);
+  const violations = checkIncrease(more, context);
+  if (violations) throw toRejection(violations);
 }
 
 /**
  * The parties to notify: later holders, the giver of a reweighed load, and any owner or holder for whom the proposer
  * does not speak.
  */
-function partiesToTell({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
+function partiesToNotify({ proposedBy }: CorrectionTerms, context: TrailContext): PartyId[] {
   const { trail, owner, custodian, membership, charter } = context;
   const proposer = { act: { ...context, actor: proposedBy }, membership };
   const others = [owner, custodian].filter(
@@ -157,33 +159,33 @@ function partiesToTell({ proposedBy }: CorrectionTerms, context: TrailContext): 
   ];
 }
 
-export const correctionMade = (terms: CorrectionTerms, context: TrailContext): CorrectionEvent => ({
+export const correctionMadeEvent = (terms: CorrectionTerms, context: TrailContext): CorrectionEvent => ({
   type: 'CorrectionMade',
-  data: { ...terms, bookedOn: context.lot.lot, told: partiesToTell(terms, context) },
+  data: { ...terms, bookedOn: context.lot.lot, told: partiesToNotify(terms, context) },
 });
 
-function carriedOut(terms: CorrectionTerms, context: CorrectionContext): Events[] {
+function carryOutCorrection(terms: CorrectionTerms, context: CorrectionContext): Events[] {
   const { trail, lot } = context;
   const { correction: id, was, quantity, reason } = terms;
   const change =
     terms.cause !== 'arrival' && isNegative(trail.entry.change) ? subtract(was, quantity) : subtract(quantity, was);
-  assertPossible(change, context);
+  assertCorrectionPossible(change, context);
   const movement = new Movement(context, [lot]);
-  for (const booking of bookingsFor(trail, change)) {
+  for (const booking of correctionBookings(trail, change)) {
     movement.book(lot.lot, { ...booking, ...defined({ reason }), partOf: { kind: 'correction', id } });
   }
-  return [correctionMade(terms, context), ...movement.events, ...correctedTakings(trail, change)];
+  return [correctionMadeEvent(terms, context), ...movement.events, ...takingCorrectionEvents(trail, change)];
 }
 
-function termsOf(
+function buildCorrectionTerms(
   { lot, quantity: stated, reason }: CorrectEntry,
   { trail, newId, actor }: CorrectionContext,
 ): CorrectionTerms {
   const { position: entry, material, partOf, corrects } = trail.entry;
-  const [arrival, custodian] = [arrivalOf(trail), partyOf(trail)];
-  const cause = arrival ? 'arrival' : causeOf(trail.entry);
+  const [arrival, custodian] = [arrivalOf(trail), entryPartyOf(trail)];
+  const cause = arrival ? 'arrival' : entryCauseOf(trail.entry);
   if (cause === 'made' || (partOf && !arrival) || corrects !== undefined) throw rejections.NoEntryToCorrect();
-  const was = amountOf(trail);
+  const was = currentEntryAmount(trail);
   const quantity = stated ? plain(stated.amount, stated.unit) : { ...was, amount: '0' };
   if (compare(quantity, was) === 0) throw rejections.EntrySaysSoAlready();
   if (cause === 'recovered' && compare(quantity, was) > 0) throw rejections.RecoveryCannotGrow();
@@ -205,12 +207,12 @@ function termsOf(
 }
 
 /** @throws Rejection NoSuchCorrection, CorrectionSettled */
-export function waitingTerms(state: Correction): CorrectionTerms {
+export function requireWaitingCorrection(state: Correction): CorrectionTerms {
   if (state.status === 'waiting') return state.terms;
   throw state.status === 'absent' ? rejections.NoSuchCorrection() : rejections.CorrectionSettled();
 }
 
-export const correcting = decider<Events, Correction>()({
+export const correctionDecider = decider<Events, Correction>()({
   ...correctionFold,
   decide: {
     CorrectEntry(command: CorrectEntry, _, context: CorrectionContext) {
@@ -218,25 +220,25 @@ export const correcting = decider<Events, Correction>()({
       const may = holdsRole(membership, 'keeper') || actsFor(heldBy, { act: context, membership }, 'transfers');
       if (!may) return refuse(rejections.MayNotCorrect());
       if (!isInNameOf(context, heldBy)) return refuse(custodyRejections.InAnotherName());
-      const terms = termsOf(command, context);
+      const terms = buildCorrectionTerms(command, context);
       // Work out the events even if confirmation is needed, so that nobody is asked to confirm an impossible
       // correction.
-      const events = carriedOut(terms, context);
-      const because = groundForASecond(terms, context);
+      const events = carryOutCorrection(terms, context);
+      const because = whyConfirmationIsNeeded(terms, context);
       if (because === undefined || isOnlyOfficer(context)) return accept(...events);
       return accept<Events>({ type: 'CorrectionProposed', data: { ...terms, because } });
     },
 
     ConfirmCorrection(_: ConfirmCorrection, state, context: CorrectionContext) {
-      const terms = waitingTerms(state);
+      const terms = requireWaitingCorrection(state);
       if (!context.seconds.includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
-      if (compare(amountOf(context.trail), terms.was) !== 0) return refuse(rejections.CorrectionOvertaken());
-      return accept(...carriedOut(terms, context));
+      if (compare(currentEntryAmount(context.trail), terms.was) !== 0) return refuse(rejections.CorrectionOvertaken());
+      return accept(...carryOutCorrection(terms, context));
     },
 
     DropCorrection(_: DropCorrection, state, context: CorrectionContext) {
-      const { correction, custodian, proposedBy } = waitingTerms(state);
+      const { correction, custodian, proposedBy } = requireWaitingCorrection(state);
       if (![proposedBy, ...context.seconds].includes(context.actor)) return refuse(rejections.MayNotSecondCorrection());
       if (!isInNameOf(context, context.heldBy)) return refuse(custodyRejections.InAnotherName());
       return accept<Events>({ type: 'CorrectionDropped', data: { correction, custodian } });
@@ -244,7 +246,7 @@ export const correcting = decider<Events, Correction>()({
   },
 });
 
-export const acknowledging = decider<CorrectionEvent, Correction>()({
+export const correctionAcknowledgementDecider = decider<CorrectionEvent, Correction>()({
   ...correctionFold,
   decide: {
     /** `parties` lists the parties that the actor acts for. */

@@ -24,8 +24,8 @@ import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection 
 import {
   CORRECTION_STATES,
   correctionById,
-  correctionsWhere,
-  entriesOn,
+  findCorrections,
+  listLotEntries,
   type CorrectionState,
 } from './corrections.queries.ts';
 import { correctionRow, entryRow } from './corrections.schemas.ts';
@@ -43,7 +43,7 @@ class CorrectionListing extends Paging {
   readonly lot?: string;
 }
 
-const IMPOSSIBLE = [
+const BLOCKED_REJECTIONS = [
   'CorrectionBlocked',
   'HeldInTrust',
   'LotOnHold',
@@ -51,7 +51,7 @@ const IMPOSSIBLE = [
   'DeniedByProtocol',
   'DeniedByBarrier',
 ];
-const NOT_YOURS_TO_ANSWER = ['NoSuchCorrection', 'CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName'];
+const REVIEW_REJECTIONS = ['NoSuchCorrection', 'CorrectionSettled', 'MayNotSecondCorrection', 'InAnotherName'];
 
 @Controller()
 export class CorrectionsController {
@@ -76,7 +76,7 @@ export class CorrectionsController {
     'EntrySaysSoAlready',
     'StrikingOutNeedsReason',
   )
-  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', 'ArrivalTooSmall', ...IMPOSSIBLE)
+  @Rejects('UnitsDoNotAgree', 'PiecesAreWhole', 'RecoveryCannotGrow', 'ArrivalTooSmall', ...BLOCKED_REJECTIONS)
   correct(@Command(CorrectEntry) command: CorrectEntry, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -84,7 +84,7 @@ export class CorrectionsController {
   @Post('corrections/:correction/confirmation')
   @ForLinkedPersons()
   @Describes('Confirm a correction', 'For a keeper other than its proposer or, if there is none, a steward.')
-  @Rejects(...NOT_YOURS_TO_ANSWER, 'CorrectionOvertaken', ...IMPOSSIBLE)
+  @Rejects(...REVIEW_REJECTIONS, 'CorrectionOvertaken', ...BLOCKED_REJECTIONS)
   confirm(@Command(ConfirmCorrection) command: ConfirmCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -92,7 +92,7 @@ export class CorrectionsController {
   @Post('corrections/:correction/refusal')
   @ForLinkedPersons()
   @Describes('Decline or withdraw a correction', 'For anyone who could confirm it, and for its proposer.')
-  @Rejects(...NOT_YOURS_TO_ANSWER)
+  @Rejects(...REVIEW_REJECTIONS)
   drop(@Command(DropCorrection) command: DropCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -119,7 +119,7 @@ export class CorrectionsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(correctionsView, at);
-    return answer(position, entriesOn(tables, viewer, lot, { after: cursor, limit }));
+    return answer(position, listLotEntries(tables, viewer, lot, { after: cursor, limit }));
   }
 
   @Get('corrections')
@@ -132,7 +132,7 @@ export class CorrectionsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(correctionsView, at);
-    return answer(position, correctionsWhere(tables, viewer, defined({ state, lot }), { after: cursor, limit }));
+    return answer(position, findCorrections(tables, viewer, defined({ state, lot }), { after: cursor, limit }));
   }
 
   @Get('corrections/:correction')

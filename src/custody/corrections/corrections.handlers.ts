@@ -1,5 +1,5 @@
 // Command handlers for corrections.
-import { charter, CHARTER_STREAM, loadSeconds, viewerOf } from '#community';
+import { charter, CHARTER_STREAM, loadEligibleConfirmers, viewerOf } from '#community';
 import type { Act } from '#kernel';
 import { handles, type CommandBinding, type Load } from '#runtime';
 import { accountFold, accountStream } from '../limits/account.events.ts';
@@ -8,44 +8,50 @@ import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
-import { takingsOn } from './consequences.ts';
+import { affectedTakings } from './correction-effects.ts';
 import { AcknowledgeCorrection, ConfirmCorrection, CorrectEntry, DropCorrection } from './correction.commands.ts';
 import { correctionStream } from './correction.events.ts';
-import { acknowledging, correcting, waitingTerms, type CorrectionContext, type TrailContext } from './correction.ts';
-import { loadTrail, partyOf } from './history.ts';
+import {
+  correctionAcknowledgementDecider,
+  correctionDecider,
+  requireWaitingCorrection,
+  type CorrectionContext,
+  type TrailContext,
+} from './correction.ts';
+import { loadTrail, entryPartyOf } from './history.ts';
 import { correctionRejections } from './rejections.ts';
-import { ReviseYields, revising } from './shares.ts';
+import { ReviseYields, yieldRevisionDecider } from './shares.ts';
 
 type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
 
-export function loadTrailContext(of: EntryToCorrect, load: Load, act: Act): TrailContext {
-  const { proposedBy = act.actor } = of;
-  const trail = loadTrail(of.lot, of.entry, load);
-  const lot = load(lotFold, lotStream(trail?.end ?? of.lot));
+export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): TrailContext {
+  const { proposedBy = act.actor } = target;
+  const trail = loadTrail(target.lot, target.entry, load);
+  const lot = load(lotFold, lotStream(trail?.end ?? target.lot));
   if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
   if (!trail) throw correctionRejections.NoEntryToCorrect();
   // The correction changes these accounts. Loading them makes the append fail if one changes concurrently.
-  for (const { party } of takingsOn(trail)) load(accountFold, accountStream(party));
+  for (const { party } of affectedTakings(trail)) load(accountFold, accountStream(party));
   return { ...act, ...loadIntake(lot, load, { ...act, actor: proposedBy }), trail, lot };
 }
 
-function loadCorrection(of: EntryToCorrect, load: Load, act: Act): CorrectionContext {
-  const context = loadTrailContext(of, load, act);
-  const heldBy = loadHolder(partyOf(context.trail), context.charter, load);
-  return { ...context, heldBy, seconds: loadSeconds(of.proposedBy ?? act.actor, load) };
+function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {
+  const context = loadTrailContext(target, load, act);
+  const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
+  return { ...context, heldBy, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
 }
 
 export const correctionBindings: readonly CommandBinding[] = [
-  handles(correcting, [CorrectEntry, ConfirmCorrection, DropCorrection], {
+  handles(correctionDecider, [CorrectEntry, ConfirmCorrection, DropCorrection], {
     stream: (command, act) => correctionStream('correction' in command ? command.correction : act.newId()),
     context: (command, load, act, state) =>
-      loadCorrection('correction' in command ? waitingTerms(state) : command, load, act),
+      loadCorrectionContext('correction' in command ? requireWaitingCorrection(state) : command, load, act),
   }),
-  handles(acknowledging, [AcknowledgeCorrection], {
+  handles(correctionAcknowledgementDecider, [AcknowledgeCorrection], {
     stream: ({ correction }) => correctionStream(correction),
     context: (_, load, { actor, now }) => ({ parties: [actor, ...viewerOf(actor, load, now).parties] }),
   }),
-  handles(revising, [ReviseYields], {
+  handles(yieldRevisionDecider, [ReviseYields], {
     stream: ({ booking }) => `revision-${booking}`,
     context: ({ lot, entry }, load) => ({ charter: load(charter, CHARTER_STREAM), trail: loadTrail(lot, entry, load) }),
   }),

@@ -1,9 +1,9 @@
 // Queries for entries and corrections. Members see them all. Others see those that concern a party they act for.
-import { paging, secondsTo, visiblePage, type CommunityTables, type PageOf } from '#community';
+import { toPageOptions, eligibleConfirmers, visiblePage, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, type Quantity, type Viewer } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
-import type { EntryCause, GroundForASecond } from './correction.events.ts';
+import type { EntryCause, ConfirmationReason } from './correction.events.ts';
 import { unreadKey, type correctionsView } from './corrections.view.ts';
 
 export const CORRECTION_STATES = ['waiting', 'made', 'dropped'] as const;
@@ -18,17 +18,17 @@ export type CorrectionRow = RowIn<'correction'> & {
   readonly was: Quantity;
   readonly quantity: Quantity;
   readonly state: CorrectionState;
-  readonly because: GroundForASecond | null;
+  readonly because: ConfirmationReason | null;
   readonly told: readonly string[];
 };
 
-const ofEntry = ({ custodian }: EntryRow) => membersAnd(custodian);
-const ofCorrection = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
+const entryAudience = ({ custodian }: EntryRow) => membersAnd(custodian);
+const correctionAudience = ({ custodian, told }: CorrectionRow) => membersAnd(custodian, ...told);
 const partiesOf = ({ person, parties }: Viewer): readonly string[] =>
   person === undefined ? [] : [person, ...parties];
 
 /** Finds an entry by its log position. If no position is given, finds the lot's intake. */
-export function entryOf(
+export function findLotEntry(
   { entry }: CorrectionTables,
   viewer: Viewer,
   lot: string,
@@ -38,15 +38,20 @@ export function entryOf(
   const row = (position === undefined || intake?.entry === position ? intake : entry.get(String(position))) as
     | EntryRow
     | undefined;
-  return row?.lot === lot && maySee(viewer, ofEntry(row)) ? row : undefined;
+  return row?.lot === lot && maySee(viewer, entryAudience(row)) ? row : undefined;
 }
 
 /** A lot's own entries and the loads that went into it, newest first. */
-export function entriesOn(tables: CorrectionTables, viewer: Viewer, lot: string, asked: PageOf = {}): Page<EntryRow> {
+export function listLotEntries(
+  tables: CorrectionTables,
+  viewer: Viewer,
+  lot: string,
+  asked: RequestedPage = {},
+): Page<EntryRow> {
   const read = (later?: string) =>
-    tables.entry.list({ where: { listedOn: lot }, order: 'newest', ...paging(asked, later) });
-  const page = visiblePage(viewer, ofEntry, (later) => read(later) as Page<EntryRow>);
-  const intake = entryOf(tables, viewer, lot);
+    tables.entry.list({ where: { listedOn: lot }, order: 'newest', ...toPageOptions(asked, later) });
+  const page = visiblePage(viewer, entryAudience, (later) => read(later) as Page<EntryRow>);
+  const intake = findLotEntry(tables, viewer, lot);
   return intake && intake.listedOn !== lot && page.next === undefined ? { rows: [...page.rows, intake] } : page;
 }
 
@@ -56,22 +61,22 @@ export function correctionById(
   id: string,
 ): CorrectionRow | undefined {
   const row = correction.get(id) as CorrectionRow | undefined;
-  return row && maySee(viewer, ofCorrection(row)) ? row : undefined;
+  return row && maySee(viewer, correctionAudience(row)) ? row : undefined;
 }
 
 type Filter = Partial<Pick<CorrectionRow, 'state' | 'lot' | 'entry' | 'bookedOn'>>;
 
 /** Lists the matching corrections that the viewer may see, newest first. */
-export const correctionsWhere = (
+export const findCorrections = (
   { correction }: CorrectionTables,
   viewer: Viewer,
   where: Filter,
-  asked: PageOf = {},
+  asked: RequestedPage = {},
 ): Page<CorrectionRow> =>
   visiblePage(
     viewer,
-    ofCorrection,
-    (later) => correction.find({ where, order: 'newest', ...paging(asked, later) }) as Page<CorrectionRow>,
+    correctionAudience,
+    (later) => correction.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CorrectionRow>,
   );
 
 export const unreadCorrections = (tables: CorrectionTables, viewer: Viewer): CorrectionRow[] => {
@@ -87,10 +92,10 @@ export const isUnread = ({ unread }: CorrectionTables, viewer: Viewer, correctio
 export const mayCorrect = (viewer: Viewer, { custodian }: EntryRow): boolean =>
   viewer.roles.includes('keeper') || partiesOf(viewer).includes(custodian);
 
-export const secondsFor = (
+export const possibleConfirmersOf = (
   people: CommunityTables,
   { proposedBy }: Pick<CorrectionRow, 'proposedBy'>,
 ): readonly string[] =>
-  secondsTo(proposedBy, (role) =>
+  eligibleConfirmers(proposedBy, (role) =>
     [...people.role.scan({ role })].filter(({ resting }) => !resting).map(({ person }) => person),
   );

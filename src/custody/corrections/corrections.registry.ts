@@ -2,11 +2,11 @@
 import type { Registered } from '#runtime';
 import { correctionEvents } from './correction.events.ts';
 import { correctionsView } from './corrections.view.ts';
-import { revisingYields } from './shares.ts';
+import { yieldRevisionProcess } from './shares.ts';
 
 export const correctionsRegistry: Registered = {
   events: [correctionEvents],
   views: [correctionsView],
-  processes: [revisingYields],
+  processes: [yieldRevisionProcess],
   inquiries: [],
 };

@@ -1,7 +1,7 @@
 // API schemas for entries and corrections.
 import { rowOf } from '#http';
 import { UNITS } from '#kernel';
-import { ENTRY_CAUSES, GROUNDS_FOR_A_SECOND } from './correction.events.ts';
+import { ENTRY_CAUSES, CONFIRMATION_REASONS } from './correction.events.ts';
 import { CORRECTION_STATES } from './corrections.queries.ts';
 import { correctionsView } from './corrections.view.ts';
 
@@ -35,7 +35,7 @@ export const correctionRow = rowOf(correctionsView.tables.correction, {
   quantity: { ...quantity, description: 'What it should say. Zero strikes it out.' },
   reason: 'What was wrong, if stated.',
   state: { enum: CORRECTION_STATES, description: 'The status of the correction.' },
-  because: { enum: [...GROUNDS_FOR_A_SECOND, null], description: 'Why it needed a second person; null if it did not.' },
+  because: { enum: [...CONFIRMATION_REASONS, null], description: 'Why it needed a second person; null if it did not.' },
   bookedOn: 'Id of the lot that had the material when the correction was made; null until then.',
   told: {
     type: 'array',

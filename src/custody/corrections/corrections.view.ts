@@ -3,7 +3,7 @@ import { add, instantOf, quantityOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import type { AnyLotEvent } from '../lots/lot.ts';
 import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
-import { causeOf, sizeOf } from './consequences.ts';
+import { entryCauseOf, absoluteQuantity } from './correction-effects.ts';
 import type { CorrectionEvent, CorrectionTerms } from './correction.events.ts';
 
 const about = { lot: 'text', entry: 'integer', cause: 'text', material: 'text', custodian: 'text' } as const;
@@ -44,7 +44,10 @@ const tables = {
 
 export const unreadKey = (correction: string, party: string): string => `${correction} ${party}`;
 
-const entered = ({ position, actor, time }: Recorded, of: Pick<CorrectionTerms, 'lot' | 'material' | 'custodian'>) => ({
+const toEntryColumns = (
+  { position, actor, time }: Recorded,
+  of: Pick<CorrectionTerms, 'lot' | 'material' | 'custodian'>,
+) => ({
   lot: of.lot,
   listedOn: of.lot,
   material: of.material,
@@ -54,7 +57,7 @@ const entered = ({ position, actor, time }: Recorded, of: Pick<CorrectionTerms, 
   at: instantOf(time),
 });
 
-const proposed = (
+const toWaitingCorrectionRow = (
   { lot, entry, cause, material, custodian, was, quantity, reason, proposedBy }: CorrectionTerms,
   time: number,
 ) => ({
@@ -76,7 +79,7 @@ const proposed = (
   settledAt: null,
 });
 
-function noteHeld(event: QuantityEvent, { held }: RowsOf<typeof tables>): void {
+function updateHeldAmounts(event: QuantityEvent, { held }: RowsOf<typeof tables>): void {
   for (const [lot, quantity] of quantitiesAfter(event)) held[held.current(lot) ? 'change' : 'open'](lot, quantity);
 }
 
@@ -88,18 +91,22 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
     LotRegistered(event, rows) {
       const { lot, cause = 'intake', quantity } = event.data;
       if (cause === 'made') rows.held.open(lot, quantity);
-      else rows.entry.open(lot, { ...entered(event, event.data), cause, ...quantity });
+      else rows.entry.open(lot, { ...toEntryColumns(event, event.data), cause, ...quantity });
     },
     QuantityBooked(event, rows) {
       const { data, position } = event;
       if (!data.partOf)
-        rows.entry.open(String(position), { ...entered(event, data), cause: causeOf(data), ...sizeOf(data.change) });
+        rows.entry.open(String(position), {
+          ...toEntryColumns(event, data),
+          cause: entryCauseOf(data),
+          ...absoluteQuantity(data.change),
+        });
       if (data.partOf?.kind === 'transfer') rows.weighed.open(data.partOf.id, { entry: position });
       for (const key of (data.passedOn ?? []).map(String)) {
         const arrival = rows.entry.current(key);
         if (arrival) rows.entry.change(key, add(quantityOf(arrival), data.change));
       }
-      noteHeld(event, rows);
+      updateHeldAmounts(event, rows);
     },
     OfferAccepted(event, rows) {
       const { lot, material, transfer, to: custodian, arrival } = event.data;
@@ -109,25 +116,25 @@ export const correctionsView = view<AnyLotEvent | CorrectionEvent>()({
       const arrived = arrival?.arrived ?? rows.held.current(lot) ?? rows.entry.current(lot);
       if (!arrived) return;
       rows.entry.open(String(entry), {
-        ...entered(event, { lot, material, custodian }),
+        ...toEntryColumns(event, { lot, material, custodian }),
         entry,
         cause: 'arrival',
         ...quantityOf(arrived),
       });
     },
-    LotSplit: noteHeld,
+    LotSplit: updateHeldAmounts,
     LotMerged(event, rows) {
       const { lot, into } = event.data;
-      noteHeld(event, rows);
+      updateHeldAmounts(event, rows);
       if (rows.entry.current(lot)) rows.entry.change(lot, { listedOn: into });
     },
     CorrectionProposed: ({ data, time }, rows) =>
-      rows.correction.open(data.correction, { ...proposed(data, time), because: data.because }),
+      rows.correction.open(data.correction, { ...toWaitingCorrectionRow(data, time), because: data.because }),
     CorrectionMade({ data, actor, time }, rows) {
       const { correction, lot, entry, quantity, bookedOn, told } = data;
       const made = { state: 'made', bookedOn, told, settledBy: actor, settledAt: instantOf(time) };
       if (rows.correction.current(correction)) rows.correction.change(correction, made);
-      else rows.correction.open(correction, { ...proposed(data, time), ...made });
+      else rows.correction.open(correction, { ...toWaitingCorrectionRow(data, time), ...made });
       const key = rows.entry.current(lot)?.entry === entry ? lot : String(entry);
       // A run's inputs and outputs have no entry row here. They are listed on the run.
       if (rows.entry.current(key)) rows.entry.change(key, quantity);

@@ -6,7 +6,7 @@ import { lotStream, type Arrival, type ClauseInForce, type LotId, type TransferI
 import { evolveLot, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { Booking, Cause } from '../movements/movement.events.ts';
 
-interface Signed {
+interface StepHeader {
   readonly lot: LotId;
   readonly position: number;
   readonly at: Instant;
@@ -17,7 +17,7 @@ interface Signed {
 }
 
 /** An amount that was added to the books or taken off them. */
-export interface Entry extends Signed {
+export interface Entry extends StepHeader {
   readonly kind: 'registered' | 'booked';
   readonly material: string;
   readonly cause: Cause;
@@ -32,12 +32,12 @@ export interface Entry extends Signed {
   readonly sharedOut?: readonly (ClauseInForce & { readonly since: number })[] | undefined;
 }
 
-interface Handover extends Signed {
+interface Handover extends StepHeader {
   readonly kind: 'handed-over';
   readonly transfer: TransferId;
   readonly material: string;
   readonly occurredAt: Instant;
-  readonly giver: Pick<Signed, 'owner' | 'custodian'>;
+  readonly giver: Pick<StepHeader, 'owner' | 'custodian'>;
   readonly arrival: Arrival;
   /** Ids of the quota and share accounts that the handover counted against. */
   readonly accounts: readonly string[];
@@ -45,9 +45,9 @@ interface Handover extends Signed {
 
 export type Step =
   | Entry
-  | (Signed & { readonly kind: 'split'; readonly change: Quantity; readonly part: LotId })
+  | (StepHeader & { readonly kind: 'split'; readonly change: Quantity; readonly part: LotId })
   | Handover
-  | (Signed & { readonly kind: 'offered' | 'packed' | 'passed' });
+  | (StepHeader & { readonly kind: 'offered' | 'packed' | 'passed' });
 
 /** A linked list, newest first, so that adding a step takes constant time however long the history is. */
 interface Steps {
@@ -64,7 +64,7 @@ interface History {
   readonly merged?: Pick<Entry, 'position' | 'occurredAt' | 'explains'> & { readonly into: LotId };
 }
 
-function stepOf({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
+function toStep({ type, data, position, time, actor }: Recorded<AnyLotEvent>, lot: HeldLot): Step | undefined {
   const signed = { lot: lot.lot, position, at: instantOf(time), by: actor, owner: lot.owner, custodian: lot.custodian };
   switch (type) {
     case 'LotRegistered': {
@@ -152,7 +152,7 @@ const historyFold: Fold<AnyLotEvent, History> = {
       const { into, explains, occurredAt = instantOf(event.time) } = event.data;
       return { ...history, merged: { into, position: event.position, occurredAt, explains } };
     }
-    const last = stepOf(event, lot);
+    const last = toStep(event, lot);
     return last ? { ...history, steps: { last, earlier: history.steps } } : history;
   },
 };
@@ -167,7 +167,7 @@ function stepsFrom({ steps }: History, position: number): Step[] {
  * Returns the step as a correctable entry. A handover accepted as offered has no booking, so it is treated as a
  * difference of zero.
  */
-function entryAt(step: Step, corrections: readonly Entry[]): Entry | undefined {
+function toCorrectableEntry(step: Step, corrections: readonly Entry[]): Entry | undefined {
   if ('cause' in step) return step;
   if (step.kind !== 'handed-over' || step.arrival.difference) return undefined;
   const { lot, position, at, by, giver, material, occurredAt, transfer, arrival } = step;
@@ -187,7 +187,7 @@ interface Leg {
   readonly excess: History['excess'];
 }
 
-function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
+function findMeasurement({ start, steps }: Leg, corrections: readonly Entry[]): Entry | undefined {
   const found = steps.find((step) => {
     if (step.kind === 'handed-over')
       return step.position > start.position && corrections.some(({ corrects }) => corrects === step.position);
@@ -195,14 +195,14 @@ function measurementIn({ start, steps }: Leg, corrections: readonly Entry[]): En
     // Ignore a count that was entered late if it took place before the material came into this lot.
     return step.partOf?.kind === 'transfer' || (step.partOf?.kind === 'count' && step.occurredAt >= start.occurredAt);
   });
-  return found && entryAt(found, corrections);
+  return found && toCorrectableEntry(found, corrections);
 }
 
 /**
  * Finds the count whose difference a late entry explains. A merge into a heap counts only if the merged lot held just
  * that load.
  */
-function explainedBy(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
+function findExplainedCount(entry: Entry, legs: readonly Leg[], end: HeldLot): Trail['explained'] {
   const [own, heap] = legs;
   const leg = entry.kind === 'registered' && !own?.steps.some((step) => 'change' in step) ? heap : own;
   if (!leg?.start.explains) return undefined;
@@ -247,10 +247,10 @@ export function loadTrail(lot: LotId, position: number | undefined, load: Load):
   }
   const since = legs.flatMap(({ steps }) => steps);
   const corrections = since.filter((step) => 'cause' in step).filter(({ corrects }) => corrects !== undefined);
-  const [entry, end] = [entryAt(first, corrections), history.lot];
+  const [entry, end] = [toCorrectableEntry(first, corrections), history.lot];
   if (!entry || end.status === 'absent') return undefined;
-  const [measurement] = legs.flatMap((leg) => measurementIn(leg, corrections) ?? []);
-  return { entry, since, measurement, explained: explainedBy(entry, legs, end), end: end.lot };
+  const [measurement] = legs.flatMap((leg) => findMeasurement(leg, corrections) ?? []);
+  return { entry, since, measurement, explained: findExplainedCount(entry, legs, end), end: end.lot };
 }
 
 /** If the entry is a weight on arrival, returns the handover's details. `arrived` includes all corrections so far. */
@@ -268,7 +268,7 @@ export function arrivalOf({ entry, since }: Trail) {
 }
 
 /** The party that the entry belongs to: the receiver of an arrival, or else the custodian at the time. */
-export const partyOf = (trail: Trail): PartyId => arrivalOf(trail)?.receiver ?? trail.entry.custodian;
+export const entryPartyOf = (trail: Trail): PartyId => arrivalOf(trail)?.receiver ?? trail.entry.custodian;
 
 /** Each step's change in quantity after all corrections, keyed by the step's log position. */
 export function correctedChanges({ entry, since }: Trail): ReadonlyMap<number, Quantity> {

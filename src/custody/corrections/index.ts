@@ -1,5 +1,5 @@
 // The correction commands, queries and view that pages use.
-export type { ActInTheWay } from './consequences.ts';
+export type { BlockingAct } from './correction-effects.ts';
 export * from './correction.commands.ts';
 export * from './corrections.queries.ts';
 export { correctionsView } from './corrections.view.ts';

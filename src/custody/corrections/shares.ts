@@ -2,8 +2,8 @@
 // which the wrong amount was counted.
 import type { Charter } from '#community';
 import { accept, decider, instantOf, massOf, type Act, type Quantity } from '#kernel';
-import { owes, process } from '#runtime';
-import { dayOf, sharingsOf, type Sharing, type YieldsRevised } from '../limits/yield.ts';
+import { commandToRun, process } from '#runtime';
+import { dayOf, allocationClausesFor, type Sharing, type YieldsRevised } from '../limits/yield.ts';
 import type { QuantityBooked } from '../movements/movement.events.ts';
 import type { Trail } from './history.ts';
 
@@ -21,7 +21,7 @@ export class ReviseYields {
  * The day on which an entry was counted towards a clause's shares: the day of the entry, or the day the clause came
  * into force if the community already owned the material. Undefined if it was never counted.
  */
-function dayCounted({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
+function dayCountedTowardsShares({ entry, since }: Trail, sharing: Sharing, community: string): string | undefined {
   const { protocol, clause, from } = sharing;
   const isListed = entry.sharedOut?.some(
     (one) => one.protocol === protocol && one.clause === clause.id && one.since === sharing.since,
@@ -40,15 +40,15 @@ function revisedYields(
   { charter, trail }: Context,
 ): YieldsRevised['data']['yields'] {
   if (!trail || charter.status === 'absent') return [];
-  return sharingsOf(charter, trail.entry.material).flatMap((sharing) => {
+  return allocationClausesFor(charter, trail.entry.material).flatMap((sharing) => {
     const { protocol, clause, since, from } = sharing;
     // A clause that came into force after the correction already started from the right amount.
-    const day = from <= bookedAt ? dayCounted(trail, sharing, charter.community) : undefined;
+    const day = from <= bookedAt ? dayCountedTowardsShares(trail, sharing, charter.community) : undefined;
     return day === undefined ? [] : [{ protocol, clause: clause.id, since, day, mass, source: `booking ${booking}` }];
   });
 }
 
-export const revising = decider<YieldsRevised, null>()({
+export const yieldRevisionDecider = decider<YieldsRevised, null>()({
   name: 'yield-revision',
   initial: null,
   evolve: (state) => state,
@@ -61,7 +61,7 @@ export const revising = decider<YieldsRevised, null>()({
   },
 });
 
-export const revisingYields = process<QuantityBooked | YieldsRevised>()({
+export const yieldRevisionProcess = process<QuantityBooked | YieldsRevised>()({
   name: 'revising-yields',
   version: 1,
   opens: {
@@ -73,5 +73,5 @@ export const revisingYields = process<QuantityBooked | YieldsRevised>()({
     },
   },
   discharges: { YieldsRevised: ({ data }) => String(data.booking) },
-  run: ({ data }) => owes<ReviseYields>('ReviseYields', data as ReviseYields),
+  run: ({ data }) => commandToRun<ReviseYields>('ReviseYields', data as ReviseYields),
 });

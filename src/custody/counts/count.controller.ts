@@ -22,10 +22,10 @@ import {
 } from '#http';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { OUTCOMES } from './count.events.ts';
-import { countById, countsSeen } from './counts.queries.ts';
-import { stockCounts } from './counts.view.ts';
+import { countById, listVisibleCounts } from './counts.queries.ts';
+import { stockCountsView } from './counts.view.ts';
 
-const countRow = rowOf(stockCounts.tables.count, {
+const countRow = rowOf(stockCountsView.tables.count, {
   key: { format: 'uuid', description: 'The count’s id.' },
   place: 'Id of the place that was counted.',
   location: 'The name of that place.',
@@ -35,7 +35,7 @@ const countRow = rowOf(stockCounts.tables.count, {
   state: { enum: ['waiting', 'settled'], description: 'Whether any difference is still waiting.' },
 });
 
-const lineRow = rowOf(stockCounts.tables.line, {
+const lineRow = rowOf(stockCountsView.tables.line, {
   key: 'The ids of the count and the lot, joined by a dot.',
   count: 'The count’s id.',
   counted: 'The amount counted, in `unit`.',
@@ -106,8 +106,8 @@ export class StockCountController {
   @Describes('Counts of stock, newest first', 'Members see them all. Others see their own.')
   @Answers(countRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(stockCounts, at);
-    return answer(position, countsSeen(tables, viewer, { after: cursor, limit }));
+    const { position, tables } = await this.views.read(stockCountsView, at);
+    return answer(position, listVisibleCounts(tables, viewer, { after: cursor, limit }));
   }
 
   @Get(':count')
@@ -117,7 +117,7 @@ export class StockCountController {
     withProperties(countRow, { lots: { type: 'array', items: lineRow, description: 'The lots that were counted.' } }),
   )
   async one(@PathId('count', 'The count’s id.') count: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(stockCounts, at);
+    const { position, tables } = await this.views.read(stockCountsView, at);
     return answer(position, countById(tables, viewer, count) ?? notFound('count', count));
   }
 }

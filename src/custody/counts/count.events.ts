@@ -1,6 +1,6 @@
 // Stock count events: the amounts counted at a place, the amounts in the books, and the outcome of each difference.
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { membersAnd, touches } from '../lots/lot.events.ts';
+import { membersAnd, touchesLotStream } from '../lots/lot.events.ts';
 import type { OnLot } from '../movements/movement.events.ts';
 
 export const countStream = (count: string): string => `stock-count-${count}`;
@@ -49,6 +49,6 @@ export const countEvents = describeEvents<CountEvent>({
     wire: 'custody.place-counted.v1',
     visibility: ({ countedBy }) => ['community', { person: countedBy }],
   },
-  LotCounted: { wire: 'custody.lot-counted.v1', visibility, touches },
-  CountedLotReviewed: { wire: 'custody.counted-lot-reviewed.v1', visibility, touches },
+  LotCounted: { wire: 'custody.lot-counted.v1', visibility, touches: touchesLotStream },
+  CountedLotReviewed: { wire: 'custody.counted-lot-reviewed.v1', visibility, touches: touchesLotStream },
 });

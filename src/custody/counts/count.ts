@@ -16,13 +16,13 @@ import {
   type Act,
   type Quantity,
 } from '#kernel';
-import { asLoose } from '../containers/container.ts';
+import { asUnpacked } from '../containers/container.ts';
 import { actsFor, isInNameOf, isOutside } from '../lots/holder.ts';
-import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
-import { assertFree } from '../movements/in-hand.ts';
-import { measured, Movement } from '../movements/movement.ts';
-import { at, type Place } from '../movements/place.ts';
+import { assertLotUnlocked } from '../movements/in-hand.ts';
+import { requireValidQuantity, Movement } from '../movements/movement.ts';
+import { placeFieldsOf, type Place } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import type { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import type { Comparison, CountEvent, Outcome } from './count.events.ts';
@@ -47,24 +47,24 @@ function outcomeOf({ tally, lot, book, whenCounted, context }: Line, difference:
   const hasChangedHands = lot.custodian !== whenCounted.custodian || lot.owner !== whenCounted.owner;
   if (hasChangedHands || lot.mergedInto !== undefined || isNegative(add(lot.quantity, difference))) return 'gone';
   if (lot.offer || (lot.trust && !lot.trust.ended)) return 'locked';
-  return isPositive(difference) && (isOutside(context.custodian) || deniedIntake(lot, context))
+  return isPositive(difference) && (isOutside(context.custodian) || findIntakeViolations(lot, context))
     ? 'forbidden'
     : 'booked';
 }
 
-function compared(line: Line): Comparison {
+function compareWithBooks(line: Line): Comparison {
   const {
     tally,
     lot: { lot, material },
     whenCounted: { owner, custodian, quantity: book },
   } = line;
   const stated = quantity(tally.counted.amount, tally.counted.unit);
-  const counted = convert(isPositive(stated) ? measured(stated) : stated, book.unit);
+  const counted = convert(isPositive(stated) ? requireValidQuantity(stated) : stated, book.unit);
   const outcome = outcomeOf(line, subtract(counted, book));
   return { count: tally.count, lot, material, owner, custodian, occurredAt: tally.occurredAt, counted, book, outcome };
 }
 
-function bookings({ lot, context }: Line, { count, counted, book, occurredAt, outcome }: Comparison): Events {
+function bookDifference({ lot, context }: Line, { count, counted, book, occurredAt, outcome }: Comparison): Events {
   if (outcome !== 'booked') return [];
   const movement = new Movement(context, [lot], occurredAt);
   const change = subtract(counted, book);
@@ -75,12 +75,12 @@ function bookings({ lot, context }: Line, { count, counted, book, occurredAt, ou
     partOf: { kind: 'count', id: count },
   } as const;
   const staysOffBooks =
-    isNegative(change) && ([context.owner, context.custodian].some(isOutside) || deniedIntake(lot, context));
+    isNegative(change) && ([context.owner, context.custodian].some(isOutside) || findIntakeViolations(lot, context));
   movement.book(lot.lot, staysOffBooks ? { ...booking, staysOffBooks: true } : booking);
   return movement.events;
 }
 
-function countLot(line: Line, { place, location }: ReturnType<typeof at>, isAlone: boolean): Events {
+function countLot(line: Line, { place, location }: ReturnType<typeof placeFieldsOf>, isAlone: boolean): Events {
   const {
     lot: { lot },
     book,
@@ -92,7 +92,7 @@ function countLot(line: Line, { place, location }: ReturnType<typeof at>, isAlon
   if (!isInNameOf(context, custodian)) throw custodyRejections.InAnotherName();
   const wasThere = whenCounted.place === undefined ? whenCounted.location === location : whenCounted.place === place;
   if (!wasThere) throw rejections.NotAtCountedPlace({ lot });
-  const comparison = compared(line);
+  const comparison = compareWithBooks(line);
   const waits =
     !isAlone &&
     comparison.outcome === 'booked' &&
@@ -103,7 +103,7 @@ function countLot(line: Line, { place, location }: ReturnType<typeof at>, isAlon
     outcome,
     ...defined({ supersedes: outcome === 'superseded' ? undefined : book.waiting?.count }),
   };
-  return [{ type: 'LotCounted', data }, ...bookings(line, data)];
+  return [{ type: 'LotCounted', data }, ...bookDifference(line, data)];
 }
 
 /** Counts need no state of their own. The deciders read everything from each lot's `LotBook`. */
@@ -114,11 +114,11 @@ interface Review extends Act {
   readonly seconds: readonly string[];
 }
 
-export const counting = decider<Events[number], null>()({
+export const stockCountDecider = decider<Events[number], null>()({
   ...stateless,
   decide: {
     CountPlace(_: CountPlace, __, context: Review & { readonly place: Place; readonly lines: readonly Line[] }) {
-      const place = at(context.place);
+      const place = placeFieldsOf(context.place);
       const [first] = context.lines;
       if (!first) throw rejections.NothingCounted();
       const { count, countedBy, occurredAt } = first.tally;
@@ -128,7 +128,7 @@ export const counting = decider<Events[number], null>()({
   },
 });
 
-export const confirming = decider<Events[number], null>()({
+export const countConfirmationDecider = decider<Events[number], null>()({
   ...stateless,
   decide: {
     /**
@@ -136,15 +136,15 @@ export const confirming = decider<Events[number], null>()({
      */
     ConfirmCountedLot(_: ConfirmCountedLot, __, { actor, seconds, line }: Review & { readonly line: Line }) {
       if (!seconds.includes(actor)) throw rejections.MayNotReviewCount();
-      const data = compared(line);
+      const data = compareWithBooks(line);
       // An offer or a trust locks the lot only temporarily, so refuse for now and leave the difference waiting.
-      if (data.outcome === 'locked') assertFree(asLoose(line.lot));
-      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookings(line, data));
+      if (data.outcome === 'locked') assertLotUnlocked(asUnpacked(line.lot));
+      return accept<Events[number]>({ type: 'CountedLotReviewed', data }, ...bookDifference(line, data));
     },
   },
 });
 
-export const dismissing = decider<CountEvent, null>()({
+export const countDismissalDecider = decider<CountEvent, null>()({
   ...stateless,
   decide: {
     DismissCountedLot(

@@ -1,19 +1,19 @@
 // Queries for stock counts and the lots to count. A count is visible to members and to the person who counted.
-import { paging, type PageOf } from '#community';
+import { toPageOptions, type RequestedPage } from '#community';
 import { maySee, quantityOf, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import type { LastCount } from '../movements/late-entry.ts';
-import type { stockCounts } from './counts.view.ts';
+import type { stockCountsView } from './counts.view.ts';
 
-type Tables = (typeof stockCounts)['tables'];
+type Tables = (typeof stockCountsView)['tables'];
 export type CountRow = Read<Tables['count']['columns']>;
 export type CountLine = Read<Tables['line']['columns']>;
 export type Count = CountRow & { readonly lots: readonly CountLine[] };
 
-export function countsSeen({ count }: ReaderOf<Tables>, viewer: Viewer, page: PageOf): Page<CountRow> {
+export function listVisibleCounts({ count }: ReaderOf<Tables>, viewer: Viewer, page: RequestedPage): Page<CountRow> {
   const own = maySee(viewer, ['community']) ? {} : { where: { countedBy: viewer.person ?? '' } };
-  return count.list({ ...own, ...paging(page), order: 'newest' });
+  return count.list({ ...own, ...toPageOptions(page), order: 'newest' });
 }
 
 export function countById({ count, line }: ReaderOf<Tables>, viewer: Viewer, id: string): Count | undefined {
@@ -54,7 +54,7 @@ export function* lotsAt(
   yield* lot.scan({ place: place.key });
   let after: string | undefined;
   do {
-    const page = lot.find({ text: place.name, where: { location: place.name }, ...paging({ after }) });
+    const page = lot.find({ text: place.name, where: { location: place.name }, ...toPageOptions({ after }) });
     yield* page.rows.filter((row) => row.place === null);
     after = page.next;
   } while (after !== undefined);

@@ -30,7 +30,7 @@ const tables = {
 
 const keyOf = (count: string, lot: string): string => `${count}.${lot}`;
 
-const figuresOf = ({ counted, book, outcome }: Comparison) => ({
+const toComparisonColumns = ({ counted, book, outcome }: Comparison) => ({
   unit: book.unit,
   counted: counted.amount,
   book: book.amount,
@@ -38,12 +38,12 @@ const figuresOf = ({ counted, book, outcome }: Comparison) => ({
   outcome,
 });
 
-function changeWaiting(rows: RowsOf<typeof tables>, count: string, by: number): void {
-  const waiting = (rows.count.current(count)?.waiting ?? 0) + by;
+function adjustWaitingCount(rows: RowsOf<typeof tables>, count: string, delta: number): void {
+  const waiting = (rows.count.current(count)?.waiting ?? 0) + delta;
   rows.count.change(count, { waiting, state: waiting > 0 ? 'waiting' : 'settled' });
 }
 
-export const stockCounts = view<CountEvent | QuantityBooked>()({
+export const stockCountsView = view<CountEvent | QuantityBooked>()({
   name: 'stock-counts',
   version: 3,
   tables,
@@ -53,11 +53,18 @@ export const stockCounts = view<CountEvent | QuantityBooked>()({
 
     LotCounted({ data }, rows) {
       const { count, lot, material, outcome, supersedes } = data;
-      rows.line.open(keyOf(count, lot), { count, lot, material, ...figuresOf(data), booked: '0', reviewedBy: null });
-      if (outcome === 'waiting') changeWaiting(rows, count, 1);
+      rows.line.open(keyOf(count, lot), {
+        count,
+        lot,
+        material,
+        ...toComparisonColumns(data),
+        booked: '0',
+        reviewedBy: null,
+      });
+      if (outcome === 'waiting') adjustWaitingCount(rows, count, 1);
       if (supersedes === undefined) return;
       rows.line.change(keyOf(supersedes, lot), { outcome: 'superseded' });
-      changeWaiting(rows, supersedes, -1);
+      adjustWaitingCount(rows, supersedes, -1);
     },
 
     QuantityBooked({ data: { lot, change, partOf, corrects }, position }, rows) {
@@ -71,8 +78,8 @@ export const stockCounts = view<CountEvent | QuantityBooked>()({
     },
 
     CountedLotReviewed({ data, actor }, rows) {
-      rows.line.change(keyOf(data.count, data.lot), { ...figuresOf(data), reviewedBy: actor });
-      changeWaiting(rows, data.count, -1);
+      rows.line.change(keyOf(data.count, data.lot), { ...toComparisonColumns(data), reviewedBy: actor });
+      adjustWaitingCount(rows, data.count, -1);
     },
   },
 });

@@ -39,15 +39,15 @@ export interface LotBook {
   readonly waiting?: (Comparison & Tally) | undefined;
 }
 
-const statedTime = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
+const statedTimeOf = ({ data, time }: Recorded<AnyLotEvent>): Instant =>
   ('occurredAt' in data ? data.occurredAt : undefined) ?? instantOf(time);
 
 /**
  * When a change happened. A correction takes the time of the corrected entry, or undefined if that entry is older than
  * all the kept changes.
  */
-function timeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
-  if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return statedTime(event);
+function effectiveTimeOf(event: Recorded<AnyLotEvent>, changes: readonly Change[]): Instant | undefined {
+  if (event.type !== 'QuantityBooked' || event.data.corrects === undefined) return statedTimeOf(event);
   const { corrects, load } = event.data;
   return changes.find((change) => change.position === corrects || (load !== undefined && change.load === load))?.at;
 }
@@ -66,11 +66,11 @@ function withChange(book: LotBook, change: Change): LotBook {
 function afterLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   const lot = evolveLot(book.lot, event);
   if (lot === book.lot || lot.status === 'absent') return book;
-  if (book.lot.status === 'absent') return { ...book, lot, begunAt: statedTime(event) };
+  if (book.lot.status === 'absent') return { ...book, lot, begunAt: statedTimeOf(event) };
   const { owner, custodian, location, place, quantity } = book.lot;
   const hasMoved =
     owner !== lot.owner || custodian !== lot.custodian || location !== lot.location || place !== lot.place;
-  const [at, by] = [timeOf(event, book.changes), subtract(lot.quantity, quantity)];
+  const [at, by] = [effectiveTimeOf(event, book.changes), subtract(lot.quantity, quantity)];
   if (at === undefined || (by.amount === '0' && !hasMoved)) return { ...book, lot };
   const from = hasMoved ? { owner, custodian, location, place } : undefined;
   return withChange(
@@ -79,7 +79,7 @@ function afterLotEvent(book: LotBook, event: Recorded<AnyLotEvent>): LotBook {
   );
 }
 
-export const lotBook: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceCounted' }>, LotBook> = {
+export const lotBookFold: Fold<AnyLotEvent | Exclude<CountEvent, { type: 'PlaceCounted' }>, LotBook> = {
   name: 'counted-lot',
   initial: { lot: lotFold.initial, changes: [] },
   evolve(book, event) {

@@ -8,7 +8,7 @@ export type AttemptId = string;
 export const attemptStream = (attempt: AttemptId): string => `attempt-${attempt}`;
 
 /** The attempt id in a stream's name, or undefined if it is not an attempt stream. */
-export const attemptOfStream = (stream: string): AttemptId | undefined =>
+export const attemptIdOfStream = (stream: string): AttemptId | undefined =>
   stream.startsWith('attempt-') ? stream.slice('attempt-'.length) : undefined;
 
 /** A clause that denied the transfer, with its wording in the protocol. */
@@ -28,7 +28,7 @@ export interface DecidingBarrier {
 type Passes = 'custody' | 'ownership-and-custody';
 
 /** Fields shared by both kinds of refusal: the material that would have moved, and the rules that stopped it. */
-interface Refused {
+interface RefusalFields {
   /** Id of the refused command. */
   readonly attempt: AttemptId;
   /** Omitted if the request was for an amount of material rather than a specific lot. */
@@ -50,7 +50,7 @@ export type AttemptEvent =
    */
   | Event<
       'SiphonAttempted',
-      Refused & {
+      RefusalFields & {
         /** The service detected the attempt itself, as it happened. */
         readonly kind: 'automatic';
         readonly act: 'request' | 'acceptance';
@@ -74,7 +74,7 @@ export type AttemptEvent =
    */
   | Event<
       'OfferDenied',
-      Refused & {
+      RefusalFields & {
         readonly lot: string;
         readonly from: string;
         /** The person who made the offer. */

@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import type { Viewer } from '#kernel';
 import { Answers, Describes, ForLinkedPersons, Listing, Paging, Reading, Viewing, Views, answer, rowOf } from '#http';
-import { grandfathered, grandfatheredHoldings } from './grandfathered.view.ts';
+import { grandfatheredView, grandfatheredHoldings } from './grandfathered.view.ts';
 import { HELD_AS } from './grandfathering.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { Doc, Optional } from '#validation';
@@ -25,7 +25,7 @@ class GrandfatheredListing extends Paging {
   readonly lot?: string;
 }
 
-const row = rowOf(grandfathered.tables.holding, {
+const row = rowOf(grandfatheredView.tables.holding, {
   as: { enum: HELD_AS, description: 'Whether the party owned the lot, held it, or both.' },
   clauses: {
     type: 'array',
@@ -53,7 +53,7 @@ export class GrandfatheredController {
     @Listing(GrandfatheredListing) { cursor, ...filter }: GrandfatheredListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(grandfathered, at);
+    const { position, tables } = await this.views.read(grandfatheredView, at);
     return answer(position, grandfatheredHoldings(tables, viewer, { ...filter, after: cursor }));
   }
 }

@@ -1,5 +1,5 @@
 // The view of grandfathered holdings: lots that a party already had when a protocol forbidding them came into force.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import type { Viewer } from '#kernel';
 import { facts, view, type Page, type Read, type ReaderOf } from '#runtime';
 import type { GrandfatheringEvent } from './grandfathering.ts';
@@ -20,7 +20,7 @@ const tables = {
   ),
 };
 
-export const grandfathered = view<GrandfatheringEvent>()({
+export const grandfatheredView = view<GrandfatheringEvent>()({
   name: 'grandfathered',
   version: 1,
   tables,
@@ -46,7 +46,7 @@ export interface GrandfatheredFilter {
 export function grandfatheredHoldings(
   { holding }: ReaderOf<typeof tables>,
   viewer: Viewer,
-  { protocol, party, lot, ...page }: PageOf & GrandfatheredFilter = {},
+  { protocol, party, lot, ...page }: RequestedPage & GrandfatheredFilter = {},
 ): Page<GrandfatheredRow> {
   const list =
     lot !== undefined
@@ -60,7 +60,7 @@ export function grandfatheredHoldings(
     viewer,
     (row) => ['community', { party: row.party }],
     (later) => {
-      const { rows, ...rest } = holding.list({ ...list, ...paging(page, later) });
+      const { rows, ...rest } = holding.list({ ...list, ...toPageOptions(page, later) });
       return {
         ...rest,
         rows: rows.filter((row) => (protocol ?? row.protocol) === row.protocol && (party ?? row.party) === row.party),

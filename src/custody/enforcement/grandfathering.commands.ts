@@ -1,5 +1,5 @@
 // Commands that the service sends itself after a protocol is enacted. They have no routes.
-import type { Because } from '../lots/lot.events.ts';
+import type { LapseReason } from '../lots/lot.events.ts';
 
 export class ReviewEnactment {
   readonly protocol!: string;
@@ -13,10 +13,10 @@ export class ReviewEnactment {
 export class LapseForbiddenOffer {
   readonly lot!: string;
   readonly transfer!: string;
-  readonly because!: Because;
+  readonly because!: LapseReason;
 }
 
 export class LapseForbiddenRequest {
   readonly request!: string;
-  readonly because!: Because;
+  readonly because!: LapseReason;
 }

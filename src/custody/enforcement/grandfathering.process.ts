@@ -1,13 +1,13 @@
 // Processes that run after a protocol is enacted: one lists what conflicts with it, the other lapses forbidden offers
 // and requests.
 import type { CharterEvent } from '#community';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { LapseForbiddenOffer, LapseForbiddenRequest, ReviewEnactment } from './grandfathering.commands.ts';
-import { isReviewed, type GrandfatheringEvent } from './grandfathering.ts';
-import type { LotEvent, Because } from '../lots/lot.events.ts';
+import { needsStockReview, type GrandfatheringEvent } from './grandfathering.ts';
+import type { LotEvent, LapseReason } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
 
-const keyOf = ({
+const reviewKey = ({
   protocol,
   charterRevision,
 }: {
@@ -15,45 +15,45 @@ const keyOf = ({
   readonly charterRevision: number;
 }): string => `${charterRevision} ${protocol}`;
 
-export const reviewingEnactments = process<CharterEvent | GrandfatheringEvent>()({
+export const enactmentReviewProcess = process<CharterEvent | GrandfatheringEvent>()({
   name: 'reviewing-enactments',
   version: 2,
   opens: {
     ProtocolEnacted: ({ data, position }) => {
       const { protocol, charterRevision, clauses } = data;
-      if (!clauses.some(isReviewed)) return undefined;
-      return { key: keyOf(data), data: { protocol, charterRevision, enactedAt: position } };
+      if (!clauses.some(needsStockReview)) return undefined;
+      return { key: reviewKey(data), data: { protocol, charterRevision, enactedAt: position } };
     },
     Grandfathered: ({ data }) => {
       const { protocol, charterRevision, enactedAt, next } = data;
       return next === undefined
         ? undefined
-        : { key: keyOf(data), data: { protocol, charterRevision, enactedAt, after: next } };
+        : { key: reviewKey(data), data: { protocol, charterRevision, enactedAt, after: next } };
     },
   },
-  discharges: { Grandfathered: ({ data }) => keyOf(data) },
-  run: ({ data }) => owes<ReviewEnactment>('ReviewEnactment', data as ReviewEnactment),
+  discharges: { Grandfathered: ({ data }) => reviewKey(data) },
+  run: ({ data }) => commandToRun<ReviewEnactment>('ReviewEnactment', data as ReviewEnactment),
 });
 
-const offered = (transfer: string): string => `offer ${transfer}`;
-const asked = (request: string): string => `request ${request}`;
-type Settled = { readonly data: { readonly transfer: string; readonly request?: string } };
-const settled = ({ data }: Settled): string => offered(data.transfer);
+const offerKey = (transfer: string): string => `offer ${transfer}`;
+const requestKey = (request: string): string => `request ${request}`;
+type OfferEndedEvent = { readonly data: { readonly transfer: string; readonly request?: string } };
+const endedOfferKey = ({ data }: OfferEndedEvent): string => offerKey(data.transfer);
 
 /** Lapses offers first, because a request cannot lapse while an offer for it is open. */
-export const lapsingForbidden = process<GrandfatheringEvent | LotEvent | RequestEvent>()({
+export const lapseForbiddenProcess = process<GrandfatheringEvent | LotEvent | RequestEvent>()({
   name: 'lapsing-forbidden',
   version: 1,
   opens: {
     Grandfathered: ({ data: { protocol, charterRevision, offers, requests } }) => {
-      const because = (clauses: readonly string[]): Because => ({ protocol, charterRevision, clauses });
+      const because = (clauses: readonly string[]): LapseReason => ({ protocol, charterRevision, clauses });
       return [
         ...offers.map(({ lot, transfer, clauses }) => ({
-          key: offered(transfer),
+          key: offerKey(transfer),
           data: { lot, transfer, because: because(clauses) },
         })),
         ...requests.map(({ request, clauses }) => ({
-          key: asked(request),
+          key: requestKey(request),
           data: { request, because: because(clauses) },
         })),
       ];
@@ -61,18 +61,18 @@ export const lapsingForbidden = process<GrandfatheringEvent | LotEvent | Request
   },
   discharges: {
     OfferAccepted: (event) => [
-      settled(event),
-      ...(event.data.request === undefined ? [] : [asked(event.data.request)]),
+      endedOfferKey(event),
+      ...(event.data.request === undefined ? [] : [requestKey(event.data.request)]),
     ],
-    OfferDeclined: settled,
-    OfferWithdrawn: settled,
-    OfferLapsed: settled,
-    RequestDeclined: ({ data }) => asked(data.request),
-    RequestWithdrawn: ({ data }) => asked(data.request),
-    RequestLapsed: ({ data }) => asked(data.request),
+    OfferDeclined: endedOfferKey,
+    OfferWithdrawn: endedOfferKey,
+    OfferLapsed: endedOfferKey,
+    RequestDeclined: ({ data }) => requestKey(data.request),
+    RequestWithdrawn: ({ data }) => requestKey(data.request),
+    RequestLapsed: ({ data }) => requestKey(data.request),
   },
   run: ({ key, data }) =>
     key.startsWith('offer ')
-      ? owes<LapseForbiddenOffer>('LapseForbiddenOffer', data as LapseForbiddenOffer)
-      : owes<LapseForbiddenRequest>('LapseForbiddenRequest', data as LapseForbiddenRequest),
+      ? commandToRun<LapseForbiddenOffer>('LapseForbiddenOffer', data as LapseForbiddenOffer)
+      : commandToRun<LapseForbiddenRequest>('LapseForbiddenRequest', data as LapseForbiddenRequest),
 });

@@ -2,10 +2,10 @@
 // they are (they are grandfathered). Forbidden offers and requests lapse.
 import {
   bindsProducts,
-  evaluate,
-  inForceAs,
-  leaveBy,
-  materialsIn,
+  evaluateClauses,
+  findProtocolInForce,
+  findDwellDeadline,
+  materialsNamedIn,
   quotasIn,
   type Acquired,
   type Binding,
@@ -31,15 +31,15 @@ import {
   type Recorded,
   type Unit,
 } from '#kernel';
-import { takingsUnder } from '../limits/account.ts';
+import { collectQuotaTakings } from '../limits/account.ts';
 import type { ReviewEnactment } from './grandfathering.commands.ts';
-import type { LotId, Passes, RequestId, TransferId, Because } from '../lots/lot.events.ts';
-import { dayOf, sharingsOf } from '../limits/yield.ts';
-import { reportsAsked } from '../limits/report.ts';
+import type { LotId, Passes, RequestId, TransferId, LapseReason } from '../lots/lot.events.ts';
+import { dayOf, allocationClausesFor } from '../limits/yield.ts';
+import { reportsRequired } from '../limits/report.ts';
 import type { CustodyTables, LotRow, RequestRow } from '../lots/material-custody.queries.ts';
 
 /** The API schema of the `because` column, which names the protocol that made an offer or request lapse. */
-export const BECAUSE = {
+export const LAPSE_REASON_SCHEMA = {
   type: 'object',
   properties: {
     protocol: { type: 'string' },
@@ -49,7 +49,7 @@ export const BECAUSE = {
       description: 'The charter revision that brought the protocol into force.',
     },
     clauses: { type: 'array', items: { type: 'string' }, description: 'Ids of the clauses that forbid it.' },
-  } satisfies Record<keyof Because, object>,
+  } satisfies Record<keyof LapseReason, object>,
   required: ['protocol', 'charterRevision', 'clauses'],
   description: 'The newly enacted protocol that made it lapse, if any.',
 };
@@ -121,21 +121,21 @@ export const grandfatheringRejections = defineRejections({
 });
 
 /** The review's progress. `upTo` is the last lot reviewed, and `whole` is true once all lots are done. */
-type Review = { readonly whole: boolean; readonly upTo?: LotId };
+type ReviewProgress = { readonly whole: boolean; readonly upTo?: LotId };
 
-const fold: Fold<GrandfatheringEvent, Review> = {
+const reviewFold: Fold<GrandfatheringEvent, ReviewProgress> = {
   name: 'review',
   initial: { whole: false },
-  evolve: (_: Review, { data: { next } }: Recorded<GrandfatheringEvent>): Review =>
+  evolve: (_: ReviewProgress, { data: { next } }: Recorded<GrandfatheringEvent>): ReviewProgress =>
     next === undefined ? { whole: true } : { whole: false, upTo: next },
 };
 
-export const reviewing = decider<GrandfatheringEvent, Review>()({
-  ...fold,
+export const enactmentReviewDecider = decider<GrandfatheringEvent, ReviewProgress>()({
+  ...reviewFold,
   decide: {
     ReviewEnactment(
       command: ReviewEnactment,
-      state: Review,
+      state: ReviewProgress,
       { actor, findings }: { readonly findings: Findings } & Act,
     ): Decision<GrandfatheringEvent> {
       const { protocol, charterRevision, enactedAt, after } = command;
@@ -147,7 +147,7 @@ export const reviewing = decider<GrandfatheringEvent, Review>()({
 });
 
 /** The most findings in one event, so that each reader of the log can process it in a few milliseconds. */
-const MOST_LISTED = 500;
+const MAX_FINDINGS_PER_EVENT = 500;
 
 export interface Stock {
   readonly tables: Pick<CustodyTables, 'lot' | 'transfer' | 'request'>;
@@ -158,21 +158,26 @@ export interface Stock {
 }
 
 /** The kinds of clause that require a review of the existing stock when they are enacted. */
-const REVIEWED = ['untouchable', 'dwell', 'reporting', 'allocation'] as const satisfies readonly ClauseKind[];
-type Reviewed = Extract<Clause, { kind: (typeof REVIEWED)[number] }>;
+const REVIEWED_CLAUSE_KINDS = [
+  'untouchable',
+  'dwell',
+  'reporting',
+  'allocation',
+] as const satisfies readonly ClauseKind[];
+type ReviewedClause = Extract<Clause, { kind: (typeof REVIEWED_CLAUSE_KINDS)[number] }>;
 
-export const isReviewed = (clause: Clause): clause is Reviewed =>
-  (REVIEWED as readonly ClauseKind[]).includes(clause.kind);
+export const needsStockReview = (clause: Clause): clause is ReviewedClause =>
+  (REVIEWED_CLAUSE_KINDS as readonly ClauseKind[]).includes(clause.kind);
 
-const clausesOf = (state: CharterInForce, protocol: string): readonly Reviewed[] =>
-  (inForceAs(state, protocol)?.clauses ?? []).filter(isReviewed);
+const reviewedClausesOf = (state: CharterInForce, protocol: string): readonly ReviewedClause[] =>
+  (findProtocolInForce(state, protocol)?.clauses ?? []).filter(needsStockReview);
 
 /**
  * Bindings with only this protocol's `untouchable` clauses. Other protocols are included without clauses, because a
  * mandate can depend on one being in force.
  */
-function keepingOut(state: CharterInForce, protocol: string): readonly Binding[] {
-  const untouchable = clausesOf(state, protocol).filter(({ kind }) => kind === 'untouchable');
+function untouchableBindings(state: CharterInForce, protocol: string): readonly Binding[] {
+  const untouchable = reviewedClausesOf(state, protocol).filter(({ kind }) => kind === 'untouchable');
   return state.protocols.map(({ protocol: code, title }) => ({
     protocol: code,
     title,
@@ -186,13 +191,13 @@ type Goods = Pick<LotRow, 'material' | 'madeOf' | 'amount' | 'unit'>;
  * Returns a function that lists the protocol's clauses forbidding a party to get a lot. Quotas start unused, so only a
  * lot larger than the whole quota breaks one.
  */
-function denyingUnder(
+function createClauseCheck(
   { isExternal, affiliatesOf }: Omit<Stock, 'tables'>,
   state: CharterInForce,
   protocol: string,
   at: Instant,
 ) {
-  const [bindings, reviewed] = [keepingOut(state, protocol), clausesOf(state, protocol)];
+  const [bindings, reviewed] = [untouchableBindings(state, protocol), reviewedClausesOf(state, protocol)];
   return (
     act: 'request' | 'offer' | 'acceptance',
     { material, madeOf, amount, unit }: Goods,
@@ -200,9 +205,9 @@ function denyingUnder(
     gets: Acquired,
   ): string[] => {
     const mass = massOf({ amount, unit: unit as Unit });
-    const takings = takingsUnder(quotasIn(reviewed, material), party, affiliatesOf, () => []);
+    const takings = collectQuotaTakings(quotasIn(reviewed, material), party, affiliatesOf, () => []);
     const composition = { material, madeOf: (madeOf ?? []) as readonly string[] };
-    const asked = {
+    const input = {
       act,
       ...composition,
       party,
@@ -214,80 +219,89 @@ function denyingUnder(
       takings,
       at,
     };
-    const verdict = evaluate(bindings, mass ? { ...asked, mass } : asked);
+    const verdict = evaluateClauses(bindings, mass ? { ...input, mass } : input);
     return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
   };
 }
 
-type Denying = ReturnType<typeof denyingUnder>;
+type ClauseCheck = ReturnType<typeof createClauseCheck>;
 
 /**
  * The clauses that forbid a request. Returns none while the request has an open offer for a part that the party may
  * still have.
  */
-function denyingRequest(
+function clausesForbiddingRequest(
   { lot, transfer }: Stock['tables'],
-  denying: Denying,
+  forbiddingClauses: ClauseCheck,
   request: RequestRow,
   goods: Goods,
 ): string[] {
   const offer = request.transfer === null ? undefined : transfer.get(request.transfer);
   const offered = offer && lot.get(offer.lot);
-  if (offered && denying('offer', offered, offer.to, offer.passes as Passes).length === 0) return [];
-  return denying('request', goods, request.party, 'custody');
+  if (offered && forbiddingClauses('offer', offered, offer.to, offer.passes as Passes).length === 0) return [];
+  return forbiddingClauses('request', goods, request.party, 'custody');
 }
 
 /**
  * Finds forbidden requests for an amount of a material, up to the limit for one event. Keepers can decline the rest.
  */
-function forbiddenAmounts(tables: Stock['tables'], denying: Denying, community: string): Findings['requests'] {
+function findForbiddenAmountRequests(
+  tables: Stock['tables'],
+  forbiddingClauses: ClauseCheck,
+  community: string,
+): Findings['requests'] {
   const waiting = ['offered', 'open'].flatMap((state) => [...tables.request.scan({ holder: community, state })]);
   return waiting
     .flatMap((request) => {
       const { key, material, amount, unit } = request;
       if (amount === null || unit === null) return [];
-      const clauses = denyingRequest(tables, denying, request, { material, amount, unit, madeOf: null });
+      const clauses = clausesForbiddingRequest(tables, forbiddingClauses, request, {
+        material,
+        amount,
+        unit,
+        madeOf: null,
+      });
       return clauses.length === 0 ? [] : { request: key, clauses };
     })
-    .slice(0, MOST_LISTED);
+    .slice(0, MAX_FINDINGS_PER_EVENT);
 }
 
 /** How many lots to review before pausing for other work. This takes about a millisecond. */
-const STEP = 100;
+const LOTS_PER_TURN = 100;
 
 /**
  * Reviews the stock against a newly enacted protocol, starting after the lot `after`, until the findings fill one
  * event. Yields regularly so that other work can run.
  */
-export function* findingsIn(
+export function* reviewStock(
   { tables, ...parties }: Stock,
   state: CharterInForce,
   protocol: string,
   at: Instant,
   after?: LotId,
 ): Generator<void, Findings> {
-  const denying = denyingUnder(parties, state, protocol, at);
-  const reviewed = clausesOf(state, protocol);
+  const forbiddingClauses = createClauseCheck(parties, state, protocol, at);
+  const reviewed = reviewedClausesOf(state, protocol);
   const holdings: Holding[] = [];
   const offers: Findings['offers'][number][] = [];
   const requests: Findings['requests'][number][] = [];
   const stays: NonNullable<Findings['stays']>[number][] = [];
   const reporters = new Map<string, NonNullable<Findings['reporters']>[number]>();
-  const revision = inForceAs(state, protocol)?.charterRevision ?? 0;
+  const revision = findProtocolInForce(state, protocol)?.charterRevision ?? 0;
   const stock = new Map<string, { readonly mass: Quantity; readonly day: string }>();
-  const listed = (): Pick<Findings, 'stock'> =>
+  const stockFindings = (): Pick<Findings, 'stock'> =>
     stock.size === 0 ? {} : { stock: [...stock].map(([clause, one]) => ({ clause, ...one, since: revision })) };
-  const found = (): Findings => ({
-    ...listed(),
+  const collectFindings = (): Findings => ({
+    ...stockFindings(),
     holdings,
     offers,
     requests,
     ...(stays.length === 0 ? {} : { stays }),
     ...(reporters.size === 0 ? {} : { reporters: [...reporters.values()] }),
   });
-  const hold = (row: LotRow, party: string, as: Holding['as']): void => {
+  const checkHolding = (row: LotRow, party: string, as: Holding['as']): void => {
     const { key: lot, material } = row;
-    const clauses = denying(
+    const clauses = forbiddingClauses(
       'acceptance',
       row,
       party,
@@ -297,32 +311,33 @@ export function* findingsIn(
   };
   let last: LotId | undefined;
   let read = 0;
-  for (const row of lotsOf(tables, reviewed, after)) {
-    if (++read % STEP === 0) yield;
+  for (const row of scanLotsToReview(tables, reviewed, after)) {
+    if (++read % LOTS_PER_TURN === 0) yield;
     if (!row) continue;
-    if (holdings.length + offers.length + requests.length + stays.length + reporters.size >= MOST_LISTED)
-      return { ...found(), ...(last === undefined ? {} : { next: last }) };
+    if (holdings.length + offers.length + requests.length + stays.length + reporters.size >= MAX_FINDINGS_PER_EVENT)
+      return { ...collectFindings(), ...(last === undefined ? {} : { next: last }) };
     const { key: lot, material, owner, custodian, transfer, heldFrom } = row;
-    if (owner === custodian) hold(row, owner, 'owner-and-custodian');
+    if (owner === custodian) checkHolding(row, owner, 'owner-and-custodian');
     else {
-      hold(row, owner, 'owner');
-      hold(row, custodian, 'custodian');
+      checkHolding(row, owner, 'owner');
+      checkHolding(row, custodian, 'custodian');
     }
     const offer = transfer === null ? undefined : tables.transfer.get(transfer);
     if (offer) {
-      const clauses = denying('offer', row, offer.to, offer.passes as Passes);
+      const clauses = forbiddingClauses('offer', row, offer.to, offer.passes as Passes);
       if (clauses.length > 0) offers.push({ lot, transfer: offer.key, clauses });
     }
     for (const id of row.requests as readonly string[]) {
       const request = tables.request.get(id);
-      const clauses = request ? denyingRequest(tables, denying, request, row) : [];
+      const clauses = request ? clausesForbiddingRequest(tables, forbiddingClauses, request, row) : [];
       if (clauses.length > 0) requests.push({ lot, request: id, clauses });
     }
-    const by = leaveBy(state, { material, party: custodian, since: heldFrom }, at);
+    const deadline = findDwellDeadline(state, { material, party: custodian, since: heldFrom }, at);
     // This lot became overdue under the previous clauses, so check it again immediately.
-    if (row.overdue !== null) stays.push({ lot, since: heldFrom, leaveBy: by !== undefined && by < at ? by : at });
-    else if (by !== undefined) stays.push({ lot, since: heldFrom, leaveBy: by });
-    for (const asked of reportsAsked(
+    if (row.overdue !== null)
+      stays.push({ lot, since: heldFrom, leaveBy: deadline !== undefined && deadline < at ? deadline : at });
+    else if (deadline !== undefined) stays.push({ lot, since: heldFrom, leaveBy: deadline });
+    for (const asked of reportsRequired(
       state,
       { id: custodian, kind: custodian === state.community ? 'community' : 'member' },
       material,
@@ -331,7 +346,7 @@ export function* findingsIn(
         reporters.set(`${asked.clause} ${custodian}`, { party: custodian, clause: asked.clause });
     }
     const mass = owner === state.community ? massOf({ amount: row.amount, unit: row.unit as Unit }) : undefined;
-    for (const one of mass ? sharingsOf(state, material) : []) {
+    for (const one of mass ? allocationClausesFor(state, material) : []) {
       const { id } = one.clause;
       const before = stock.get(id)?.mass ?? { amount: '0', unit: 'KGM' };
       if (mass && one.protocol === protocol && one.since === revision)
@@ -339,20 +354,23 @@ export function* findingsIn(
     }
     last = lot;
   }
-  return { ...found(), requests: [...requests, ...forbiddenAmounts(tables, denying, state.community)] };
+  return {
+    ...collectFindings(),
+    requests: [...requests, ...findForbiddenAmountRequests(tables, forbiddingClauses, state.community)],
+  };
 }
 
 /**
  * Yields the lots of the clauses' materials, then the products, starting after `after`. Yields undefined for each lot
  * it skips.
  */
-function* lotsOf(
+function* scanLotsToReview(
   { lot }: Stock['tables'],
-  clauses: readonly Reviewed[],
+  clauses: readonly ReviewedClause[],
   after: LotId | undefined,
 ): Generator<LotRow | undefined> {
   if (clauses.some(({ materials }) => materials === 'all')) return yield* lot.scan({}, after);
-  const materials = [...new Set(clauses.flatMap(materialsIn))];
+  const materials = [...new Set(clauses.flatMap(materialsNamedIn))];
   const reached = after === undefined ? undefined : lot.get(after)?.material;
   const isAtProducts = reached !== undefined && !materials.includes(reached);
   const remaining = isAtProducts ? [] : materials.slice(reached === undefined ? 0 : materials.indexOf(reached));

@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Matches, Max, Min } from 'class-validator';
 import type { Conflict, Somebody } from '#community';
-import { proposalFor, membersOnly, protocolStatus } from '#governance';
+import { findVisibleProposal, assertMembersOnly, protocolStatusView } from '#governance';
 import {
   Answers,
   Describes,
@@ -23,7 +23,7 @@ import {
   timedAnswer,
 } from '#http';
 import { instantOf, msOf } from '#kernel';
-import { preview, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
+import { previewInquiry, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
 import { Doc, Optional } from '#validation';
 
 const DAY = 86_400_000;
@@ -133,15 +133,15 @@ export class PreviewController {
     @Listing(PreviewListing) { days = 30, option }: PreviewListing,
     @Viewing() viewer: Somebody,
   ) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    if (!proposalFor(tables, viewer, proposal)) notFound('proposal', proposal);
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    if (!findVisibleProposal(tables, viewer, proposal)) notFound('proposal', proposal);
     const now = msOf(momentOf(at, this.log, this.clock));
     const since = instantOf(now - days * DAY);
     return timedAnswer(
       position,
       await this.inquiries.answer(
-        preview,
+        previewInquiry,
         { proposal, since, until: instantOf(now), ...(option === undefined ? {} : { option }) },
         { by: viewer.person, asOf: position },
       ),

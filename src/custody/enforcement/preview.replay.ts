@@ -3,9 +3,9 @@ import {
   bindingsOf,
   charter,
   charterEvents,
-  conflictsOf,
+  findProtocolConflicts,
   isExternal,
-  isKnown,
+  isKnownParty,
   membership,
   membershipEvents,
   memberStream,
@@ -20,15 +20,15 @@ import {
   type Conflict,
   type Membership,
   type MembershipEvent,
-  type Held,
+  type HeldMaterial,
   type Party,
   type PartyEvent,
   type Taking,
 } from '#community';
 import type { AttemptEvent } from './attempt.events.ts';
 import { instantOf, massOf, type Event, type Fold, type Instant, type Quantity, type Recorded } from '#kernel';
-import { takingsUnder } from '../limits/account.ts';
-import type { Asked } from './denial.ts';
+import { collectQuotaTakings } from '../limits/account.ts';
+import type { TransferCheck } from './check-transfer.ts';
 import { holderOf } from '../lots/holder.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { RequestEvent } from '../lots/request.events.ts';
@@ -36,7 +36,7 @@ import { quantitiesAfter, QUANTITY_EVENTS, type QuantityEvent } from '../movemen
 import type { Previewed } from './preview.ts';
 
 /** Keeps one folded state per stream, updated in a single pass over the log. */
-class Standings<E extends Event, S> {
+class StreamStates<E extends Event, S> {
   private readonly states = new Map<string, S>();
   private readonly fold: Fold<E, S>;
 
@@ -44,32 +44,36 @@ class Standings<E extends Event, S> {
     this.fold = fold;
   }
 
-  take(event: Recorded<E>): void {
-    this.states.set(event.stream, this.fold.evolve(this.of(event.stream), event));
+  apply(event: Recorded<E>): void {
+    this.states.set(event.stream, this.fold.evolve(this.stateOf(event.stream), event));
   }
 
-  of(stream: string): S {
+  stateOf(stream: string): S {
     return this.states.get(stream) ?? this.fold.initial;
   }
 }
 
-type Moves =
+type PreviewedEvent =
   | Extract<LotEvent, { type: 'LotRegistered' | 'CustodyOffered' | 'OfferAccepted' }>
   | Extract<RequestEvent, { type: 'MaterialRequested' }>;
-type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>;
-export type Told =
+type SiphonAttemptEvent = Extract<AttemptEvent, { type: 'SiphonAttempted' }>;
+export type ReplayedEvent =
   | CharterEvent
   | MembershipEvent
   | PartyEvent
   | LotEvent
   | Extract<RequestEvent, { type: 'MaterialRequested' }>
-  | Attempted
+  | SiphonAttemptEvent
   | QuantityEvent;
 
 const typesOf = <T extends string>(described: Readonly<Record<T, unknown>>): readonly T[] =>
   Object.keys(described) as T[];
-const [OF_CHARTER, OF_MEMBERS, OF_PARTIES] = [typesOf(charterEvents), typesOf(membershipEvents), typesOf(partyEvents)];
-const OF_LOTS = [
+const [CHARTER_EVENT_TYPES, MEMBERSHIP_EVENT_TYPES, PARTY_EVENT_TYPES] = [
+  typesOf(charterEvents),
+  typesOf(membershipEvents),
+  typesOf(partyEvents),
+];
+const LOT_EVENT_TYPES = [
   'LotRegistered',
   'CustodyOffered',
   'TransferConfirmed',
@@ -80,21 +84,21 @@ const OF_LOTS = [
   'CustodyEntrusted',
   'CustodyReturned',
 ] as const;
-export const TYPES: readonly Told['type'][] = [
-  ...OF_CHARTER,
-  ...OF_MEMBERS,
-  ...OF_PARTIES,
-  ...OF_LOTS,
+export const REPLAYED_EVENT_TYPES: readonly ReplayedEvent['type'][] = [
+  ...CHARTER_EVENT_TYPES,
+  ...MEMBERSHIP_EVENT_TYPES,
+  ...PARTY_EVENT_TYPES,
+  ...LOT_EVENT_TYPES,
   ...QUANTITY_EVENTS,
   'MaterialRequested',
   'SiphonAttempted',
 ];
 
-export const isOf = <E extends Event>(types: readonly E['type'][], event: Recorded): event is Recorded<E> =>
+export const isEventOfType = <E extends Event>(types: readonly E['type'][], event: Recorded): event is Recorded<E> =>
   types.includes(event.type);
 
 /** The state that clauses depend on, at the current position of the replay. */
-export class Ground {
+export class ReplayState {
   private charter: Charter = charter.initial;
 
   /** The community's own party id. */
@@ -102,35 +106,39 @@ export class Ground {
     return this.charter.status === 'absent' ? '' : this.charter.community;
   }
 
-  private readonly members = new Standings<MembershipEvent, Membership>(membership);
-  private readonly parties = new Standings<PartyEvent, Party>(party);
+  private readonly members = new StreamStates<MembershipEvent, Membership>(membership);
+  private readonly parties = new StreamStates<PartyEvent, Party>(party);
   /** The people who have confirmed each open offer, keyed by transfer id. */
   private readonly confirmed = new Map<string, string[]>();
   private readonly quantities = new Map<string, Quantity>();
   private readonly madeOf = new Map<string, readonly string[] | undefined>();
   /** Each lot's holder and the time they took it over, keyed by lot id. */
-  readonly stays = new Map<string, Held>();
+  readonly stays = new Map<string, HeldMaterial>();
   /** The amounts that each party would have taken under the proposed quotas, keyed by party id. */
   private readonly taken = new Map<string, Taking[]>();
   /** The times of each party's siphon attempts, keyed by party id. */
   private readonly attempts = new Map<string, Instant[]>();
 
   /** Applies an event. If it is a movement, returns the transfers to check against the clauses. */
-  take(
-    event: Recorded<Told>,
+  apply(
+    event: Recorded<ReplayedEvent>,
   ):
-    | { readonly act: Exclude<Previewed, 'stay'>; readonly moves: Recorded<Moves>; readonly asked: readonly Asked[] }
+    | {
+        readonly act: Exclude<Previewed, 'stay'>;
+        readonly moves: Recorded<PreviewedEvent>;
+        readonly asked: readonly TransferCheck[];
+      }
     | undefined {
-    if (isOf<CharterEvent>(OF_CHARTER, event)) this.charter = charter.evolve(this.charter, event);
-    else if (isOf<MembershipEvent>(OF_MEMBERS, event)) this.members.take(event);
-    else if (isOf<PartyEvent>(OF_PARTIES, event)) this.parties.take(event);
-    else if (isOf<QuantityEvent>(QUANTITY_EVENTS, event)) this.resized(event);
+    if (isEventOfType<CharterEvent>(CHARTER_EVENT_TYPES, event)) this.charter = charter.evolve(this.charter, event);
+    else if (isEventOfType<MembershipEvent>(MEMBERSHIP_EVENT_TYPES, event)) this.members.apply(event);
+    else if (isEventOfType<PartyEvent>(PARTY_EVENT_TYPES, event)) this.parties.apply(event);
+    else if (isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event)) this.applyQuantityChange(event);
     else if (event.type === 'SiphonAttempted') {
       const { party: by } = event.data;
       const attempts = this.attempts.get(by);
       if (attempts) attempts.push(instantOf(event.time));
       else this.attempts.set(by, [instantOf(event.time)]);
-    } else return this.moved(event as Recorded<LotEvent | Moves>);
+    } else return this.applyMovement(event as Recorded<LotEvent | PreviewedEvent>);
     return undefined;
   }
 
@@ -147,10 +155,10 @@ export class Ground {
   }
 
   conflicts(proposed: Binding, at: Instant): Conflict[] {
-    return conflictsOf(
+    return findProtocolConflicts(
       proposed,
       bindingsOf(this.charter, at),
-      (id) => isExternal(this.parties.of(partyStream(id))),
+      (id) => isExternal(this.parties.stateOf(partyStream(id))),
       at,
     );
   }
@@ -158,17 +166,17 @@ export class Ground {
   /**
    * Adds the party's earlier siphon attempts to a check, and the amounts it would have taken under the proposed quotas.
    */
-  limited(one: Asked, { clauses }: Binding): Asked {
+  withPartyHistory(check: TransferCheck, { clauses }: Binding): TransferCheck {
     const affiliatesOf = (id: string): readonly string[] => {
-      const known = this.parties.of(partyStream(id));
-      return isKnown(known) ? known.affiliates : [];
+      const known = this.parties.stateOf(partyStream(id));
+      return isKnownParty(known) ? known.affiliates : [];
     };
     return {
-      ...one,
-      attempts: this.attempts.get(one.holder.id) ?? [],
-      takings: takingsUnder(
-        quotasIn(clauses, one.material),
-        one.holder.id,
+      ...check,
+      attempts: this.attempts.get(check.holder.id) ?? [],
+      takings: collectQuotaTakings(
+        quotasIn(clauses, check.material),
+        check.holder.id,
         affiliatesOf,
         (id) => this.taken.get(id) ?? [],
       ),
@@ -176,12 +184,12 @@ export class Ground {
   }
 
   /** Counts a transfer against the party's proposed quota. */
-  takes({ holder, material, quantity }: Asked, at: Instant): void {
+  recordTaking({ holder, material, quantity }: TransferCheck, at: Instant): void {
     const mass = quantity && massOf(quantity);
     if (mass) this.taken.set(holder.id, [...(this.taken.get(holder.id) ?? []), { material, mass, at }]);
   }
 
-  private resized(event: Recorded<QuantityEvent>): void {
+  private applyQuantityChange(event: Recorded<QuantityEvent>): void {
     const { material, custodian: party } = event.data;
     if (event.type !== 'QuantityBooked')
       this.madeOf.set(event.type === 'LotSplit' ? event.data.part : event.data.into, event.data.madeOf);
@@ -194,14 +202,14 @@ export class Ground {
     }
   }
 
-  private moved(event: Recorded<LotEvent | Moves>) {
+  private applyMovement(event: Recorded<LotEvent | PreviewedEvent>) {
     switch (event.type) {
       case 'LotRegistered': {
         const { lot, owner, custodian, material, quantity, madeOf } = event.data;
         if (madeOf) this.madeOf.set(lot, madeOf);
         this.quantities.set(lot, quantity);
         this.stays.set(lot, { material, party: custodian, since: instantOf(event.time) });
-        const taken = (id: string, gets: Acquired): Asked => ({
+        const intakeCheck = (id: string, gets: Acquired): TransferCheck => ({
           act: 'intake',
           material,
           madeOf,
@@ -211,8 +219,8 @@ export class Ground {
         });
         const asked =
           owner === custodian
-            ? [taken(owner, 'ownership-and-custody')]
-            : [taken(custodian, 'custody'), taken(owner, 'ownership')];
+            ? [intakeCheck(owner, 'ownership-and-custody')]
+            : [intakeCheck(custodian, 'custody'), intakeCheck(owner, 'ownership')];
         return { act: 'intake' as const, moves: event, asked };
       }
       case 'MaterialRequested': {
@@ -221,7 +229,7 @@ export class Ground {
           act: 'request' as const,
           moves: event,
           asked: [
-            { act: 'request' as const, ...this.lot(event.data), gets: 'custody' as const, holder: this.holder(id) },
+            { act: 'request' as const, ...this.goodsOf(event.data), gets: 'custody' as const, holder: this.holder(id) },
           ],
         };
       }
@@ -230,7 +238,7 @@ export class Ground {
         return {
           act: 'offer' as const,
           moves: event,
-          asked: [{ act: 'offer' as const, ...this.lot(event.data), gets: passes, holder: this.holder(to) }],
+          asked: [{ act: 'offer' as const, ...this.goodsOf(event.data), gets: passes, holder: this.holder(to) }],
         };
       }
       case 'OfferAccepted': {
@@ -241,7 +249,7 @@ export class Ground {
         this.confirmed.delete(transfer);
         const asked = {
           act: 'acceptance' as const,
-          ...this.lot(event.data),
+          ...this.goodsOf(event.data),
           gets: passes,
           holder: this.holder(to),
           ...(entered?.for.includes(to) ? {} : { taker: this.member(taker) }),
@@ -272,11 +280,11 @@ export class Ground {
     }
   }
 
-  private lot(of: {
+  private goodsOf(of: {
     readonly lot?: string;
     readonly material: string;
     readonly quantity?: Quantity;
-  }): Pick<Asked, 'material' | 'madeOf' | 'quantity'> {
+  }): Pick<TransferCheck, 'material' | 'madeOf' | 'quantity'> {
     const { lot, material } = of;
     const quantity = lot === undefined ? of.quantity : this.quantities.get(lot);
     const madeOf = lot === undefined ? undefined : this.madeOf.get(lot);
@@ -284,10 +292,10 @@ export class Ground {
   }
 
   private member(person: string): Membership {
-    return this.members.of(memberStream(person));
+    return this.members.stateOf(memberStream(person));
   }
 
   private holder(id: string) {
-    return holderOf(id, this.charter, { party: this.parties.of(partyStream(id)), membership: this.member(id) });
+    return holderOf(id, this.charter, { party: this.parties.stateOf(partyStream(id)), membership: this.member(id) });
   }
 }

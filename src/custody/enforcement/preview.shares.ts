@@ -1,13 +1,13 @@
 // Tracks shares for a preview, as if the proposed clauses had come into force at the start of the previewed period.
-import { clauseKey, isAbout, type Allocation, type Allotted, type Binding } from '#community';
+import { clauseKey, coversMaterial, type Allocation, type AllocationUsage, type Binding } from '#community';
 import { add, instantOf, massOf, msOf, type Instant, type Quantity, type Recorded } from '#kernel';
-import type { Drawn } from '../limits/account.events.ts';
+import type { AccountTaking } from '../limits/account.events.ts';
 import type { LotEvent, LotId } from '../lots/lot.events.ts';
-import { allotment, dayOf } from '../limits/yield.ts';
+import { computeShareUsage, dayOf } from '../limits/yield.ts';
 import { quantitiesAfter, type QuantityEvent } from '../movements/quantities.ts';
 
-type Registered = Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>;
-type Passing = Recorded<Extract<LotEvent, { type: 'CustodyOffered' | 'OfferAccepted' }>>;
+type RegistrationEvent = Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>;
+type OfferOrAcceptance = Recorded<Extract<LotEvent, { type: 'CustodyOffered' | 'OfferAccepted' }>>;
 
 interface Owned {
   readonly material: string;
@@ -20,7 +20,7 @@ export class PreviewedShares {
   private readonly shared: readonly { readonly clause: Allocation; readonly days: Record<string, Quantity> }[];
   /** The lots that the community owns. */
   private readonly own = new Map<LotId, Owned>();
-  private readonly taken = new Map<string, Drawn[]>();
+  private readonly taken = new Map<string, AccountTaking[]>();
   private begun = false;
 
   constructor({ protocol, clauses }: Binding, from: Instant) {
@@ -33,33 +33,36 @@ export class PreviewedShares {
   begin(time: number): void {
     if (this.begun || time < msOf(this.from)) return;
     this.begun = true;
-    for (const one of this.own.values()) this.enter(one, this.from);
+    for (const one of this.own.values()) this.addToYield(one, this.from);
   }
 
-  stocked(event: Registered | Recorded<QuantityEvent>, community: string): void {
+  recordStockChange(event: RegistrationEvent | Recorded<QuantityEvent>, community: string): void {
     const { lot, material, owner } = event.data;
     if (owner !== community) return;
     const lots = event.type === 'LotRegistered' ? [[lot, event.data.quantity] as const] : quantitiesAfter(event);
     for (const [id, quantity] of lots) this.own.set(id, { material, mass: massOf(quantity) });
     const isCorrected = event.type === 'QuantityBooked' && ['intake', 'made'].includes(event.data.cause);
     const came = event.type === 'LotRegistered' ? event.data.quantity : isCorrected ? event.data.change : undefined;
-    if (this.begun && came) this.enter({ material, mass: massOf(came) }, instantOf(event.time));
+    if (this.begun && came) this.addToYield({ material, mass: massOf(came) }, instantOf(event.time));
   }
 
   /**
    * The share that this transfer would use. Undefined unless the community is giving away material that a clause shares
    * out.
    */
-  allotted({ data: { lot, to, passes, purpose }, time }: Passing, community: string): Allotted | undefined {
+  shareUsedBy(
+    { data: { lot, to, passes, purpose }, time }: OfferOrAcceptance,
+    community: string,
+  ): AllocationUsage | undefined {
     const owned = this.own.get(lot);
     if (!owned || passes !== 'ownership-and-custody' || to === community) return undefined;
     const account = purpose ?? to;
-    const stands = this.shared.flatMap(({ clause, days }) =>
-      isAbout(clause, owned.material)
+    const allotments = this.shared.flatMap(({ clause, days }) =>
+      coversMaterial(clause, owned.material)
         ? [
             [
               clauseKey(this.protocol, clause.id),
-              allotment(
+              computeShareUsage(
                 { protocol: this.protocol, clause, since: 1, from: this.from },
                 { since: 1, days },
                 this.taken.get(account) ?? [],
@@ -69,14 +72,14 @@ export class PreviewedShares {
           ]
         : [],
     );
-    return stands.length === 0 ? undefined : { to: account, of: Object.fromEntries(stands) };
+    return allotments.length === 0 ? undefined : { to: account, of: Object.fromEntries(allotments) };
   }
 
   /**
    * Records that the community gave a lot away. It uses up a share only if `counts` is true, meaning that the clauses
    * allow it.
    */
-  given({ data: { lot, to, passes, purpose, transfer }, time }: Passing, counts: boolean): void {
+  recordGivenAway({ data: { lot, to, passes, purpose, transfer }, time }: OfferOrAcceptance, counts: boolean): void {
     const owned = this.own.get(lot);
     if (!owned || passes !== 'ownership-and-custody') return;
     this.own.delete(lot);
@@ -88,9 +91,9 @@ export class PreviewedShares {
       ]);
   }
 
-  private enter({ material, mass }: Owned, at: Instant): void {
+  private addToYield({ material, mass }: Owned, at: Instant): void {
     const day = dayOf(at);
     for (const { clause, days } of this.shared)
-      if (mass && isAbout(clause, material)) days[day] = add(days[day] ?? { amount: '0', unit: 'KGM' }, mass);
+      if (mass && coversMaterial(clause, material)) days[day] = add(days[day] ?? { amount: '0', unit: 'KGM' }, mass);
   }
 }

@@ -1,17 +1,18 @@
 // Previews which recent movements a proposal's clauses would have refused. It reads only the log, and checks each
 // movement against the state at the time.
-import { evaluate, wordsOf, type Binding, type Clause, type Conflict, type Held } from '#community';
 import {
-  isElection,
-  proposal as proposalFold,
-  proposalRejections,
-  proposalStream,
-  type ProposedText,
-} from '#governance';
+  evaluateClauses,
+  describeClause,
+  type Binding,
+  type Clause,
+  type Conflict,
+  type HeldMaterial,
+} from '#community';
+import { isElection, proposalFold, proposalRejections, proposalStream, type ProposedText } from '#governance';
 import { defineRejections, instantOf, msOf, type Instant } from '#kernel';
 import type { Inquiry } from '#runtime';
-import { movement, type Asked } from './denial.ts';
-import { Ground, isOf, TYPES, type Told } from './preview.replay.ts';
+import { toClauseInput, type TransferCheck } from './check-transfer.ts';
+import { ReplayState, isEventOfType, REPLAYED_EVENT_TYPES, type ReplayedEvent } from './preview.replay.ts';
 import { PreviewedShares } from './preview.shares.ts';
 import { QUANTITY_EVENTS, type QuantityEvent } from '../movements/quantities.ts';
 
@@ -22,9 +23,9 @@ export const previewRejections = defineRejections({
 /** The kinds of act that a preview checks. A `stay` is the time that a lot spends with one holder, finished or not. */
 export const PREVIEWED = ['intake', 'request', 'offer', 'acceptance', 'stay'] as const;
 export type Previewed = (typeof PREVIEWED)[number];
-type ByAct = Record<Previewed, number>;
+type CountsByAct = Record<Previewed, number>;
 
-export interface PreviewAsked {
+export interface PreviewQuery {
   readonly proposal: string;
   /** The code of the option to preview, if the proposal has several. */
   readonly option?: string;
@@ -52,9 +53,9 @@ export interface Preview {
   readonly protocol: string;
   readonly since: Instant;
   /** How many acts of each kind were checked. */
-  readonly judged: Readonly<ByAct>;
+  readonly judged: Readonly<CountsByAct>;
   /** How many acts of each kind would have been refused. */
-  readonly refused: Readonly<ByAct>;
+  readonly refused: Readonly<CountsByAct>;
   readonly clauses: readonly { readonly clause: string; readonly words: string; readonly refused: number }[];
   /** The first movements that would have been refused, in log order. */
   readonly cases: readonly PreviewCase[];
@@ -64,18 +65,18 @@ export interface Preview {
 
 const MOST_CASES = 50;
 
-const none = (): ByAct => ({ intake: 0, request: 0, offer: 0, acceptance: 0, stay: 0 });
+const zeroCounts = (): CountsByAct => ({ intake: 0, request: 0, offer: 0, acceptance: 0, stay: 0 });
 
 /** Returns the proposed clauses that forbid any of the transfers, in the proposal's order, and the parties affected. */
-function denying(
+function checkAgainstProposal(
   bindings: readonly Binding[],
   clauses: readonly Clause[],
-  asked: readonly Asked[],
+  checks: readonly TransferCheck[],
   at: Instant,
 ): { clauses: string[]; parties: string[] } {
   const [found, parties] = [new Set<string>(), new Set<string>()];
-  for (const one of asked) {
-    const verdict = evaluate(bindings, movement(one, at));
+  for (const one of checks) {
+    const verdict = evaluateClauses(bindings, toClauseInput(one, at));
     if (verdict.allowed) continue;
     parties.add(one.holder.id);
     for (const { clause } of verdict.denied) found.add(clause);
@@ -84,7 +85,7 @@ function denying(
 }
 
 /** The protocol that the proposal, or its chosen option, would enact. @throws Rejection NothingToPreview */
-function proposedIn(text: ProposedText, option: string | undefined): Binding {
+function proposedProtocolOf(text: ProposedText, option: string | undefined): Binding {
   const options = isElection(text.measure) ? text.measure.options : [];
   const { title, measure } = (option === undefined ? text : options.find((one) => one.option === option)) ?? text;
   if (measure.kind !== 'adopt-protocol')
@@ -92,18 +93,18 @@ function proposedIn(text: ProposedText, option: string | undefined): Binding {
   return { protocol: measure.protocol, title, clauses: measure.clauses };
 }
 
-export const preview: Inquiry<PreviewAsked, Preview> = {
+export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
   name: 'preview',
   answer(log, { proposal, option, since, until }) {
     const state = log.fold(proposalFold, proposalStream(proposal));
     if (state.status === 'absent') throw proposalRejections.NoSuchProposal();
-    const proposed = proposedIn(state.text, option);
+    const proposed = proposedProtocolOf(state.text, option);
     const { title, protocol, clauses } = proposed;
     const from = msOf(since);
-    const [ground, judged, refused, byClause] = [
-      new Ground(),
-      none(),
-      none(),
+    const [replay, judged, refused, byClause] = [
+      new ReplayState(),
+      zeroCounts(),
+      zeroCounts(),
       new Map(clauses.map(({ id }) => [id, 0])),
     ];
     const cases: PreviewCase[] = [];
@@ -113,12 +114,12 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
       if (cases.length < MOST_CASES) cases.push(found);
     };
     /** The proposed protocol, as if its clauses had come into force at the start of the previewed period. */
-    const stands = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };
-    const judgeStay = (lot: string, held: Held | undefined, position: number, time: number): void => {
+    const backdated = { ...proposed, since: Object.fromEntries(clauses.map(({ id }) => [id, since])) };
+    const judgeStay = (lot: string, held: HeldMaterial | undefined, position: number, time: number): void => {
       if (!held || time < from) return;
       const at = instantOf(time);
       judged.stay += 1;
-      const verdict = evaluate([stands], { act: 'stay', ...held, at });
+      const verdict = evaluateClauses([backdated], { act: 'stay', ...held, at });
       if (!verdict.allowed)
         refuse({
           position,
@@ -132,46 +133,47 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
     };
     const shares = new PreviewedShares(proposed, since);
     let last = { position: 0, time: from };
-    for (const event of log.events<Told>(TYPES, 0, Infinity)) {
+    for (const event of log.events<ReplayedEvent>(REPLAYED_EVENT_TYPES, 0, Infinity)) {
       last = event;
       shares.begin(event.time);
-      if (event.type === 'LotRegistered' || isOf<QuantityEvent>(QUANTITY_EVENTS, event))
-        shares.stocked(event, ground.community);
+      if (event.type === 'LotRegistered' || isEventOfType<QuantityEvent>(QUANTITY_EVENTS, event))
+        shares.recordStockChange(event, replay.community);
       const allotted =
         event.type === 'CustodyOffered' || event.type === 'OfferAccepted'
-          ? shares.allotted(event, ground.community)
+          ? shares.shareUsedBy(event, replay.community)
           : undefined;
       if (event.type === 'OfferAccepted' || event.type === 'CustodyEntrusted' || event.type === 'CustodyReturned')
-        judgeStay(event.data.lot, ground.stays.get(event.data.lot), event.position, event.time);
-      const moved = ground.take(event);
+        judgeStay(event.data.lot, replay.stays.get(event.data.lot), event.position, event.time);
+      const moved = replay.apply(event);
       if (!moved || event.time < from) {
-        if (event.type === 'OfferAccepted') shares.given(event, false);
+        if (event.type === 'OfferAccepted') shares.recordGivenAway(event, false);
         continue;
       }
       const { act, moves, asked } = moved;
       const at = instantOf(event.time);
       judged[act] += 1;
-      const bindings = ground.bindings(proposed);
-      const by = denying(
+      const bindings = replay.bindings(proposed);
+      const violations = checkAgainstProposal(
         bindings,
         clauses,
-        asked.map((one) => ({ ...ground.limited(one, proposed), allotted })),
+        asked.map((one) => ({ ...replay.withPartyHistory(one, proposed), allotted })),
         at,
       );
-      if (event.type === 'OfferAccepted') shares.given(event, by.clauses.length === 0);
-      if (by.clauses.length === 0) {
+      if (event.type === 'OfferAccepted') shares.recordGivenAway(event, violations.clauses.length === 0);
+      if (violations.clauses.length === 0) {
         if (act === 'acceptance')
-          for (const one of asked) if (!evaluate(bindings, movement(one, at)).allowed) ground.takes(one, at);
+          for (const one of asked)
+            if (!evaluateClauses(bindings, toClauseInput(one, at)).allowed) replay.recordTaking(one, at);
         continue;
       }
       const { lot = null, material } = moves.data;
-      refuse({ position: event.position, at, act, lot, material, ...by });
+      refuse({ position: event.position, at, act, lot, material, ...violations });
     }
-    for (const [lot, held] of ground.stays)
+    for (const [lot, held] of replay.stays)
       judgeStay(lot, held, last.position, until === undefined ? last.time : msOf(until));
     const found = clauses.map((clause) => ({
       clause: clause.id,
-      words: wordsOf(clause, title),
+      words: describeClause(clause, title),
       refused: byClause.get(clause.id) ?? 0,
     }));
     return {
@@ -182,7 +184,7 @@ export const preview: Inquiry<PreviewAsked, Preview> = {
       refused,
       clauses: found,
       cases,
-      conflicts: ground.conflicts(proposed, instantOf(last.time)),
+      conflicts: replay.conflicts(proposed, instantOf(last.time)),
     };
   },
 };

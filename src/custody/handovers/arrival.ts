@@ -13,7 +13,7 @@ import {
   type Quantity,
 } from '#kernel';
 import type { Arrival, LotId, TransferId } from '../lots/lot.events.ts';
-import { measured, type Movement } from '../movements/movement.ts';
+import { requireValidQuantity, type Movement } from '../movements/movement.ts';
 import { handoverRejections as rejections } from './rejections.ts';
 
 /** Small differences are tolerated, because no two scales agree and loads dry out on the way. */
@@ -22,7 +22,7 @@ const TOLERANCE_PERCENT = 2;
 /** Pieces can be counted exactly, so they have no tolerance. */
 export const tolerancePercent = ({ unit }: Quantity): number => (dimensionOf(unit) === 'count' ? 0 : TOLERANCE_PERCENT);
 
-export function differenceBetween(offered: Quantity, arrived: Quantity): Arrival['difference'] {
+export function classifyDifference(offered: Quantity, arrived: Quantity): Arrival['difference'] {
   const change = subtract(arrived, offered);
   const size = isNegative(change) ? negated(change) : change;
   if (!isPositive(size)) return undefined;
@@ -41,17 +41,17 @@ export interface StatedArrival {
  * Validates the receiver's amounts and converts them to the offer's unit. @throws Rejection if the amounts cannot be
  * right
  */
-export function weighedIn(
+export function checkArrivalAmounts(
   offered: Quantity,
   stated: StatedArrival,
 ): Pick<Arrival, 'arrived' | 'refused' | 'difference'> {
   const read = (amount?: Quantity) =>
-    amount && isPositive(amount) ? convert(measured(amount), offered.unit) : undefined;
+    amount && isPositive(amount) ? convert(requireValidQuantity(amount), offered.unit) : undefined;
   const [arrived, refused] = [stated.arrived ? read(stated.arrived) : offered, read(stated.refused)];
   if (!arrived || (refused && compare(refused, arrived) >= 0)) throw rejections.NothingAccepted();
   if (compare(arrived, times(offered, 2)) > 0) throw rejections.FarMoreThanOffered({ offered });
   if (refused && compare(refused, offered) > 0) throw rejections.RefusedMoreThanOffered({ offered });
-  return { arrived, ...defined({ refused, difference: differenceBetween(offered, arrived) }) };
+  return { arrived, ...defined({ refused, difference: classifyDifference(offered, arrived) }) };
 }
 
 interface Ids {
@@ -72,7 +72,7 @@ export function bookArrival(
   const { reason, evidence } = stated;
   if (!stated.arrived && !stated.refused && !reason && !evidence) return undefined;
   const offered = movement.lot(lot).quantity;
-  const found = weighedIn(offered, stated);
+  const found = checkArrivalAmounts(offered, stated);
   if (found.refused && reason === undefined) throw rejections.RefusedPartNeedsReason();
   const change = subtract(found.arrived, offered);
   if (found.difference)

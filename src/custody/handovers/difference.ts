@@ -36,7 +36,7 @@ interface ExplainingContext extends Act {
 }
 
 /** The state is the list of a lot's differences that are still unexplained. */
-export const explaining = decider<LotEvent | DifferenceEvent, readonly Difference[]>()({
+export const differenceDecider = decider<LotEvent | DifferenceEvent, readonly Difference[]>()({
   name: 'open-differences',
   initial: [],
   evolve(open, event) {

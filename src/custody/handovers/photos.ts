@@ -33,7 +33,7 @@ interface AddingContext extends Act {
 }
 
 /** The state is the list of a lot's accepted handovers, each with its photos. */
-export const addingPhotos = decider<LotEvent | PhotosEvent, readonly Photos[]>()({
+export const arrivalPhotosDecider = decider<LotEvent | PhotosEvent, readonly Photos[]>()({
   name: 'arrival-photos',
   initial: [],
   evolve(arrivals, event) {

@@ -13,13 +13,13 @@ import {
   type Fold,
   type Quantity,
 } from '#kernel';
-import { denial } from '../enforcement/denial.ts';
+import { toRejection } from '../enforcement/check-transfer.ts';
 import { canHold, isOutside } from '../lots/holder.ts';
-import { deniedIntake, type IntakeContext } from '../lots/intake.ts';
+import { findIntakeViolations, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, HeldLot } from '../lots/lot.ts';
-import { measured } from '../movements/movement.ts';
+import { requireValidQuantity } from '../movements/movement.ts';
 import { custodyRejections } from '../rejections.ts';
-import { oneAct, workOn, type InHand } from './heap.ts';
+import { statelessHeapFold, beginLotMovement, type HeapContext } from './heap.ts';
 import type { RecordFind, RecoverTaken } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';
 
@@ -37,7 +37,7 @@ export const missingFold: Fold<AnyLotEvent, Missing> = {
   },
 };
 
-interface FindContext extends InHand {
+interface FindContext extends HeapContext {
   readonly intake: Omit<IntakeContext, keyof Act>;
   readonly missing: Missing;
 }
@@ -45,20 +45,24 @@ interface FindContext extends InHand {
 /** Found or recovered material is checked against the protocols like an intake. */
 function assertMayHaveMore(lot: HeldLot, context: FindContext): void {
   if (!canHold(context.intake.custodian)) throw custodyRejections.CannotHold({ party: lot.custodian });
-  const denied = deniedIntake(lot, { ...context, ...context.intake });
-  if (denied) throw denial(denied);
+  const violations = findIntakeViolations(lot, { ...context, ...context.intake });
+  if (violations) throw toRejection(violations);
 }
 
-export const finding = decider<AnyLotEvent, null>()({
-  ...oneAct,
+export const foundMaterialDecider = decider<AnyLotEvent, null>()({
+  ...statelessHeapFold,
   decide: {
     RecordFind(command: RecordFind, _, context: FindContext) {
-      const movement = workOn(command, context);
+      const movement = beginLotMovement(command, context);
       const lot = movement.lot(command.lot);
       if (isOutside(context.intake.custodian)) throw custodyRejections.MayNotTakeIn();
       if (!canHold(context.intake.owner)) throw custodyRejections.CannotHold({ party: lot.owner });
       assertMayHaveMore(lot, context);
-      movement.book(lot.lot, { cause: 'found', change: measured(command.quantity), reason: command.reason });
+      movement.book(lot.lot, {
+        cause: 'found',
+        change: requireValidQuantity(command.quantity),
+        reason: command.reason,
+      });
       return accept(...movement.events);
     },
 
@@ -66,11 +70,11 @@ export const finding = decider<AnyLotEvent, null>()({
      * A recovery is booked with the cause `taken`, so that the total for `taken` is always the amount still missing.
      */
     RecoverTaken(command: RecoverTaken, _, context: FindContext) {
-      const movement = workOn(command, context);
+      const movement = beginLotMovement(command, context);
       const lot = movement.lot(command.lot);
       const missing = context.missing[lot.owner];
       if (!missing || !isPositive(missing)) throw heapRejections.NothingIsMissing();
-      const change = command.quantity ? measured(command.quantity) : missing;
+      const change = command.quantity ? requireValidQuantity(command.quantity) : missing;
       if (compare(change, missing) > 0) throw heapRejections.MoreThanWasTaken({ missing });
       assertMayHaveMore(lot, context);
       movement.book(lot.lot, { cause: 'taken', change, ...defined({ reason: command.reason }) });

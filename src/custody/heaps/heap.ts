@@ -2,46 +2,46 @@
 import { accept, decider, type Act } from '#kernel';
 import type { LotId } from '../lots/lot.events.ts';
 import type { AnyLotEvent } from '../lots/lot.ts';
-import { assertInHand, type MovementContext } from '../movements/in-hand.ts';
-import { measured, Movement } from '../movements/movement.ts';
-import { placeFor, type Destination } from './destination.ts';
+import { assertMayChangeLot, type MovementContext } from '../movements/in-hand.ts';
+import { requireValidQuantity, Movement } from '../movements/movement.ts';
+import { requireAllowedPlace, type Destination } from './destination.ts';
 import type { ActOnLot, MergeLots, MoveLot, SplitLot } from './heaps.commands.ts';
 import { heapRejections } from './rejections.ts';
 
-export type InHand = MovementContext & Act;
+export type HeapContext = MovementContext & Act;
 
 /** Each command appends to a new stream, so there is no state to fold. */
-export const oneAct = { name: 'heap-act', initial: null, evolve: () => null };
+export const statelessHeapFold = { name: 'heap-act', initial: null, evolve: () => null };
 
 /** The id of a part that is split off. The first part gets the id that is returned to the caller. */
 export const partId = (act: Act, index = 0): LotId => (index === 0 ? act.newId() : act.newId(`part ${index}`));
 
 /** Starts a movement, after checking that the actor acts for the lot's holder and that the lot is free to change. */
-export function workOn({ lot, occurredAt }: ActOnLot, context: InHand): Movement {
+export function beginLotMovement({ lot, occurredAt }: ActOnLot, context: HeapContext): Movement {
   const movement = new Movement(context, context.lots, occurredAt);
-  assertInHand(movement.lot(lot), context);
+  assertMayChangeLot(movement.lot(lot), context);
   return movement;
 }
 
-export const splitting = decider<AnyLotEvent, null>()({
-  ...oneAct,
+export const splitDecider = decider<AnyLotEvent, null>()({
+  ...statelessHeapFold,
   decide: {
-    SplitLot(command: SplitLot, _, context: InHand) {
-      const movement = workOn(command, context);
+    SplitLot(command: SplitLot, _, context: HeapContext) {
+      const movement = beginLotMovement(command, context);
       for (const [index, part] of command.parts.entries())
-        movement.split(command.lot, partId(context, index), measured(part));
+        movement.split(command.lot, partId(context, index), requireValidQuantity(part));
       return accept(...movement.events);
     },
   },
 });
 
-export const merging = decider<AnyLotEvent, null>()({
-  ...oneAct,
+export const mergeDecider = decider<AnyLotEvent, null>()({
+  ...statelessHeapFold,
   decide: {
-    MergeLots(command: MergeLots, _, context: InHand) {
-      const movement = workOn(command, context);
+    MergeLots(command: MergeLots, _, context: HeapContext) {
+      const movement = beginLotMovement(command, context);
       for (const id of command.lots) {
-        assertInHand(movement.lot(id), context);
+        assertMayChangeLot(movement.lot(id), context);
         movement.merge(id, command.lot);
       }
       return accept(...movement.events);
@@ -49,14 +49,14 @@ export const merging = decider<AnyLotEvent, null>()({
   },
 });
 
-export const moving = decider<AnyLotEvent, null>()({
-  ...oneAct,
+export const moveDecider = decider<AnyLotEvent, null>()({
+  ...statelessHeapFold,
   decide: {
-    MoveLot(command: MoveLot, _, context: InHand & Destination) {
+    MoveLot(command: MoveLot, _, context: HeapContext & Destination) {
       const movement = new Movement(context, context.lots, command.occurredAt);
       const lot = movement.lot(command.lot);
-      const custodian = assertInHand(lot, context);
-      const place = placeFor(custodian, context);
+      const custodian = assertMayChangeLot(lot, context);
+      const place = requireAllowedPlace(custodian, context);
       if (lot.place === command.place) throw heapRejections.LotIsThereAlready();
       movement.move(lot.lot, place);
       return accept(...movement.events);

@@ -3,7 +3,7 @@ import { Controller, Post } from '@nestjs/common';
 import { Acting, Command, Commands, Describes, ForLinkedPersons, Rejects } from '#http';
 import { MergeLots, MoveLot, RecordFind, RecoverTaken, SplitLot, WriteOff } from './heaps.commands.ts';
 
-const MOVABLE = [
+const MOVE_REJECTIONS = [
   'NoSuchLot',
   'NotTheCustodian',
   'InAnotherName',
@@ -13,9 +13,9 @@ const MOVABLE = [
   'LotIsEmpty',
   'NotHappenedYet',
 ];
-const IN_HAND = [...MOVABLE, 'LotOnHold'];
-const AMOUNT = ['NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree'];
-const MORE = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier'];
+const HOLDER_REJECTIONS = [...MOVE_REJECTIONS, 'LotOnHold'];
+const AMOUNT_REJECTIONS = ['NothingThere', 'PiecesAreWhole', 'UnitsDoNotAgree'];
+const INCREASE_REJECTIONS = ['CannotHold', 'DeniedByProtocol', 'DeniedByBarrier'];
 
 @Controller('lots')
 export class HeapsController {
@@ -27,7 +27,7 @@ export class HeapsController {
     'Split parts off a lot',
     'For its holder. The lot keeps its id. `id` names the first part, and the events name them all.',
   )
-  @Rejects(...IN_HAND, ...AMOUNT, 'NotEnoughInLot', 'NothingWouldStay')
+  @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, 'NotEnoughInLot', 'NothingWouldStay')
   split(@Command(SplitLot) command: SplitLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -38,7 +38,7 @@ export class HeapsController {
     'Merge other lots into this one',
     'For their holder. Material, owner and chain-of-custody model must match. Time limits run from the oldest lot.',
   )
-  @Rejects(...IN_HAND, 'LotsDoNotMix')
+  @Rejects(...HOLDER_REJECTIONS, 'LotsDoNotMix')
   merge(@Command(MergeLots) command: MergeLots, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -49,7 +49,7 @@ export class HeapsController {
     'Move a lot to a place',
     'For its holder. Moving it into or out of the community takes a handover instead.',
   )
-  @Rejects(...MOVABLE, 'NoSuchPlace', 'PlaceIsInOtherHands', 'LotIsThereAlready')
+  @Rejects(...MOVE_REJECTIONS, 'NoSuchPlace', 'PlaceIsInOtherHands', 'LotIsThereAlready')
   move(@Command(MoveLot) command: MoveLot, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -62,8 +62,8 @@ export class HeapsController {
       'A part that was taken becomes a lot of its own, named by `id`.',
   )
   @Rejects(
-    ...IN_HAND,
-    ...AMOUNT,
+    ...HOLDER_REJECTIONS,
+    ...AMOUNT_REJECTIONS,
     'NotEnoughInLot',
     'NotYoursToUse',
     'DisposalNeedsCode',
@@ -80,7 +80,7 @@ export class HeapsController {
     'Add found material to a lot',
     'For its holder, if that is the community, a member or a facility. Protocols apply as they do to an intake.',
   )
-  @Rejects(...IN_HAND, ...AMOUNT, ...MORE, 'MayNotTakeIn')
+  @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, ...INCREASE_REJECTIONS, 'MayNotTakeIn')
   find(@Command(RecordFind) command: RecordFind, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -91,7 +91,7 @@ export class HeapsController {
     'Record that taken material has come back',
     'For the holder it was taken from. Protocols apply as they do to an intake.',
   )
-  @Rejects(...IN_HAND, ...AMOUNT, ...MORE, 'NothingIsMissing', 'MoreThanWasTaken')
+  @Rejects(...HOLDER_REJECTIONS, ...AMOUNT_REJECTIONS, ...INCREASE_REJECTIONS, 'NothingIsMissing', 'MoreThanWasTaken')
   recover(@Command(RecoverTaken) command: RecoverTaken, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }

@@ -1,5 +1,5 @@
 // Queries for thefts, places and lots that could be merged.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { dimensionOf, maySee, type Quantity, type Unit, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
@@ -12,7 +12,7 @@ export type TheftRow = Read<Tables['theft']['columns']> & { readonly taken: Quan
 export type PlaceRow = NonNullable<ReturnType<CustodyTables['place']['get']>>;
 
 /** A theft is visible to members, and to the parties that owned or held the lot at the time. */
-const audience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
+const theftAudience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian);
 
 /**
  * Whether a lot contains several loads. Pages check this before showing a lot's source, which is only that of its first
@@ -20,11 +20,11 @@ const audience = ({ owner, custodian }: TheftRow) => membersAnd(owner, custodian
  */
 export const isMixed = ({ mixed }: HeapTables, lot: string): boolean => mixed.get(lot) !== undefined;
 
-export const thefts = ({ theft }: HeapTables, viewer: Viewer, page: PageOf): Page<TheftRow> =>
+export const listThefts = ({ theft }: HeapTables, viewer: Viewer, page: RequestedPage): Page<TheftRow> =>
   visiblePage<TheftRow>(
     viewer,
-    audience,
-    (later) => theft.list({ order: 'newest', ...paging(page, later) }) as Page<TheftRow>,
+    theftAudience,
+    (later) => theft.list({ order: 'newest', ...toPageOptions(page, later) }) as Page<TheftRow>,
   );
 
 export function theftOf(
@@ -33,13 +33,13 @@ export function theftOf(
   { key, owner }: Pick<LotRow, 'key' | 'owner'>,
 ): TheftRow | undefined {
   const row = theft.get(theftKey(key, owner)) as TheftRow | undefined;
-  return row && maySee(viewer, audience(row)) ? row : undefined;
+  return row && maySee(viewer, theftAudience(row)) ? row : undefined;
 }
 
-export const seesPlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));
+export const maySeePlace = (viewer: Viewer, { party }: PlaceRow): boolean => maySee(viewer, membersAnd(party));
 
 /** The newest lots that could be merged into the heap. */
-export function mergeable({ lot }: CustodyTables, heap: LotRow, limit: number): readonly LotRow[] {
+export function findMergeableLots({ lot }: CustodyTables, heap: LotRow, limit: number): readonly LotRow[] {
   const { material, owner, custodian, model } = heap;
   if (model === 'identity-preserved') return [];
   const isFree = (row: LotRow): boolean => row.key !== heap.key && row.transfer === null && row.container === null;

@@ -25,26 +25,26 @@ type Rows = RowsOf<typeof tables>;
 
 export const theftKey = (lot: string, owner: string): string => `${lot} ${owner}`;
 
-function entryOf({ data, actor, time }: Recorded<QuantityBooked>) {
+function toTheftColumns({ data, actor, time }: Recorded<QuantityBooked>) {
   const { lot, owner, custodian, occurredAt = instantOf(time) } = data;
   return { lot, owner, custodian, reason: data.reason || null, by: actor, at: occurredAt };
 }
 
 /** Thefts from the same lot and owner are added up in one row. The row is removed if they are all struck out. */
-function noteTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>): void {
+function projectTheft({ theft, recovery }: Rows, event: Recorded<QuantityBooked>): void {
   const { lot, owner, material, change, corrects } = event.data;
   const key = theftKey(lot, owner);
   const before = theft.current(key);
   if (!before) {
     if (isNegative(change))
-      theft.open(key, { ...entryOf(event), material, taken: negated(change), missing: negated(change) });
+      theft.open(key, { ...toTheftColumns(event), material, taken: negated(change), missing: negated(change) });
     return;
   }
   const [taken, missing] = [subtract(before.taken as Quantity, change), subtract(before.missing as Quantity, change)];
   const isNew = corrects === undefined;
   if (isNew && isPositive(change)) recovery.open(String(event.position), { lot });
   if (recovery.current(String(corrects ?? event.position))) theft.change(key, { missing });
-  else if (isPositive(taken)) theft.change(key, { ...(isNew ? entryOf(event) : {}), taken, missing });
+  else if (isPositive(taken)) theft.change(key, { ...(isNew ? toTheftColumns(event) : {}), taken, missing });
   else theft.close(key);
 }
 
@@ -60,7 +60,7 @@ export const heapsView = view<MovementEvent>()({
       if (!mixed.current(into)) mixed.open(into, {});
     },
     QuantityBooked(event, rows) {
-      if (event.data.cause === 'taken') noteTheft(rows, event);
+      if (event.data.cause === 'taken') projectTheft(rows, event);
     },
   },
 });

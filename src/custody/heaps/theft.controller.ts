@@ -14,7 +14,7 @@ import {
   Views,
 } from '#http';
 import { UNITS, type Viewer } from '#kernel';
-import { thefts } from './heaps.queries.ts';
+import { listThefts } from './heaps.queries.ts';
 import { heapsView } from './heaps.view.ts';
 
 const quantity = objectOf({ amount: { type: 'string' }, unit: { enum: UNITS } });
@@ -40,6 +40,6 @@ export class TheftController {
   @Answers(theftRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(heapsView, at);
-    return answer(position, thefts(tables, viewer, { after: cursor, limit }));
+    return answer(position, listThefts(tables, viewer, { after: cursor, limit }));
   }
 }

@@ -2,20 +2,20 @@
 import { accept, decider, defined, negated } from '#kernel';
 import { actsFor } from '../lots/holder.ts';
 import { isEmpty, type AnyLotEvent, type HeldLot } from '../lots/lot.ts';
-import { measured } from '../movements/movement.ts';
+import { requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
-import { oneAct, partId, workOn, type InHand } from './heap.ts';
+import { statelessHeapFold, partId, beginLotMovement, type HeapContext } from './heap.ts';
 import type { WriteOff } from './heaps.commands.ts';
 import { heapRejections as rejections } from './rejections.ts';
 
 /** Holding a lot gives no right to consume it. Facilities are the exception: they exist to process the community's material. */
-function mayConsume(lot: HeldLot, context: InHand): boolean {
+function mayConsume(lot: HeldLot, context: HeapContext): boolean {
   const [owner, custodian] = [context.holders.get(lot.owner), context.holders.get(lot.custodian)];
   if (owner?.kind === 'community' && custodian?.kind === 'facility') return true;
   return owner !== undefined && actsFor(owner, { act: context, membership: context.membership }, 'transfers');
 }
 
-function assertJustified({ cause, operation, reason }: WriteOff, lot: HeldLot, context: InHand): void {
+function assertValidWriteOff({ cause, operation, reason }: WriteOff, lot: HeldLot, context: HeapContext): void {
   const isDeliberate = cause === 'used' || cause === 'disposed';
   if (isDeliberate && !mayConsume(lot, context)) throw rejections.NotYoursToUse();
   if (!isDeliberate && reason === undefined) throw rejections.LossNeedsReason();
@@ -23,16 +23,16 @@ function assertJustified({ cause, operation, reason }: WriteOff, lot: HeldLot, c
   if (cause !== 'disposed' && operation !== undefined) throw rejections.CodeIsForDisposal();
 }
 
-export const writingOff = decider<AnyLotEvent, null>()({
-  ...oneAct,
+export const writeOffDecider = decider<AnyLotEvent, null>()({
+  ...statelessHeapFold,
   decide: {
-    WriteOff(command: WriteOff, _, context: InHand) {
+    WriteOff(command: WriteOff, _, context: HeapContext) {
       const { cause, operation, reason } = command;
-      const movement = workOn(command, context);
+      const movement = beginLotMovement(command, context);
       const lot = movement.lot(command.lot);
       if (isEmpty(lot) && !command.quantity) throw movementRejections.LotIsEmpty({ lot: lot.lot });
-      assertJustified(command, lot, context);
-      const gone = command.quantity ? measured(command.quantity) : lot.quantity;
+      assertValidWriteOff(command, lot, context);
+      const gone = command.quantity ? requireValidQuantity(command.quantity) : lot.quantity;
       // A stolen part becomes a separate lot, so that it keeps its owner even if the rest changes hands.
       const from = cause === 'taken' && movement.hasMoreThan(lot.lot, gone) ? partId(context) : lot.lot;
       if (from !== lot.lot) movement.split(lot.lot, from, gone);

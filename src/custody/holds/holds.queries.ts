@@ -1,16 +1,16 @@
 // Queries for holds and the lots that they cover.
-import { isHolding, needsVoteUntil } from '#community';
+import { isHoldActive, needsVoteUntil } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import type { holdsView } from './holds.view.ts';
-import { liesAt } from './on-hold.ts';
+import { isAtHoldSite } from './on-hold.ts';
 
 export type HoldTables = ReaderOf<typeof holdsView.tables>;
 export type HoldRow = NonNullable<ReturnType<HoldTables['hold']['get']>>;
 
 /** The most lots to find by location name. This search finds the lots that have no registered place. */
-const MOST_BY_NAME = 500;
+const MAX_LOTS_BY_LOCATION = 500;
 
 /**
  * The holds that are active, or were ordered so recently that only a vote can repeat them. There is at most one per
@@ -19,13 +19,14 @@ const MOST_BY_NAME = 500;
 export const recentHolds = ({ hold }: HoldTables, now: Instant): HoldRow[] =>
   [...hold.scan()].filter((row) => now < needsVoteUntil(row));
 
-const movedUnder = ({ moved }: HoldTables, lot: string) => (moved.get(lot)?.holds ?? []) as readonly string[];
+const holdsLotWasMovedUnder = ({ moved }: HoldTables, lot: string) =>
+  (moved.get(lot)?.holds ?? []) as readonly string[];
 
 /** The lot's active hold that ends last, or undefined if it has none. */
 export function holdOfLot(tables: HoldTables, lot: LotRow, now: Instant): HoldRow | undefined {
-  const moved = movedUnder(tables, lot.key);
+  const moved = holdsLotWasMovedUnder(tables, lot.key);
   return [...tables.hold.scan()]
-    .filter((row) => isHolding(row, now) && (moved.includes(row.key) || liesAt(lot, row)))
+    .filter((row) => isHoldActive(row, now) && (moved.includes(row.key) || isAtHoldSite(lot, row)))
     .toSorted((a, b) => b.until.localeCompare(a.until))[0];
 }
 
@@ -38,11 +39,11 @@ export function lotsOnHold(tables: HoldTables, { lot }: CustodyTables, hold: Hol
   const named = lot.find({
     text: hold.location,
     where: { place: null, location: hold.location },
-    limit: MOST_BY_NAME,
+    limit: MAX_LOTS_BY_LOCATION,
   }).rows;
-  const found = [...lists.flatMap((where) => [...lot.scan(where)]), ...named].filter((row) => liesAt(row, hold));
+  const found = [...lists.flatMap((where) => [...lot.scan(where)]), ...named].filter((row) => isAtHoldSite(row, hold));
   const moved = [...tables.moved.scan()]
-    .filter(({ key }) => movedUnder(tables, key).includes(hold.key))
+    .filter(({ key }) => holdsLotWasMovedUnder(tables, key).includes(hold.key))
     .flatMap(({ key }) => lot.get(key) ?? [])
     .filter(({ place }) => place !== hold.place);
   const there = new Map(found.map((row) => [row.key, row]));

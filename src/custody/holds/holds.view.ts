@@ -24,11 +24,11 @@ const tables = {
   moved: temporal({ holds: 'json' }),
 };
 
-function forget(lot: string, { moved }: RowsOf<typeof tables>): void {
+function clearMovedLot(lot: string, { moved }: RowsOf<typeof tables>): void {
   if (moved.cell(lot, 'holds') !== undefined) moved.close(lot);
 }
 
-const STANDING = { lifted: false, liftedBy: null };
+const NOT_LIFTED = { lifted: false, liftedBy: null };
 
 export const holdsView = view<HoldEvent | AnyLotEvent>()({
   name: 'holds',
@@ -36,15 +36,15 @@ export const holdsView = view<HoldEvent | AnyLotEvent>()({
   tables,
   project: {
     HoldOrdered({ data: { hold, place = null, facility = null, ...order }, time }, rows) {
-      rows.hold.open(hold, { ...order, place, facility, proposal: null, orderedAt: instantOf(time), ...STANDING });
+      rows.hold.open(hold, { ...order, place, facility, proposal: null, orderedAt: instantOf(time), ...NOT_LIFTED });
     },
     HoldRepeated: ({ data: { hold, proposal, until }, time }, rows) =>
-      rows.hold.change(hold, { by: null, proposal, until, orderedAt: instantOf(time), ...STANDING }),
+      rows.hold.change(hold, { by: null, proposal, until, orderedAt: instantOf(time), ...NOT_LIFTED }),
     HoldLifted: ({ data }, rows) => rows.hold.change(data.hold, { lifted: true, liftedBy: data.by }),
     LotMoved({ data: { lot, holds } }, rows) {
-      forget(lot, rows);
+      clearMovedLot(lot, rows);
       if (holds) rows.moved.open(lot, { holds });
     },
-    OfferAccepted: ({ data }, rows) => forget(data.lot, rows),
+    OfferAccepted: ({ data }, rows) => clearMovedLot(data.lot, rows),
   },
 });

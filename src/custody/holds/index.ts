@@ -1,4 +1,4 @@
 // The hold queries, view and checks that other modules use.
 export * from './holds.queries.ts';
 export { holdsView } from './holds.view.ts';
-export { holdsOn, refusalByHold } from './on-hold.ts';
+export { holdsOn, rejectionIfOnHold } from './on-hold.ts';

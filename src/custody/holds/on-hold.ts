@@ -1,5 +1,5 @@
 // Finds the holds that cover a lot, and builds the rejection. Every movement, offer and handover runs this check.
-import { holdRejections, isHolding, type Charter, type Hold, type HoldSite } from '#community';
+import { holdRejections, isHoldActive, type Charter, type Hold, type HoldSite } from '#community';
 import { defined, type Instant, type Rejection } from '#kernel';
 import type { HeldLot } from '../lots/lot.ts';
 
@@ -17,7 +17,7 @@ interface Moment {
 /**
  * Whether a lot is at a hold's site. A lot without a registered place is matched by location name, as in a stock count.
  */
-export const liesAt = (lot: Whereabouts, site: HoldSite & { readonly location: string }): boolean =>
+export const isAtHoldSite = (lot: Whereabouts, site: HoldSite & { readonly location: string }): boolean =>
   lot.custodian === site.facility || (lot.place ? lot.place === site.place : lot.location === site.location);
 
 /** The active holds on the lot's current site, and on any site from which it was moved to safety. */
@@ -25,11 +25,11 @@ export const holdsOn = (lot: HeldLot, { charter, now }: Moment): readonly Hold[]
   charter.status === 'absent'
     ? []
     : (charter.holds ?? []).filter(
-        (hold) => isHolding(hold, now) && (lot.movedUnder?.includes(hold.hold) || liesAt(lot, hold)),
+        (hold) => isHoldActive(hold, now) && (lot.movedUnder?.includes(hold.hold) || isAtHoldSite(lot, hold)),
       );
 
 /** The `LotOnHold` rejection for the hold that ends last, or undefined if the lot is not on hold. */
-export function refusalByHold(lot: HeldLot, moment: Moment): Rejection | undefined {
+export function rejectionIfOnHold(lot: HeldLot, moment: Moment): Rejection | undefined {
   const [last] = holdsOn(lot, moment).toSorted((a, b) => b.until.localeCompare(a.until));
   if (!last) return undefined;
   const { hold, location, by, proposal, until } = last;

@@ -31,7 +31,7 @@ export function loadLimit(unit: Unit, usual: Quantity | undefined): LoadLimit | 
 }
 
 /** The limit that a load exceeds, if any. */
-export function improbable(net: Quantity, usual: Quantity | undefined): LoadLimit | undefined {
+export function findExceededLoadLimit(net: Quantity, usual: Quantity | undefined): LoadLimit | undefined {
   const found = loadLimit(net.unit, usual);
   return found && compare(net, found.limit) > 0 ? found : undefined;
 }

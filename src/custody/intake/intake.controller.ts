@@ -1,7 +1,7 @@
 // API routes for taking in loads, and for tares and open matters.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { paging } from '#community';
+import { toPageOptions } from '#community';
 import {
   Acting,
   answer,
@@ -118,7 +118,7 @@ export class IntakeController {
   @Answers(tareRow, 'page')
   async tares(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(yardView, at);
-    return answer(position, tables.tare.list(paging({ after: cursor, limit })));
+    return answer(position, tables.tare.list(toPageOptions({ after: cursor, limit })));
   }
 
   @Post('open-matters')
@@ -143,6 +143,6 @@ export class IntakeController {
   @Answers(matterRow, 'page')
   async matters(@Reading() at: Reading, @Listing(MatterListing) { cursor, limit, state = 'open' }: MatterListing) {
     const { position, tables } = await this.views.read(yardView, at);
-    return answer(position, tables.matter.list({ where: { state }, ...paging({ after: cursor, limit }) }));
+    return answer(position, tables.matter.list({ where: { state }, ...toPageOptions({ after: cursor, limit }) }));
   }
 }

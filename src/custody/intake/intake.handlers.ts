@@ -7,13 +7,13 @@ import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { usualLoad } from './improbable.ts';
 import { OpenMatter, RecordTare, RemoveTare, ResolveMatter, TakeInLoad } from './intake.commands.ts';
-import { loadsStream, takingIn } from './load.ts';
-import { matters, matterStream } from './matter.ts';
-import { tares, TARES_STREAM } from './tares.ts';
+import { loadsStream, loadIntakeDecider } from './load.ts';
+import { openMatterDecider, matterStream } from './matter.ts';
+import { tareDecider, TARES_STREAM } from './tares.ts';
 import { yardView } from './yard.view.ts';
 
 export const intakeBindings: readonly CommandBinding[] = [
-  handles(takingIn, [TakeInLoad], {
+  handles(loadIntakeDecider, [TakeInLoad], {
     // Loads for the same heap share a stream, so that they are queued instead of conflicting with each other.
     stream: ({ into }, act) => loadsStream(into ?? act.newId()),
     async context(command, load, act) {
@@ -33,8 +33,8 @@ export const intakeBindings: readonly CommandBinding[] = [
       };
     },
   }),
-  handles(tares, [RecordTare, RemoveTare], { stream: () => TARES_STREAM }),
-  handles(matters, [OpenMatter, ResolveMatter], {
+  handles(tareDecider, [RecordTare, RemoveTare], { stream: () => TARES_STREAM }),
+  handles(openMatterDecider, [OpenMatter, ResolveMatter], {
     stream: (command, act) => matterStream('matter' in command ? command.matter : act.newId()),
     context: (command, load) => ({
       material: 'material' in command ? load(material, materialStream(command.material)) : material.initial,

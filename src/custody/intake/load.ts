@@ -1,13 +1,13 @@
 // Decides on taking in a load. Every load first becomes its own lot, so that it can still be traced and corrected after
 // it is merged into a heap.
 import { accept, decider, defined, dimensionOf, isPositive, refuse, subtract, type Quantity } from '#kernel';
-import { placeFor, type Destination } from '../heaps/destination.ts';
-import { registration, type IntakeContext } from '../lots/intake.ts';
+import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
+import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
 import type { AnyLotEvent, Lot } from '../lots/lot.ts';
-import { assertFree } from '../movements/in-hand.ts';
-import { measured, Movement, occurred } from '../movements/movement.ts';
-import { at } from '../movements/place.ts';
-import { improbable } from './improbable.ts';
+import { assertLotUnlocked } from '../movements/in-hand.ts';
+import { requireValidQuantity, Movement, occurredAtField } from '../movements/movement.ts';
+import { placeFieldsOf } from '../movements/place.ts';
+import { findExceededLoadLimit } from './improbable.ts';
 import type { TakeInLoad } from './intake.commands.ts';
 import type { LoadTakenIn } from './intake.events.ts';
 import { USUAL_METHOD } from '../lots/lot.events.ts';
@@ -21,36 +21,41 @@ interface LoadContext extends IntakeContext, Destination {
   readonly usual: Quantity | undefined;
 }
 
-function weigh(command: TakeInLoad): { readonly net: Quantity; readonly gross?: Quantity; readonly tare?: Quantity } {
-  const gross = measured(command.quantity);
+function subtractTare(command: TakeInLoad): {
+  readonly net: Quantity;
+  readonly gross?: Quantity;
+  readonly tare?: Quantity;
+} {
+  const gross = requireValidQuantity(command.quantity);
   if (!command.tare || !isPositive(command.tare)) return { net: gross };
   if ([gross, command.tare].some(({ unit }) => dimensionOf(unit) !== 'mass')) throw rejections.TareNeedsMass();
-  const tare = measured(command.tare);
+  const tare = requireValidQuantity(command.tare);
   const net = subtract(gross, tare);
   if (!isPositive(net)) throw rejections.TareTooHeavy({ tare });
   return { net, gross, tare };
 }
 
-export const takingIn = decider<LoadTakenIn | AnyLotEvent, null>()({
+export const loadIntakeDecider = decider<LoadTakenIn | AnyLotEvent, null>()({
   name: 'load',
   initial: null,
   evolve: () => null,
   decide: {
     TakeInLoad(command: TakeInLoad, _, context: LoadContext) {
       const { material, owner, custodian, provenance, into, ticket, occurredAt, confirmed } = command;
-      const { net, ...weighing } = weigh(command);
+      const { net, ...weighing } = subtractTare(command);
       const lot = context.newId();
       const movement = new Movement(context, context.lots, occurredAt);
       const heap = into === undefined ? undefined : movement.lot(into);
-      const { location, place } = heap && command.place === undefined ? heap : at(placeFor(context.custodian, context));
+      const { location, place } =
+        heap && command.place === undefined ? heap : placeFieldsOf(requireAllowedPlace(context.custodian, context));
       const { method = USUAL_METHOD[dimensionOf(net.unit)], model = heap?.model ?? 'segregated' } = command;
       const load = { lot, material, quantity: net, method, model, provenance, location, ...defined({ place, ticket }) };
-      movement.add(registration({ ...load, ...occurred(occurredAt, context.now) }, context));
+      movement.add(decideRegistration({ ...load, ...occurredAtField(occurredAt, context.now) }, context));
       if (heap) {
         movement.merge(lot, heap.lot, command.inCount);
-        assertFree(heap);
+        assertLotUnlocked(heap);
       }
-      const exceeded = improbable(net, context.usual);
+      const exceeded = findExceededLoadLimit(net, context.usual);
       if (exceeded && !confirmed) return refuse(rejections.ImprobableLoad({ net, ...exceeded }));
       const data = { lot, owner, custodian, ...weighing, ...defined({ into }), ...(confirmed ? { confirmed } : {}) };
       return accept<LoadTakenIn | AnyLotEvent>({ type: 'LoadTakenIn', data }, ...movement.events);

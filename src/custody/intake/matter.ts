@@ -3,7 +3,7 @@
 import { communityRejections } from '#community';
 import { accept, decider, defined, quantity, refuse, type Act } from '#kernel';
 import type { Material } from '../lots/material.ts';
-import { occurred } from '../movements/movement.ts';
+import { occurredAtField } from '../movements/movement.ts';
 import type { OpenMatter, ResolveMatter } from './intake.commands.ts';
 import type { MatterEvent } from './intake.events.ts';
 import { intakeRejections as rejections } from './rejections.ts';
@@ -12,7 +12,7 @@ export const matterStream = (matter: string): string => `open-matter-${matter}`;
 
 type Matter = 'absent' | 'open' | 'resolved';
 
-export const matters = decider<MatterEvent, Matter>()({
+export const openMatterDecider = decider<MatterEvent, Matter>()({
   name: 'open-matter',
   initial: 'absent',
   evolve: (_, { type }) => (type === 'MatterOpened' ? 'open' : 'resolved'),
@@ -35,7 +35,7 @@ export const matters = decider<MatterEvent, Matter>()({
         material,
         quantity: quantity(amount, unit),
         ...defined({ lot, party }),
-        ...occurred(occurredAt, act.now),
+        ...occurredAtField(occurredAt, act.now),
       };
       return accept({ type: 'MatterOpened', data: { matter: act.newId(), ...entry, refusal } });
     },

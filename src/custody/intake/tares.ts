@@ -1,7 +1,7 @@
 // The list of tares (empty weights of vehicles and containers). Each load stores its own tare, so editing the list
 // changes no load.
 import { accept, decider, massOf, refuse, type Act } from '#kernel';
-import { measured } from '../movements/movement.ts';
+import { requireValidQuantity } from '../movements/movement.ts';
 import type { RecordTare, RemoveTare } from './intake.commands.ts';
 import type { TareEvent } from './intake.events.ts';
 import { intakeRejections as rejections } from './rejections.ts';
@@ -10,25 +10,27 @@ export const TARES_STREAM = 'tares';
 
 type Tares = readonly { readonly tare: string; readonly name: string }[];
 
-const removed = ({ tare }: RemoveTare): TareEvent => ({ type: 'TareRemoved', data: { tare } });
+const tareRemovedEvent = ({ tare }: RemoveTare): TareEvent => ({ type: 'TareRemoved', data: { tare } });
 
-export const tares = decider<TareEvent, Tares>()({
+export const tareDecider = decider<TareEvent, Tares>()({
   name: 'tares',
   initial: [],
   evolve: (listed, { type, data }) =>
     type === 'TareRecorded' ? [...listed, data] : listed.filter(({ tare }) => tare !== data.tare),
   decide: {
     RecordTare(command: RecordTare, listed: Tares, act: Act) {
-      const [name, mass] = [command.name.trim(), massOf(measured(command.mass))];
+      const [name, mass] = [command.name.trim(), massOf(requireValidQuantity(command.mass))];
       if (!mass) return refuse(rejections.TareNeedsMass());
       const outdated = listed.filter((one) => one.name.toLowerCase() === name.toLowerCase());
       return accept<TareEvent>(
         { type: 'TareRecorded', data: { tare: act.newId(), name, mass } },
-        ...outdated.map(removed),
+        ...outdated.map(tareRemovedEvent),
       );
     },
 
     RemoveTare: (command: RemoveTare, listed: Tares) =>
-      listed.some(({ tare }) => tare === command.tare) ? accept(removed(command)) : refuse(rejections.NoSuchTare()),
+      listed.some(({ tare }) => tare === command.tare)
+        ? accept(tareRemovedEvent(command))
+        : refuse(rejections.NoSuchTare()),
   },
 });

@@ -35,10 +35,10 @@ export type MatterRow = NonNullable<ReturnType<YardTables['matter']['get']>>;
 export const loadsKey = (material: string, unit: Unit): string =>
   `${material} ${inBaseUnit({ amount: '0', unit }).unit}`;
 
-const REMEMBERED = 15;
+const MAX_RECENT = 15;
 
 const withLatest = (latest: string, earlier: unknown): string[] =>
-  [...new Set([latest, ...(earlier as string[])])].slice(0, REMEMBERED);
+  [...new Set([latest, ...(earlier as string[])])].slice(0, MAX_RECENT);
 
 export const yardView = view<LotEvent | IntakeEvent>()({
   name: 'yard',
@@ -49,7 +49,7 @@ export const yardView = view<LotEvent | IntakeEvent>()({
       if (cause !== undefined) return;
       const [key, { amount }] = [loadsKey(material, quantity.unit), inBaseUnit(quantity)];
       const earlier = loads.current(key)?.amounts as string[] | undefined;
-      if (earlier) loads.change(key, { amounts: [amount, ...earlier].slice(0, REMEMBERED) });
+      if (earlier) loads.change(key, { amounts: [amount, ...earlier].slice(0, MAX_RECENT) });
       else loads.open(key, { amounts: [amount] });
       const before = habit.current(actor);
       if (before)

@@ -1,17 +1,25 @@
 // Checks whether lots may leave the community, with a dry run of a handover to an outsider. Nothing is recorded.
-import { appliesTo, barriersRaised, bindingsOf, keepsIn, materialsWithin, type Charter, type Clause } from '#community';
+import {
+  coversMaterialOrInputs,
+  barriersRaised,
+  bindingsOf,
+  barrierCoversMaterial,
+  materialAndInputs,
+  type Charter,
+  type Clause,
+} from '#community';
 import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
 import type { Inquiry, Load, WholeLog } from '#runtime';
 import { containerRejections } from '../containers/rejections.ts';
-import { drawsOnAccount } from '../containers/shipping.ts';
-import { denial, denied, leaving } from '../enforcement/denial.ts';
-import { refusalByHold } from '../holds/on-hold.ts';
+import { countsTowardsQuotaOrShare } from '../containers/shipping.ts';
+import { toRejection, checkTransfer, leavesCommunity } from '../enforcement/check-transfer.ts';
+import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import { lotStream, type Passes } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot } from '../lots/lot.ts';
-import { receiving } from '../lots/receiving.ts';
-import { loadAcceptance, loadOffer, type TransferContext } from '../lots/transfer.context.ts';
-import { judgeOffer } from '../lots/transfer.ts';
+import { buildRecipientCheck } from '../lots/receiving.ts';
+import { loadAnswerContext, loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
+import { decideAuthorisedOffer } from '../lots/transfer.ts';
 
 /**
  * The reasons why a lot may or may not leave.
@@ -28,7 +36,7 @@ export interface LotLeaving {
   readonly refusal: ReturnType<Rejection['toJSON']> | null;
 }
 
-interface LeavingAsked {
+interface LeavingQuery {
   readonly lots: readonly string[];
   /** The recipient. Defaults to the outsider who holds the lot or was offered it. */
   readonly to?: string;
@@ -60,52 +68,64 @@ const STRANGER: Holder = {
  * Dry-runs an offer and its acceptance. Uses the terms of the lot's open offer if it is to the same party, and
  * otherwise `passes`.
  */
-function refusalOfHandover(lot: HeldLot, to: string, passes: Passes, load: Load, act: Act): Rejection | undefined {
+function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Load, act: Act): Rejection | undefined {
   const { offer, ...unoffered } = lot;
   const open = offer?.to === to ? offer : undefined;
   const terms = { to, passes: open?.passes ?? passes, ...defined({ purpose: open?.purpose }) };
   const transfer = open?.transfer ?? NIL;
-  const loaded = loadOffer(lot, { ...terms, transfer }, load, act);
+  const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
   const context = { ...act, ...loaded, ...(to === ANY_OUTSIDER && { recipient: STRANGER }) };
 
-  const offering = judgeOffer(open ? unoffered : lot, terms, context, transfer);
+  const offering = decideAuthorisedOffer(open ? unoffered : lot, terms, context, transfer);
   if (!offering.accepted) return offering.rejection;
-  if (lot.container !== undefined && drawsOnAccount(lot, terms.passes, context))
+  if (lot.container !== undefined && countsTowardsQuotaOrShare(lot, terms.passes, context))
     return containerRejections.LotMustTravelAlone();
-  const seconds = loadAcceptance(lot, { transfer }, load, act).seconds.map(({ standing }) => standing);
-  const by = denied(context.charter, act.now, { ...receiving(lot, terms.passes, context), act: 'acceptance', seconds });
-  return by && denial(by);
+  const seconds = loadAnswerContext(lot, { transfer }, load, act).seconds.map(({ standing }) => standing);
+  const violations = checkTransfer(context.charter, act.now, {
+    ...buildRecipientCheck(lot, terms.passes, context),
+    act: 'acceptance',
+    seconds,
+  });
+  return violations && toRejection(violations);
 }
 
 /**
  * Checks only the barriers, since the clauses already allowed the handover. A newer barrier still stops goods that the
  * community owns.
  */
-function refusalAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
+function checkBarriersAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
   const { material, madeOf } = lot;
   const { charter, custodian: holder, now } = context;
-  const leaves = leaving(lot, context, STRANGER);
-  const by = denied(charter, now, { act: 'offer', gets: 'custody', material, madeOf, holder, ...leaves });
-  return by?.barriers && denial({ ...by, clauses: [] });
+  const leaves = leavesCommunity(lot, context, STRANGER);
+  const violations = checkTransfer(charter, now, {
+    act: 'offer',
+    gets: 'custody',
+    material,
+    madeOf,
+    holder,
+    ...leaves,
+  });
+  return violations?.barriers && toRejection({ ...violations, clauses: [] });
 }
 
 /** Whether a clause could refuse a particular outsider although it allows an unknown one. */
-function dependsOnTaker(clause: Clause): boolean {
+function dependsOnRecipient(clause: Clause): boolean {
   if (clause.kind === 'barrier-response' || clause.kind === 'reporting') return Boolean(clause.closes);
   return clause.kind === 'untouchable' || clause.kind === 'dwell';
 }
 
-function isKeptFromSome(lot: HeldLot, charter: Charter, now: Instant): boolean {
+function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant): boolean {
   const clauses = bindingsOf(charter, now).flatMap((binding) => binding.clauses);
   return (
-    barriersRaised(charter, now).some((barrier) => materialsWithin(lot).some((one) => keepsIn(barrier, one))) ||
-    clauses.some((clause) => dependsOnTaker(clause) && appliesTo(clause, lot))
+    barriersRaised(charter, now).some((barrier) =>
+      materialAndInputs(lot).some((one) => barrierCoversMaterial(barrier, one)),
+    ) || clauses.some((clause) => dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
   );
 }
 
-function judge(lot: HeldLot, asked: string | undefined, load: Load, act: Act): LotLeaving {
-  const context = { ...act, ...loadAcceptance(lot, { transfer: NIL }, load, act) };
-  const to = asked ?? [context.recipient, context.custodian].find(isOutside)?.id;
+function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load: Load, act: Act): LotLeaving {
+  const context = { ...act, ...loadAnswerContext(lot, { transfer: NIL }, load, act) };
+  const to = namedRecipient ?? [context.recipient, context.custodian].find(isOutside)?.id;
   const answer = (ground: LotLeaving['ground'], refusal?: Rejection): LotLeaving => ({
     lot: lot.lot,
     ground: refusal ? 'refused' : ground,
@@ -113,11 +133,11 @@ function judge(lot: HeldLot, asked: string | undefined, load: Load, act: Act): L
     refusal: refusal?.toJSON() ?? null,
   });
   if (to === lot.custodian && isOutside(context.custodian) && !isEmpty(lot))
-    return answer('handed-over', refusalByHold(lot, context) ?? refusalAfterHandover(lot, context));
-  const refusalOf = (passes: Passes) => refusalOfHandover(lot, to ?? ANY_OUTSIDER, passes, load, act);
+    return answer('handed-over', rejectionIfOnHold(lot, context) ?? checkBarriersAfterHandover(lot, context));
+  const refusalOf = (passes: Passes) => whyHandoverWouldFail(lot, to ?? ANY_OUTSIDER, passes, load, act);
   const refusal = refusalOf('custody');
   if (refusal || lot.offer) return answer('offered', refusal);
-  if (to === undefined && isKeptFromSome(lot, context.charter, act.now)) return answer('depends');
+  if (to === undefined && isForbiddenToSomeOutsiders(lot, context.charter, act.now)) return answer('depends');
   return answer(refusalOf('ownership-and-custody')?.name === 'DeniedByProtocol' ? 'not-for-sale' : 'free');
 }
 
@@ -125,7 +145,7 @@ function judge(lot: HeldLot, asked: string | undefined, load: Load, act: Act): L
  * A loader that reads each fold from the log only once, however many lots are checked. Custody's contexts need only
  * folds.
  */
-function loadFrom(log: WholeLog): Load {
+function createCachingLoader(log: WholeLog): Load {
   const states = new Map<string, unknown>();
   const load: WholeLog['fold'] = <E extends Event, S>(fold: Fold<E, S>, stream: string) => {
     const key = `${fold.name} ${stream}`;
@@ -135,14 +155,14 @@ function loadFrom(log: WholeLog): Load {
   return load as Load;
 }
 
-export const mayLeave: Inquiry<LeavingAsked, readonly LotLeaving[]> = {
+export const mayLeaveInquiry: Inquiry<LeavingQuery, readonly LotLeaving[]> = {
   name: 'may-leave',
   answer(log, { lots, to, now }) {
-    const load = loadFrom(log);
+    const load = createCachingLoader(log);
     const act: Act = { actor: SYSTEM_ACTOR, now, commandId: NIL, newId: () => NIL };
     return lots.flatMap((id) => {
       const lot = load(lotFold, lotStream(id));
-      return lot.status === 'held' ? [judge(lot, to, load, act)] : [];
+      return lot.status === 'held' ? [checkLotMayLeave(lot, to, load, act)] : [];
     });
   },
 };

@@ -3,7 +3,7 @@
 import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
-import { accountKey, differenceOf, posted, postingsOf, type Account, type Holding } from './equation.ts';
+import { accountKey, differenceOf, applyPosting, postingsOf, type Account, type Holding } from './equation.ts';
 import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 export interface CustodyCheck {
@@ -28,31 +28,33 @@ const holdingOf = ({ owner, material, quantity }: HeldLot): Holding => ({
   material,
   quantity: inBaseUnit(quantity),
 });
-const shown = ({ amount, unit }: Quantity): string => `${amount} ${unit}`;
-const described = (lot: Lot): string =>
-  lot.status === 'held' ? `${shown(lot.quantity)} owned by ${lot.owner} and held by ${lot.custodian}` : 'nothing';
+const formatAmount = ({ amount, unit }: Quantity): string => `${amount} ${unit}`;
+const describeLot = (lot: Lot): string =>
+  lot.status === 'held'
+    ? `${formatAmount(lot.quantity)} owned by ${lot.owner} and held by ${lot.custodian}`
+    : 'nothing';
 
-function problemOf(entry: Entry, before: HeldLot | undefined, after: HeldLot): string | undefined {
+function findEntryProblem(entry: Entry, before: HeldLot | undefined, after: HeldLot): string | undefined {
   const has = inBaseUnit(after.quantity);
   const had = before ? inBaseUnit(before.quantity) : amountIn(has.unit);
   const { change = amountIn(has.unit), formerOwner = entry.owner, formerCustodian = entry.custodian } = entry;
   if (before && before.owner !== formerOwner) return `is owned by ${before.owner}, but the event names ${formerOwner}`;
   if (before && before.custodian !== formerCustodian)
     return `is held by ${before.custodian}, but the event names ${formerCustodian}`;
-  if (had.unit !== change.unit || shown(add(had, change)) !== shown(has)) {
-    return `had ${shown(had)} and changed by ${shown(change)}, but now has ${shown(has)}`;
+  if (had.unit !== change.unit || formatAmount(add(had, change)) !== formatAmount(has)) {
+    return `had ${formatAmount(had)} and changed by ${formatAmount(change)}, but now has ${formatAmount(has)}`;
   }
-  return isNegative(has) ? `is below zero, at ${shown(has)}` : undefined;
+  return isNegative(has) ? `is below zero, at ${formatAmount(has)}` : undefined;
 }
 
 /** Applies an event to the books. Returns a description of the inconsistency, if there is one. */
-function enter({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
+function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
   const changed = new Map<string, Account>();
   for (const entry of entriesOf(event)) {
     const before = lots.get(entry.lot);
     const after = evolveLot(before ?? lotFold.initial, event);
     if (after.status === 'absent' || after.lot !== entry.lot) return `lot ${entry.lot} was never registered`;
-    const problem = problemOf(entry, before, after);
+    const problem = findEntryProblem(entry, before, after);
     if (problem !== undefined) return `lot ${entry.lot} ${problem}`;
     lots.set(entry.lot, after);
     lineages.set(entry.lot, lineageAfter(event, event.position, entry, lineages.get(entry.lot)));
@@ -63,14 +65,14 @@ function enter({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>
       giversOf(event, (lot) => lineages.get(lot)),
     )) {
       const key = accountKey(posting);
-      changed.set(key, posted(changed.get(key) ?? accounts.get(key), posting));
+      changed.set(key, applyPosting(changed.get(key) ?? accounts.get(key), posting));
     }
   }
   for (const [key, account] of changed) {
     accounts.set(key, account);
     const difference = differenceOf(account);
     if (difference.amount !== '0')
-      return `the ${account.material} owned by ${account.owner} is out by ${shown(difference)}`;
+      return `the ${account.material} owned by ${account.owner} is out by ${formatAmount(difference)}`;
   }
   return undefined;
 }
@@ -92,12 +94,12 @@ export function checkCustody(events: Iterable<Recorded>, foldOf?: (lot: string) 
   for (const event of events) {
     if (!isLedgerEvent(event)) continue;
     [count, position] = [count + 1, event.position];
-    const problem = enter(books, event);
+    const problem = applyAndVerify(books, event);
     if (problem !== undefined) return result(problem);
   }
   if (!foldOf) return result();
   for (const [id, lot] of books.lots) {
-    const [inLog, inStream] = [described(lot), described(foldOf(id))];
+    const [inLog, inStream] = [describeLot(lot), describeLot(foldOf(id))];
     if (inLog !== inStream) return result(`lot ${id} has ${inLog}, but its own stream says ${inStream}`);
   }
   return result();

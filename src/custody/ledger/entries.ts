@@ -49,37 +49,59 @@ export interface Entry {
 
 export const amountIn = (unit: string, amount = '0'): Quantity => ({ amount, unit: unit as Unit });
 
-const changed = (change: Quantity, balance: Quantity) => ({ change: inBaseUnit(change), balance: inBaseUnit(balance) });
+const changeAndBalance = (change: Quantity, balance: Quantity) => ({
+  change: inBaseUnit(change),
+  balance: inBaseUnit(balance),
+});
 
-const handsOf = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
+const lotAndParties = ({ lot, owner, custodian }: Omit<Entry, 'kind'>) => ({ lot, owner, custodian });
 
 /** A split or merge produces two entries: first for the source lot, then for the receiving lot. */
 export function entriesOf({ type, data }: LedgerEvent): readonly Entry[] {
   const { lot } = data;
   switch (type) {
     case 'LotRegistered':
-      return [{ ...handsOf(data), kind: data.cause ?? 'intake', ...changed(data.quantity, data.quantity) }];
+      return [
+        { ...lotAndParties(data), kind: data.cause ?? 'intake', ...changeAndBalance(data.quantity, data.quantity) },
+      ];
     case 'QuantityBooked':
-      return [{ ...handsOf(data), kind: data.cause, ...changed(data.change, data.left) }];
+      return [{ ...lotAndParties(data), kind: data.cause, ...changeAndBalance(data.change, data.left) }];
     case 'LotSplit':
       return [
-        { ...handsOf(data), kind: 'split', otherLot: data.part, ...changed(negated(data.quantity), data.left) },
-        { ...handsOf(data), kind: 'split', lot: data.part, otherLot: lot, ...changed(data.quantity, data.quantity) },
+        {
+          ...lotAndParties(data),
+          kind: 'split',
+          otherLot: data.part,
+          ...changeAndBalance(negated(data.quantity), data.left),
+        },
+        {
+          ...lotAndParties(data),
+          kind: 'split',
+          lot: data.part,
+          otherLot: lot,
+          ...changeAndBalance(data.quantity, data.quantity),
+        },
       ];
     case 'LotMerged':
       return [
         {
-          ...handsOf(data),
+          ...lotAndParties(data),
           kind: 'merged',
           otherLot: data.into,
-          ...changed(negated(data.quantity), amountIn(data.quantity.unit)),
+          ...changeAndBalance(negated(data.quantity), amountIn(data.quantity.unit)),
         },
-        { ...handsOf(data), kind: 'merged', lot: data.into, otherLot: lot, ...changed(data.quantity, data.total) },
+        {
+          ...lotAndParties(data),
+          kind: 'merged',
+          lot: data.into,
+          otherLot: lot,
+          ...changeAndBalance(data.quantity, data.total),
+        },
       ];
     case 'LotMoved':
-      return [{ ...handsOf(data), kind: 'moved' }];
+      return [{ ...lotAndParties(data), kind: 'moved' }];
     case 'LotPacked':
-      return [{ ...handsOf(data), kind: data.container === null ? 'unpacked' : 'packed' }];
+      return [{ ...lotAndParties(data), kind: data.container === null ? 'unpacked' : 'packed' }];
     case 'OfferAccepted': {
       const { owner, to, from, passes } = data;
       const owned = passes === 'ownership-and-custody' && to !== owner ? { owner: to, formerOwner: owner } : { owner };

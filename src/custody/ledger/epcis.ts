@@ -1,8 +1,8 @@
 // Exports a history as a GS1 EPCIS 2.0 document. Each lot is an EPCIS object class, identified by the URL on its label.
 import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
-import { TURN } from './flows.ts';
-import { allPages, entries, seesEntry, type EntryFilter } from './ledger.queries.ts';
+import { ENTRIES_PER_TURN } from './flows.ts';
+import { allPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter } from './ledger.queries.ts';
 import type { EntryRow, LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
@@ -46,8 +46,9 @@ const isDecrease = ({ amount }: EntryRow): boolean => amount.startsWith('-');
  * The source lot of a split or merge. Both entries use it for their event id, so the id is the same in either lot's
  * history.
  */
-const givingLot = (row: EntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
-const sizeOf = ({ amount, balance }: EntryRow): string => (amount === '0' ? balance : amount.replace('-', ''));
+const sourceLotOf = (row: EntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
+const unsignedAmountOf = ({ amount, balance }: EntryRow): string =>
+  amount === '0' ? balance : amount.replace('-', '');
 
 /** Codes D1 to D12 destroy the material. Recovery (R) codes do not, and D13 to D15 only prepare it for disposal. */
 const FINAL_DISPOSAL = /^D([1-9]|1[0-2])$/;
@@ -80,7 +81,7 @@ function businessLocation({ entry }: LedgerTables, row: EntryRow): object {
   };
 }
 
-function handover({ owner, custodian, formerOwner, formerCustodian }: EntryRow): object {
+function sourceAndDestinationLists({ owner, custodian, formerOwner, formerCustodian }: EntryRow): object {
   const roles = [
     ...(formerCustodian === null ? [] : [{ type: 'possessing_party', from: formerCustodian, to: custodian }]),
     ...(formerOwner === null ? [] : [{ type: 'owning_party', from: formerOwner, to: owner }]),
@@ -93,17 +94,17 @@ function handover({ owner, custodian, formerOwner, formerCustodian }: EntryRow):
       };
 }
 
-function whatHappened(row: EntryRow, url: string): object {
+function eventTypeAndQuantities(row: EntryRow, url: string): object {
   const { lot, kind, unit, otherLot, run, container } = row;
   // In EPCIS, a quantity without a unit is a number of pieces.
   const listOf = (id: string) => [
-    { epcClass: `${url}/lots/${id}`, quantity: Number(sizeOf(row)), ...(unit !== 'H87' && { uom: unit }) },
+    { epcClass: `${url}/lots/${id}`, quantity: Number(unsignedAmountOf(row)), ...(unit !== 'H87' && { uom: unit }) },
   ];
   if (otherLot !== null) {
     const getting = isDecrease(row) ? otherLot : lot;
     return {
       type: 'TransformationEvent',
-      inputQuantityList: listOf(givingLot(row)),
+      inputQuantityList: listOf(sourceLotOf(row)),
       outputQuantityList: listOf(getting),
     };
   }
@@ -116,19 +117,19 @@ function whatHappened(row: EntryRow, url: string): object {
     return { type: 'AggregationEvent', action, parentID: urn(container), childQuantityList: listOf(lot) };
   }
   if (row.amount === '0')
-    return { type: 'ObjectEvent', action: 'OBSERVE', quantityList: listOf(lot), ...handover(row) };
+    return { type: 'ObjectEvent', action: 'OBSERVE', quantityList: listOf(lot), ...sourceAndDestinationLists(row) };
   return { type: 'ObjectEvent', action: isDecrease(row) ? 'DELETE' : 'ADD', quantityList: listOf(lot) };
 }
 
 /** Extension fields for the data that EPCIS has no field for, including the amount as an exact decimal. */
-function extensions(row: EntryRow): object {
+function extensionFields(row: EntryRow): object {
   const { since: position, kind, material, provenance, ticket, reason, operation, corrects } = row;
   const parties = { owner: urn(row.owner), custodian: urn(row.custodian) };
   const fields = {
     position,
     kind,
     material,
-    amount: sizeOf(row),
+    amount: unsignedAmountOf(row),
     ...parties,
     provenance,
     ticket,
@@ -141,10 +142,10 @@ function extensions(row: EntryRow): object {
   );
 }
 
-function eventOf(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.DateTimeFormat): object {
+function toEpcisEvent(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.DateTimeFormat): object {
   return {
-    ...whatHappened(row, url),
-    eventID: urn(derivedId(givingLot(row), `epcis ${row.since}`)),
+    ...eventTypeAndQuantities(row, url),
+    eventID: urn(derivedId(sourceLotOf(row), `epcis ${row.since}`)),
     eventTime: row.at,
     eventTimeZoneOffset: /[+-]\d\d:\d\d/.exec(zone.format(msOf(row.at)))?.[0] ?? '+00:00',
     recordTime: row.recordedAt,
@@ -154,7 +155,7 @@ function eventOf(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.Da
       readPoint: row.place === null || row.kind === 'merged' ? undefined : { id: urn(row.place) },
     }),
     ...businessLocation(tables, row),
-    ...extensions(row),
+    ...extensionFields(row),
   };
 }
 
@@ -168,12 +169,12 @@ export function* epcisDocument(
   filter: EntryFilter,
   publisher: Publisher,
 ): Generator<void, object> {
-  const own = yield* allPages((page) => entries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
+  const own = yield* allPages((page) => listLedgerEntries(tables, viewer, { ...filter, ...page }), MOST_ENTRIES);
   if (own.length > MOST_ENTRIES) throw ledgerRejections.HistoryTooLong();
   const byPosition = new Map(own.map((row) => [row.since, row]));
   for (const run of new Set(own.flatMap((row) => row.run ?? []))) {
     const lines = [...tables.entry.scan({ run })].filter(
-      (row) => seesEntry(viewer, row) && row.since > (filter.afterPosition ?? 0),
+      (row) => maySeeLedgerEntry(viewer, row) && row.since > (filter.afterPosition ?? 0),
     );
     for (const row of lines) byPosition.set(row.since, row);
     yield;
@@ -181,8 +182,8 @@ export function* epcisDocument(
   const zone = new Intl.DateTimeFormat('en', { timeZone: publisher.timeZone, timeZoneName: 'longOffset' });
   const eventList: object[] = [];
   for (const row of [...byPosition.values()].toSorted((a, b) => a.since - b.since)) {
-    eventList.push(eventOf(tables, row, publisher.url, zone));
-    if (eventList.length % TURN === 0) yield;
+    eventList.push(toEpcisEvent(tables, row, publisher.url, zone));
+    if (eventList.length % ENTRIES_PER_TURN === 0) yield;
   }
   return {
     '@context': [

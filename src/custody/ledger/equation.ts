@@ -21,7 +21,7 @@ export type Holding = Omit<Posting, 'term'>;
 
 export const accountKey = ({ owner, material, quantity }: Holding): string => `${owner} ${material} ${quantity.unit}`;
 
-const passing = (what: Holding, from: string, to: string): Posting[] => [
+const ownershipTransferPostings = (what: Holding, from: string, to: string): Posting[] => [
   { ...what, owner: from, term: 'given' },
   { ...what, owner: to, term: 'received' },
 ];
@@ -30,11 +30,15 @@ const passing = (what: Holding, from: string, to: string): Posting[] => [
  * The postings that explain why an owner has more or less. Splits and merges post nothing. A correction is posted to
  * the original entry's term and owner, then passed through the `givers` to the current owner.
  */
-function causes({ kind, owner, formerOwner, change }: Entry, lot: Holding, givers: readonly string[]): Posting[] {
-  if (formerOwner !== undefined) return passing(lot, formerOwner, owner);
+function causePostings(
+  { kind, owner, formerOwner, change }: Entry,
+  lot: Holding,
+  givers: readonly string[],
+): Posting[] {
+  if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
   if (!change) return [];
   const changed = { ...lot, owner: givers[0] ?? owner, quantity: change };
-  const passed = givers.flatMap((giver, n) => passing(changed, giver, givers[n + 1] ?? owner));
+  const passed = givers.flatMap((giver, n) => ownershipTransferPostings(changed, giver, givers[n + 1] ?? owner));
   const [gain, loss] = [INCOMING.find((term) => term === kind), ACCOUNTED.find((term) => term === kind)];
   if (gain) return [{ ...changed, term: gain }, ...passed];
   return loss ? [{ ...changed, term: loss, quantity: negated(change) }, ...passed] : [];
@@ -52,10 +56,10 @@ export function postingsOf(
 ): Posting[] {
   if (!entry.change && before?.owner === after.owner) return [];
   const released: Posting[] = before ? [{ ...before, term: 'held', quantity: negated(before.quantity) }] : [];
-  return [...causes(entry, after, givers), ...released, { ...after, term: 'held' }];
+  return [...causePostings(entry, after, givers), ...released, { ...after, term: 'held' }];
 }
 
-const NOTHING: Readonly<Record<Term, string>> = {
+const ZERO_TERMS: Readonly<Record<Term, string>> = {
   intake: '0',
   found: '0',
   received: '0',
@@ -68,8 +72,8 @@ const NOTHING: Readonly<Record<Term, string>> = {
   taken: '0',
 };
 
-export function posted(account: Account | undefined, { owner, material, term, quantity }: Posting): Account {
-  const before = account ?? { material, owner, unit: quantity.unit, ...NOTHING };
+export function applyPosting(account: Account | undefined, { owner, material, term, quantity }: Posting): Account {
+  const before = account ?? { material, owner, unit: quantity.unit, ...ZERO_TERMS };
   return { ...before, [term]: add(amountIn(before.unit, before[term]), quantity).amount };
 }
 

@@ -2,7 +2,7 @@
 // not see.
 import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
-import { seesBooksOf, seesEntry } from './ledger.queries.ts';
+import { maySeeBooksOf, maySeeLedgerEntry } from './ledger.queries.ts';
 import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
@@ -30,7 +30,7 @@ export type RunFlow = Flow & { readonly mass: Quantity };
 
 const MOST_ENTRIES = 100_000;
 /** How many entries to process before letting other requests run. */
-export const TURN = 100;
+export const ENTRIES_PER_TURN = 100;
 /**
  * A fraction of a log position, small enough to sort backdated entries between two positions in their recorded order.
  */
@@ -50,19 +50,19 @@ export class Flows {
   }
 
   /** A lot's flows, or undefined if the viewer may see none of its entries. @throws Rejection TraceTooLarge */
-  *ofLot(lot: string): Generator<void, LotFlows | undefined> {
+  *flowsOfLot(lot: string): Generator<void, LotFlows | undefined> {
     if (!this.lots.has(lot)) this.lots.set(lot, yield* this.readLot(lot));
     return this.lots.get(lot);
   }
 
   /** A run's flows. Empty unless the viewer may see them all, because the proportions would reveal the hidden ones. */
-  *ofRun(run: string): Generator<void, readonly RunFlow[]> {
+  *flowsOfRun(run: string): Generator<void, readonly RunFlow[]> {
     const known = this.runs.get(run);
     if (known) return known;
     const lines = [...this.tables.entry.scan({ run })].filter(({ corrects }) => corrects === null);
     const flows: RunFlow[] = [];
-    for (const { lot, key } of lines.every((line) => seesEntry(this.viewer, line)) ? lines : []) {
-      yield* this.ofLot(lot);
+    for (const { lot, key } of lines.every((line) => maySeeLedgerEntry(this.viewer, line)) ? lines : []) {
+      yield* this.flowsOfLot(lot);
       const flow = this.byEntry.get(key);
       if (flow) flows.push({ ...flow, mass: amountIn('KGM', this.tables.mass.get(`${run} ${lot}`)?.kilograms) });
     }
@@ -70,12 +70,12 @@ export class Flows {
     return flows;
   }
 
-  private *inOrder(lot: string): Generator<void, Pick<Flow, 'entry' | 'order'>[]> {
+  private *readEntriesInOrder(lot: string): Generator<void, Pick<Flow, 'entry' | 'order'>[]> {
     const counts = new Map([...this.tables.backdated.scan({ lot })].map(({ entry, count }) => [entry, count]));
     const entries = [];
     for (const entry of this.tables.entry.scan({ lot })) {
       if (++this.read > MOST_ENTRIES) throw ledgerRejections.TraceTooLarge();
-      if (this.read % TURN === 0) yield;
+      if (this.read % ENTRIES_PER_TURN === 0) yield;
       const position = counts.get(entry.since) ?? entry.since;
       entries.push({
         entry: withSourceCorrected(this.tables, entry),
@@ -91,11 +91,11 @@ export class Flows {
    */
   private amendmentsOf(lot: string, entries: readonly EntryRow[]) {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) =>
-      seesBooksOf(this.viewer, owner, custodian),
+      maySeeBooksOf(this.viewer, owner, custodian),
     );
-    const hidden = new Set(entries.filter((entry) => !seesEntry(this.viewer, entry)).map(({ since }) => since));
+    const hidden = new Set(entries.filter((entry) => !maySeeLedgerEntry(this.viewer, entry)).map(({ since }) => since));
     const receipts = entries
-      .filter((entry) => !hidden.has(entry.since) && !this.sawBefore(entry))
+      .filter((entry) => !hidden.has(entry.since) && !this.couldSeeLotBefore(entry))
       .map(({ since }) => since);
     return Map.groupBy(visible, ({ entry, since }) =>
       hidden.has(entry) ? receipts.findLast((receipt) => receipt < since) : entry,
@@ -103,7 +103,7 @@ export class Flows {
   }
 
   private *readLot(lot: string): Generator<void, LotFlows | undefined> {
-    const ordered = yield* this.inOrder(lot);
+    const ordered = yield* this.readEntriesInOrder(lot);
     const amendments = this.amendmentsOf(
       lot,
       ordered.map(({ entry }) => entry),
@@ -113,10 +113,10 @@ export class Flows {
     const flows: Flow[] = [];
     let result: LotFlows | undefined;
     for (const [index, { entry, order }] of ordered.entries()) {
-      if (index % TURN === TURN - 1) yield;
-      if (!seesEntry(this.viewer, entry) || applied.has(entry.since)) continue;
+      if (index % ENTRIES_PER_TURN === ENTRIES_PER_TURN - 1) yield;
+      if (!maySeeLedgerEntry(this.viewer, entry) || applied.has(entry.since)) continue;
       const before = result?.balance ?? amountIn(entry.unit);
-      let change = this.changeIn(entry, before);
+      let change = this.visibleChange(entry, before);
       const isReweighed = entry.kind === 'handed-over' && change.amount === '0';
       for (const { amount, since } of amendments.get(entry.since) ?? []) {
         change = add(change, amountIn(entry.unit, amount));
@@ -136,13 +136,13 @@ export class Flows {
   /**
    * The change as the viewer sees it. For an outsider, a lot starts when they receive it and ends when they pass it on.
    */
-  private changeIn(entry: EntryRow, before: Quantity): Quantity {
+  private visibleChange(entry: EntryRow, before: Quantity): Quantity {
     const { owner, custodian, unit } = entry;
-    if (!seesBooksOf(this.viewer, owner, custodian)) return negated(before);
-    return amountIn(unit, this.sawBefore(entry) ? entry.amount : entry.balance);
+    if (!maySeeBooksOf(this.viewer, owner, custodian)) return negated(before);
+    return amountIn(unit, this.couldSeeLotBefore(entry) ? entry.amount : entry.balance);
   }
 
-  private sawBefore({ owner, custodian, formerOwner, formerCustodian }: EntryRow): boolean {
-    return seesBooksOf(this.viewer, formerOwner ?? owner, formerCustodian ?? custodian);
+  private couldSeeLotBefore({ owner, custodian, formerOwner, formerCustodian }: EntryRow): boolean {
+    return maySeeBooksOf(this.viewer, formerOwner ?? owner, formerCustodian ?? custodian);
   }
 }

@@ -3,13 +3,13 @@ import { Controller, Get } from '@nestjs/common';
 import { PickType } from '@nestjs/mapped-types';
 import { Type } from 'class-transformer';
 import { IsInt, IsUUID, Matches, Min } from 'class-validator';
-import { communityShown, communityView } from '#community';
+import { readCommunity, communityView } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Answers,
   Describes,
   ForLinkedPersons,
-  inTurns,
+  runInSteps,
   Listing,
   LogReader,
   momentOf,
@@ -28,10 +28,10 @@ import { Names } from '#community/services';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { epcisDocument } from './epcis.ts';
-import { entries, ledgerAccounts, type EntryFilter } from './ledger.queries.ts';
+import { listLedgerEntries, ledgerAccounts, type EntryFilter } from './ledger.queries.ts';
 import { ACCOUNT, ENTRY, ENTRY_PARTIES, EPCIS, TRACE } from './ledger.schemas.ts';
 import { ledgerView } from './ledger.view.ts';
-import { tracing } from './trace.ts';
+import { traceLot } from './trace.ts';
 
 class LedgerListing extends Paging {
   @Doc('Only the material with this code.')
@@ -98,7 +98,7 @@ export class LedgerController {
   @Rejects('TraceTooLarge')
   async trace(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(ledgerView, at);
-    return timedAnswer(position, (await inTurns(tracing(tables, viewer, lot))) ?? notFound('lot', lot));
+    return timedAnswer(position, (await runInSteps(traceLot(tables, viewer, lot))) ?? notFound('lot', lot));
   }
 
   @Get('ledger')
@@ -136,7 +136,7 @@ export class LedgerController {
   ) {
     const { cursor, after, ...filter } = listing;
     const { position, tables } = await this.views.read(ledgerView, at);
-    const page = entries(tables, viewer, { ...filter, after: cursor, afterPosition: after });
+    const page = listLedgerEntries(tables, viewer, { ...filter, after: cursor, afterPosition: after });
     return this.names.answerPage(position, viewer, ENTRY_PARTIES, page);
   }
 
@@ -151,7 +151,7 @@ export class LedgerController {
     @Listing(HistoryPart) part: HistoryPart,
     @Viewing() viewer: Viewer,
   ) {
-    return this.history({ lot }, part, at, viewer);
+    return this.exportHistory({ lot }, part, at, viewer);
   }
 
   @Get('parties/:party/epcis')
@@ -165,19 +165,19 @@ export class LedgerController {
     @Listing(HistoryPart) part: HistoryPart,
     @Viewing() viewer: Viewer,
   ) {
-    return this.history({ party }, part, at, viewer);
+    return this.exportHistory({ party }, part, at, viewer);
   }
 
-  private async history(of: EntryFilter, { after }: HistoryPart, at: Reading, viewer: Viewer) {
+  private async exportHistory(filter: EntryFilter, { after }: HistoryPart, at: Reading, viewer: Viewer) {
     const { position, tables } = await this.views.read(ledgerView, at);
-    const { rows, next } = entries(tables, viewer, of);
-    if (rows.length === 0 && next === undefined) notFound('history', of.lot ?? of.party ?? '');
+    const { rows, next } = listLedgerEntries(tables, viewer, filter);
+    if (rows.length === 0 && next === undefined) notFound('history', filter.lot ?? filter.party ?? '');
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const timeZone = communityShown(people)?.timeZone ?? 'UTC';
+    const timeZone = readCommunity(people)?.timeZone ?? 'UTC';
     const publisher = { url: this.publicUrl.url, timeZone, now: momentOf(at, this.log, this.clock) };
     return timedAnswer(
       position,
-      await inTurns(epcisDocument(tables, viewer, { ...of, afterPosition: after }, publisher)),
+      await runInSteps(epcisDocument(tables, viewer, { ...filter, afterPosition: after }, publisher)),
     );
   }
 }

@@ -1,18 +1,21 @@
 // Queries for ledger entries and accounts. Members see them all. Others see those that name a party they act for.
-import { eachShown, paging, visiblePage, type PageOf } from '#community';
+import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
-import { among } from '../lots/material-custody.queries.ts';
+import { toPartyAudiences } from '../lots/material-custody.queries.ts';
 import { differenceOf, type Account } from './equation.ts';
 import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';
 
 const partiesOf = (row: EntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
-const ofEntry = (row: EntryRow): readonly Audience[] => ['community', ...among(...partiesOf(row))];
+const ledgerEntryAudience = (row: EntryRow): readonly Audience[] => [
+  'community',
+  ...toPartyAudiences(...partiesOf(row)),
+];
 
-export const seesBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
-  viewer.member || maySee(viewer, among(...parties));
-export const seesEntry = (viewer: Viewer, row: EntryRow): boolean => seesBooksOf(viewer, ...partiesOf(row));
+export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
+  viewer.member || maySee(viewer, toPartyAudiences(...parties));
+export const maySeeLedgerEntry = (viewer: Viewer, row: EntryRow): boolean => maySeeBooksOf(viewer, ...partiesOf(row));
 
 export interface EntryFilter {
   readonly lot?: string | undefined;
@@ -22,12 +25,12 @@ export interface EntryFilter {
   readonly afterPosition?: number | undefined;
 }
 
-function narrowestList(
+function listByBestIndex(
   { entry, mention }: LedgerTables,
   { lot, party, material }: EntryFilter,
-  page: PageOf,
+  page: RequestedPage,
 ): Page<EntryRow> {
-  const options = { ...paging(page), order: 'newest' } as const;
+  const options = { ...toPageOptions(page), order: 'newest' } as const;
   if (lot !== undefined) return entry.list({ ...options, where: { lot } });
   if (party === undefined) return entry.list({ ...options, where: defined({ material }) });
   const mentions = mention.list({ ...options, where: { party } });
@@ -35,24 +38,28 @@ function narrowestList(
 }
 
 /** Hides the former owner in a correction from an outsider who may not see that owner's books. */
-const shownTo = (viewer: Viewer, row: EntryRow): EntryRow =>
-  row.bookedTo === row.owner || seesBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null };
+const redactFormerOwner = (viewer: Viewer, row: EntryRow): EntryRow =>
+  row.bookedTo === row.owner || maySeeBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null };
 
-const fitting =
+const entryMatcher =
   ({ party, material }: EntryFilter) =>
   (row: EntryRow): boolean =>
     (material ?? row.material) === row.material && (party === undefined || partiesOf(row).includes(party));
 
 /** Lists the matching entries that the viewer may see, newest first. */
-export function entries(tables: LedgerTables, viewer: Viewer, filter: EntryFilter & PageOf): Page<EntryRow> {
+export function listLedgerEntries(
+  tables: LedgerTables,
+  viewer: Viewer,
+  filter: EntryFilter & RequestedPage,
+): Page<EntryRow> {
   const { afterPosition = 0 } = filter;
-  const fits = fitting(filter);
-  return visiblePage(viewer, ofEntry, (later) => {
-    const page = narrowestList(tables, filter, paging(filter, later));
+  const fits = entryMatcher(filter);
+  return visiblePage(viewer, ledgerEntryAudience, (later) => {
+    const page = listByBestIndex(tables, filter, toPageOptions(filter, later));
     const recent = page.rows.filter(({ since }) => since > afterPosition);
     return {
       ...(recent.length === page.rows.length && page),
-      rows: recent.filter(fits).map((row) => shownTo(viewer, withSourceCorrected(tables, row))),
+      rows: recent.filter(fits).map((row) => redactFormerOwner(viewer, withSourceCorrected(tables, row))),
     };
   });
 }
@@ -65,7 +72,7 @@ export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: Entr
   const { at, recordedAt, corrects } = row;
   if (corrects === null) return isLate(at, recordedAt) ? { kind: 'late', happenedAt: at, recordedAt } : undefined;
   const corrected = entry.get(`${corrects}.0`);
-  return corrected && seesEntry(viewer, corrected)
+  return corrected && maySeeLedgerEntry(viewer, corrected)
     ? { kind: 'correction', happenedAt: corrected.at, recordedAt }
     : undefined;
 }
@@ -74,7 +81,7 @@ export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: Entr
  * Finds the entries that were recorded after a past moment but affect it: they are dated before it, or correct an
  * earlier entry. Returns one per event, oldest first. Yields after each row so that other work can run.
  */
-export function* entriesChanging(
+export function* findRetroactiveEntries(
   { belated, entry }: LedgerTables,
   viewer: Viewer,
   then: { readonly position: number; readonly now: Instant },
@@ -82,12 +89,12 @@ export function* entriesChanging(
   most: number,
 ): Generator<void, EntryRow[]> {
   const found: EntryRow[] = [];
-  const fits = fitting(filter);
+  const fits = entryMatcher(filter);
   const changes = ({ since, corrects, at }: EntryRow): boolean =>
     since > then.position && (corrects === null ? at <= then.now : corrects <= then.position);
   for (const { entry: key } of belated.scan(defined({ lot: filter.lot }), `${then.position}.0`)) {
     const row = entry.get(key);
-    if (row && changes(row) && fits(row) && seesEntry(viewer, row) && found.at(-1)?.since !== row.since)
+    if (row && changes(row) && fits(row) && maySeeLedgerEntry(viewer, row) && found.at(-1)?.since !== row.since)
       found.push(row);
     if (found.length === most) break;
     yield;
@@ -102,18 +109,18 @@ export interface AccountFilter {
 
 export type CheckedAccount = Account & { readonly difference: string };
 
-const checked = (account: Account): CheckedAccount => ({ ...account, difference: differenceOf(account).amount });
+const withDifference = (account: Account): CheckedAccount => ({ ...account, difference: differenceOf(account).amount });
 
 export function ledgerAccounts(
   { account }: LedgerTables,
   viewer: Viewer,
-  filter: AccountFilter & PageOf,
+  filter: AccountFilter & RequestedPage,
 ): Page<CheckedAccount> {
   const where = defined({ owner: filter.owner, material: filter.material });
-  const read = (later?: string) => account.find({ where, ...paging(filter, later) });
-  return eachShown(
+  const read = (later?: string) => account.find({ where, ...toPageOptions(filter, later) });
+  return mapPage(
     visiblePage(viewer, ({ owner }) => ['community', { party: owner }], read),
-    checked,
+    withDifference,
   );
 }
 
@@ -121,7 +128,7 @@ export function ledgerAccounts(
  * Collects the rows of all pages, yielding after each page so that other work can run. Stops once it has more than
  * `most` rows.
  */
-export function* allPages<R>(read: (page: PageOf) => Page<R>, most = Infinity): Generator<void, R[]> {
+export function* allPages<R>(read: (page: RequestedPage) => Page<R>, most = Infinity): Generator<void, R[]> {
   const rows: R[] = [];
   for (let after: string | undefined; ; yield) {
     const page = read({ after, limit: 500 });

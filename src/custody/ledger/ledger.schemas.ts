@@ -1,6 +1,6 @@
 // Response schemas for the ledger's routes.
 import { objectOf, rowOf } from '#http';
-import { namesOf } from '#community/services';
+import { namesSchema } from '#community/services';
 import { UNITS } from '#kernel';
 import { ENTRY_KINDS } from './entries.ts';
 import { ledgerView } from './ledger.view.ts';
@@ -47,7 +47,7 @@ export const ENTRY = rowOf(
     by: 'Who recorded it.',
     recordedAt: 'When it was recorded.',
   },
-  { names: namesOf(ENTRY_PARTIES) },
+  { names: namesSchema(ENTRY_PARTIES) },
 );
 
 export const ACCOUNT = rowOf(
@@ -69,7 +69,7 @@ export const ACCOUNT = rowOf(
   },
   {
     difference: { ...text, description: 'What came in, less what is accounted for: `0` when it adds up.' },
-    names: namesOf(['owner']),
+    names: namesSchema(['owner']),
   },
 );
 

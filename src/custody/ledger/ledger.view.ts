@@ -3,9 +3,9 @@ import { inBaseUnit, instantOf, negated, type Recorded } from '#kernel';
 import { facts, temporal, view, type Read, type ReaderOf, type Row, type RowsOf } from '#runtime';
 import type { LotMerged, QuantityBooked } from '../movements/movement.events.ts';
 import type { SourceCorrected } from '../names/source.ts';
-import type { Figures, OfRun, RunEvent } from '../runs/recording/run.ts';
+import type { Figures, RunFields, RunEvent } from '../runs/recording/run.ts';
 import { amountIn, entriesOf, type Entry, type LedgerEvent } from './entries.ts';
-import { accountKey, posted, postingsOf } from './equation.ts';
+import { accountKey, applyPosting, postingsOf } from './equation.ts';
 import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 import { isLate } from './timing.ts';
 
@@ -105,7 +105,7 @@ export function withSourceCorrected({ source }: LedgerTables, row: EntryRow): En
 
 const lineageIn = (state: LotState | undefined) => state?.lineage as Lineage | undefined;
 
-function stateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
+function lotStateAfter(event: Recorded<LedgerEvent>, entry: Entry, before: LotState | undefined): LotState {
   const { type, data, position } = event;
   return {
     balance: '0',
@@ -146,19 +146,25 @@ function detailsOf({ type, data, commandId }: Recorded<LedgerEvent>, rows: Rows)
 }
 
 /** Posts an entry to the accounts. Returns the owner whose account was charged or credited with the entry's cause. */
-function post(rows: Rows, event: LedgerEvent, entry: Entry, before: LotState | undefined, after: LotState): string {
+function postToAccounts(
+  rows: Rows,
+  event: LedgerEvent,
+  entry: Entry,
+  before: LotState | undefined,
+  after: LotState,
+): string {
   const { material } = event.data;
   const givers = giversOf(event, (lot) => lineageIn(rows.lot.current(lot)));
   const holding = ({ owner, unit, balance }: LotState) => ({ owner, material, quantity: amountIn(unit, balance) });
   for (const posting of postingsOf(entry, before && holding(before), holding(after), givers)) {
     const key = accountKey(posting);
     const account = rows.account.current(key);
-    rows.account[account ? 'change' : 'open'](key, posted(account, posting));
+    rows.account[account ? 'change' : 'open'](key, applyPosting(account, posting));
   }
   return givers[0] ?? entry.owner;
 }
 
-function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
+function projectLedgerEntries(event: Recorded<LedgerEvent>, rows: Rows): void {
   const { data, position, time, actor } = event;
   const recordedAt = instantOf(time);
   const at = ('occurredAt' in data ? data.occurredAt : undefined) ?? recordedAt;
@@ -166,10 +172,10 @@ function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
   for (const [index, entry] of entriesOf(event).entries()) {
     const { lot, kind, owner, custodian, change, formerOwner = null, formerCustodian = null, otherLot = null } = entry;
     const before = rows.lot.current(lot);
-    const after = stateAfter(event, entry, before);
+    const after = lotStateAfter(event, entry, before);
     const { balance, unit, location, place } = after;
     rows.lot[before ? 'change' : 'open'](lot, after);
-    const bookedTo = post(rows, event, entry, before, after);
+    const bookedTo = postToAccounts(rows, event, entry, before, after);
     rows.entry.add({
       at,
       lot,
@@ -205,7 +211,10 @@ function enter(event: Recorded<LedgerEvent>, rows: Rows): void {
  * Applies a correction to the load and to every merge since. If a load weighed less than was recorded, less went into
  * its heap too.
  */
-function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }: QuantityBooked, rows: Rows): void {
+function projectAmendments(
+  { data: { lot, load = lot, change, corrects, owner, custodian } }: QuantityBooked,
+  rows: Rows,
+): void {
   if (corrects === undefined) return;
   const [amount, opposite] = [inBaseUnit(change).amount, inBaseUnit(negated(change)).amount];
   const amendments = [{ lot: load, entry: corrects, amount }];
@@ -222,7 +231,7 @@ function amend({ data: { lot, load = lot, change, corrects, owner, custodian } }
  * Backdates a late load to the count whose surplus it explains, so that traces include it in whatever has left the heap
  * since.
  */
-function backdate({ data: { lot, into, explains }, position }: Recorded<LotMerged>, rows: Rows): void {
+function backdateLateLoad({ data: { lot, into, explains }, position }: Recorded<LotMerged>, rows: Rows): void {
   const takenInAt = explains && rows.lot.current(lot)?.takenInAt;
   if (!takenInAt) return;
   const entries = [
@@ -234,7 +243,7 @@ function backdate({ data: { lot, into, explains }, position }: Recorded<LotMerge
     if (one.entry > explains.position) rows.backdated.add({ ...one, count: explains.position });
 }
 
-function noteMasses({ run, inputs, outputs }: OfRun & Figures, rows: Rows): void {
+function projectRunMasses({ run, inputs, outputs }: RunFields & Figures, rows: Rows): void {
   for (const { lot, mass } of [...inputs, ...outputs]) {
     const key = `${run} ${lot}`;
     rows.mass[rows.mass.current(key) ? 'change' : 'open'](key, { kilograms: inBaseUnit(mass).amount });
@@ -248,26 +257,26 @@ export const ledgerView = view<LedgerEvent | RunEvent | SourceCorrected>()({
   project: {
     RunRecorded({ data, commandId }, rows) {
       rows.run.open(commandId, { run: data.run });
-      noteMasses(data, rows);
+      projectRunMasses(data, rows);
     },
-    RunCorrected: ({ data }, rows) => noteMasses(data, rows),
+    RunCorrected: ({ data }, rows) => projectRunMasses(data, rows),
     QuantityBooked(event, rows) {
-      enter(event, rows);
-      amend(event, rows);
+      projectLedgerEntries(event, rows);
+      projectAmendments(event, rows);
     },
     LotMerged(event, rows) {
-      backdate(event, rows);
-      enter(event, rows);
+      backdateLateLoad(event, rows);
+      projectLedgerEntries(event, rows);
     },
     SourceCorrected: ({ data: { lot, provenance } }, rows) =>
       rows.source[rows.source.current(lot) ? 'change' : 'open'](lot, { provenance }),
-    LotRegistered: enter,
-    LotSplit: enter,
-    LotMoved: enter,
-    LotPacked: enter,
-    OfferAccepted: enter,
-    CustodyEntrusted: enter,
-    CustodyReturned: enter,
-    OwnershipGivenUp: enter,
+    LotRegistered: projectLedgerEntries,
+    LotSplit: projectLedgerEntries,
+    LotMoved: projectLedgerEntries,
+    LotPacked: projectLedgerEntries,
+    OfferAccepted: projectLedgerEntries,
+    CustodyEntrusted: projectLedgerEntries,
+    CustodyReturned: projectLedgerEntries,
+    OwnershipGivenUp: projectLedgerEntries,
   },
 });

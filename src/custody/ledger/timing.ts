@@ -9,10 +9,10 @@ export interface Timing {
 }
 
 /** An entry recorded within an hour of the event does not count as late. */
-const ON_TIME = 3_600_000;
+const LATE_AFTER_MS = 3_600_000;
 
 export const isLate = (happenedAt: Instant, recordedAt: Instant): boolean =>
-  msOf(recordedAt) - msOf(happenedAt) > ON_TIME;
+  msOf(recordedAt) - msOf(happenedAt) > LATE_AFTER_MS;
 
 interface Dated {
   readonly occurredAt?: Instant;

@@ -4,7 +4,7 @@
 // backwards in log order.
 import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
-import { Flows, TURN, type Flow, type RunFlow } from './flows.ts';
+import { Flows, ENTRIES_PER_TURN, type Flow, type RunFlow } from './flows.ts';
 import type { EntryRow, LedgerTables } from './ledger.view.ts';
 
 export const STEP_KINDS = ['split', 'merged', 'used', 'made'] as const;
@@ -66,14 +66,14 @@ type Exit =
   | { readonly flow: Flow; readonly next: string | null }
   | { readonly flow: Flow; readonly run: string; readonly whole: Quantity };
 
-const massOf = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
+const totalMass = (lines: readonly RunFlow[], way: Flow['way']): Quantity =>
   lines.filter((line) => line.way === way).reduce((sum, { mass }) => add(sum, mass), amountIn('KGM'));
 
 /**
  * A proportional part, capped at the full amount. A late correction can leave a lot with less than has already left it.
  */
-const portion = (of: Quantity, part: Quantity, whole: Quantity): Quantity =>
-  compare(part, whole) >= 0 ? of : inProportion(of, part, whole);
+const cappedProportion = (amount: Quantity, part: Quantity, whole: Quantity): Quantity =>
+  compare(part, whole) >= 0 ? amount : inProportion(amount, part, whole);
 
 function endKind({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
   if (entry.corrects !== null) return 'corrected';
@@ -83,7 +83,7 @@ function endKind({ entry, way, isReweighed }: Flow): TraceEnd['kind'] {
 }
 
 /** Walks a trace in one direction: upstream along the inflows, or downstream along the outflows. */
-class Walk {
+class TraceWalk {
   private readonly flows: Flows;
   private readonly root: string;
   private readonly way: Flow['way'];
@@ -100,13 +100,13 @@ class Walk {
   }
 
   *walk(): Generator<void, TraceSide> {
-    const exits = (yield* this.reachable()).toSorted((a, b) => this.rank(a.flow) - this.rank(b.flow));
+    const exits = (yield* this.findReachableExits()).toSorted((a, b) => this.rank(a.flow) - this.rank(b.flow));
     for (const [index, exit] of exits.entries()) {
-      if (index % TURN === 0) yield;
+      if (index % ENTRIES_PER_TURN === 0) yield;
       if ('run' in exit) this.leaveRun(exit.flow, exit.run, exit.whole);
       else yield* this.leaveLot(exit.flow, exit.next);
     }
-    if (this.way === 'out') yield* this.stillHeld();
+    if (this.way === 'out') yield* this.addHeldEnds();
     return this.side;
   }
 
@@ -115,7 +115,7 @@ class Walk {
   }
 
   /** Lists each exit that the material may have taken, without duplicates. */
-  private *reachable(): Generator<void, Exit[]> {
+  private *findReachableExits(): Generator<void, Exit[]> {
     const exits: Exit[] = [];
     const earliest = new Map<string, number>();
     const runs = new Set<string>();
@@ -124,18 +124,18 @@ class Walk {
       const covered = earliest.get(lot) ?? Infinity;
       if (rank >= covered) continue;
       earliest.set(lot, rank);
-      const { flows = [] } = (yield* this.flows.ofLot(lot)) ?? {};
+      const { flows = [] } = (yield* this.flows.flowsOfLot(lot)) ?? {};
       const ahead = flows.filter(
         (flow) => flow.way === this.way && this.rank(flow) > rank && this.rank(flow) < covered,
       );
       for (const flow of this.way === 'out' ? ahead : ahead.toReversed()) {
         const { otherLot, run, corrects } = flow.entry;
-        const lines = run === null || corrects !== null ? [] : yield* this.flows.ofRun(run);
+        const lines = run === null || corrects !== null ? [] : yield* this.flows.flowsOfRun(run);
         exits.push({ flow, next: lines.length > 0 ? run : otherLot });
         if (otherLot !== null) arrivals.push({ lot: otherLot, rank: this.rank(flow) });
         if (run !== null && lines.length > 0 && !runs.has(run)) {
           runs.add(run);
-          const [whole, beyond] = [massOf(lines, this.way), lines.filter(({ way }) => way !== this.way)];
+          const [whole, beyond] = [totalMass(lines, this.way), lines.filter(({ way }) => way !== this.way)];
           exits.push(...beyond.map((line) => ({ flow: line, run, whole })));
           arrivals.push(...beyond.map((line) => ({ lot: line.entry.lot, rank: this.rank(line) })));
         }
@@ -148,39 +148,43 @@ class Walk {
     const { entry, quantity, pool } = flow;
     const traced = this.traced.get(entry.lot) ?? amountIn(entry.unit);
     // The traced lot's own flows count in full, so a part that returns to the lot is not counted again.
-    const share = entry.lot === this.root ? quantity : portion(traced, quantity, pool);
+    const share = entry.lot === this.root ? quantity : cappedProportion(traced, quantity, pool);
     if (!isPositive(share)) return;
     this.traced.set(entry.lot, subtract(traced, share));
-    if (next === null) return this.end(endKind(flow), entry, share);
-    this.step(flow, entry.lot, next, share);
-    if (entry.run === null) return this.carry(next, share);
-    const lines = yield* this.flows.ofRun(next);
-    const mass = portion(lines.find((line) => line.entry === entry)?.mass ?? amountIn('KGM'), share, quantity);
-    this.carry(next, mass);
+    if (next === null) return this.addEnd(endKind(flow), entry, share);
+    this.addStep(flow, entry.lot, next, share);
+    if (entry.run === null) return this.addTracedAmount(next, share);
+    const lines = yield* this.flows.flowsOfRun(next);
+    const mass = cappedProportion(lines.find((line) => line.entry === entry)?.mass ?? amountIn('KGM'), share, quantity);
+    this.addTracedAmount(next, mass);
     if (this.way === 'out')
-      this.end('run-loss', entry, subtract(mass, portion(mass, massOf(lines, 'in'), massOf(lines, 'out'))));
+      this.addEnd(
+        'run-loss',
+        entry,
+        subtract(mass, cappedProportion(mass, totalMass(lines, 'in'), totalMass(lines, 'out'))),
+      );
   }
 
   private leaveRun(flow: Flow, run: string, whole: Quantity): void {
     const mass = this.traced.get(run);
     if (!mass) return;
-    const share = portion(flow.quantity, mass, whole);
-    this.step(flow, run, flow.entry.lot, share);
-    this.carry(flow.entry.lot, share);
+    const share = cappedProportion(flow.quantity, mass, whole);
+    this.addStep(flow, run, flow.entry.lot, share);
+    this.addTracedAmount(flow.entry.lot, share);
   }
 
-  private *stillHeld(): Generator<void> {
+  private *addHeldEnds(): Generator<void> {
     for (const id of new Set([this.root, ...this.traced.keys()])) {
-      const [lot, traced] = [yield* this.flows.ofLot(id), id === this.root ? undefined : this.traced.get(id)];
-      if (lot) this.end('held', lot.last, traced && compare(traced, lot.balance) < 0 ? traced : lot.balance);
+      const [lot, traced] = [yield* this.flows.flowsOfLot(id), id === this.root ? undefined : this.traced.get(id)];
+      if (lot) this.addEnd('held', lot.last, traced && compare(traced, lot.balance) < 0 ? traced : lot.balance);
     }
   }
 
-  private carry(to: string, share: Quantity): void {
+  private addTracedAmount(to: string, share: Quantity): void {
     this.traced.set(to, add(share, this.traced.get(to) ?? amountIn(share.unit)));
   }
 
-  private step(
+  private addStep(
     { entry: { kind, material, since, at }, quantity }: Flow,
     near: string,
     far: string,
@@ -190,7 +194,7 @@ class Walk {
     this.side.steps.push({ kind: kind as TraceStep['kind'], from, to, material, quantity, share, position: since, at });
   }
 
-  private end(
+  private addEnd(
     kind: TraceEnd['kind'],
     { lot, material, provenance, custodian, formerCustodian }: EntryRow,
     share: Quantity,
@@ -205,10 +209,10 @@ class Walk {
  * Traces a lot in both directions. Returns undefined if the lot does not exist or the viewer may see none of its
  * history. @throws Rejection TraceTooLarge
  */
-export function* tracing(tables: LedgerTables, viewer: Viewer, lot: string): Generator<void, Trace | undefined> {
+export function* traceLot(tables: LedgerTables, viewer: Viewer, lot: string): Generator<void, Trace | undefined> {
   const flows = new Flows(tables, viewer);
-  const own = yield* flows.ofLot(lot);
+  const own = yield* flows.flowsOfLot(lot);
   if (!own) return undefined;
-  const [up, down] = [yield* new Walk(flows, lot, 'in').walk(), yield* new Walk(flows, lot, 'out').walk()];
+  const [up, down] = [yield* new TraceWalk(flows, lot, 'in').walk(), yield* new TraceWalk(flows, lot, 'out').walk()];
   return { lot, material: own.last.material, up, down };
 }

@@ -1,6 +1,6 @@
 // The events and state of a party's account: the amounts it has taken under quotas and shares, its overdue lots, and
 // its siphon attempts.
-import { attemptsCounted, clauseKey, type Closure, type PartyId, type Taking } from '#community';
+import { keepRelevantAttempts, clauseKey, type Closure, type PartyId, type Taking } from '#community';
 import {
   add,
   defineRejections,
@@ -16,9 +16,9 @@ import {
 } from '#kernel';
 import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 
-export const accountStream = (of: PartyId): string => `account-${of}`;
+export const accountStream = (party: PartyId): string => `account-${party}`;
 
-interface Drawing {
+interface TakingRef {
   /** The account's id: a party id, or the code of a purpose that has a share. */
   readonly party: PartyId;
   readonly lot: LotId;
@@ -32,12 +32,12 @@ export type AccountEvent =
    */
   | Event<
       'TakingReserved',
-      Drawing & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }
+      TakingRef & { readonly material: string; readonly mass: Quantity; readonly until: Instant; readonly owned?: true }
     >
   /** `at` is when the party accepted the lot. If it is missing, the reservation was released and nothing was taken. */
-  | Event<'TakingSettled', Drawing & { readonly at?: Instant }>
+  | Event<'TakingSettled', TakingRef & { readonly at?: Instant }>
   /** Adjusts a taking because the lot's amount was wrong when it was accepted. */
-  | Event<'TakingCorrected', Drawing & { readonly change: Quantity }>
+  | Event<'TakingCorrected', TakingRef & { readonly change: Quantity }>
   /**
    * `clauses` lists the time limits that the party has exceeded with this lot. An empty list means that it is no longer
    * overdue.
@@ -52,18 +52,18 @@ export type AccountEvent =
       { readonly party: PartyId; readonly attempt: string; readonly at: Instant; readonly counted?: readonly Closure[] }
     >;
 
-const concerned = ({ party: of }: { readonly party: PartyId }) => ['community' as const, { party: of }];
+const accountAudience = ({ party: of }: { readonly party: PartyId }) => ['community' as const, { party: of }];
 
 export const accountEvents = describeEvents<AccountEvent>({
-  TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: concerned },
-  TakingSettled: { wire: 'custody.taking-settled.v1', visibility: concerned },
+  TakingReserved: { wire: 'custody.taking-reserved.v1', visibility: accountAudience },
+  TakingSettled: { wire: 'custody.taking-settled.v1', visibility: accountAudience },
   TakingCorrected: {
     wire: 'custody.taking-corrected.v1',
-    visibility: concerned,
+    visibility: accountAudience,
     touches: ({ party }) => [accountStream(party)],
   },
-  AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: concerned },
-  OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: concerned },
+  AttemptNoted: { wire: 'custody.attempt-noted.v1', visibility: accountAudience },
+  OverdueNoted: { wire: 'custody.overdue-noted.v1', visibility: accountAudience },
 });
 
 export const accountRejections = defineRejections({
@@ -79,7 +79,7 @@ export const accountRejections = defineRejections({
   ],
 });
 
-export interface Drawn extends Taking {
+export interface AccountTaking extends Taking {
   readonly transfer: TransferId;
   /** The community owned the material and gave it away. */
   readonly owned?: true;
@@ -96,7 +96,7 @@ export interface Overdue {
 }
 
 export interface Account {
-  readonly takings: readonly Drawn[];
+  readonly takings: readonly AccountTaking[];
   readonly overdue: Overdue;
   /** The times of the party's siphon attempts, oldest first. Only those that a clause could still count are kept. */
   readonly attempts: readonly Instant[];
@@ -106,17 +106,17 @@ export interface Account {
 const LONGEST_WINDOW = msOfDuration({ days: 366 });
 
 function takingsAfter(
-  takings: readonly Drawn[],
+  takings: readonly AccountTaking[],
   event: Recorded<Extract<AccountEvent, { type: 'TakingReserved' | 'TakingSettled' }>>,
-): readonly Drawn[] {
+): readonly AccountTaking[] {
   const { transfer } = event.data;
   if (event.type === 'TakingReserved') {
     const { material, mass, until, owned } = event.data;
-    const counts = ({ at }: Drawn): boolean => at === undefined || msOf(at) + LONGEST_WINDOW > event.time;
+    const counts = ({ at }: AccountTaking): boolean => at === undefined || msOf(at) + LONGEST_WINDOW > event.time;
     return [...takings.filter(counts), { transfer, material, mass, until, ...(owned ? { owned } : {}) }];
   }
   const { at } = event.data;
-  const settled = (reserved: Drawn): Drawn[] => {
+  const settled = (reserved: AccountTaking): AccountTaking[] => {
     const { until: _, ...taking } = reserved;
     return at === undefined ? [] : [{ ...taking, at }];
   };
@@ -126,13 +126,13 @@ function takingsAfter(
 /**
  * The length of the id prefix that selects a bucket. With two hex digits, 100,000 lots make a few hundred per bucket.
  */
-const PART_LENGTH = 2;
+const BUCKET_PREFIX_LENGTH = 2;
 
 function overdueAfter(
   { clauses, parts }: Overdue,
   { lot, clauses: now }: Extract<AccountEvent, { type: 'OverdueNoted' }>['data'],
 ): Overdue {
-  const part = lot.slice(0, PART_LENGTH);
+  const part = lot.slice(0, BUCKET_PREFIX_LENGTH);
   const { [lot]: before = [], ...others } = parts[part] ?? {};
   const after = now.map(({ protocol, clause }) => clauseKey(protocol, clause));
   const counts = { ...clauses };
@@ -161,7 +161,7 @@ function evolve(state: Account, event: Recorded<AccountEvent>): Account {
   if (event.type === 'AttemptNoted') {
     const { at, counted } = event.data;
     const attempts = [...state.attempts, at].toSorted();
-    return { ...state, attempts: counted ? attemptsCounted(attempts, counted) : attempts };
+    return { ...state, attempts: counted ? keepRelevantAttempts(attempts, counted) : attempts };
   }
   if (event.type !== 'OverdueNoted') return { ...state, takings: takingsAfter(state.takings, event) };
   return { ...state, overdue: overdueAfter(state.overdue, event.data) };

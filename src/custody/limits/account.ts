@@ -4,15 +4,15 @@
 // re-enacted protocol still sees earlier takings.
 import {
   clauseKey,
-  clausesOn,
-  isKnown,
+  clausesOnMaterial,
+  isKnownParty,
   party,
   partyStream,
-  quotasOn,
-  type Allotted,
+  quotasOnMaterial,
+  type AllocationUsage,
   type Charter,
   type Closure,
-  type Former,
+  type FormerAffiliate,
   type PartyId,
   type Quota,
   type Taking,
@@ -39,32 +39,32 @@ import {
   accountStream,
   type Account,
   type AccountEvent,
-  type Drawn,
+  type AccountTaking,
 } from './account.events.ts';
-import { canBeClosed, type Denied } from '../enforcement/denial.ts';
+import { canCloseAfterAttempts, type Violations } from '../enforcement/check-transfer.ts';
 import { isOutside, type Holder } from '../lots/holder.ts';
 import type { ClauseInForce, LotId, TransferId } from '../lots/lot.events.ts';
 import type { Lot } from '../lots/lot.ts';
-import { reports, reportsAsked, reportsStream, type ReportBook } from './report.ts';
+import { reportDecider, reportsRequired, reportsStream, type ReportBook } from './report.ts';
 import type { NoteOverdue } from './stay.commands.ts';
-import { allotment, keyOfSharing, sharingsOf, yields, yieldStream } from './yield.ts';
+import { computeShareUsage, keyOfSharing, allocationClausesFor, yieldDecider, yieldStream } from './yield.ts';
 
 /** How long a reservation lasts. The acceptance follows immediately unless the service crashes in between. */
-const HELD_FOR = { minutes: 1 };
+const RESERVATION_LIFETIME = { minutes: 1 };
 
 export interface ReservingContext {
   readonly lot: Lot;
   /** The heap that the lot ended up in, if it was merged. */
   readonly heap?: Lot | undefined;
   /** The limits that this taking would break, counting everything already taken or reserved. */
-  readonly denied?: Denied | undefined;
+  readonly denied?: Violations | undefined;
   /** The community is giving the lot away. */
   readonly owned?: true;
   /** The rules in force for counting siphon attempts. */
   readonly closures?: readonly Closure[];
 }
 
-function overdueNote(holder: PartyId, id: LotId, lot: Lot): AccountEvent {
+function overdueNotedEvent(holder: PartyId, id: LotId, lot: Lot): AccountEvent {
   const clauses = lot.status === 'held' && lot.custodian === holder ? (lot.overdue ?? []) : [];
   return {
     type: 'OverdueNoted',
@@ -72,11 +72,11 @@ function overdueNote(holder: PartyId, id: LotId, lot: Lot): AccountEvent {
   };
 }
 
-export const account = decider<AccountEvent, Account>()({
+export const accountDecider = decider<AccountEvent, Account>()({
   ...accountFold,
   decide: {
     ReserveTaking(
-      { party: by, transfer, quantity }: ReserveTaking,
+      { party: accountId, transfer, quantity }: ReserveTaking,
       { takings },
       { lot, denied, owned, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
@@ -84,21 +84,21 @@ export const account = decider<AccountEvent, Account>()({
         actor !== SYSTEM_ACTOR ||
         lot.status === 'absent' ||
         lot.offer?.transfer !== transfer ||
-        ![lot.offer.to, lot.offer.purpose].includes(by)
+        ![lot.offer.to, lot.offer.purpose].includes(accountId)
       )
         return refuse(accountRejections.NothingToReserve());
       const mass = massOf(quantity ?? lot.quantity);
       const earlier = takings.find((one) => one.transfer === transfer);
       if (earlier && mass && compare(earlier.mass, mass) === 0) return refuse(accountRejections.NothingToReserve());
       if (denied || !mass) return refuse(accountRejections.TakingNotReserved());
-      const drawing = { party: by, lot: lot.lot, transfer };
+      const drawing = { party: accountId, lot: lot.lot, transfer };
       // An earlier attempt to accept may have left a reservation for a different amount.
       const released: AccountEvent[] = earlier ? [{ type: 'TakingSettled', data: drawing }] : [];
       const reservation = {
         ...drawing,
         material: lot.material,
         mass,
-        until: after(now, HELD_FOR),
+        until: after(now, RESERVATION_LIFETIME),
         ...(owned ? { owned } : {}),
       };
       return accept<AccountEvent>(...released, { type: 'TakingReserved', data: reservation });
@@ -106,14 +106,14 @@ export const account = decider<AccountEvent, Account>()({
 
     /** If the lot was accepted, the taking counts from that time. If the reservation expired first, it is released. */
     SettleTaking(
-      { party: by, lot: id, transfer }: SettleTaking,
+      { party: accountId, lot: id, transfer }: SettleTaking,
       { takings },
       { lot, actor, now }: ReservingContext & Act,
     ): Decision<AccountEvent> {
       const reserved = takings.find((one) => one.transfer === transfer && one.until !== undefined);
       if (actor !== SYSTEM_ACTOR || !reserved?.until) return refuse(accountRejections.NothingToReserve());
       const at = lot.status === 'held' ? lot.drawn?.[transfer] : undefined;
-      const drawing = { party: by, lot: id, transfer };
+      const drawing = { party: accountId, lot: id, transfer };
       if (at !== undefined) return accept({ type: 'TakingSettled', data: { ...drawing, at } });
       return now < reserved.until
         ? refuse(accountRejections.NothingToReserve())
@@ -121,12 +121,12 @@ export const account = decider<AccountEvent, Account>()({
     },
 
     NoteAttempt(
-      { party: by, attempt, at }: NoteAttempt,
+      { party: accountId, attempt, at }: NoteAttempt,
       _: Account,
       { closures = [], actor }: ReservingContext & Act,
     ): Decision<AccountEvent> {
       return actor === SYSTEM_ACTOR
-        ? accept({ type: 'AttemptNoted', data: { party: by, attempt, at, counted: closures } })
+        ? accept({ type: 'AttemptNoted', data: { party: accountId, attempt, at, counted: closures } })
         : refuse(accountRejections.NothingToReserve());
     },
 
@@ -134,17 +134,20 @@ export const account = decider<AccountEvent, Account>()({
      * Records whether the lot is overdue right now. For a merged lot, its heap's status is recorded in the same append.
      */
     NoteOverdue(
-      { party: by, lot: id }: NoteOverdue,
+      { party: accountId, lot: id }: NoteOverdue,
       _: Account,
       { lot, heap }: ReservingContext & Act,
     ): Decision<AccountEvent> {
-      return accept(...(heap?.status === 'held' ? [overdueNote(by, heap.lot, heap)] : []), overdueNote(by, id, lot));
+      return accept(
+        ...(heap?.status === 'held' ? [overdueNotedEvent(accountId, heap.lot, heap)] : []),
+        overdueNotedEvent(accountId, id, lot),
+      );
     },
   },
 });
 
 /** The facts from a party's account that affect a transfer to that party. */
-export interface Reckoning {
+export interface AccountSummary {
   /** The amounts already taken under each quota that the party can use. */
   readonly takings: Takings;
   /** The clauses under which the party has an overdue report or lot. */
@@ -154,22 +157,30 @@ export interface Reckoning {
   /** The reporting clauses that would start to apply to the party once it receives the material. */
   readonly reports: readonly ClauseInForce[];
   /** The share that the transfer would use. Left out if no clause shares out the material. */
-  readonly allotted?: Allotted;
+  readonly allotted?: AllocationUsage;
   /** The mass already reserved for this transfer, by account. It is not included in `takings`. */
   readonly reserved: ReadonlyMap<string, Quantity>;
 }
 
-export const UNRECKONED: Reckoning = { takings: {}, overdue: [], attempts: [], reports: [], reserved: new Map() };
+export const EMPTY_ACCOUNT_SUMMARY: AccountSummary = {
+  takings: {},
+  overdue: [],
+  attempts: [],
+  reports: [],
+  reserved: new Map(),
+};
 
 /** A former affiliate's takings up to the time it left. These still count against the party that it belonged to. */
-export const takenUntil = <T extends Pick<Taking, 'at'>>(takings: readonly T[], { until }: Former): readonly T[] =>
-  takings.filter(({ at }) => at === undefined || at <= until);
+export const takenUntil = <T extends Pick<Taking, 'at'>>(
+  takings: readonly T[],
+  { until }: FormerAffiliate,
+): readonly T[] => takings.filter(({ at }) => at === undefined || at <= until);
 
 /**
  * Collects the takings under each quota that a party can use: its own, and those of parties that it is affiliated with.
  * `before` returns the takings of a party's former affiliates.
  */
-export function takingsUnder<T extends Taking>(
+export function collectQuotaTakings<T extends Taking>(
   quotas: readonly Quota[],
   to: PartyId,
   affiliatesOf: (party: PartyId) => readonly PartyId[],
@@ -187,7 +198,7 @@ export function takingsUnder<T extends Taking>(
 }
 
 /** The transfer for which an account is summarised. */
-export interface Reckoned {
+export interface AccountSummaryQuery {
   readonly charter: Charter;
   readonly material: string;
   readonly now: Instant;
@@ -196,54 +207,61 @@ export interface Reckoned {
   readonly allotTo?: string | undefined;
 }
 
-function overdueFrom(
+function loadOverdueDuties(
   { id, kind }: Holder,
-  { charter, material }: Reckoned,
+  { charter, material }: AccountSummaryQuery,
   load: Load,
-): Pick<Reckoning, 'overdue' | 'reports'> {
+): Pick<AccountSummary, 'overdue' | 'reports'> {
   // The community has no time limit, because it is where material goes back to.
-  const isBound = kind !== 'community' && clausesOn(charter, material).some((clause) => clause.kind === 'dwell');
-  const asked = reportsAsked(charter, { id, kind }, material);
-  const book: ReportBook = asked.length === 0 ? {} : load(reports, reportsStream(id));
+  const isBound =
+    kind !== 'community' && clausesOnMaterial(charter, material).some((clause) => clause.kind === 'dwell');
+  const required = reportsRequired(charter, { id, kind }, material);
+  const book: ReportBook = required.length === 0 ? {} : load(reportDecider, reportsStream(id));
   const missed = Object.entries(book).flatMap(([key, owed]) => (owed.missed ? [key] : []));
-  const unasked = asked
+  const unasked = required
     .filter(({ protocol, clause }) => !book[clauseKey(protocol, clause)])
     .map(({ protocol, clause }) => ({ protocol, clause }));
   return {
-    overdue: [...missed, ...(isBound ? Object.keys(load(account, accountStream(id)).overdue.clauses) : [])],
+    overdue: [...missed, ...(isBound ? Object.keys(load(accountDecider, accountStream(id)).overdue.clauses) : [])],
     reports: unasked,
   };
 }
 
 /** Loads the facts that affect a transfer to this party. Reads an account only if a clause in force needs it. */
-export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
-  const { charter, material, transfer, allotTo, now } = of;
+export function loadAccountSummary(to: Holder, query: AccountSummaryQuery, load: Load): AccountSummary {
+  const { charter, material, transfer, allotTo, now } = query;
   const affiliatesOf = (id: PartyId): readonly PartyId[] => {
     const known = load(party, partyStream(id));
-    return isKnown(known) ? known.affiliates : [];
+    return isKnownParty(known) ? known.affiliates : [];
   };
   const reserved = new Map<string, Quantity>();
-  const takenBy = (id: string): readonly Drawn[] => {
-    const { takings } = load(account, accountStream(id));
+  const takenBy = (id: string): readonly AccountTaking[] => {
+    const { takings } = load(accountDecider, accountStream(id));
     const own = takings.find((one) => one.transfer === transfer);
     if (own) reserved.set(id, own.mass);
     return takings.filter((one) => one !== own);
   };
-  const before = (id: PartyId): readonly Drawn[] => {
+  const before = (id: PartyId): readonly AccountTaking[] => {
     const known = load(party, partyStream(id));
-    const former = isKnown(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
-    return former.flatMap((one) => takenUntil(load(account, accountStream(one.party)).takings, one));
+    const former = isKnownParty(known) ? known.formerly.filter((one) => !known.affiliates.includes(one.party)) : [];
+    return former.flatMap((one) => takenUntil(load(accountDecider, accountStream(one.party)).takings, one));
   };
   // Quotas can only name registered parties, which include the community's own facilities.
-  const takings = takingsUnder('party' in to ? quotasOn(charter, material) : [], to.id, affiliatesOf, takenBy, before);
-  const sharings = allotTo === undefined ? [] : sharingsOf(charter, material);
+  const takings = collectQuotaTakings(
+    'party' in to ? quotasOnMaterial(charter, material) : [],
+    to.id,
+    affiliatesOf,
+    takenBy,
+    before,
+  );
+  const sharings = allotTo === undefined ? [] : allocationClausesFor(charter, material);
   const shares = sharings.map(
     (one) =>
       [
         keyOfSharing(one),
-        allotment(
+        computeShareUsage(
           one,
-          load(yields, yieldStream({ protocol: one.protocol, clause: one.clause.id })),
+          load(yieldDecider, yieldStream({ protocol: one.protocol, clause: one.clause.id })),
           takenBy(allotTo ?? ''),
           now,
         ),
@@ -251,10 +269,13 @@ export function loadReckoning(to: Holder, of: Reckoned, load: Load): Reckoning {
   );
   const allotted =
     allotTo === undefined || shares.length === 0 ? {} : { allotted: { to: allotTo, of: Object.fromEntries(shares) } };
-  const attempts = isOutside(to) && canBeClosed(charter, material) ? load(account, accountStream(to.id)).attempts : [];
-  return { takings, attempts, ...overdueFrom(to, of, load), ...allotted, reserved };
+  const attempts =
+    isOutside(to) && canCloseAfterAttempts(charter, material)
+      ? load(accountDecider, accountStream(to.id)).attempts
+      : [];
+  return { takings, attempts, ...loadOverdueDuties(to, query, load), ...allotted, reserved };
 }
 
 /** The same quotas, as if nothing had been taken. */
-export const untaken = (takings: Takings = {}): Takings =>
+export const asUnusedQuotas = (takings: Takings = {}): Takings =>
   Object.fromEntries(Object.keys(takings).map((of) => [of, []]));

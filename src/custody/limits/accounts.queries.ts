@@ -3,13 +3,13 @@ import {
   affiliatesOf,
   clauseKey,
   formerAffiliatesOf,
-  paging,
-  takenUnder,
+  toPageOptions,
+  sumQuotaUsage,
   visiblePage,
   type Binding,
   type CommunityTables,
   type Fraction,
-  type PageOf,
+  type RequestedPage,
 } from '#community';
 import {
   compare,
@@ -24,12 +24,12 @@ import {
   type Viewer,
 } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import type { accounts } from './accounts.view.ts';
+import type { accountsView } from './accounts.view.ts';
 import { takenUntil } from './account.ts';
 import type { Duty } from './report.ts';
-import { allotment, type Given, type Yields } from './yield.ts';
+import { computeShareUsage, type TakenAmount, type Yields } from './yield.ts';
 
-type T = typeof accounts.tables;
+type T = typeof accountsView.tables;
 export type AccountTables = ReaderOf<T>;
 
 export interface QuotaShown {
@@ -44,8 +44,8 @@ export interface QuotaShown {
 }
 
 /** A party's takings since the given time, including open reservations. */
-function takenBy({ taking }: AccountTables, party: string, since: number): Given[] {
-  const found: Given[] = [];
+function listTakingsSince({ taking }: AccountTables, party: string, since: number): TakenAmount[] {
+  const found: TakenAmount[] = [];
   let after: string | undefined;
   do {
     const page = taking.list({ where: { party }, order: 'newest', ...(after === undefined ? {} : { after }) });
@@ -65,8 +65,8 @@ function takenBy({ taking }: AccountTables, party: string, since: number): Given
 }
 
 /** Lists the quotas in force. Members see them all. Others see those that they can use. */
-export function quotasShown(
-  of: AccountTables,
+export function listVisibleQuotas(
+  tables: AccountTables,
   community: CommunityTables,
   protocols: readonly Binding[],
   viewer: Viewer,
@@ -82,10 +82,10 @@ export function quotasShown(
         const since = msOf(at) - msOfDuration(window);
         const former = formerAffiliatesOf(community, party).filter((one) => !together.includes(one.party));
         const takings = [
-          ...together.flatMap((one) => takenBy(of, one, since)),
-          ...former.flatMap((one) => takenUntil(takenBy(of, one.party, since), one)),
+          ...together.flatMap((one) => listTakingsSince(tables, one, since)),
+          ...former.flatMap((one) => takenUntil(listTakingsSince(tables, one.party, since), one)),
         ];
-        const taken = takenUnder(quota, clause, takings, at);
+        const taken = sumQuotaUsage(quota, clause, takings, at);
         const none = { amount: '0', unit: quantity.unit };
         return [
           {
@@ -117,22 +117,22 @@ export interface ShareShown {
 }
 
 /** Lists the shares under the clauses in force. Members see them all. Others see their own. */
-export function sharesShown(
-  of: AccountTables,
+export function listVisibleShares(
+  tables: AccountTables,
   protocols: readonly Binding[],
   viewer: Viewer,
   at: Instant,
 ): ShareShown[] {
   return protocols.flatMap(({ protocol, clauses }) =>
     clauses.flatMap((clause) => {
-      const row = clause.kind === 'allocation' ? of.yield.get(clauseKey(protocol, clause.id)) : undefined;
+      const row = clause.kind === 'allocation' ? tables.yield.get(clauseKey(protocol, clause.id)) : undefined;
       if (clause.kind !== 'allocation' || !row) return [];
       const { revision: since, from, days } = row;
       return clause.shares
         .filter(({ to }) => maySee(viewer, ['community', { party: to }]))
         .map(({ to, share }): ShareShown => {
-          const takings = takenBy(of, to, msOf(at) - msOfDuration({ days: clause.days }));
-          const { yielded, taken } = allotment(
+          const takings = listTakingsSince(tables, to, msOf(at) - msOfDuration({ days: clause.days }));
+          const { yielded, taken } = computeShareUsage(
             { protocol, clause, since, from },
             { since, days: days as Yields['days'] },
             takings,
@@ -157,10 +157,10 @@ export type DutyRow = Read<T['duty']['columns']>;
 export type ReportRow = Read<T['report']['columns']>;
 
 /** Lists the outstanding reports, earliest deadline first. Members see them all. Others see their own. */
-export function dutiesShown(of: AccountTables, viewer: Viewer, limit: number): readonly DutyRow[] {
-  if (maySee(viewer, ['community'])) return of.duty.first('due', undefined, limit);
+export function listDueReports(tables: AccountTables, viewer: Viewer, limit: number): readonly DutyRow[] {
+  if (maySee(viewer, ['community'])) return tables.duty.first('due', undefined, limit);
   const own = [...viewer.parties, ...(viewer.person === undefined ? [] : [viewer.person])].flatMap((party) =>
-    dutiesOf(of, party, limit),
+    dutiesOf(tables, party, limit),
   );
   return own.toSorted((a, b) => (a.due < b.due ? -1 : 1)).slice(0, limit);
 }
@@ -170,10 +170,10 @@ export const dutiesOf = ({ duty }: AccountTables, party: string, limit: number):
   duty.list({ where: { party }, limit }).rows;
 
 /** Lists filed reports, newest first, optionally by party or clause. */
-export function reportsShown(
+export function listFiledReports(
   { report }: AccountTables,
   viewer: Viewer,
-  { party, protocol, clause, ...page }: PageOf & { readonly [K in keyof Duty]?: string | undefined },
+  { party, protocol, clause, ...page }: RequestedPage & { readonly [K in keyof Duty]?: string | undefined },
 ): Page<ReportRow> {
   const list =
     party !== undefined
@@ -185,7 +185,7 @@ export function reportsShown(
     viewer,
     (row) => ['community', { party: row.party }],
     (later) => {
-      const { rows, ...rest } = report.list({ ...list, order: 'newest', ...paging(page, later) });
+      const { rows, ...rest } = report.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
       return {
         ...rest,
         rows: rows.filter(

@@ -4,7 +4,7 @@ import { instantOf, type Instant } from '#kernel';
 import { facts, temporal, view, type RowsOf } from '#runtime';
 import { correctedMass, type AccountEvent } from './account.events.ts';
 import type { Duty, ReportEvent } from './report.ts';
-import { yields, type YieldEvent, type Yields } from './yield.ts';
+import { yieldDecider, type YieldEvent, type Yields } from './yield.ts';
 
 const tables = {
   /** Keyed by account id and transfer id. */
@@ -51,7 +51,7 @@ const tables = {
 
 type Rows = RowsOf<typeof tables>;
 
-function owe(rows: Rows, { party, protocol, clause }: Duty, due: Instant | undefined): void {
+function setReportDeadline(rows: Rows, { party, protocol, clause }: Duty, due: Instant | undefined): void {
   const key = `${party} ${protocol} ${clause}`;
   const before = rows.duty.current(key);
   if (due === undefined) return before && rows.duty.close(key);
@@ -59,7 +59,7 @@ function owe(rows: Rows, { party, protocol, clause }: Duty, due: Instant | undef
   else rows.duty.open(key, { party, protocol, clause, due, missed: false });
 }
 
-export const accounts = view<AccountEvent | ReportEvent | YieldEvent>()({
+export const accountsView = view<AccountEvent | ReportEvent | YieldEvent>()({
   name: 'accounts',
   version: 2,
   tables,
@@ -80,8 +80,8 @@ export const accounts = view<AccountEvent | ReportEvent | YieldEvent>()({
     YieldEntered(event, rows) {
       const key = clauseKey(event.data.protocol, event.data.clause);
       const before = rows.yield.current(key);
-      const { since: revision, days } = yields.evolve(
-        before ? { since: before.revision, days: before.days as Yields['days'] } : yields.initial,
+      const { since: revision, days } = yieldDecider.evolve(
+        before ? { since: before.revision, days: before.days as Yields['days'] } : yieldDecider.initial,
         event,
       );
       if (!before) rows.yield.open(key, { revision, from: instantOf(event.time), days });
@@ -92,12 +92,12 @@ export const accounts = view<AccountEvent | ReportEvent | YieldEvent>()({
           ...(revision > before.revision ? { from: instantOf(event.time) } : {}),
         });
     },
-    ReportOwed: ({ data }, rows) => owe(rows, data, data.due),
+    ReportOwed: ({ data }, rows) => setReportDeadline(rows, data, data.due),
     ReportFiled({ data, actor, time }, rows) {
       const { due, party, protocol, clause, statement } = data;
       const late = rows.duty.current(`${party} ${protocol} ${clause}`)?.missed ?? false;
       rows.report.add({ party, protocol, clause, statement, by: actor, at: instantOf(time), late });
-      owe(rows, data, due);
+      setReportDeadline(rows, data, due);
     },
     ReportMissed: ({ data: { party, protocol, clause } }, rows) =>
       rows.duty.change(`${party} ${protocol} ${clause}`, { missed: true }),

@@ -1,7 +1,7 @@
 // API routes that list quotas and shares, and how much of each is left.
 import { Controller, Get } from '@nestjs/common';
 import { communityView, type Binding } from '#community';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import {
   Answers,
   Describes,
@@ -16,8 +16,8 @@ import {
   timedAnswer,
 } from '#http';
 import { instantOf, type Viewer } from '#kernel';
-import { quotasShown, sharesShown, type QuotaShown, type ShareShown } from './accounts.queries.ts';
-import { accounts } from './accounts.view.ts';
+import { listVisibleQuotas, listVisibleShares, type QuotaShown, type ShareShown } from './accounts.queries.ts';
+import { accountsView } from './accounts.view.ts';
 
 const text = { type: 'string' };
 const mass = objectOf<QuotaShown['quantity']>({ amount: text, unit: { type: 'string', enum: ['KGM', 'TNE', 'GRM'] } });
@@ -59,9 +59,9 @@ export class QuotaController {
   )
   @Answers(quota, 'page')
   async quotas(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, protocols, now } = await this.inForce(at);
+    const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
     const { tables: community } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    return timedAnswer(position, { rows: quotasShown(tables, community, protocols, viewer, now) });
+    return timedAnswer(position, { rows: listVisibleQuotas(tables, community, protocols, viewer, now) });
   }
 
   @Get('shares')
@@ -72,13 +72,13 @@ export class QuotaController {
   )
   @Answers(share, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables, protocols, now } = await this.inForce(at);
-    return timedAnswer(position, { rows: sharesShown(tables, protocols, viewer, now) });
+    const { position, tables, protocols, now } = await this.readAccountsAndProtocols(at);
+    return timedAnswer(position, { rows: listVisibleShares(tables, protocols, viewer, now) });
   }
 
-  private async inForce(at: Reading) {
-    const { position, tables } = await this.views.read(accounts, at);
-    const governance = await this.views.read(protocolStatus, { asOf: position, waitFor: position });
+  private async readAccountsAndProtocols(at: Reading) {
+    const { position, tables } = await this.views.read(accountsView, at);
+    const governance = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
     const protocols = [...governance.tables.protocol.scan()].map(
       ({ key: protocol, title, clauses }) => ({ protocol, title, clauses }) as Binding,
     );

@@ -19,8 +19,8 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { dutiesShown, reportsShown } from './accounts.queries.ts';
-import { accounts } from './accounts.view.ts';
+import { listDueReports, listFiledReports } from './accounts.queries.ts';
+import { accountsView } from './accounts.view.ts';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { FileReport } from './report.commands.ts';
 import { DUTY_COLUMNS } from '../lots/columns.schemas.ts';
@@ -43,14 +43,14 @@ class ReportListing extends Paging {
 }
 
 const MOST_DUE = 500;
-const report = rowOf(accounts.tables.report, {
+const report = rowOf(accountsView.tables.report, {
   by: { format: 'uuid', description: 'Id of the person who filed the report.' },
   late: 'Whether it was filed after its deadline.',
   statement: 'The text of the report.',
   at: 'When the report was filed.',
   key: 'A unique key for this row.',
 });
-const duty = rowOf(accounts.tables.duty, DUTY_COLUMNS);
+const duty = rowOf(accountsView.tables.duty, DUTY_COLUMNS);
 
 @Controller('reports')
 export class ReportController {
@@ -79,8 +79,8 @@ export class ReportController {
     @Listing(ReportListing) { cursor, ...filter }: ReportListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(accounts, at);
-    return answer(position, reportsShown(tables, viewer, { ...filter, after: cursor }));
+    const { position, tables } = await this.views.read(accountsView, at);
+    return answer(position, listFiledReports(tables, viewer, { ...filter, after: cursor }));
   }
 
   @Get('due')
@@ -91,7 +91,7 @@ export class ReportController {
   )
   @Answers(duty, 'page')
   async due(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(accounts, at);
-    return answer(position, { rows: dutiesShown(tables, viewer, MOST_DUE) });
+    const { position, tables } = await this.views.read(accountsView, at);
+    return answer(position, { rows: listDueReports(tables, viewer, MOST_DUE) });
   }
 }

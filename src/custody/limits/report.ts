@@ -3,10 +3,10 @@
 import {
   bindingsOf,
   clauseKey,
-  evaluate,
+  evaluateClauses,
   holdsRole,
-  inForceAs,
-  isAbout,
+  findProtocolInForce,
+  coversMaterial,
   type Charter,
   type Membership,
   type PartyId,
@@ -31,7 +31,7 @@ import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holde
 import { custodyRejections } from '../rejections.ts';
 import type { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';
 
-export const reportsStream = (of: PartyId): string => `reports-${of}`;
+export const reportsStream = (party: PartyId): string => `reports-${party}`;
 
 /** A party's duty to report under one clause. */
 export interface Duty {
@@ -52,13 +52,13 @@ export type ReportEvent =
   | Event<'ReportFellDue', Duty & { readonly due: Instant }>
   | Event<'ReportMissed', Duty & { readonly due: Instant }>;
 
-const concerned = ({ party }: Duty) => ['community' as const, { party }];
+const reportAudience = ({ party }: Duty) => ['community' as const, { party }];
 
 export const reportEvents = describeEvents<ReportEvent>({
-  ReportOwed: { wire: 'custody.report-owed.v1', visibility: concerned },
-  ReportFiled: { wire: 'custody.report-filed.v1', visibility: concerned },
-  ReportFellDue: { wire: 'custody.report-fell-due.v1', visibility: concerned },
-  ReportMissed: { wire: 'custody.report-missed.v1', visibility: concerned },
+  ReportOwed: { wire: 'custody.report-owed.v1', visibility: reportAudience },
+  ReportFiled: { wire: 'custody.report-filed.v1', visibility: reportAudience },
+  ReportFellDue: { wire: 'custody.report-fell-due.v1', visibility: reportAudience },
+  ReportMissed: { wire: 'custody.report-missed.v1', visibility: reportAudience },
 });
 
 export const reportRejections = defineRejections({
@@ -74,7 +74,7 @@ export const reportRejections = defineRejections({
   ],
 });
 
-interface Owed {
+interface OutstandingReport {
   /** The time of the last report or, before the first one, the time when the duty began. */
   readonly last: Instant;
   /** The log position of the event that set `last`. */
@@ -86,7 +86,7 @@ interface Owed {
 }
 
 /** A party's outstanding reports, keyed by `clauseKey`. */
-export type ReportBook = Readonly<Record<string, Owed>>;
+export type ReportBook = Readonly<Record<string, OutstandingReport>>;
 
 function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
   const key = clauseKey(event.data.protocol, event.data.clause);
@@ -111,19 +111,20 @@ function evolve(state: ReportBook, event: Recorded<ReportEvent>): ReportBook {
   }
 }
 
-export const asksReportOf = (clause: Reporting, party: PartyId): boolean => !(clause.exceptions ?? []).includes(party);
+export const requiresReportFrom = (clause: Reporting, party: PartyId): boolean =>
+  !(clause.exceptions ?? []).includes(party);
 
 /** Finds the duty's clause, if it is in force and applies to the party. */
-export function reportingClause(charter: Charter, { protocol, clause: id, party }: Duty): Reporting | undefined {
-  const clause = inForceAs(charter, protocol)?.clauses.find((one) => one.id === id);
-  return clause?.kind === 'reporting' && asksReportOf(clause, party) ? clause : undefined;
+export function findReportingClause(charter: Charter, { protocol, clause: id, party }: Duty): Reporting | undefined {
+  const clause = findProtocolInForce(charter, protocol)?.clauses.find((one) => one.id === id);
+  return clause?.kind === 'reporting' && requiresReportFrom(clause, party) ? clause : undefined;
 }
 
 /**
  * The reports that the clauses in force require from a holder of this material. The community itself never has to
  * report.
  */
-export function reportsAsked(
+export function reportsRequired(
   charter: Charter,
   { id: party, kind }: Pick<Holder, 'id' | 'kind'>,
   material: string,
@@ -131,7 +132,7 @@ export function reportsAsked(
   if (charter.status === 'absent' || kind === 'community') return [];
   return charter.protocols.flatMap(({ protocol, clauses }) =>
     clauses.flatMap((clause) =>
-      clause.kind === 'reporting' && isAbout(clause, material) && asksReportOf(clause, party)
+      clause.kind === 'reporting' && coversMaterial(clause, material) && requiresReportFrom(clause, party)
         ? [{ party, protocol, clause: clause.id }]
         : [],
     ),
@@ -139,15 +140,15 @@ export function reportsAsked(
 }
 
 /** When the clause's current wording came into force. Undefined if the clause is not in force. */
-const saidSince = (charter: Charter, { protocol, clause }: Duty): Instant | undefined =>
-  inForceAs(charter, protocol)?.clausesSince[clause];
+const clauseInForceSince = (charter: Charter, { protocol, clause }: Duty): Instant | undefined =>
+  findProtocolInForce(charter, protocol)?.clausesSince[clause];
 
 /**
  * The reporting period starts at the last report, or when the clause's current wording came into force if that is
  * later.
  */
-function runsFrom(charter: Charter, duty: Duty, last: Instant): Instant {
-  const since = saidSince(charter, duty) ?? last;
+function reportingPeriodStart(charter: Charter, duty: Duty, last: Instant): Instant {
+  const since = clauseInForceSince(charter, duty) ?? last;
   return since > last ? since : last;
 }
 
@@ -162,7 +163,7 @@ export interface ReportContext {
 
 type Context = ReportContext & Act;
 
-export const reports = decider<ReportEvent, ReportBook>()({
+export const reportDecider = decider<ReportEvent, ReportBook>()({
   name: 'reports',
   initial: {},
   evolve,
@@ -173,7 +174,7 @@ export const reports = decider<ReportEvent, ReportBook>()({
       if (!isPassedOn && !actsFor(holder, { act: context, membership }, 'transfers'))
         return refuse(reportRejections.NotTheParty());
       if (!isInNameOf(context, holder)) return refuse(custodyRejections.InAnotherName());
-      const clause = reportingClause(charter, duty);
+      const clause = findReportingClause(charter, duty);
       if (!clause || !state[clauseKey(duty.protocol, duty.clause)]) return refuse(reportRejections.NothingToReport());
       return accept({ type: 'ReportFiled', data: { ...duty, statement, due: after(now, clause.every) } });
     },
@@ -181,15 +182,15 @@ export const reports = decider<ReportEvent, ReportBook>()({
     /** Sets the deadline even if there already is one, because an amended clause may move it. */
     OweReport(duty: OweReport, state, { charter, actor, now }: Context): Decision<ReportEvent> {
       if (actor !== SYSTEM_ACTOR) return refuse(reportRejections.NothingToReport());
-      const clause = reportingClause(charter, duty);
+      const clause = findReportingClause(charter, duty);
       const { last = now, missed, due = now } = state[clauseKey(duty.protocol, duty.clause)] ?? {};
       // Re-enacting a clause unchanged does not excuse a missed report.
-      if (clause && missed && (saidSince(charter, duty) ?? now) < due)
+      if (clause && missed && (clauseInForceSince(charter, duty) ?? now) < due)
         return accept({ type: 'ReportMissed', data: { ...duty, due } });
       return accept({
         type: 'ReportOwed',
         data: clause
-          ? { ...duty, due: after(missed ? now : runsFrom(charter, duty, last), clause.every) }
+          ? { ...duty, due: after(missed ? now : reportingPeriodStart(charter, duty, last), clause.every) }
           : { ...duty },
       });
     },
@@ -206,10 +207,11 @@ export const reports = decider<ReportEvent, ReportBook>()({
       const owed = state[clauseKey(protocol, id)];
       if (actor !== SYSTEM_ACTOR || owed?.fellDue === undefined || owed.missed)
         return refuse(reportRejections.NothingToReport());
-      const clause = reportingClause(charter, duty);
+      const clause = findReportingClause(charter, duty);
       if (!clause || !holds) return accept({ type: 'ReportOwed', data: { ...duty } });
-      const last = runsFrom(charter, duty, owed.last);
-      const isAsked = !evaluate(bindingsOf(charter, now), { act: 'due', protocol, clause: id, last, at: now }).allowed;
+      const last = reportingPeriodStart(charter, duty, owed.last);
+      const isAsked = !evaluateClauses(bindingsOf(charter, now), { act: 'due', protocol, clause: id, last, at: now })
+        .allowed;
       if (isAsked) return accept({ type: 'ReportMissed', data: { ...duty, due: owed.due } });
       // The clause now allows more time, or is suspended.
       const due = after(last, clause.every);

@@ -1,6 +1,6 @@
 // A stay is the time that a lot spends with one holder. Once it exceeds a clause's limit, the lot is overdue until it
 // is handed over.
-import { bindingsOf, evaluate, leaveBy, type Charter } from '#community';
+import { bindingsOf, evaluateClauses, findDwellDeadline, type Charter } from '#community';
 import { accept, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import type { LotEvent } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type Lot } from '../lots/lot.ts';
@@ -14,7 +14,7 @@ export const stayRejections = defineRejections({
   ],
 });
 
-export const staying = decider<LotEvent, Lot>()({
+export const stayDecider = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
     /** Uses the clauses in force now, which may have changed since the lot arrived. */
@@ -28,8 +28,8 @@ export const staying = decider<LotEvent, Lot>()({
       if (isEmpty(state))
         return accept({ type: 'StayJudged', data: { lot, material, custodian, owner, since, clauses: [] } });
       const stay = { material, party: custodian, since };
-      const by = leaveBy(charter, stay, now);
-      const verdict = evaluate(bindingsOf(charter, now), { act: 'stay', ...stay, at: now });
+      const deadline = findDwellDeadline(charter, stay, now);
+      const verdict = evaluateClauses(bindingsOf(charter, now), { act: 'stay', ...stay, at: now });
       const clauses = verdict.allowed ? [] : verdict.denied;
       return accept({
         type: 'StayJudged',
@@ -41,7 +41,7 @@ export const staying = decider<LotEvent, Lot>()({
           since,
           clauses,
           ...(overdue ? { overdue: true as const } : {}),
-          ...(clauses.length > 0 || by === undefined ? {} : { leaveBy: by }),
+          ...(clauses.length > 0 || deadline === undefined ? {} : { leaveBy: deadline }),
         },
       });
     },

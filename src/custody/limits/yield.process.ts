@@ -1,28 +1,28 @@
 // Adds each intake to the yield of every clause that shares it out. Also adds the existing stock when such a clause
 // comes into force.
 import { instantOf, massOf } from '#kernel';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { GrandfatheringEvent } from '../enforcement/grandfathering.ts';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';
 import { dayOf, type YieldEvent, type YieldsRevised } from './yield.ts';
 
-const entered = (data: EnterYield) => ({ key: `${data.protocol} ${data.clause} ${data.source}`, data });
+const yieldEntryTask = (data: EnterYield) => ({ key: `${data.protocol} ${data.clause} ${data.source}`, data });
 
-export const enteringYields = process<LotEvent | GrandfatheringEvent | YieldEvent | YieldsRevised>()({
+export const yieldEntryProcess = process<LotEvent | GrandfatheringEvent | YieldEvent | YieldsRevised>()({
   name: 'entering-yields',
   version: 2,
   opens: {
     LotRegistered: ({ data: { lot, quantity, sharedOut = [] }, time }) => {
       const mass = massOf(quantity);
       return mass
-        ? sharedOut.map((clause) => entered({ ...clause, mass, day: dayOf(instantOf(time)), source: lot }))
+        ? sharedOut.map((clause) => yieldEntryTask({ ...clause, mass, day: dayOf(instantOf(time)), source: lot }))
         : [];
     },
-    YieldsRevised: ({ data }) => data.yields.map(entered),
+    YieldsRevised: ({ data }) => data.yields.map(yieldEntryTask),
     Grandfathered: ({ data: { protocol, stock = [] }, position }) =>
-      stock.map((one) => entered({ protocol, ...one, source: `stock ${position}` })),
+      stock.map((one) => yieldEntryTask({ protocol, ...one, source: `stock ${position}` })),
   },
   discharges: { YieldEntered: ({ data: { protocol, clause, source } }) => `${protocol} ${clause} ${source}` },
-  run: ({ data }) => owes<EnterYield>('EnterYield', data as EnterYield),
+  run: ({ data }) => commandToRun<EnterYield>('EnterYield', data as EnterYield),
 });

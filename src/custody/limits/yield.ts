@@ -1,6 +1,6 @@
 // A yield is the daily intake of the materials that an allocation clause shares out. Each clause has one stream,
 // updated after the intake, and an amount can only be shared out once it is entered there.
-import { clauseKey, isAbout, type Allocation, type Allotted, type Charter } from '#community';
+import { clauseKey, coversMaterial, type Allocation, type AllocationUsage, type Charter } from '#community';
 import {
   accept,
   add,
@@ -17,7 +17,7 @@ import {
   type Quantity,
   type Recorded,
 } from '#kernel';
-import { accountRejections, type Drawn } from './account.events.ts';
+import { accountRejections, type AccountTaking } from './account.events.ts';
 import type { ClauseInForce } from '../lots/lot.events.ts';
 import type { EnterYield } from './yield.commands.ts';
 
@@ -60,7 +60,7 @@ const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
 export const dayOf = (at: Instant): string => at.slice(0, 10);
 
 /** Whether `day` is among the last `days` days, including today. */
-const isWithin = (day: string, days: number, at: Instant): boolean =>
+const isWithinLastDays = (day: string, days: number, at: Instant): boolean =>
   day > dayOf(instantOf(msOf(at) - days * 86_400_000));
 
 function evolve(state: Yields, { data: { mass, day, since } }: Recorded<YieldEvent>): Yields {
@@ -68,12 +68,12 @@ function evolve(state: Yields, { data: { mass, day, since } }: Recorded<YieldEve
   const kept =
     since > state.since
       ? []
-      : Object.entries(state.days).filter(([of]) => isWithin(of, MOST_DAYS, `${day}T00:00:00.000Z`));
+      : Object.entries(state.days).filter(([of]) => isWithinLastDays(of, MOST_DAYS, `${day}T00:00:00.000Z`));
   const days = Object.fromEntries(kept);
   return { since, days: { ...days, [day]: add(days[day] ?? NOTHING, mass) } };
 }
 
-export const yields = decider<YieldEvent, Yields>()({
+export const yieldDecider = decider<YieldEvent, Yields>()({
   name: 'yields',
   initial: { since: 0, days: {} },
   evolve,
@@ -94,34 +94,35 @@ export interface Sharing {
   readonly from: Instant;
 }
 
-export const sharingsOf = (charter: Charter, material: string): readonly Sharing[] =>
+export const allocationClausesFor = (charter: Charter, material: string): readonly Sharing[] =>
   charter.status === 'absent'
     ? []
     : charter.protocols.flatMap(({ protocol, clauses, clausesSince, clausesFrom }) =>
         clauses.flatMap((clause) =>
-          clause.kind === 'allocation' && isAbout(clause, material)
+          clause.kind === 'allocation' && coversMaterial(clause, material)
             ? [{ protocol, clause, since: clausesFrom[clause.id] ?? 0, from: clausesSince[clause.id] ?? '' }]
             : [],
         ),
       );
 
 /** An amount taken, and whether the community gave it away. */
-export type Given = Pick<Drawn, 'material' | 'mass' | 'at' | 'owned'>;
+export type TakenAmount = Pick<AccountTaking, 'material' | 'mass' | 'at' | 'owned'>;
 
 /** The totals for one share in the current window: the amount available to share out, and the amount already taken. */
-export function allotment(
+export function computeShareUsage(
   { clause, since, from }: Sharing,
   state: Yields,
-  takings: readonly Given[],
+  takings: readonly TakenAmount[],
   at: Instant,
-): Allotted['of'][string] {
+): AllocationUsage['of'][string] {
   const { days } = clause;
-  const yielded = state.since === since ? Object.entries(state.days).filter(([day]) => isWithin(day, days, at)) : [];
+  const yielded =
+    state.since === since ? Object.entries(state.days).filter(([day]) => isWithinLastDays(day, days, at)) : [];
   const taken = takings.filter(
     (one) =>
       one.owned &&
-      isAbout(clause, one.material) &&
-      (one.at === undefined || (one.at >= from && isWithin(dayOf(one.at), days, at))),
+      coversMaterial(clause, one.material) &&
+      (one.at === undefined || (one.at >= from && isWithinLastDays(dayOf(one.at), days, at))),
   );
   const sum = (all: readonly Quantity[]): Quantity => all.reduce(add, NOTHING);
   return { yielded: sum(yielded.map(([, mass]) => mass)), taken: sum(taken.map(({ mass }) => mass)) };

@@ -1,8 +1,8 @@
 // API descriptions of the columns that both the custody routes and `/my-page` return.
 import { UNITS } from '#kernel';
-import { BECAUSE } from '../enforcement/grandfathering.ts';
+import { LAPSE_REASON_SCHEMA } from '../enforcement/grandfathering.ts';
 import { DIFFERENCE_STATES } from '../handovers/difference.ts';
-import { CUSTODY_MODELS, METHODS, OVERDUE, PASSES } from './lot.events.ts';
+import { CUSTODY_MODELS, METHODS, OVERDUE_SCHEMA, PASSES } from './lot.events.ts';
 import { REQUEST_STATES, TRANSFER_STATES } from './material-custody.queries.ts';
 
 const id = { type: 'string', format: 'uuid' };
@@ -15,7 +15,7 @@ export const LOT_COLUMNS = {
   model: { enum: CUSTODY_MODELS, description: 'The ISO 22095 chain-of-custody model.' },
   requests: { type: 'array', items: id, description: 'Ids of the requests awaiting an answer.' },
   leaveBy: 'When it must leave its custodian, if a clause limits its stay.',
-  overdue: OVERDUE,
+  overdue: OVERDUE_SCHEMA,
   instrument: 'The instrument used to weigh or count it.',
   ticket: 'Number of the weighbridge ticket or count sheet.',
   owner: 'The owner’s id: the community, a member or a registered party.',
@@ -40,7 +40,7 @@ export const TRANSFER_COLUMNS = {
   key: { format: 'uuid', description: 'The transfer’s id.' },
   passes: { enum: PASSES, description: 'Whether the offer passes custody alone or ownership too.' },
   state: { enum: TRANSFER_STATES, description: 'The status of the transfer.' },
-  because: BECAUSE,
+  because: LAPSE_REASON_SCHEMA,
   confirmedBy: {
     type: 'array',
     items: { type: 'string', format: 'uuid' },
@@ -87,7 +87,7 @@ export const TRANSFER_COLUMNS = {
 };
 
 export const REQUEST_COLUMNS = {
-  because: BECAUSE,
+  because: LAPSE_REASON_SCHEMA,
   key: { format: 'uuid', description: 'The request’s id.' },
   state: { enum: REQUEST_STATES, description: 'The status of the request.' },
   party: 'Id of the party making the request.',

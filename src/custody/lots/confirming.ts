@@ -3,18 +3,18 @@
 import { isMember } from '#community';
 import { accept, decider, refuse, type Decision } from '#kernel';
 import { custodyRejections as rejections } from '../rejections.ts';
-import { completeEntry, type EntryContext } from '../sales/entry.ts';
+import { completeRecordedHandover, type RecordedHandoverContext } from '../sales/recorded-handover.ts';
 import { isInNameOf } from './holder.ts';
 import type { ConfirmTransfer } from './lot.commands.ts';
 import { lotFold, type AnyLotEvent, type Lot } from './lot.ts';
-import { endsOf } from './receiving.ts';
-import { isOpen, openOffer } from './transfer.ts';
+import { transferFieldsOf } from './receiving.ts';
+import { isOpen, findOpenOffer } from './transfer.ts';
 
-export const confirming = decider<AnyLotEvent, Lot>()({
+export const transferConfirmationDecider = decider<AnyLotEvent, Lot>()({
   ...lotFold,
   decide: {
-    ConfirmTransfer(command: ConfirmTransfer, state: Lot, context: EntryContext): Decision<AnyLotEvent> {
-      const found = openOffer(state, command.transfer);
+    ConfirmTransfer(command: ConfirmTransfer, state: Lot, context: RecordedHandoverContext): Decision<AnyLotEvent> {
+      const found = findOpenOffer(state, command.transfer);
       if (!isOpen(found)) return refuse(found);
       const { lot, offer } = found;
       const { actor, membership } = context;
@@ -22,8 +22,11 @@ export const confirming = decider<AnyLotEvent, Lot>()({
       if (!isInNameOf(context)) return refuse(rejections.InAnotherName());
       if (actor === offer.offeredBy) return refuse(rejections.OwnOffer());
       if (offer.confirmedBy.includes(actor)) return refuse(rejections.ConfirmedAlready());
-      const confirmed: AnyLotEvent = { type: 'TransferConfirmed', data: { ...endsOf(lot, offer), by: actor } };
-      return completeEntry(found, confirmed, context) ?? accept(confirmed);
+      const confirmed: AnyLotEvent = {
+        type: 'TransferConfirmed',
+        data: { ...transferFieldsOf(lot, offer), by: actor },
+      };
+      return completeRecordedHandover(found, confirmed, context) ?? accept(confirmed);
     },
   },
 });

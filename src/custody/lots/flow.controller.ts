@@ -1,12 +1,12 @@
 // The API route that shows where the stock came from and who holds it.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView } from '#community';
-import { membersOnly } from '#governance';
+import { readCommunity, communityView } from '#community';
+import { assertMembersOnly } from '#governance';
 import { answer, Answers, Describes, ForLinkedPersons, objectOf, Reading, Rejects, Viewing, Views } from '#http';
-import { Names, namesOf } from '#community/services';
+import { Names, namesSchema } from '#community/services';
 import { UNITS, type Viewer } from '#kernel';
-import { materialCustody } from './material-custody.view.ts';
-import { flows } from './stock.queries.ts';
+import { materialCustodyView } from './material-custody.view.ts';
+import { stockFlows } from './stock.queries.ts';
 
 const NAMED = ['holder'] as const;
 
@@ -36,7 +36,7 @@ const FLOWS = objectOf({
       format: 'uuid',
       description: 'The holder’s id; null for everything that individual people hold.',
     },
-    names: namesOf(NAMED),
+    names: namesSchema(NAMED),
   }),
   unweighed: sums('Stock that is not measured by mass. It is never converted.'),
 });
@@ -57,13 +57,13 @@ export class FlowController {
   @Answers(FLOWS)
   @Rejects('MembersOnly')
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(materialCustody, at);
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const community = communityShown(people)?.community;
+    const community = readCommunity(people)?.community;
     const parties = [...people.party.scan()].map(({ key }) => key);
-    const { sources, holders, unweighed } = flows(tables, community === undefined ? [] : [community, ...parties]);
-    const named = await this.names.adding(position, viewer, NAMED);
+    const { sources, holders, unweighed } = stockFlows(tables, community === undefined ? [] : [community, ...parties]);
+    const named = await this.names.createNameAdder(position, viewer, NAMED);
     return answer(position, {
       sources: sources.map(({ end, ...sum }) => ({ source: end, ...sum })),
       holders: holders.map(({ end, ...sum }) => named({ holder: end, ...sum })),

@@ -1,10 +1,10 @@
 // A holder is any party that can own or hold material. This file also decides who may act for one.
 import {
-  belongs,
+  isMemberOrSuspended,
   holdsRole,
   isBarred,
   isExternal,
-  isKnown,
+  isKnownParty,
   isMember,
   isRegistered,
   isRepresentedBy,
@@ -22,7 +22,7 @@ import {
 } from '#community';
 import type { Act, Instant, Rejection } from '#kernel';
 import type { Load } from '#runtime';
-import { facilityFold, facilityStream, turnedAway, type Facility } from '../runs/facilities/facility.ts';
+import { facilityFold, facilityStream, whyFacilityCannotTake, type Facility } from '../runs/facilities/facility.ts';
 
 /** A party's current status, as loaded for deciding a command. */
 export type Holder =
@@ -47,10 +47,11 @@ export function holderOf(
   standing: { readonly party: Party; readonly membership: Membership },
 ): Holder {
   if (community.status !== 'absent' && community.community === id) return { kind: 'community', id };
-  if (isKnown(standing.party) && !isRegistered(standing.party)) return { kind: 'expelled', id, party: standing.party };
+  if (isKnownParty(standing.party) && !isRegistered(standing.party))
+    return { kind: 'expelled', id, party: standing.party };
   if (isRegistered(standing.party)) return { kind: standing.party.kind, id, party: standing.party };
   if (isMember(standing.membership)) return { kind: 'member', id };
-  return belongs(standing.membership) || standing.membership.endedAt === undefined
+  return isMemberOrSuspended(standing.membership) || standing.membership.endedAt === undefined
     ? { kind: 'unknown', id }
     : { kind: 'former', id };
 }
@@ -64,14 +65,14 @@ export function loadHolder(id: PartyId, community: Charter, load: Load): Holder 
 }
 
 /** The rejection if the holder is a facility that is not in use or does not take this material. */
-export const turnedAwayBy = (holder: Holder, material: string): Rejection | undefined =>
-  holder.kind === 'facility' ? turnedAway(holder.facility ?? {}, material) : undefined;
+export const whyHolderCannotTake = (holder: Holder, material: string): Rejection | undefined =>
+  holder.kind === 'facility' ? whyFacilityCannotTake(holder.facility ?? {}, material) : undefined;
 
 /** Whether the holder may receive material at all. */
 export const canHold = ({ kind }: Holder): boolean => kind !== 'unknown' && kind !== 'expelled' && kind !== 'former';
 
 /** Whether a former member is taking back a lot that they own and somebody else holds. */
-export const takesBack = (
+export const isReclaimingOwnLot = (
   { kind, id }: Holder,
   lot: { readonly owner: PartyId; readonly custodian: PartyId },
 ): boolean => kind === 'former' && lot.owner === id && lot.custodian !== id;

@@ -4,7 +4,7 @@ import {
   CHARTER_STREAM,
   communityRejections,
   holdsRole,
-  leaveBy,
+  findDwellDeadline,
   material as materialFold,
   materialStream,
   membership as membershipFold,
@@ -14,15 +14,15 @@ import {
 } from '#community';
 import { accept, decider, defined, dimensionOf, isPositive, quantity, refuse, Rejection, type Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadReckoning, type Reckoning } from '../limits/account.ts';
-import { denial, denied, type Denied } from '../enforcement/denial.ts';
-import { actsFor, canHold, isInNameOf, isOutside, loadHolder, turnedAwayBy, type Holder } from './holder.ts';
+import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
+import { toRejection, checkTransfer, type Violations } from '../enforcement/check-transfer.ts';
+import { actsFor, canHold, isInNameOf, isOutside, loadHolder, whyHolderCannotTake, type Holder } from './holder.ts';
 import type { RegisterLot } from './lot.commands.ts';
 import type { LotEvent, Method } from './lot.events.ts';
 import { lotFold, type Lot } from './lot.ts';
 import type { Material } from './material.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
-import { sharingsOf } from '../limits/yield.ts';
+import { allocationClausesFor } from '../limits/yield.ts';
 
 export interface IntakeContext extends Act {
   readonly charter: Charter;
@@ -31,10 +31,10 @@ export interface IntakeContext extends Act {
   readonly owner: Holder;
   readonly custodian: Holder;
   /** The facts from the custodian's account that affect the intake. */
-  readonly reckoning: Reckoning;
+  readonly reckoning: AccountSummary;
 }
 
-const FITS: Readonly<Record<Method, readonly string[]>> = {
+const DIMENSIONS_BY_METHOD: Readonly<Record<Method, readonly string[]>> = {
   weighed: ['mass'],
   counted: ['count'],
   estimated: ['mass', 'volume', 'count'],
@@ -46,27 +46,27 @@ type LotRegistered = Extract<LotEvent, { type: 'LotRegistered' }>;
 export type NewLot = Omit<LotRegistered['data'], 'owner' | 'custodian' | 'leaveBy' | 'reports' | 'sharedOut'>;
 
 export function loadIntake(
-  of: Pick<RegisterLot, 'material' | 'owner' | 'custodian'>,
+  command: Pick<RegisterLot, 'material' | 'owner' | 'custodian'>,
   load: Load,
   { actor, now }: Act,
 ): Omit<IntakeContext, keyof Act> {
   const rules = load(charterFold, CHARTER_STREAM);
-  const custodian = loadHolder(of.custodian, rules, load);
+  const custodian = loadHolder(command.custodian, rules, load);
   return {
     charter: rules,
     membership: load(membershipFold, memberStream(actor)),
-    material: load(materialFold, materialStream(of.material)),
-    owner: loadHolder(of.owner, rules, load),
+    material: load(materialFold, materialStream(command.material)),
+    owner: loadHolder(command.owner, rules, load),
     custodian,
-    reckoning: loadReckoning(custodian, { charter: rules, material: of.material, now }, load),
+    reckoning: loadAccountSummary(custodian, { charter: rules, material: command.material, now }, load),
   };
 }
 
 /** Checks an intake against the protocols, so that nobody can get forbidden material simply by registering it. */
-export function deniedIntake(
+export function findIntakeViolations(
   { material, madeOf }: Pick<NewLot, 'material' | 'madeOf'>,
   context: IntakeContext,
-): Denied | undefined {
+): Violations | undefined {
   const {
     charter,
     membership,
@@ -78,8 +78,8 @@ export function deniedIntake(
   const taken = { act: 'intake', material, madeOf, taker: membership, overdue, attempts } as const;
   const leaves = isOutside(custodian) ? { leaves: {} } : {};
   return custodian.id === owner.id
-    ? denied(charter, now, { ...taken, holder: owner, gets: 'ownership-and-custody', ...leaves })
-    : denied(
+    ? checkTransfer(charter, now, { ...taken, holder: owner, gets: 'ownership-and-custody', ...leaves })
+    : checkTransfer(
         charter,
         now,
         { ...taken, holder: custodian, gets: 'custody', ...leaves },
@@ -88,7 +88,7 @@ export function deniedIntake(
 }
 
 /** Validates a new lot and builds its event. Every lot that is taken in, found or made goes through here. */
-export function registration(lot: NewLot, context: IntakeContext): LotRegistered | Rejection {
+export function decideRegistration(lot: NewLot, context: IntakeContext): LotRegistered | Rejection {
   const {
     charter,
     membership,
@@ -103,18 +103,18 @@ export function registration(lot: NewLot, context: IntakeContext): LotRegistered
   if (!isInNameOf(context, custodian, owner)) return rejections.InAnotherName();
   if (context.material.status === 'absent') return communityRejections.NotInTheCatalogue({ materials: [material] });
   for (const holder of [custodian, owner]) if (!canHold(holder)) return rejections.CannotHold({ party: holder.id });
-  const unwanted = lot.cause === undefined && turnedAwayBy(custodian, material);
+  const unwanted = lot.cause === undefined && whyHolderCannotTake(custodian, material);
   if (unwanted) return unwanted;
   const stated = quantity(lot.quantity.amount, lot.quantity.unit);
   if (!isPositive(stated)) return rejections.NothingThere();
   if (dimensionOf(stated.unit) === 'count' && stated.amount.includes('.')) return rejections.PiecesAreWhole();
-  if (!FITS[method].includes(dimensionOf(stated.unit)))
+  if (!DIMENSIONS_BY_METHOD[method].includes(dimensionOf(stated.unit)))
     return rejections.MethodDoesNotFit({ method, unit: stated.unit });
-  const by = deniedIntake(lot, context);
-  if (by) return denial(by);
-  const sharings = owner.kind === 'community' ? sharingsOf(charter, material) : [];
+  const violations = findIntakeViolations(lot, context);
+  if (violations) return toRejection(violations);
+  const sharings = owner.kind === 'community' ? allocationClausesFor(charter, material) : [];
   const duties = defined({
-    leaveBy: leaveBy(charter, { material, party: custodian.id, since: now }, now),
+    leaveBy: findDwellDeadline(charter, { material, party: custodian.id, since: now }, now),
     reports: reports.length === 0 ? undefined : reports,
     sharedOut:
       sharings.length === 0
@@ -127,7 +127,7 @@ export function registration(lot: NewLot, context: IntakeContext): LotRegistered
   };
 }
 
-export const intake = decider<LotEvent, Lot>()({
+export const lotRegistrationDecider = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
     RegisterLot(command: RegisterLot, _: Lot, context: IntakeContext) {
@@ -142,7 +142,7 @@ export const intake = decider<LotEvent, Lot>()({
         provenance,
         model,
       };
-      const registered = registration(lot, context);
+      const registered = decideRegistration(lot, context);
       return registered instanceof Rejection ? refuse(registered) : accept(registered);
     },
   },

@@ -1,9 +1,9 @@
 // The process that lapses an offer when its deadline passes.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { LapseOffer } from './lot.commands.ts';
 import type { LotEvent } from './lot.events.ts';
 
-export const lapsingOffers = process<LotEvent>()({
+export const offerExpiryProcess = process<LotEvent>()({
   name: 'lapsing-offers',
   version: 1,
   opens: {
@@ -16,5 +16,5 @@ export const lapsingOffers = process<LotEvent>()({
     OfferWithdrawn: ({ data }) => data.transfer,
     OfferLapsed: ({ data }) => data.transfer,
   },
-  run: ({ key, data }) => owes<LapseOffer>('LapseOffer', { lot: (data as { lot: string }).lot, transfer: key }),
+  run: ({ key, data }) => commandToRun<LapseOffer>('LapseOffer', { lot: (data as { lot: string }).lot, transfer: key }),
 });

@@ -3,7 +3,7 @@ import { Controller, Get, Post } from '@nestjs/common';
 import { OmitType } from '@nestjs/mapped-types';
 import { IsUUID, Matches } from 'class-validator';
 import { communityView } from '#community';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import {
   Acting,
   answer,
@@ -12,7 +12,7 @@ import {
   Commands,
   Describes,
   ForLinkedPersons,
-  inTurns,
+  runInSteps,
   Listing,
   LogReader,
   momentOf,
@@ -29,7 +29,7 @@ import {
   withProperties,
   withTotal,
 } from '#http';
-import { Names, namesOf } from '#community/services';
+import { Names, namesSchema } from '#community/services';
 import { UNITS, type Viewer } from '#kernel';
 import {
   AcceptOffer,
@@ -39,17 +39,17 @@ import {
   RegisterLot,
   WithdrawOffer,
 } from './lot.commands.ts';
-import { lotById, lotCount, lots, lotsFound, overdueLots, summing } from './lots.queries.ts';
+import { lotById, lotCount, listLots, searchLots, overdueLots, sumBalances } from './lots.queries.ts';
 import { holdOfLot, holdsView } from '../holds/index.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { materialCustodyView } from './material-custody.view.ts';
 import { MATERIAL_CODE } from './material.commands.ts';
-import { mayWith } from './may.queries.ts';
+import { lotActionsFor } from './may.queries.ts';
 import { LOT_MAY } from './may.schemas.ts';
 import { GiveUpOwnership } from '../trust/trust.commands.ts';
 import { Doc, DocsFrom, IsText, Optional } from '#validation';
 import { LOT_COLUMNS } from './columns.schemas.ts';
 
-const { tables: shapes } = materialCustody;
+const { tables: shapes } = materialCustodyView;
 
 class LotListing extends Paging {
   @Doc('Only lots held by the party with this id.')
@@ -85,7 +85,7 @@ class StockFilter extends OmitType(LotListing, ['cursor', 'limit'] as const) {}
 
 const MOST_OVERDUE = 500;
 const NAMED = ['owner', 'custodian', 'inTrustFor', 'offeredTo'] as const;
-const lotRow = rowOf(shapes.lot, LOT_COLUMNS, { names: namesOf(NAMED) });
+const lotRow = rowOf(shapes.lot, LOT_COLUMNS, { names: namesSchema(NAMED) });
 
 const balance = {
   type: 'object',
@@ -260,8 +260,8 @@ export class LotController {
     @Listing(LotListing) { cursor, ...filter }: LotListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    const page = (filter.search === undefined ? lots : lotsFound)(tables, viewer, { ...filter, after: cursor });
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    const page = (filter.search === undefined ? listLots : searchLots)(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(
       position,
       viewer,
@@ -278,7 +278,7 @@ export class LotController {
   )
   @Answers(lotRow, 'page')
   async overdue(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerPage(position, viewer, NAMED, { rows: overdueLots(tables, viewer, MOST_OVERDUE) });
   }
 
@@ -287,18 +287,18 @@ export class LotController {
   @Describes('One lot')
   @Answers(withProperties(lotRow, { may: LOT_MAY }))
   async one(@PathId('lot') lot: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     const row = lotById(tables, viewer, lot) ?? notFound('lot', lot);
     const same = { asOf: position, waitFor: position };
     const [{ tables: people }, { tables: governance }, { tables: holds }, named] = await Promise.all([
       this.views.read(communityView, same),
-      this.views.read(protocolStatus, same),
+      this.views.read(protocolStatusView, same),
       this.views.read(holdsView, same),
-      this.names.adding(position, viewer, NAMED),
+      this.names.createNameAdder(position, viewer, NAMED),
     ]);
     const now = momentOf(at, this.log, this.clock);
     const isOnHold = holdOfLot(holds, row, now) !== undefined;
-    const may = mayWith(tables, { viewer, people, governance, now, isOnHold }, lot);
+    const may = lotActionsFor(tables, { viewer, people, governance, now, isOnHold }, lot);
     return timedAnswer(position, { ...named(row), may });
   }
 }
@@ -322,7 +322,7 @@ export class BalanceController {
     required: ['balanced', 'unbalanced'],
   })
   async all(@Reading() at: Reading, @Listing(StockFilter) filter: StockFilter, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, await inTurns(summing(tables, viewer, filter)));
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    return answer(position, await runInSteps(sumBalances(tables, viewer, filter)));
   }
 }

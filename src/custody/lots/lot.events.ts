@@ -27,7 +27,7 @@ export const PASSES = ['custody', 'ownership-and-custody'] as const;
 export type Passes = (typeof PASSES)[number];
 
 /** The API schema of a lot's `overdue` column. */
-export const OVERDUE = {
+export const OVERDUE_SCHEMA = {
   type: 'array',
   items: {
     type: 'object',
@@ -60,7 +60,7 @@ interface TransferEnds {
 }
 
 /** The fields of trust events. `person` is the member who held the lot or gets it back. `community` is the trustee. */
-interface OfTrust {
+interface TrustFields {
   readonly lot: LotId;
   readonly material: string;
   readonly owner: PartyId;
@@ -73,7 +73,7 @@ interface OfTrust {
 export type ClauseInForce = Pick<Denial, 'protocol' | 'clause'>;
 
 /** The newly enacted clauses that made an offer or request lapse. */
-export interface Because {
+export interface LapseReason {
   readonly protocol: string;
   /** The charter revision that brought the protocol into force. */
   readonly charterRevision: number;
@@ -99,7 +99,7 @@ export interface Arrival {
 /**
  * Marks a handover that a keeper recorded for outside parties with no representative. Those parties did not confirm it.
  */
-export interface Entered {
+export interface KeeperEntry {
   /** The keeper's id. */
   readonly by: string;
   readonly for: readonly PartyId[];
@@ -107,8 +107,8 @@ export interface Entered {
   readonly place?: string;
 }
 
-interface Accepted extends TransferEnds {
-  readonly entered?: Entered;
+interface AcceptanceFields extends TransferEnds {
+  readonly entered?: KeeperEntry;
   /** The lot's new location. Left out if it does not move. */
   readonly location?: string;
   readonly place?: string;
@@ -156,7 +156,7 @@ export type LotEvent =
   | Event<
       'CustodyOffered',
       TransferEnds & {
-        readonly entered?: Entered;
+        readonly entered?: KeeperEntry;
         readonly towards?: RequestId;
         readonly expiresAt?: Instant;
         readonly occurredAt?: Instant;
@@ -164,7 +164,7 @@ export type LotEvent =
     >
   /** `by` is the second person, who is neither the giver nor the receiver. */
   | Event<'TransferConfirmed', TransferEnds & { readonly by: string }>
-  | Event<'OfferAccepted', Accepted>
+  | Event<'OfferAccepted', AcceptanceFields>
   /**
    * `clauses` lists the time limits that the lot has exceeded. If there are none, `leaveBy` is its next deadline, if
    * any. `overdue` means that it was already overdue before this check.
@@ -185,10 +185,10 @@ export type LotEvent =
   | Event<'OfferDeclined', TransferEnds>
   | Event<'OfferWithdrawn', TransferEnds>
   /** The offer expired or, if `because` is set, a new protocol forbids it. */
-  | Event<'OfferLapsed', TransferEnds & { readonly because?: Because }>
+  | Event<'OfferLapsed', TransferEnds & { readonly because?: LapseReason }>
   /** The community takes the lot in trust, because its holder has left or is suspended. */
-  | Event<'CustodyEntrusted', OfTrust & { readonly because: 'ended' | 'suspended' }>
-  | Event<'CustodyReturned', OfTrust>
+  | Event<'CustodyEntrusted', TrustFields & { readonly because: 'ended' | 'suspended' }>
+  | Event<'CustodyReturned', TrustFields>
   /** The lot's custody now matches the person's membership status, whether or not anything had to change. */
   | Event<
       'TrustSettled',
@@ -215,46 +215,46 @@ export const membersAnd = (...parties: readonly PartyId[]): readonly Audience[] 
   'community',
   ...[...new Set(parties)].map((party) => ({ party })),
 ];
-const concerned = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
+const transferAudience = ({ from, owner, to }: TransferEnds): readonly Audience[] => membersAnd(from, owner, to);
 
 /** Makes an event appear in its lot's stream, whichever stream it was appended to. */
-export const touches = ({ lot }: { readonly lot: LotId }): readonly string[] => [lotStream(lot)];
+export const touchesLotStream = ({ lot }: { readonly lot: LotId }): readonly string[] => [lotStream(lot)];
 
 export const lotEvents = describeEvents<LotEvent>({
   LotRegistered: {
     wire: 'custody.lot-registered.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
   },
-  CustodyOffered: { wire: 'custody.custody-offered.v1', touches, visibility: concerned },
-  TransferConfirmed: { wire: 'custody.transfer-confirmed.v1', touches, visibility: concerned },
-  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches, visibility: concerned },
-  OfferDeclined: { wire: 'custody.offer-declined.v1', touches, visibility: concerned },
-  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches, visibility: concerned },
-  OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches, visibility: concerned },
+  CustodyOffered: { wire: 'custody.custody-offered.v1', touches: touchesLotStream, visibility: transferAudience },
+  TransferConfirmed: { wire: 'custody.transfer-confirmed.v1', touches: touchesLotStream, visibility: transferAudience },
+  OfferAccepted: { wire: 'custody.offer-accepted.v1', touches: touchesLotStream, visibility: transferAudience },
+  OfferDeclined: { wire: 'custody.offer-declined.v1', touches: touchesLotStream, visibility: transferAudience },
+  OfferWithdrawn: { wire: 'custody.offer-withdrawn.v1', touches: touchesLotStream, visibility: transferAudience },
+  OfferLapsed: { wire: 'custody.offer-lapsed.v1', touches: touchesLotStream, visibility: transferAudience },
   CustodyEntrusted: {
     wire: 'custody.custody-entrusted.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ owner, person }) => [...membersAnd(owner), { person }],
   },
   CustodyReturned: {
     wire: 'custody.custody-returned.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ owner, person }) => [...membersAnd(owner), { person }],
   },
   TrustSettled: {
     wire: 'custody.trust-settled.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ owner, custodian, person }) => [...membersAnd(owner, custodian), { person }],
   },
   OwnershipGivenUp: {
     wire: 'custody.ownership-given-up.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ custodian, person }) => [...membersAnd(custodian), { person }],
   },
   StayJudged: {
     wire: 'custody.stay-judged.v1',
-    touches,
+    touches: touchesLotStream,
     visibility: ({ owner, custodian }) => membersAnd(owner, custodian),
   },
 });

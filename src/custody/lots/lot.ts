@@ -4,7 +4,7 @@ import { defined, instantOf, type Fold, type Instant, type Quantity, type Record
 import type { CountEvent } from '../counts/count.events.ts';
 import { differencesAfter, type CountDifference, type LastCount } from '../movements/late-entry.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';
-import type { CustodyModel, Entered, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
+import type { CustodyModel, KeeperEntry, LotEvent, LotId, Passes, RequestId, TransferId } from './lot.events.ts';
 
 export interface OfferEnds {
   readonly transfer: TransferId;
@@ -25,7 +25,7 @@ export interface OpenOffer extends OfferEnds {
   /**
    * Set if a keeper recorded the handover. It needs no acceptance, and takes effect when a second person confirms it.
    */
-  readonly entered?: Entered;
+  readonly entered?: KeeperEntry;
 }
 
 /** A registered lot. It always has exactly one owner and one custodian. */
@@ -83,16 +83,16 @@ export const lotFold: Fold<AnyLotEvent, Lot> = {
 };
 
 /** The count events that also appear in a lot's stream. */
-type Counted = Exclude<CountEvent, { type: 'PlaceCounted' }>;
+type LotCountEvent = Exclude<CountEvent, { type: 'PlaceCounted' }>;
 
-function afterCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: Counted['data']): Lot {
-  const stands = lot.status === 'held' && lot.lot === id && (outcome === 'agrees' || outcome === 'booked');
-  return stands ? { ...lot, lastCount: { count, at, counted } } : lot;
+function afterCount(lot: Lot, { count, lot: id, outcome, occurredAt: at, counted }: LotCountEvent['data']): Lot {
+  const applies = lot.status === 'held' && lot.lot === id && (outcome === 'agrees' || outcome === 'booked');
+  return applies ? { ...lot, lastCount: { count, at, counted } } : lot;
 }
 
-export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | Counted>): Lot {
+export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | LotCountEvent>): Lot {
   if (event.type === 'LotCounted' || event.type === 'CountedLotReviewed') return afterCount(lot, event.data);
-  if (lot.status === 'absent') return begun(event) ?? lot;
+  if (lot.status === 'absent') return lotCreatedBy(event) ?? lot;
   if (event.type === 'LotMerged' && event.data.into === lot.lot) {
     const { total, heldSince = event.position, heldFrom, madeOf, overdueBy } = event.data;
     const { madeOf: _, ...heap } = lot;
@@ -107,7 +107,7 @@ export function evolveLot(lot: Lot, event: Recorded<AnyLotEvent | Counted>): Lot
     : after;
 }
 
-function begun(event: Recorded<AnyLotEvent>): HeldLot | undefined {
+function lotCreatedBy(event: Recorded<AnyLotEvent>): HeldLot | undefined {
   if (event.type !== 'LotRegistered' && event.type !== 'LotSplit') return undefined;
   const { material, quantity, owner, custodian, model, location, place, madeOf } = event.data;
   const held = {

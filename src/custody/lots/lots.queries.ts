@@ -1,5 +1,5 @@
 // Queries for lots: lists, searches, totals and chains of custody.
-import { isAbout, paging, visiblePage, type Clause, type PageOf } from '#community';
+import { coversMaterial, toPageOptions, visiblePage, type Clause, type RequestedPage } from '#community';
 import {
   add,
   dimensionOf,
@@ -12,19 +12,19 @@ import {
   type Viewer,
 } from '#kernel';
 import type { Page } from '#runtime';
-import { among, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
+import { toPartyAudiences, type CustodyTables, type LinkRow, type LotRow } from './material-custody.queries.ts';
 
 type Lots = Pick<CustodyTables, 'lot' | 'material'>;
 
 /** A lot is visible to members, its owner, its holder, and the recipient of its open offer. */
-const ofLot = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
+const lotAudience = ({ owner, custodian, offeredTo }: LotRow): readonly Audience[] => [
   'community',
-  ...among(owner, custodian, offeredTo),
+  ...toPartyAudiences(owner, custodian, offeredTo),
 ];
 /** A link in the chain of custody is visible to members and to the parties on both sides. */
-const ofLink = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
+const linkAudience = ({ from, custodian, formerOwner, owner }: LinkRow): readonly Audience[] => [
   'community',
-  ...among(from, custodian, formerOwner, owner),
+  ...toPartyAudiences(from, custodian, formerOwner, owner),
 ];
 
 export interface LotFilter {
@@ -34,19 +34,19 @@ export interface LotFilter {
   readonly place?: string | undefined;
 }
 
-export interface LotsAsked extends LotFilter {
+export interface LotSearch extends LotFilter {
   /** Words to find in the lot's number, provenance or place, or in its material's code, names or waste code. */
   readonly search?: string | undefined;
 }
 
-const matches = (filter: LotFilter, row: LotRow): boolean =>
+const matchesLotFilter = (filter: LotFilter, row: LotRow): boolean =>
   (filter.custodian ?? row.custodian) === row.custodian &&
   (filter.owner ?? row.owner) === row.owner &&
   (filter.place ?? row.place) === row.place &&
   (filter.material ?? row.material) === row.material;
 
 /** Picks the most selective index for the filter. */
-function listOf({ custodian, owner, material, place }: LotFilter) {
+function bestIndexFor({ custodian, owner, material, place }: LotFilter) {
   if (place !== undefined) return { where: { place } };
   if (custodian !== undefined) return { where: { custodian } };
   if (owner !== undefined) return { where: { owner } };
@@ -54,46 +54,50 @@ function listOf({ custodian, owner, material, place }: LotFilter) {
 }
 
 /** Lists the matching lots that the viewer may see, in order of intake. */
-export function lots({ lot }: Pick<Lots, 'lot'>, viewer: Viewer, filter: PageOf & LotFilter = {}): Page<LotRow> {
-  return visiblePage(viewer, ofLot, (later) => {
-    const page = lot.list({ ...listOf(filter), ...paging(filter, later) });
-    return { ...page, rows: page.rows.filter((row) => matches(filter, row)) };
+export function listLots(
+  { lot }: Pick<Lots, 'lot'>,
+  viewer: Viewer,
+  filter: RequestedPage & LotFilter = {},
+): Page<LotRow> {
+  return visiblePage(viewer, lotAudience, (later) => {
+    const page = lot.list({ ...bestIndexFor(filter), ...toPageOptions(filter, later) });
+    return { ...page, rows: page.rows.filter((row) => matchesLotFilter(filter, row)) };
   });
 }
 
 /** Turns a number as printed on a label (`c22e 3d1c`), or a full id from a URL, into a plain lot number. */
-const asNumber = (search: string): string =>
+const normaliseLotNumber = (search: string): string =>
   search
     .trim()
     .replace(/^([0-9a-f]{4})[\s-]+([0-9a-f]{1,4})$/i, '$1$2')
     .replace(/^([0-9a-f]{8})-[0-9a-f-]+$/i, '$1');
 
 /** The text to search for, with each material's names from the catalogue so that those can match too. */
-function textOf({ material }: Lots, search: string) {
+function toTextSearch({ material }: Lots, search: string) {
   const names = [...material.scan()].map(
     ({ key, name, formerNames, wasteCode }) =>
       [key, [name, ...(formerNames as readonly string[]), wasteCode].join(', ')] as const,
   );
-  return { text: asNumber(search), names: new Map(names) };
+  return { text: normaliseLotNumber(search), names: new Map(names) };
 }
 
 /** Converts a search into options for the lot table's `find`. */
-function searchOf(tables: Lots, { search, ...filter }: LotsAsked) {
+function toFindOptions(tables: Lots, { search, ...filter }: LotSearch) {
   const where = Object.fromEntries(Object.entries(filter).filter(([, value]) => value !== undefined)) as {
     readonly [K in keyof LotFilter]?: string;
   };
-  return { where, ...(search === undefined ? {} : textOf(tables, search)) };
+  return { where, ...(search === undefined ? {} : toTextSearch(tables, search)) };
 }
 
 /** How many lots to read per batch. */
-const MOST_READ = 500;
+const BATCH_SIZE = 500;
 
 /** Yields every lot that matches `where`, and the search words if there are any. */
-function* lotsIn(tables: Lots, where: Partial<LotRow>, { search }: LotsAsked): Generator<LotRow, void> {
+function* scanLots(tables: Lots, where: Partial<LotRow>, { search }: LotSearch): Generator<LotRow, void> {
   if (search === undefined) return yield* tables.lot.scan(where);
-  const text = textOf(tables, search);
+  const text = toTextSearch(tables, search);
   for (let after: string | undefined; ;) {
-    const page = tables.lot.find({ where, ...text, limit: MOST_READ, ...paging({ after }) });
+    const page = tables.lot.find({ where, ...text, limit: BATCH_SIZE, ...toPageOptions({ after }) });
     yield* page.rows;
     if (page.next === undefined) return;
     after = page.next;
@@ -101,45 +105,46 @@ function* lotsIn(tables: Lots, where: Partial<LotRow>, { search }: LotsAsked): G
 }
 
 /** The columns that connect a lot to a party. Non-members see only the lots that name them in one of these. */
-const OWN = ['custodian', 'owner', 'offeredTo'] as const;
+const PARTY_COLUMNS = ['custodian', 'owner', 'offeredTo'] as const;
 
 /**
  * Yields the lots that the viewer may see, each with a flag that is true once per matching lot. Non-matching lots are
  * yielded too, so that the caller can pause regularly.
  */
-function* lotsSeen(
+function* scanVisibleLots(
   tables: Lots,
   viewer: Viewer,
-  asked: LotsAsked,
+  asked: LotSearch,
 ): Generator<readonly [row: LotRow, isAsked: boolean], void> {
   if (maySee(viewer, ['community'])) {
-    for (const row of lotsIn(tables, listOf(asked).where ?? {}, asked)) yield [row, matches(asked, row)];
+    for (const row of scanLots(tables, bestIndexFor(asked).where ?? {}, asked))
+      yield [row, matchesLotFilter(asked, row)];
     return;
   }
   const seen = new Set<string>();
   const own = viewer.person === undefined ? viewer.parties : [viewer.person, ...viewer.parties];
-  for (const where of own.flatMap((party) => OWN.map((as) => ({ [as]: party })))) {
-    for (const row of lotsIn(tables, where, asked)) {
-      yield [row, matches(asked, row) && !seen.has(row.key)];
+  for (const where of own.flatMap((party) => PARTY_COLUMNS.map((as) => ({ [as]: party })))) {
+    for (const row of scanLots(tables, where, asked)) {
+      yield [row, matchesLotFilter(asked, row) && !seen.has(row.key)];
       seen.add(row.key);
     }
   }
 }
 
-const PAGE = 50;
+const DEFAULT_PAGE_SIZE = 50;
 
 /**
  * Searches lots by text and filter. Members get all lots, newest intake first. Others get their own, most recently
  * received first.
  */
-export function lotsFound(
+export function searchLots(
   tables: Lots,
   viewer: Viewer,
-  { after, limit = PAGE, ...asked }: PageOf & LotsAsked,
+  { after, limit = DEFAULT_PAGE_SIZE, ...asked }: RequestedPage & LotSearch,
 ): Page<LotRow> {
   if (maySee(viewer, ['community']))
-    return tables.lot.find({ ...searchOf(tables, asked), ...paging({ after, limit }), order: 'newest' });
-  const found = [...lotsSeen(tables, viewer, asked)].flatMap(([row, isAsked]) => (isAsked ? [row] : []));
+    return tables.lot.find({ ...toFindOptions(tables, asked), ...toPageOptions({ after, limit }), order: 'newest' });
+  const found = [...scanVisibleLots(tables, viewer, asked)].flatMap(([row, isAsked]) => (isAsked ? [row] : []));
   const own = found.toSorted((a, b) =>
     a.heldFrom === b.heldFrom ? (a.key < b.key ? -1 : 1) : a.heldFrom < b.heldFrom ? 1 : -1,
   );
@@ -157,7 +162,7 @@ export function overdueLots(
   custodians?: readonly string[],
 ): readonly LotRow[] {
   const isAsked = (row: LotRow): boolean =>
-    row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, ofLot(row));
+    row.overdue !== null && (custodians?.includes(row.custodian) ?? true) && maySee(viewer, lotAudience(row));
   // The first rows may be filtered out, so keep reading more while overdue lots remain.
   for (let read = limit; ; read *= 4) {
     const rows = lot.first('leaveBy', undefined, read);
@@ -169,36 +174,37 @@ export function overdueLots(
 type AllLots = Pick<CustodyTables, 'lot' | 'emptied'>;
 
 /** Finds a lot, even an empty one, without checking visibility. */
-export const anyLot = ({ lot, emptied }: AllLots, id: string): LotRow | undefined => lot.get(id) ?? emptied.get(id);
+export const findLotUnchecked = ({ lot, emptied }: AllLots, id: string): LotRow | undefined =>
+  lot.get(id) ?? emptied.get(id);
 
 export function lotById(tables: AllLots, viewer: Viewer, id: string): LotRow | undefined {
-  const row = anyLot(tables, id);
-  return row && maySee(viewer, ofLot(row)) ? row : undefined;
+  const row = findLotUnchecked(tables, id);
+  return row && maySee(viewer, lotAudience(row)) ? row : undefined;
 }
 
 /** Finds an empty lot by the full number on its old label. Empty lots appear in no list. */
-export const emptiedByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
+export const findEmptyLotByNumber = ({ emptied }: AllLots, viewer: Viewer, search: string): LotRow | undefined =>
   emptied
-    .list({ where: { number: asNumber(search).toLowerCase() }, order: 'newest' })
-    .rows.find((row) => maySee(viewer, ofLot(row)));
+    .list({ where: { number: normaliseLotNumber(search).toLowerCase() }, order: 'newest' })
+    .rows.find((row) => maySee(viewer, lotAudience(row)));
 
 /** The lot that this one ended up in, through any number of merges; itself if it was never merged. */
 export function successorOf(tables: AllLots, lot: LotRow): LotRow {
   for (let last = lot; ;) {
-    const next = last.mergedInto === null ? undefined : anyLot(tables, last.mergedInto);
+    const next = last.mergedInto === null ? undefined : findLotUnchecked(tables, last.mergedInto);
     if (!next) return last;
     last = next;
   }
 }
 
 /** The facts that anybody who scans a lot's label may see: its owner and its custodian. */
-export interface LotTold {
+export interface PublicLotFacts {
   readonly owner: string;
   readonly custodian: string;
 }
 
-export function lotTold(tables: AllLots, id: string): LotTold | undefined {
-  const row = anyLot(tables, id);
+export function publicLotFactsOf(tables: AllLots, id: string): PublicLotFacts | undefined {
+  const row = findLotUnchecked(tables, id);
   if (!row) return undefined;
   const { owner, custodian } = successorOf(tables, row);
   return { owner, custodian };
@@ -208,8 +214,12 @@ export function lotTold(tables: AllLots, id: string): LotTold | undefined {
 const MOST_LINKS = 500;
 
 /** The chain of custody, starting with the intake. Non-members see only the links that involve them. */
-export const chainOf = ({ link }: Pick<CustodyTables, 'link'>, viewer: Viewer, lot: string): readonly LinkRow[] =>
-  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, ofLink(row)));
+export const chainOfCustody = (
+  { link }: Pick<CustodyTables, 'link'>,
+  viewer: Viewer,
+  lot: string,
+): readonly LinkRow[] =>
+  link.list({ where: { lot }, limit: MOST_LINKS }).rows.filter((row) => maySee(viewer, linkAudience(row)));
 
 export interface Balance {
   readonly material: string;
@@ -226,10 +236,10 @@ export interface Balances {
 }
 
 /** How many lots to process before pausing for other work. This takes about a millisecond. */
-const STEP = 250;
+const LOTS_PER_TURN = 250;
 
 /** Sorts totals by material, and separates masses from other dimensions. */
-function balancesIn(sums: readonly Balance[]): Balances {
+function toBalances(sums: readonly Balance[]): Balances {
   const keyOf = ({ material, quantity }: Balance): string => `${material}/${quantity.unit}`;
   const all = sums.toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   const isMass = ({ quantity }: Balance): boolean => dimensionOf(quantity.unit) === 'mass';
@@ -238,19 +248,23 @@ function balancesIn(sums: readonly Balance[]): Balances {
 
 type SumTables = Pick<CustodyTables, 'lot' | 'material' | 'stock' | 'holder' | 'holding'>;
 
-const isByCustodianAndMaterial = (viewer: Viewer, { search, owner, place }: LotsAsked): boolean =>
+const canUseStoredTotals = (viewer: Viewer, { search, owner, place }: LotSearch): boolean =>
   maySee(viewer, ['community']) && search === undefined && owner === undefined && place === undefined;
 
 /**
  * Reads the view's running totals for the whole stock or one party. Undefined if the lots have to be added up instead.
  */
-function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: LotsAsked): Balances | undefined {
+function readStoredBalances(
+  { stock, holder, holding }: SumTables,
+  viewer: Viewer,
+  asked: LotSearch,
+): Balances | undefined {
   const { custodian, material } = asked;
-  if (!isByCustodianAndMaterial(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
+  if (!canUseStoredTotals(viewer, asked) || (custodian !== undefined && !holder.get(custodian))) return undefined;
   const rows = [...(custodian === undefined ? stock.scan() : holding.scan({ custodian }))].filter(
     (row) => row.lots > 0 && (material ?? row.material) === row.material,
   );
-  return balancesIn(
+  return toBalances(
     rows.map(({ material: of, amount, unit, lots: n }) => ({
       material: of,
       quantity: { amount, unit: unit as Unit },
@@ -260,27 +274,25 @@ function known({ stock, holder, holding }: SumTables, viewer: Viewer, asked: Lot
 }
 
 /** How many lots match a filter. Undefined if finding out would mean reading them all. */
-export function lotCount(tables: SumTables, viewer: Viewer, asked: LotsAsked): number | undefined {
-  const sums = known(tables, viewer, asked);
+export function lotCount(tables: SumTables, viewer: Viewer, asked: LotSearch): number | undefined {
+  const sums = readStoredBalances(tables, viewer, asked);
   if (sums) return [...sums.balanced, ...sums.unbalanced].reduce((count, sum) => count + sum.lots, 0);
   const { custodian, material } = asked;
-  return custodian && !material && isByCustodianAndMaterial(viewer, asked)
-    ? tables.lot.count({ custodian })
-    : undefined;
+  return custodian && !material && canUseStoredTotals(viewer, asked) ? tables.lot.count({ custodian }) : undefined;
 }
 
 /**
  * Totals the matching lots that the viewer may see. Without a running total it reads every lot, yielding regularly so
  * that other work can run. That is safe because it reads the view as of a fixed position.
  */
-export function* summing(tables: SumTables, viewer: Viewer, asked: LotsAsked = {}): Generator<void, Balances> {
-  return known(tables, viewer, asked) ?? (yield* addingUp(lotsSeen(tables, viewer, asked)));
+export function* sumBalances(tables: SumTables, viewer: Viewer, asked: LotSearch = {}): Generator<void, Balances> {
+  return readStoredBalances(tables, viewer, asked) ?? (yield* addUpLots(scanVisibleLots(tables, viewer, asked)));
 }
 
 /**
  * Filters the given lots to those that match and are visible, and totals them. Yields regularly, like `sumBalances`.
  */
-export function* gathering(
+export function* filterAndSumLots(
   given: Iterable<LotRow>,
   viewer: Viewer,
   filter: LotFilter,
@@ -288,18 +300,18 @@ export function* gathering(
   const rows: LotRow[] = [];
   let read = 0;
   for (const row of given) {
-    if (++read % STEP === 0) yield;
-    if (matches(filter, row) && maySee(viewer, ofLot(row))) rows.push(row);
+    if (++read % LOTS_PER_TURN === 0) yield;
+    if (matchesLotFilter(filter, row) && maySee(viewer, lotAudience(row))) rows.push(row);
   }
-  return { rows, sums: yield* addingUp(rows.map((row) => [row, true])) };
+  return { rows, sums: yield* addUpLots(rows.map((row) => [row, true])) };
 }
 
-function* addingUp(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Generator<void, Balances> {
+function* addUpLots(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Generator<void, Balances> {
   const sums = new Map<string, Balance>();
   let read = 0;
   for (const [{ material, amount, unit }, isAsked] of seen) {
     read += 1;
-    if (read % STEP === 0) yield;
+    if (read % LOTS_PER_TURN === 0) yield;
     if (!isAsked) continue;
     const quantity = inBaseUnit({ amount, unit: unit as Unit });
     const key = `${material}/${quantity.unit}`;
@@ -310,12 +322,12 @@ function* addingUp(seen: Iterable<readonly [row: LotRow, isAsked: boolean]>): Ge
       lots: (before?.lots ?? 0) + 1,
     });
   }
-  return balancesIn([...sums.values()]);
+  return toBalances([...sums.values()]);
 }
 
 /** Runs `sumBalances` to the end without pausing. */
-export function balances(...of: Parameters<typeof summing>): Balances {
-  const steps = summing(...of);
+export function sumBalancesSync(...args: Parameters<typeof sumBalances>): Balances {
+  const steps = sumBalances(...args);
   for (;;) {
     const { done, value } = steps.next();
     if (done) return value;
@@ -326,7 +338,7 @@ export function balances(...of: Parameters<typeof summing>): Balances {
  * Whether a party holds any material that a clause covers, or has received some since the given time. Yields regularly,
  * like `sumBalances`.
  */
-export function* hadSince(
+export function* holdsOrReceivedSince(
   { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
   party: string,
   clause: Clause,
@@ -334,12 +346,12 @@ export function* hadSince(
 ): Generator<void, boolean> {
   let read = 0;
   for (const { material } of lot.scan({ custodian: party })) {
-    if (isAbout(clause, material)) return true;
-    if (++read % STEP === 0) yield;
+    if (coversMaterial(clause, material)) return true;
+    if (++read % LOTS_PER_TURN === 0) yield;
   }
   for (const { material, settledAt } of transfer.scan({ to: party, state: 'accepted' })) {
-    if (isAbout(clause, material) && settledAt !== null && settledAt >= since) return true;
-    if (++read % STEP === 0) yield;
+    if (coversMaterial(clause, material) && settledAt !== null && settledAt >= since) return true;
+    if (++read % LOTS_PER_TURN === 0) yield;
   }
   return false;
 }

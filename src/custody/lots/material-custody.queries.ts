@@ -1,11 +1,11 @@
 // Queries for the catalogue, transfers and requests. The tables are read as of one log position, and rows are filtered
 // by viewer.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import type { materialCustody } from './material-custody.view.ts';
+import type { materialCustodyView } from './material-custody.view.ts';
 
-type T = (typeof materialCustody)['tables'];
+type T = (typeof materialCustodyView)['tables'];
 export type CustodyTables = ReaderOf<T>;
 export type MaterialRow = Read<T['material']['columns']>;
 export type LotRow = Read<T['lot']['columns']>;
@@ -14,15 +14,21 @@ export type TransferRow = Read<T['transfer']['columns']>;
 export type RequestRow = Read<T['request']['columns']>;
 
 /** Turns party ids into audiences, dropping nulls and duplicates. */
-export const among = (...ids: readonly (string | null)[]): Audience[] =>
+export const toPartyAudiences = (...ids: readonly (string | null)[]): Audience[] =>
   [...new Set(ids)].flatMap((party) => (party === null ? [] : { party }));
 
-const ofTransfer = ({ from, owner, to }: TransferRow): readonly Audience[] => ['community', ...among(from, owner, to)];
-const ofRequest = ({ party, holder }: RequestRow): readonly Audience[] => ['community', ...among(party, holder)];
+const transferRowAudience = ({ from, owner, to }: TransferRow): readonly Audience[] => [
+  'community',
+  ...toPartyAudiences(from, owner, to),
+];
+const requestRowAudience = ({ party, holder }: RequestRow): readonly Audience[] => [
+  'community',
+  ...toPartyAudiences(party, holder),
+];
 
 /** Lists the catalogue of materials, which is public. */
-export const materials = ({ material }: CustodyTables, page: PageOf = {}): Page<MaterialRow> =>
-  material.list(paging(page));
+export const listMaterials = ({ material }: CustodyTables, page: RequestedPage = {}): Page<MaterialRow> =>
+  material.list(toPageOptions(page));
 
 export const TRANSFER_STATES = ['offered', 'accepted', 'declined', 'withdrawn', 'lapsed'] as const;
 export type TransferState = (typeof TRANSFER_STATES)[number];
@@ -36,22 +42,22 @@ export interface TransferFilter {
 }
 
 /** Lists the transfers that the viewer may see, newest first, optionally by lot, recipient or giver. */
-export function transfers(
+export function listTransfers(
   { transfer }: CustodyTables,
   viewer: Viewer,
-  { lot, to, from, state, ...page }: PageOf & TransferFilter = {},
+  { lot, to, from, state, ...page }: RequestedPage & TransferFilter = {},
 ): Page<TransferRow> {
-  const at = state ?? 'offered';
+  const indexedState = state ?? 'offered';
   const list =
     lot !== undefined
       ? { where: { lot } }
       : to !== undefined
-        ? { where: { to, state: at } }
+        ? { where: { to, state: indexedState } }
         : from !== undefined
-          ? { where: { from, state: at } }
+          ? { where: { from, state: indexedState } }
           : {};
-  return visiblePage(viewer, ofTransfer, (later) => {
-    const { rows, ...rest } = transfer.list({ ...list, order: 'newest', ...paging(page, later) });
+  return visiblePage(viewer, transferRowAudience, (later) => {
+    const { rows, ...rest } = transfer.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(
       (row) => (to ?? row.to) === row.to && (from ?? row.from) === row.from && (state ?? row.state) === row.state,
     );
@@ -66,7 +72,7 @@ export function transferCount(
   { lot, to, from, state }: TransferFilter,
 ): number | undefined {
   if ([lot, to, from].filter((id) => id !== undefined).length !== 1) return undefined;
-  if (!maySee(viewer, ['community', ...among(to ?? from ?? null)])) return undefined;
+  if (!maySee(viewer, ['community', ...toPartyAudiences(to ?? from ?? null)])) return undefined;
   if (lot !== undefined) return state === undefined ? transfer.count({ lot }) : undefined;
   if ((state ?? 'offered') !== 'offered') return undefined;
   return transfer.count(to === undefined ? { from: from as string, state: 'offered' } : { to, state: 'offered' });
@@ -74,19 +80,19 @@ export function transferCount(
 
 export function transferById({ transfer }: CustodyTables, viewer: Viewer, id: string): TransferRow | undefined {
   const row = transfer.get(id);
-  return row && maySee(viewer, ofTransfer(row)) ? row : undefined;
+  return row && maySee(viewer, transferRowAudience(row)) ? row : undefined;
 }
 
 /** Lists the transfers whose difference the giver has not yet explained, oldest first. */
 export function openDifferences(
   tables: CustodyTables,
   viewer: Viewer,
-  { from, ...page }: PageOf & Pick<TransferFilter, 'from'>,
+  { from, ...page }: RequestedPage & Pick<TransferFilter, 'from'>,
 ): Page<TransferRow> {
-  return visiblePage(viewer, ofTransfer, (later) => {
+  return visiblePage(viewer, transferRowAudience, (later) => {
     const { rows, ...rest } = tables.unexplained.list({
       ...(from === undefined ? {} : { where: { from } }),
-      ...paging(page, later),
+      ...toPageOptions(page, later),
     });
     return { ...rest, rows: rows.flatMap(({ key }) => tables.transfer.get(key) ?? []) };
   });
@@ -104,10 +110,10 @@ export interface RequestFilter {
 }
 
 /** Lists the requests that the viewer may see, newest first, optionally by party, lot or holder. */
-export function requests(
+export function listRequests(
   { request }: CustodyTables,
   viewer: Viewer,
-  { party, lot, holder, state, ...page }: PageOf & RequestFilter = {},
+  { party, lot, holder, state, ...page }: RequestedPage & RequestFilter = {},
 ): Page<RequestRow> {
   const list =
     party !== undefined
@@ -117,8 +123,8 @@ export function requests(
         : holder !== undefined
           ? { where: { holder, state: state ?? 'open' } }
           : {};
-  return visiblePage(viewer, ofRequest, (later) => {
-    const { rows, ...rest } = request.list({ ...list, order: 'newest', ...paging(page, later) });
+  return visiblePage(viewer, requestRowAudience, (later) => {
+    const { rows, ...rest } = request.list({ ...list, order: 'newest', ...toPageOptions(page, later) });
     const wanted = rows.filter(
       (row) =>
         (lot ?? row.lot) === row.lot && (holder ?? row.holder) === row.holder && (state ?? row.state) === row.state,
@@ -133,14 +139,14 @@ export function requestCount(
   viewer: Viewer,
   { party, lot, holder, state }: RequestFilter,
 ): number | undefined {
-  if (party !== undefined || !maySee(viewer, ['community', ...among(holder ?? null)])) return undefined;
+  if (party !== undefined || !maySee(viewer, ['community', ...toPartyAudiences(holder ?? null)])) return undefined;
   if (lot !== undefined) return holder === undefined && state === undefined ? request.count({ lot }) : undefined;
   return holder !== undefined && (state ?? 'open') === 'open' ? request.count({ holder, state: 'open' }) : undefined;
 }
 
 export function requestById({ request }: CustodyTables, viewer: Viewer, id: string): RequestRow | undefined {
   const row = request.get(id);
-  return row && maySee(viewer, ofRequest(row)) ? row : undefined;
+  return row && maySee(viewer, requestRowAudience(row)) ? row : undefined;
 }
 
 /** Up to `limit` open offers to the party, newest first. */

@@ -11,18 +11,26 @@ import type { RequestEvent } from './request.events.ts';
 import type { MovementEvent } from '../movements/movement.events.ts';
 import type { PlaceEvent } from '../movements/place.ts';
 import type { SourceCorrected } from '../names/source.ts';
-import { sourced } from './rows/stock.rows.ts';
-import { link, linkTables } from './rows/link.rows.ts';
-import { booked, changeLot, lotTables, merged, ofLot, registered, split } from './rows/lot.rows.ts';
-import { passRequests, requested, requestTables, settleRequest } from './rows/request.rows.ts';
+import { adjustSourceTotal } from './rows/stock.rows.ts';
+import { addCustodyLink, linkTables } from './rows/link.rows.ts';
 import {
-  accepted,
-  calledOff,
-  confirmed,
-  explained,
-  offered,
-  photosAdded,
-  reweigh,
+  projectQuantityBooked,
+  updateLotRow,
+  lotTables,
+  projectLotMerged,
+  readLotColumn,
+  projectLotRegistered,
+  projectLotSplit,
+} from './rows/lot.rows.ts';
+import { reassignRequests, projectMaterialRequested, requestTables, settleRequest } from './rows/request.rows.ts';
+import {
+  projectOfferAccepted,
+  projectOfferEnded,
+  projectTransferConfirmed,
+  projectDifferenceExplained,
+  projectCustodyOffered,
+  projectPhotosAdded,
+  projectCorrectedArrival,
   transferTables,
 } from './rows/transfer.rows.ts';
 
@@ -38,33 +46,33 @@ const tables = {
 } as const;
 
 /** Moves a lot into or out of trust, which needs no offer. */
-function passed(
+function projectTrustChange(
   event: Recorded<Extract<LotEvent, { type: 'CustodyEntrusted' | 'CustodyReturned' }>>,
   rows: RowsOf<typeof tables>,
 ): void {
   const { lot, owner, person, community } = event.data;
   const isEntrusted = event.type === 'CustodyEntrusted';
   const [from, custodian] = isEntrusted ? [person, community] : [community, person];
-  link(rows, event, isEntrusted ? 'entrusted' : 'returned', { lot, owner, from, custodian });
-  changeLot(rows, lot, {
+  addCustodyLink(rows, event, isEntrusted ? 'entrusted' : 'returned', { lot, owner, from, custodian });
+  updateLotRow(rows, lot, {
     custodian,
     inTrustFor: isEntrusted ? person : null,
     heldFrom: instantOf(event.time),
     overdue: null,
   });
-  passRequests(rows, lot, custodian);
+  reassignRequests(rows, lot, custodian);
 }
 
 /**
  * Updates a new lot's location to the place's current name. The event may have copied an old name from a heap or a
  * facility.
  */
-function relabel(
+function refreshLocationName(
   { lot, place, location }: { readonly lot: string; readonly place?: string; readonly location: string },
   rows: RowsOf<typeof tables>,
 ): void {
   const name = place === undefined ? undefined : rows.place.cell(place, 'name');
-  if (name !== undefined && name !== location) changeLot(rows, lot, { location: name });
+  if (name !== undefined && name !== location) updateLotRow(rows, lot, { location: name });
 }
 
 type CustodyEvent =
@@ -78,7 +86,7 @@ type CustodyEvent =
   | DifferenceEvent
   | PhotosEvent;
 
-export const materialCustody = view<CharterEvent | PartyEvent | CustodyEvent>()({
+export const materialCustodyView = view<CharterEvent | PartyEvent | CustodyEvent>()({
   name: 'material-custody',
   version: 12,
   tables,
@@ -106,63 +114,64 @@ export const materialCustody = view<CharterEvent | PartyEvent | CustodyEvent>()(
     MaterialRenameDropped: ({ data }, rows) => rows.renaming.close(data.material),
 
     LotRegistered(event, rows) {
-      registered(event, rows);
-      relabel(event.data, rows);
-      link(rows, event, event.data.cause ?? 'taken-in', event.data);
+      projectLotRegistered(event, rows);
+      refreshLocationName(event.data, rows);
+      addCustodyLink(rows, event, event.data.cause ?? 'taken-in', event.data);
     },
 
     PlaceRegistered: ({ data: { place, name, party } }, rows) => rows.place.open(place, { name, party }),
     PlaceRenamed({ data: { place, name, lots } }, rows) {
       rows.place.change(place, { name });
-      for (const lot of lots) if (ofLot(rows, lot, 'place') === place) changeLot(rows, lot, { location: name });
+      for (const lot of lots)
+        if (readLotColumn(rows, lot, 'place') === place) updateLotRow(rows, lot, { location: name });
     },
     SourceCorrected({ data: { lot, material, provenance, former, quantity, parts } }, rows) {
-      for (const one of [lot, ...parts]) changeLot(rows, one, { provenance });
-      sourced(rows, { material, provenance: former }, negated(quantity), -1);
-      sourced(rows, { material, provenance }, quantity, 1);
+      for (const one of [lot, ...parts]) updateLotRow(rows, one, { provenance });
+      adjustSourceTotal(rows, { material, provenance: former }, negated(quantity), -1);
+      adjustSourceTotal(rows, { material, provenance }, quantity, 1);
     },
     LotSplit(event, rows) {
       const { part: lot, custodian, owner } = event.data;
-      split(event, rows);
-      link(rows, event, 'split-off', { lot, custodian, owner });
+      projectLotSplit(event, rows);
+      addCustodyLink(rows, event, 'split-off', { lot, custodian, owner });
     },
-    LotMerged: merged,
+    LotMerged: projectLotMerged,
     QuantityBooked(event, rows) {
-      booked(event, rows);
-      if (event.data.reweighed) reweigh(event.data.reweighed, rows);
+      projectQuantityBooked(event, rows);
+      if (event.data.reweighed) projectCorrectedArrival(event.data.reweighed, rows);
     },
-    LotMoved: ({ data: { lot, place, location } }, rows) => changeLot(rows, lot, { place, location }),
-    LotPacked: ({ data: { lot, container } }, rows) => changeLot(rows, lot, { container }),
+    LotMoved: ({ data: { lot, place, location } }, rows) => updateLotRow(rows, lot, { place, location }),
+    LotPacked: ({ data: { lot, container } }, rows) => updateLotRow(rows, lot, { container }),
 
-    CustodyOffered: offered,
-    TransferConfirmed: confirmed,
-    OfferAccepted: accepted,
-    DifferenceExplained: explained,
-    ArrivalPhotosAdded: photosAdded,
-    OfferDeclined: calledOff,
-    OfferWithdrawn: calledOff,
-    OfferLapsed: calledOff,
+    CustodyOffered: projectCustodyOffered,
+    TransferConfirmed: projectTransferConfirmed,
+    OfferAccepted: projectOfferAccepted,
+    DifferenceExplained: projectDifferenceExplained,
+    ArrivalPhotosAdded: projectPhotosAdded,
+    OfferDeclined: projectOfferEnded,
+    OfferWithdrawn: projectOfferEnded,
+    OfferLapsed: projectOfferEnded,
 
-    CustodyEntrusted: passed,
-    CustodyReturned: passed,
+    CustodyEntrusted: projectTrustChange,
+    CustodyReturned: projectTrustChange,
     OwnershipGivenUp(event, rows) {
       const { lot, custodian, person, community } = event.data;
-      link(rows, event, 'given-up', { lot, custodian, owner: community, formerOwner: person });
-      changeLot(rows, lot, {
+      addCustodyLink(rows, event, 'given-up', { lot, custodian, owner: community, formerOwner: person });
+      updateLotRow(rows, lot, {
         owner: community,
-        ...(ofLot(rows, lot, 'inTrustFor') === person ? { inTrustFor: null } : {}),
+        ...(readLotColumn(rows, lot, 'inTrustFor') === person ? { inTrustFor: null } : {}),
       });
     },
 
     StayJudged: ({ data: { lot, clauses, leaveBy = null } }, rows) =>
-      changeLot(rows, lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
+      updateLotRow(rows, lot, clauses.length > 0 ? { overdue: clauses } : { leaveBy, overdue: null }),
     Grandfathered({ data: { stays = [] } }, rows) {
       // Skip a lot that has changed hands since the review. Its new holder gets a separate deadline.
       for (const { lot, since, leaveBy } of stays)
-        if (rows.lot.current(lot)?.heldFrom === since) changeLot(rows, lot, { leaveBy });
+        if (rows.lot.current(lot)?.heldFrom === since) updateLotRow(rows, lot, { leaveBy });
     },
 
-    MaterialRequested: requested,
+    MaterialRequested: projectMaterialRequested,
     RequestDeclined: ({ data }, rows) => settleRequest(rows, data.request, 'declined'),
     RequestWithdrawn: ({ data }, rows) => settleRequest(rows, data.request, 'withdrawn'),
     RequestLapsed: ({ data }, rows) => settleRequest(rows, data.request, 'lapsed', data.because),

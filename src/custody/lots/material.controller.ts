@@ -18,11 +18,11 @@ import {
   notFound,
   rowOf,
 } from '#http';
-import { materials } from './material-custody.queries.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { listMaterials } from './material-custody.queries.ts';
+import { materialCustodyView } from './material-custody.view.ts';
 import { RegisterMaterial } from './material.commands.ts';
 
-const { tables: shapes } = materialCustody;
+const { tables: shapes } = materialCustodyView;
 const materialRow = rowOf(shapes.material, {
   name: 'The material’s name.',
   wasteCode: 'Its code in the European List of Waste; null for a product.',
@@ -54,8 +54,8 @@ export class MaterialController {
   @Describes('The catalogue of materials')
   @Answers(materialRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    return answer(position, materials(tables, { after: cursor, limit }));
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    return answer(position, listMaterials(tables, { after: cursor, limit }));
   }
 
   @Get(':material')
@@ -63,7 +63,7 @@ export class MaterialController {
   @Describes('One material, by its code')
   @Answers(materialRow)
   async one(@PathId('material') material: string, @Reading() at: Reading) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     return answer(position, tables.material.get(material) ?? notFound('material', material));
   }
 }

@@ -24,7 +24,7 @@ interface CatalogueContext extends Act {
   readonly membership: Membership;
 }
 
-export const cataloguing = decider<MaterialEvent, Material>()({
+export const catalogueDecider = decider<MaterialEvent, Material>()({
   ...material,
   decide: {
     RegisterMaterial(command: RegisterMaterial, state: Material, { membership }: CatalogueContext) {

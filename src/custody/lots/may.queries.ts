@@ -2,17 +2,17 @@
 // the real decision.
 import {
   affiliatesOf,
-  appliesTo,
-  evaluate,
+  coversMaterialOrInputs,
+  evaluateClauses,
   quotasIn,
   representativeKey,
   type Clause,
   type CommunityTables,
   type Scope,
 } from '#community';
-import { bindingOn, type GovernanceTables } from '#governance';
+import { protocolsCovering, type GovernanceTables } from '#governance';
 import type { Role, Viewer, Instant } from '#kernel';
-import { anyLot } from './lots.queries.ts';
+import { findLotUnchecked } from './lots.queries.ts';
 import type { CustodyTables, LotRow, RequestRow, TransferRow } from './material-custody.queries.ts';
 import type { custodyRejections } from '../rejections.ts';
 
@@ -40,7 +40,7 @@ export interface LotMay {
 }
 
 /** The viewer, and the state that their permissions depend on. */
-export interface Asking {
+export interface LotActionContext {
   readonly viewer: Viewer;
   readonly people: Pick<CommunityTables, 'representative' | 'member' | 'party'>;
   readonly governance: Pick<GovernanceTables, 'protocol'>;
@@ -49,13 +49,17 @@ export interface Asking {
   readonly isOnHold?: boolean;
 }
 
-const not = (why: WhyNot): { readonly may: false; readonly why: WhyNot } => ({ may: false, why });
+const mayNot = (why: WhyNot): { readonly may: false; readonly why: WhyNot } => ({ may: false, why });
 
 /**
  * Whether the viewer acts for a party: for themselves, as a keeper for the community and its facilities, or as a
  * representative with this scope.
  */
-export function actsAs({ viewer, people }: Pick<Asking, 'viewer' | 'people'>, party: string, scope: Scope): boolean {
+export function viewerActsFor(
+  { viewer, people }: Pick<LotActionContext, 'viewer' | 'people'>,
+  party: string,
+  scope: Scope,
+): boolean {
   if (viewer.person === undefined) return false;
   if (party === viewer.person) return true;
   if (scope === 'transfers' && viewer.roles.includes('keeper') && people.party.get(party)?.kind === 'facility')
@@ -66,13 +70,13 @@ export function actsAs({ viewer, people }: Pick<Asking, 'viewer' | 'people'>, pa
   );
 }
 
-export const isRepresented = ({ people, now }: Pick<Asking, 'people' | 'now'>, party: string): boolean =>
+export const isRepresented = ({ people, now }: Pick<LotActionContext, 'people' | 'now'>, party: string): boolean =>
   [...people.representative.scan({ party })].some(
     ({ scope, until }) => now < until && (scope as readonly Scope[]).includes('transfers'),
   );
 
 /** Whether this is an outside party with no representative for transfers. A keeper records its handovers. */
-export const hasNoAccount = (asking: Pick<Asking, 'people' | 'now'>, party: string): boolean =>
+export const hasNoAccount = (asking: Pick<LotActionContext, 'people' | 'now'>, party: string): boolean =>
   (asking.people.party.get(party)?.kind ?? 'facility') !== 'facility' && !isRepresented(asking, party);
 
 /** An offer, with the materials that its lot was made from. */
@@ -81,114 +85,120 @@ type OfferOfLot = TransferRow & Partial<Pick<LotRow, 'madeOf'>>;
 const codesIn = (madeOf: LotRow['madeOf']) => (madeOf ?? []) as readonly string[];
 
 /** The roles that still have to confirm an offer. A confirmation by the person who accepts the lot does not count. */
-export function missingSeconds(
-  { people, governance, now }: Omit<Asking, 'viewer'>,
+export function missingConfirmationRoles(
+  { people, governance, now }: Omit<LotActionContext, 'viewer'>,
   { material, madeOf, confirmedBy }: OfferOfLot,
   taker?: string,
 ): readonly Role[] {
   const seconds = (confirmedBy as readonly string[])
     .filter((person) => person !== taker)
     .map((person) => (people.member.get(person)?.roles ?? []) as readonly Role[]);
-  const asked = new Set(
-    bindingOn(governance, material, now, codesIn(madeOf)).flatMap(({ clauses }) =>
+  const required = new Set(
+    protocolsCovering(governance, material, now, codesIn(madeOf)).flatMap(({ clauses }) =>
       clauses.flatMap((clause) => (clause.kind === 'two-person' ? clause.second : [])),
     ),
   );
-  return [...asked].filter((role) => !seconds.some((roles) => roles.includes(role)));
+  return [...required].filter((role) => !seconds.some((roles) => roles.includes(role)));
 }
 
-function mayOffer(asking: Asking, lot: LotRow): LotMay['offer'] {
+function mayOffer(asking: LotActionContext, lot: LotRow): LotMay['offer'] {
   const { custodian, owner, inTrustFor, transfer } = lot;
-  if (!actsAs(asking, custodian, 'transfers')) return not('NotTheCustodian');
-  if (lot.amount === '0') return not('LotIsEmpty');
-  if (asking.isOnHold) return not('LotOnHold');
-  if (lot.container !== null) return not('LotIsPacked');
-  if (inTrustFor !== null && asking.people.member.get(inTrustFor)?.status === 'suspended') return not('HeldInTrust');
+  if (!viewerActsFor(asking, custodian, 'transfers')) return mayNot('NotTheCustodian');
+  if (lot.amount === '0') return mayNot('LotIsEmpty');
+  if (asking.isOnHold) return mayNot('LotOnHold');
+  if (lot.container !== null) return mayNot('LotIsPacked');
+  if (inTrustFor !== null && asking.people.member.get(inTrustFor)?.status === 'suspended') return mayNot('HeldInTrust');
   return transfer === null
-    ? { may: true, as: custodian, owned: actsAs(asking, owner, 'transfers') }
-    : not('AlreadyOffered');
+    ? { may: true, as: custodian, owned: viewerActsFor(asking, owner, 'transfers') }
+    : mayNot('AlreadyOffered');
 }
 
-function mayConfirm(asking: Asking, offer: OfferOfLot): May {
+function mayConfirm(asking: LotActionContext, offer: OfferOfLot): May {
   const { person, member, roles } = asking.viewer;
-  if (person === undefined || !member) return not('MayNotConfirm');
-  if ((offer.confirmedBy as readonly string[]).includes(person)) return not('ConfirmedAlready');
+  if (person === undefined || !member) return mayNot('MayNotConfirm');
+  if ((offer.confirmedBy as readonly string[]).includes(person)) return mayNot('ConfirmedAlready');
   // Keepers do not count as the recipient here. Otherwise nobody could confirm an offer to the community or its
   // facilities.
   const receives = offer.to === person || asking.people.representative.get(representativeKey(offer.to, person));
-  if (offer.offeredBy === person || (receives && actsAs(asking, offer.to, 'transfers'))) return not('OwnOffer');
-  return missingSeconds(asking, offer).some((role) => roles.includes(role)) ? { may: true } : not('MayNotConfirm');
+  if (offer.offeredBy === person || (receives && viewerActsFor(asking, offer.to, 'transfers')))
+    return mayNot('OwnOffer');
+  return missingConfirmationRoles(asking, offer).some((role) => roles.includes(role))
+    ? { may: true }
+    : mayNot('MayNotConfirm');
 }
 
 /** The parties that the viewer can make requests for. */
-export function asksFor(asking: Pick<Asking, 'viewer' | 'people'>): string[] {
+export function partiesViewerRequestsFor(asking: Pick<LotActionContext, 'viewer' | 'people'>): string[] {
   const {
     viewer: { parties, person = '' },
     people,
   } = asking;
   return parties.filter(
-    (party) => people.representative.get(representativeKey(party, person)) && actsAs(asking, party, 'requests'),
+    (party) => people.representative.get(representativeKey(party, person)) && viewerActsFor(asking, party, 'requests'),
   );
 }
 
-function mayAsk(
-  asking: Asking,
+function mayRequestLot(
+  asking: LotActionContext,
   { custodian, offeredTo, amount }: LotRow,
   requests: readonly RequestRow[],
 ): LotMay['ask'] {
-  const appointed = asksFor(asking);
-  if (appointed.length === 0) return not('MayNotRequest');
-  if (amount === '0') return not('LotIsEmpty');
+  const appointed = partiesViewerRequestsFor(asking);
+  if (appointed.length === 0) return mayNot('MayNotRequest');
+  if (amount === '0') return mayNot('LotIsEmpty');
   const others = appointed.filter((party) => party !== custodian);
-  if (others.length === 0) return not('HeldAlready');
+  if (others.length === 0) return mayNot('HeldAlready');
   const left = others.filter((party) => party !== offeredTo);
-  if (left.length === 0) return not('AlreadyOffered');
+  if (left.length === 0) return mayNot('AlreadyOffered');
   const as = left.filter(
     (party) => !requests.some((one) => one.party === party && (one.state === 'open' || one.state === 'offered')),
   );
-  return as.length > 0 ? { may: true, as } : not('AskedAlready');
+  return as.length > 0 ? { may: true, as } : mayNot('AskedAlready');
 }
 
-export function mayTakeBack(asking: Asking, { party, state }: RequestRow): May<{ readonly as: string }> {
-  if (!actsAs(asking, party, 'requests')) return not('MayNotRequest');
-  if (state === 'offered') return not('RequestBeingAnswered');
-  return state === 'open' ? { may: true, as: party } : not('RequestSettled');
+export function mayWithdrawRequest(
+  asking: LotActionContext,
+  { party, state }: RequestRow,
+): May<{ readonly as: string }> {
+  if (!viewerActsFor(asking, party, 'requests')) return mayNot('MayNotRequest');
+  if (state === 'offered') return mayNot('RequestBeingAnswered');
+  return state === 'open' ? { may: true, as: party } : mayNot('RequestSettled');
 }
 
-function mayGiveUp({ viewer, isOnHold }: Asking, { owner, amount }: LotRow): May {
-  if (owner !== viewer.person) return not('NotTheOwner');
-  if (amount === '0') return not('LotIsEmpty');
-  return isOnHold ? not('LotOnHold') : { may: true };
+function mayGiveUp({ viewer, isOnHold }: LotActionContext, { owner, amount }: LotRow): May {
+  if (owner !== viewer.person) return mayNot('NotTheOwner');
+  if (amount === '0') return mayNot('LotIsEmpty');
+  return isOnHold ? mayNot('LotOnHold') : { may: true };
 }
 
 /**
  * Lists what the viewer may do with a lot, or undefined if it does not exist. A viewer may request a lot even if they
  * cannot see it.
  */
-export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotMay | undefined {
+export function lotActionsFor(tables: CustodyTables, asking: LotActionContext, id: string): LotMay | undefined {
   const { transfer, request } = tables;
-  const row = anyLot(tables, id);
+  const row = findLotUnchecked(tables, id);
   if (!row) return undefined;
   const open = row.transfer === null ? undefined : transfer.get(row.transfer);
   const offer = open && { ...open, madeOf: row.madeOf };
-  const holds = actsAs(asking, row.custodian, 'transfers');
-  const receives = offer !== undefined && actsAs(asking, offer.to, 'transfers');
+  const holds = viewerActsFor(asking, row.custodian, 'transfers');
+  const receives = offer !== undefined && viewerActsFor(asking, offer.to, 'transfers');
   const { person, roles } = asking.viewer;
   const keeper = offer?.enteredBy && roles.includes('keeper') ? person : undefined;
   const offerer = keeper ?? (offer && offer.to === offer.from ? offer.owner : row.custodian);
-  const packed = row.container === null ? undefined : not('LotIsPacked');
+  const packed = row.container === null ? undefined : mayNot('LotIsPacked');
   return {
     offer: mayOffer(asking, row),
     answer: receives
-      ? (packed ?? { may: true, as: offer.to, missing: missingSeconds(asking, offer, asking.viewer.person) })
-      : not(offer ? 'NotTheRecipient' : 'NoSuchOffer'),
+      ? (packed ?? { may: true, as: offer.to, missing: missingConfirmationRoles(asking, offer, asking.viewer.person) })
+      : mayNot(offer ? 'NotTheRecipient' : 'NoSuchOffer'),
     withdraw:
-      offer && actsAs(asking, offerer, 'transfers')
+      offer && viewerActsFor(asking, offerer, 'transfers')
         ? (packed ?? { may: true, as: offerer })
-        : not(offer ? 'NotTheCustodian' : 'NoSuchOffer'),
-    confirm: offer ? mayConfirm(asking, offer) : not('NoSuchOffer'),
-    ask: mayAsk(asking, row, [...request.scan({ lot: id })]),
-    reply: holds ? { may: true, as: row.custodian } : not('NotTheCustodian'),
+        : mayNot(offer ? 'NotTheCustodian' : 'NoSuchOffer'),
+    confirm: offer ? mayConfirm(asking, offer) : mayNot('NoSuchOffer'),
+    ask: mayRequestLot(asking, row, [...request.scan({ lot: id })]),
+    reply: holds ? { may: true, as: row.custodian } : mayNot('NotTheCustodian'),
     giveUp: mayGiveUp(asking, row),
   };
 }
@@ -197,12 +207,16 @@ export function mayWith(tables: CustodyTables, asking: Asking, id: string): LotM
  * Maps each outside party that is barred from a material to the title of the protocol that bars it. Parties with a
  * quota are left out, because that depends on the amount offered.
  */
-export function closedTo(
-  { people, governance, now }: Omit<Asking, 'viewer' | 'people'> & { readonly people: Pick<CommunityTables, 'party'> },
+export function partiesBarredFrom(
+  {
+    people,
+    governance,
+    now,
+  }: Omit<LotActionContext, 'viewer' | 'people'> & { readonly people: Pick<CommunityTables, 'party'> },
   material: string,
   madeOf?: LotRow['madeOf'],
 ): ReadonlyMap<string, string> {
-  const bindings = bindingOn(governance, material, now, codesIn(madeOf));
+  const bindings = protocolsCovering(governance, material, now, codesIn(madeOf));
   const all = [...governance.protocol.scan()].map(({ key, title }) => ({
     protocol: key,
     title,
@@ -216,7 +230,7 @@ export function closedTo(
   const closed = new Map<string, string>();
   for (const { key: party, kind } of people.party.scan()) {
     if (kind === 'facility' || limited.has(party)) continue;
-    const verdict = evaluate(all, {
+    const verdict = evaluateClauses(all, {
       act: 'offer',
       material,
       madeOf: codesIn(madeOf),
@@ -235,9 +249,9 @@ export function closedTo(
 }
 
 /** Up to `limit` open offers that need a second person and that the viewer can confirm. */
-export function secondsAwaited(
+export function offersAwaitingConfirmation(
   { lot, transfer, onOffer }: CustodyTables,
-  asking: Asking,
+  asking: LotActionContext,
   limit: number,
 ): TransferRow[] {
   const { viewer, governance } = asking;
@@ -248,7 +262,8 @@ export function secondsAwaited(
   for (const open of onOffer.scan()) {
     const { material = '', madeOf = null } = lot.get(open.key) ?? {};
     const offer =
-      pairs.some((clause) => appliesTo(clause, { material, madeOf: codesIn(madeOf) })) && transfer.get(open.transfer);
+      pairs.some((clause) => coversMaterialOrInputs(clause, { material, madeOf: codesIn(madeOf) })) &&
+      transfer.get(open.transfer);
     if (offer && mayConfirm(asking, { ...offer, madeOf }).may && awaited.push(offer) === limit) break;
   }
   return awaited;

@@ -7,18 +7,18 @@ const refused = objectOf({
   may: { const: false, description: 'The caller cannot do this.' },
   why: { type: 'string', description: 'The reason: the name of a refusal, or `AskedAlready`.' },
 });
-const act = (description: string, details: Readonly<Record<string, object>> = {}): object => ({
+const actionSchema = (description: string, details: Readonly<Record<string, object>> = {}): object => ({
   description,
   oneOf: [objectOf({ may: { const: true, description: 'The caller can do this.' }, ...details }), refused],
 });
 
 export const LOT_MAY = {
   ...objectOf<LotMay>({
-    offer: act('Offer the lot.', {
+    offer: actionSchema('Offer the lot.', {
       as: party,
       owned: { type: 'boolean', description: 'Whether the caller can pass ownership too.' },
     }),
-    answer: act('Accept or decline the open offer.', {
+    answer: actionSchema('Accept or decline the open offer.', {
       as: party,
       missing: {
         type: 'array',
@@ -26,13 +26,13 @@ export const LOT_MAY = {
         description: 'Roles that must confirm the offer before it can be accepted.',
       },
     }),
-    withdraw: act('Take the open offer back.', { as: party }),
-    confirm: act('Confirm the open offer, where a clause requires a second person.'),
-    ask: act('Request the lot.', {
+    withdraw: actionSchema('Take the open offer back.', { as: party }),
+    confirm: actionSchema('Confirm the open offer, where a clause requires a second person.'),
+    ask: actionSchema('Request the lot.', {
       as: { type: 'array', items: party, description: 'The parties that the caller can request it for.' },
     }),
-    reply: act('Answer requests for the lot.', { as: party }),
-    giveUp: act('Give up ownership to the community.'),
+    reply: actionSchema('Answer requests for the lot.', { as: party }),
+    giveUp: actionSchema('Give up ownership to the community.'),
   }),
   description: 'What the caller can do with the lot. A protocol may still refuse: use a dry run to check.',
 };

@@ -1,27 +1,27 @@
 // The receiving side of a transfer: builds the checks against the protocols, and completes the handover.
-import { isKnown, leaveBy } from '#community';
-import { accept, acceptAfter, compare, defined, owes, refuse, type Decision } from '#kernel';
-import { denied, leaving, type Asked } from '../enforcement/denial.ts';
-import { refusalByHold } from '../holds/on-hold.ts';
+import { isKnownParty, findDwellDeadline } from '#community';
+import { accept, acceptAfter, compare, defined, commandToRun, refuse, type Decision } from '#kernel';
+import { checkTransfer, leavesCommunity, type TransferCheck } from '../enforcement/check-transfer.ts';
+import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { ReserveTaking } from '../limits/account.commands.ts';
 import { accountRejections } from '../limits/account.events.ts';
-import { UNRECKONED, untaken } from '../limits/account.ts';
-import { occurred } from '../movements/movement.ts';
-import { at } from '../movements/place.ts';
+import { EMPTY_ACCOUNT_SUMMARY, asUnusedQuotas } from '../limits/account.ts';
+import { occurredAtField } from '../movements/movement.ts';
+import { placeFieldsOf } from '../movements/place.ts';
 import { isOutside, type Holder } from './holder.ts';
-import type { Arrival, Entered, Passes } from './lot.events.ts';
+import type { Arrival, KeeperEntry, Passes } from './lot.events.ts';
 import type { AnyLotEvent, HeldLot, OfferEnds, OpenOffer } from './lot.ts';
 import type { AcceptanceTerms, AnswerContext, TransferContext } from './transfer.context.ts';
 
-export interface Open {
+export interface LotWithOffer {
   readonly lot: HeldLot;
   readonly offer: OpenOffer;
 }
 
-type Taking = TransferContext & Pick<AnswerContext, 'place'>;
+type HandoverContext = TransferContext & Pick<AnswerContext, 'place'>;
 
 /** The lot and party fields that every event of a transfer carries. */
-export const endsOf = (
+export const transferFieldsOf = (
   { lot, material }: HeldLot,
   { transfer, from, owner, to, passes, request, purpose }: OfferEnds,
 ) => ({
@@ -37,10 +37,10 @@ export const endsOf = (
 });
 
 /** Builds the check of whether the recipient may have the lot. */
-export function receiving(lot: HeldLot, gets: Passes, context: TransferContext): Omit<Asked, 'act'> {
+export function buildRecipientCheck(lot: HeldLot, gets: Passes, context: TransferContext): Omit<TransferCheck, 'act'> {
   const { material, madeOf, quantity } = lot;
   const { recipient: holder, reckonings } = context;
-  const { takings, overdue, attempts, allotted } = reckonings[holder.id] ?? UNRECKONED;
+  const { takings, overdue, attempts, allotted } = reckonings[holder.id] ?? EMPTY_ACCOUNT_SUMMARY;
   return {
     material,
     madeOf,
@@ -51,7 +51,7 @@ export function receiving(lot: HeldLot, gets: Passes, context: TransferContext):
     overdue,
     attempts,
     allotted,
-    ...leaving(lot, context, holder),
+    ...leavesCommunity(lot, context, holder),
   };
 }
 
@@ -60,28 +60,34 @@ export function receiving(lot: HeldLot, gets: Passes, context: TransferContext):
  * it to the community, so the holder is checked as if acquiring it again. Its quotas are treated as unused, so that the
  * lot is not counted twice.
  */
-export function passingOn(
+export function buildOnwardTransferChecks(
   { material, madeOf, quantity }: HeldLot,
   passes: Passes,
   { custodian, owner, recipient, reckonings }: TransferContext,
-): Asked[] {
+): TransferCheck[] {
   if (!isOutside(recipient)) return [];
-  const had = (holder: Holder, gets: Asked['gets']): Asked => ({
+  const asIfAcquiring = (holder: Holder, gets: TransferCheck['gets']): TransferCheck => ({
     act: 'offer',
     material,
     madeOf,
     quantity,
     holder,
     gets,
-    takings: untaken(reckonings[holder.id]?.takings),
+    takings: asUnusedQuotas(reckonings[holder.id]?.takings),
   });
-  return passes === 'custody' ? [had(custodian, 'custody')] : [had(custodian, 'custody'), had(owner, 'ownership')];
+  return passes === 'custody'
+    ? [asIfAcquiring(custodian, 'custody')]
+    : [asIfAcquiring(custodian, 'custody'), asIfAcquiring(owner, 'ownership')];
 }
 
 /**
  * If more arrives than was offered and only custody passes, the owner acquires the surplus. Builds the check for that.
  */
-export function owningMore({ lot, offer }: Open, arrival: Arrival | undefined, { owner }: TransferContext): Asked[] {
+export function buildSurplusChecks(
+  { lot, offer }: LotWithOffer,
+  arrival: Arrival | undefined,
+  { owner }: TransferContext,
+): TransferCheck[] {
   if (!arrival || offer.passes !== 'custody' || compare(arrival.arrived, lot.quantity) <= 0) return [];
   return [{ act: 'offer', material: lot.material, madeOf: lot.madeOf, holder: owner, gets: 'ownership' }];
 }
@@ -90,11 +96,15 @@ export function owningMore({ lot, offer }: Open, arrival: Arrival | undefined, {
  * Finds the quota and share accounts that an acceptance counts against, and the first one on which this exact amount is
  * not yet reserved.
  */
-function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, reckonings }: TransferContext) {
-  const { allotted, reserved } = reckonings[recipient.id] ?? UNRECKONED;
-  const isWithinQuota = denied(charter, now, { ...asked, takings: {} }) !== undefined;
+function findReservations(
+  lot: HeldLot,
+  check: TransferCheck,
+  { charter, now, recipient, reckonings }: TransferContext,
+) {
+  const { allotted, reserved } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
+  const needsQuota = checkTransfer(charter, now, { ...check, takings: {} }) !== undefined;
   const accounts = [
-    ...new Set([...reserved.keys(), ...(isWithinQuota ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
+    ...new Set([...reserved.keys(), ...(needsQuota ? [recipient.id] : []), ...(allotted ? [allotted.to] : [])]),
   ];
   const missing = accounts.find((account) => {
     const mass = reserved.get(account);
@@ -104,52 +114,56 @@ function reservations(lot: HeldLot, asked: Asked, { charter, now, recipient, rec
 }
 
 /** The lot's new location, and its new holder's deadline and reporting duties. */
-function newStay(
+function newStayFields(
   lot: HeldLot,
   { location, occurredAt }: AcceptanceTerms,
-  { charter, now, recipient, reckonings, place }: Taking,
+  { charter, now, recipient, reckonings, place }: HandoverContext,
 ) {
-  const { reports } = reckonings[recipient.id] ?? UNRECKONED;
+  const { reports } = reckonings[recipient.id] ?? EMPTY_ACCOUNT_SUMMARY;
   // A lot that goes to an outside party leaves the giver's place. Giving it a location but no place removes it from
   // that place's stock.
-  const withRecipient = 'party' in recipient && isKnown(recipient.party) ? recipient.party.name : lot.location;
+  const withRecipient = 'party' in recipient && isKnownParty(recipient.party) ? recipient.party.name : lot.location;
   const elsewhere =
     lot.place !== undefined && isOutside(recipient) && lot.custodian !== recipient.id ? withRecipient : undefined;
   // Buying a lot that you hold already does not restart its time limit.
   const since = lot.custodian === recipient.id ? lot.heldFrom : now;
   return {
-    ...(place ? at(place) : defined({ location: location ?? elsewhere })),
-    ...occurred(occurredAt, now),
+    ...(place ? placeFieldsOf(place) : defined({ location: location ?? elsewhere })),
+    ...occurredAtField(occurredAt, now),
     ...defined({
       overdue: lot.overdue && (true as const),
-      leaveBy: leaveBy(charter, { material: lot.material, party: recipient.id, since }, now),
+      leaveBy: findDwellDeadline(charter, { material: lot.material, party: recipient.id, since }, now),
       reports: reports.length === 0 ? undefined : reports,
     }),
   };
 }
 
-interface Handover extends Open {
+interface Handover extends LotWithOffer {
   readonly terms: AcceptanceTerms;
   /** The check that the transfer has already passed. */
-  readonly asked: Asked;
+  readonly asked: TransferCheck;
   /** Events to append just before the acceptance, in the same append. */
   readonly before: readonly AnyLotEvent[];
   readonly arrival?: Arrival | undefined;
-  readonly entered?: Entered | undefined;
+  readonly entered?: KeeperEntry | undefined;
   /** The offer's terms, if the offer is made in the same append. */
   readonly unoffered?: ReserveTaking['unoffered'];
 }
 
 /** The last step of every handover. Any amount that counts towards a quota or share is reserved first. */
-export function changeHands(handover: Handover, context: Taking): Decision<AnyLotEvent> {
+export function completeHandover(handover: Handover, context: HandoverContext): Decision<AnyLotEvent> {
   const { lot, offer, terms, asked, before, arrival, entered, unoffered } = handover;
-  const onHold = refusalByHold(lot, context);
+  const onHold = rejectionIfOnHold(lot, context);
   if (onHold) return refuse(onHold);
-  const { reserved, missing } = reservations(lot, asked, context);
-  const data = { ...endsOf(lot, offer), ...newStay(lot, terms, context), ...defined({ reserved, arrival, entered }) };
+  const { reserved, missing } = findReservations(lot, asked, context);
+  const data = {
+    ...transferFieldsOf(lot, offer),
+    ...newStayFields(lot, terms, context),
+    ...defined({ reserved, arrival, entered }),
+  };
   const events: AnyLotEvent[] = [...before, { type: 'OfferAccepted', data }];
   if (missing === undefined) return accept(...events);
   const taking = { party: missing, lot: lot.lot, transfer: offer.transfer, quantity: lot.quantity };
-  const reserves = owes<ReserveTaking>('ReserveTaking', { ...taking, ...defined({ unoffered }) });
-  return acceptAfter({ command: reserves, orElse: accountRejections.TakingNotReserved() }, ...events);
+  const reserveCommand = commandToRun<ReserveTaking>('ReserveTaking', { ...taking, ...defined({ unoffered }) });
+  return acceptAfter({ command: reserveCommand, orElse: accountRejections.TakingNotReserved() }, ...events);
 }

@@ -2,13 +2,13 @@
 import { material, materialStream, type Charter, type Membership } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadReckoning, UNRECKONED, type Reckoning } from '../limits/account.ts';
+import { loadAccountSummary, EMPTY_ACCOUNT_SUMMARY, type AccountSummary } from '../limits/account.ts';
 import type { Holder } from './holder.ts';
 import { lotStream } from './lot.events.ts';
 import { lotFold, type Lot } from './lot.ts';
 import type { RequestMaterial } from './request.commands.ts';
 import type { Request } from './request.events.ts';
-import { loadHolderIfAny, loadLotsOf, loadStanding } from './transfer.context.ts';
+import { loadHolderIfAny, loadLotsForRequest, loadCharterAndMembership } from './transfer.context.ts';
 
 export interface RequestContext extends Act {
   readonly charter: Charter;
@@ -25,23 +25,23 @@ export interface RequestContext extends Act {
   /** The lots that may already be on offer for the request. */
   readonly lots: readonly Lot[];
   /** The facts from the party's account that affect the request. */
-  readonly reckoning: Reckoning;
+  readonly reckoning: AccountSummary;
 }
 
-export function loadRequest(
+export function loadRequestContext(
   command: RequestMaterial | { readonly request: string },
   load: Load,
   act: Act,
   state: Request,
 ): Omit<RequestContext, keyof Act> {
   const known = state.status === 'absent' ? {} : state;
-  const asked: Partial<RequestMaterial> = 'request' in command ? known : command;
-  const { charter, membership } = loadStanding(load, act);
+  const requested: Partial<RequestMaterial> = 'request' in command ? known : command;
+  const { charter, membership } = loadCharterAndMembership(load, act);
   const holder = (id: string | undefined) => loadHolderIfAny(id, charter, load);
-  const lot = asked.lot === undefined ? lotFold.initial : load(lotFold, lotStream(asked.lot));
+  const lot = requested.lot === undefined ? lotFold.initial : load(lotFold, lotStream(requested.lot));
   const community = charter.status === 'absent' ? undefined : charter.community;
-  const source = lot.status === 'held' ? lot : { custodian: community, owner: community, material: asked.material };
-  const [party, code] = [holder(asked.party), source.material];
+  const source = lot.status === 'held' ? lot : { custodian: community, owner: community, material: requested.material };
+  const [party, code] = [holder(requested.party), source.material];
   return {
     charter,
     membership,
@@ -50,7 +50,10 @@ export function loadRequest(
     custodian: holder(source.custodian),
     owner: holder(source.owner),
     isCatalogued: code !== undefined && load(material, materialStream(code)).status !== 'absent',
-    lots: loadLotsOf(state, load),
-    reckoning: code === undefined ? UNRECKONED : loadReckoning(party, { charter, material: code, now: act.now }, load),
+    lots: loadLotsForRequest(state, load),
+    reckoning:
+      code === undefined
+        ? EMPTY_ACCOUNT_SUMMARY
+        : loadAccountSummary(party, { charter, material: code, now: act.now }, load),
   };
 }

@@ -20,16 +20,22 @@ import {
   Views,
   withTotal,
 } from '#http';
-import { Names, namesOf } from '#community/services';
-import { requestById, requestCount, requests, REQUEST_STATES, type RequestState } from './material-custody.queries.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { Names, namesSchema } from '#community/services';
+import {
+  requestById,
+  requestCount,
+  listRequests,
+  REQUEST_STATES,
+  type RequestState,
+} from './material-custody.queries.ts';
+import { materialCustodyView } from './material-custody.view.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
 import { Doc, Optional } from '#validation';
 import { REQUEST_COLUMNS } from './columns.schemas.ts';
 
-const { tables: shapes } = materialCustody;
+const { tables: shapes } = materialCustodyView;
 const NAMED = ['party', 'holder', 'requestedBy'] as const;
-const requestRow = rowOf(shapes.request, REQUEST_COLUMNS, { names: namesOf(NAMED) });
+const requestRow = rowOf(shapes.request, REQUEST_COLUMNS, { names: namesSchema(NAMED) });
 
 class RequestListing extends Paging {
   @Doc('Only requests from the party with this id.')
@@ -104,8 +110,8 @@ export class RequestController {
     @Listing(RequestListing) { cursor, ...filter }: RequestListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    const page = requests(tables, viewer, { ...filter, after: cursor });
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    const page = listRequests(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(
       position,
       viewer,
@@ -119,7 +125,7 @@ export class RequestController {
   @Describes('One request')
   @Answers(requestRow)
   async one(@PathId('request') request: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerRow(
       position,
       viewer,

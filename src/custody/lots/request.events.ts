@@ -1,37 +1,37 @@
 // The events and state of a party's request for a lot or an amount of a material.
 import type { PartyId } from '#community';
 import { defined, describeEvents, type Audience, type Event, type Fold, type Quantity, type Recorded } from '#kernel';
-import type { LotId, RequestId, Because } from './lot.events.ts';
+import type { LotId, RequestId, LapseReason } from './lot.events.ts';
 
 export const requestStream = (request: RequestId): string => `request-${request}`;
 
-interface Asked {
+interface RequestRef {
   readonly request: RequestId;
   readonly party: PartyId;
   /** Absent if the request is for an amount of a material. */
   readonly lot?: LotId;
 }
 
-interface Concerning extends Asked {
+interface RequestFields extends RequestRef {
   /** The party that has to answer: the lot's custodian, or the community if no lot is named. */
   readonly holder: PartyId;
 }
 
 /** A lot other than the one named was offered for the request. The offer's outcome is recorded in that lot's stream. */
-export type RequestAnswered = Event<'RequestAnswered', Concerning & { readonly lot: LotId }>;
+export type RequestAnswered = Event<'RequestAnswered', RequestFields & { readonly lot: LotId }>;
 
 export type RequestEvent =
   | Event<
       'MaterialRequested',
-      Concerning & { readonly material: string; readonly quantity?: Quantity; readonly purpose: string }
+      RequestFields & { readonly material: string; readonly quantity?: Quantity; readonly purpose: string }
     >
   | RequestAnswered
-  | Event<'RequestDeclined', Concerning>
-  | Event<'RequestWithdrawn', Concerning>
+  | Event<'RequestDeclined', RequestFields>
+  | Event<'RequestWithdrawn', RequestFields>
   /** A newly enacted protocol forbids the request. */
-  | Event<'RequestLapsed', Concerning & { readonly because: Because }>;
+  | Event<'RequestLapsed', RequestFields & { readonly because: LapseReason }>;
 
-const concerned = ({ party, holder }: Concerning): readonly Audience[] => [
+const requestAudience = ({ party, holder }: RequestFields): readonly Audience[] => [
   'community',
   { party },
   ...(holder === party ? [] : [{ party: holder }]),
@@ -40,19 +40,19 @@ const concerned = ({ party, holder }: Concerning): readonly Audience[] => [
 export const requestEvents = describeEvents<RequestEvent>({
   MaterialRequested: {
     wire: 'custody.material-requested.v1',
-    visibility: concerned,
+    visibility: requestAudience,
   },
   RequestAnswered: {
     wire: 'custody.request-answered.v1',
-    visibility: concerned,
+    visibility: requestAudience,
     touches: ({ request }) => [requestStream(request)],
   },
-  RequestDeclined: { wire: 'custody.request-declined.v1', visibility: concerned },
-  RequestWithdrawn: { wire: 'custody.request-withdrawn.v1', visibility: concerned },
-  RequestLapsed: { wire: 'custody.request-lapsed.v1', visibility: concerned },
+  RequestDeclined: { wire: 'custody.request-declined.v1', visibility: requestAudience },
+  RequestWithdrawn: { wire: 'custody.request-withdrawn.v1', visibility: requestAudience },
+  RequestLapsed: { wire: 'custody.request-lapsed.v1', visibility: requestAudience },
 });
 
-interface Made extends Asked {
+interface RequestDetails extends RequestRef {
   readonly material: string;
   /** The last lot offered for the request, unless that is the lot it names. */
   readonly answeredWith?: LotId;
@@ -60,8 +60,8 @@ interface Made extends Asked {
 
 export type Request =
   | { readonly status: 'absent' }
-  | (Made & { readonly status: 'open' })
-  | (Made & { readonly status: 'declined' | 'withdrawn' | 'lapsed' });
+  | (RequestDetails & { readonly status: 'open' })
+  | (RequestDetails & { readonly status: 'declined' | 'withdrawn' | 'lapsed' });
 
 export const requestFold: Fold<RequestEvent, Request> = {
   name: 'request',

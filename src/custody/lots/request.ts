@@ -4,12 +4,19 @@ import { communityRejections, holdsRole } from '#community';
 import type { AttemptEvent } from '../enforcement/attempt.events.ts';
 import { accept, decider, defined, refuse, SYSTEM_ACTOR, type Decision, type Quantity, type Rejection } from '#kernel';
 import { handoverRejections } from '../handovers/rejections.ts';
-import { attemptByRequest, countsAttempts, denial, denied, isKeptOut, leaving } from '../enforcement/denial.ts';
+import {
+  siphonAttemptByRequest,
+  countsAttempts,
+  toRejection,
+  checkTransfer,
+  isPartyBarred,
+  leavesCommunity,
+} from '../enforcement/check-transfer.ts';
 import { actsFor, canHold, isInNameOf, isOutside, type Holder } from './holder.ts';
 import type { LapseForbiddenRequest } from '../enforcement/grandfathering.commands.ts';
 import type { LotId, RequestId } from './lot.events.ts';
 import { isEmpty, type HeldLot, type Lot } from './lot.ts';
-import { measured } from '../movements/movement.ts';
+import { requireValidQuantity } from '../movements/movement.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
 import type { DeclineRequest, RequestMaterial, WithdrawRequest } from './request.commands.ts';
@@ -21,7 +28,7 @@ import type { OfferContext, OfferTerms } from './transfer.context.ts';
  * Only registered parties make requests, through their representatives. Members and the community are offered lots
  * without asking.
  */
-const mayAsk = (context: RequestContext): boolean =>
+const mayRequest = (context: RequestContext): boolean =>
   canHold(context.party) &&
   'party' in context.party &&
   actsFor(context.party, { act: context, membership: context.membership }, 'requests');
@@ -32,7 +39,7 @@ type OpenRequest = Extract<Request, { status: 'open' }>;
  * Returns the request if it is still waiting for an answer. Returns a rejection if it is settled, fulfilled or has an
  * open offer.
  */
-function waiting(request: Request, lots: readonly Lot[]): OpenRequest | Rejection {
+function findWaitingRequest(request: Request, lots: readonly Lot[]): OpenRequest | Rejection {
   if (request.status === 'absent') return rejections.NoSuchRequest();
   if (request.status !== 'open') return rejections.RequestSettled();
   if (lots.some((lot) => lot.status === 'held' && lot.met.includes(request.request)))
@@ -42,9 +49,9 @@ function waiting(request: Request, lots: readonly Lot[]): OpenRequest | Rejectio
   return request;
 }
 
-const waits = (found: OpenRequest | Rejection): found is OpenRequest => 'request' in found;
+const isWaitingRequest = (found: OpenRequest | Rejection): found is OpenRequest => 'request' in found;
 
-const concerning = ({ request, party, lot }: OpenRequest, holder: Holder) => ({
+const requestFieldsOf = ({ request, party, lot }: OpenRequest, holder: Holder) => ({
   request,
   party,
   ...defined({ lot }),
@@ -52,7 +59,7 @@ const concerning = ({ request, party, lot }: OpenRequest, holder: Holder) => ({
 });
 
 /** An offer can only answer a waiting request from its own recipient, and only with the requested lot or material. */
-export function mayAnswer(
+export function whyCannotAnswerRequest(
   lot: HeldLot,
   { request: named, recipient, membership }: OfferContext,
 ): Rejection | undefined {
@@ -62,15 +69,15 @@ export function mayAnswer(
   if (state.party !== recipient.id || (state.lot ?? lot.lot) !== lot.lot) return rejections.RequestIsForAnother();
   if (state.lot === undefined && !holdsRole(membership, 'keeper')) return handoverRejections.OnlyKeepersAnswer();
   if (state.material !== lot.material) return handoverRejections.NotTheRequestedMaterial({ material: state.material });
-  const found = waiting(state, lots);
-  return waits(found) ? undefined : found;
+  const found = findWaitingRequest(state, lots);
+  return isWaitingRequest(found) ? undefined : found;
 }
 
 /**
  * Links an offer to its request: as `request` if it fulfils it, or as `towards` if more loads will follow. Offering the
  * requested lot itself always fulfils it.
  */
-export function requestServed(
+export function linkOfferToRequest(
   { lot }: HeldLot,
   { moreToCome }: OfferTerms,
   { request: named }: OfferContext,
@@ -81,21 +88,21 @@ export function requestServed(
 }
 
 /** Records on the request which lot is on offer for it, unless the request already names that lot. */
-export function answeredWith(
+export function requestAnsweredEvents(
   { lot, request }: { lot: LotId; request?: RequestId },
   { request: named, custodian }: OfferContext,
 ): RequestAnswered[] {
   if (request === undefined || named?.state.status !== 'open' || named.state.lot === lot) return [];
-  return [{ type: 'RequestAnswered', data: { ...concerning(named.state, custodian), lot } }];
+  return [{ type: 'RequestAnswered', data: { ...requestFieldsOf(named.state, custodian), lot } }];
 }
 
-function askForLot(purpose: string, context: RequestContext): Decision<RequestEvent> {
+function decideLotRequest(purpose: string, context: RequestContext): Decision<RequestEvent> {
   const { lot, party, charter } = context;
   if (lot.status === 'absent') return refuse(rejections.NoSuchLot());
   if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
   if (lot.custodian === party.id) return refuse(rejections.HeldAlready());
   const { material, madeOf, quantity, custodian: holder } = lot;
-  const asked = {
+  const check = {
     act: 'request',
     material,
     madeOf,
@@ -104,9 +111,13 @@ function askForLot(purpose: string, context: RequestContext): Decision<RequestEv
     gets: 'custody',
     ...context.reckoning,
   } as const;
-  const by = denied(charter, context.now, { ...asked, ...leaving(lot, context, party) });
-  if (by && !isKeptOut(charter, by)) return refuse(denial(by));
-  if (by) return refuse(denial(by, context.commandId), attemptByRequest(lot, party.id, by, context));
+  const violations = checkTransfer(charter, context.now, { ...check, ...leavesCommunity(lot, context, party) });
+  if (violations && !isPartyBarred(charter, violations)) return refuse(toRejection(violations));
+  if (violations)
+    return refuse(
+      toRejection(violations, context.commandId),
+      siphonAttemptByRequest(lot, party.id, violations, context),
+    );
   return accept({
     type: 'MaterialRequested',
     data: { request: context.newId(), party: party.id, lot: lot.lot, material, holder, purpose },
@@ -116,7 +127,7 @@ function askForLot(purpose: string, context: RequestContext): Decision<RequestEv
 /**
  * Checks the request as if the community held such a lot, so that the response reveals nothing about the real stock.
  */
-function askForAmount(
+function decideAmountRequest(
   material: string,
   quantity: Quantity,
   purpose: string,
@@ -124,24 +135,24 @@ function askForAmount(
 ): Decision<RequestEvent> {
   const { party, charter, custodian, commandId: attempt, actor } = context;
   if (!context.isCatalogued) return refuse(communityRejections.NotInTheCatalogue({ materials: [material] }));
-  const asked = { act: 'request', material, quantity, holder: party, gets: 'custody', ...context.reckoning } as const;
-  const by = denied(charter, context.now, isOutside(party) ? { ...asked, leaves: {} } : asked);
+  const check = { act: 'request', material, quantity, holder: party, gets: 'custody', ...context.reckoning } as const;
+  const violations = checkTransfer(charter, context.now, isOutside(party) ? { ...check, leaves: {} } : check);
   const wanted = { party: party.id, material, quantity };
-  if (!by)
+  if (!violations)
     return accept({
       type: 'MaterialRequested',
       data: { request: context.newId(), ...wanted, holder: custodian.id, purpose },
     });
-  if (!isKeptOut(charter, by)) return refuse(denial(by));
+  if (!isPartyBarred(charter, violations)) return refuse(toRejection(violations));
   const counts = countsAttempts(charter, material) ? { counts: true as const } : {};
-  const record: AttemptEvent = {
+  const siphonAttempt: AttemptEvent = {
     type: 'SiphonAttempted',
-    data: { attempt, ...wanted, ...by, actor, ...counts, kind: 'automatic', act: 'request' },
+    data: { attempt, ...wanted, ...violations, actor, ...counts, kind: 'automatic', act: 'request' },
   };
-  return refuse(denial(by, attempt), record);
+  return refuse(toRejection(violations, attempt), siphonAttempt);
 }
 
-export const request = decider<RequestEvent, Request>()({
+export const requestDecider = decider<RequestEvent, Request>()({
   ...requestFold,
   decide: {
     RequestMaterial(
@@ -149,11 +160,11 @@ export const request = decider<RequestEvent, Request>()({
       _: Request,
       context: RequestContext,
     ): Decision<RequestEvent> {
-      if (!mayAsk(context)) return refuse(rejections.MayNotRequest());
+      if (!mayRequest(context)) return refuse(rejections.MayNotRequest());
       if (!isInNameOf(context, context.party)) return refuse(rejections.InAnotherName());
-      if (!material && !quantity) return askForLot(purpose, context);
+      if (!material && !quantity) return decideLotRequest(purpose, context);
       if (lot || !material || !quantity) return refuse(handoverRejections.AskForLotOrMaterial());
-      return askForAmount(material, measured(quantity), purpose, context);
+      return decideAmountRequest(material, requireValidQuantity(quantity), purpose, context);
     },
 
     DeclineRequest(_: DeclineRequest, state: Request, context: RequestContext): Decision<RequestEvent> {
@@ -161,17 +172,19 @@ export const request = decider<RequestEvent, Request>()({
       const { custodian, membership } = context;
       if (!actsFor(custodian, { act: context, membership }, 'transfers')) return refuse(rejections.NotTheCustodian());
       if (!isInNameOf(context, custodian)) return refuse(rejections.InAnotherName());
-      const found = waiting(state, context.lots);
-      return waits(found) ? accept({ type: 'RequestDeclined', data: concerning(found, custodian) }) : refuse(found);
+      const found = findWaitingRequest(state, context.lots);
+      return isWaitingRequest(found)
+        ? accept({ type: 'RequestDeclined', data: requestFieldsOf(found, custodian) })
+        : refuse(found);
     },
 
     WithdrawRequest(_: WithdrawRequest, state: Request, context: RequestContext): Decision<RequestEvent> {
       if (state.status === 'absent') return refuse(rejections.NoSuchRequest());
-      if (!mayAsk(context)) return refuse(rejections.MayNotRequest());
+      if (!mayRequest(context)) return refuse(rejections.MayNotRequest());
       if (!isInNameOf(context, context.party)) return refuse(rejections.InAnotherName());
-      const found = waiting(state, context.lots);
-      return waits(found)
-        ? accept({ type: 'RequestWithdrawn', data: concerning(found, context.custodian) })
+      const found = findWaitingRequest(state, context.lots);
+      return isWaitingRequest(found)
+        ? accept({ type: 'RequestWithdrawn', data: requestFieldsOf(found, context.custodian) })
         : refuse(found);
     },
 
@@ -181,9 +194,9 @@ export const request = decider<RequestEvent, Request>()({
       context: RequestContext,
     ): Decision<RequestEvent> {
       if (context.actor !== SYSTEM_ACTOR) return refuse(rejections.OnlyTheServiceLapses());
-      const found = waiting(state, context.lots);
-      return waits(found)
-        ? accept({ type: 'RequestLapsed', data: { ...concerning(found, context.custodian), because } })
+      const found = findWaitingRequest(state, context.lots);
+      return isWaitingRequest(found)
+        ? accept({ type: 'RequestLapsed', data: { ...requestFieldsOf(found, context.custodian), because } })
         : refuse(found);
     },
   },

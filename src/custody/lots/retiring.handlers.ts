@@ -2,12 +2,12 @@
 // was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
 import { RetireParty } from '#community/commands';
-import { loadRetiring, partyRetiring, partyStream } from '#community';
+import { loadRetiringContext, partyRetirementDecider, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { ReaderOf } from '#runtime';
-import { materialCustody } from './material-custody.view.ts';
+import { materialCustodyView } from './material-custody.view.ts';
 
-type Tables = ReaderOf<typeof materialCustody.tables>;
+type Tables = ReaderOf<typeof materialCustodyView.tables>;
 
 const hasDealings = ({ lot, holding, place, request, transfer }: Tables, party: string): boolean =>
   [
@@ -20,10 +20,10 @@ const hasDealings = ({ lot, holding, place, request, transfer }: Tables, party: 
   ].some(({ rows }) => rows.length > 0);
 
 @CommandHandler(RetireParty)
-export class RetirePartyHandler extends DeciderHandler(partyRetiring, RetireParty, {
+export class RetirePartyHandler extends DeciderHandler(partyRetirementDecider, RetireParty, {
   stream: ({ party }) => partyStream(party),
   context: async ({ party }, load, { actor, now }) => ({
-    ...loadRetiring(party, actor, load),
-    isUsed: await load.closedSet(materialCustody, load.positionAt(now), (tables) => hasDealings(tables, party)),
+    ...loadRetiringContext(party, actor, load),
+    isUsed: await load.closedSet(materialCustodyView, load.positionAt(now), (tables) => hasDealings(tables, party)),
   }),
 }) {}

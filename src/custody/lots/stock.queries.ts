@@ -32,7 +32,7 @@ export interface Flows {
 }
 
 /** The most source totals to list separately. Provenances are free text, so there can be many. */
-const MOST = 500;
+const MAX_SOURCES = 500;
 
 type StockTables = Pick<CustodyTables, 'stock' | 'holding' | 'source'>;
 type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
@@ -40,9 +40,9 @@ type StockRow = NonNullable<ReturnType<StockTables['stock']['get']>>;
 const isMass = ({ unit }: { readonly unit: string }): boolean => dimensionOf(unit as Unit) === 'mass';
 
 /** The remainder of each material that the listed flows do not cover. */
-function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
+function remainderFlows(stock: readonly StockRow[], listed: readonly Flow[]): Flow[] {
   const left = new Map(stock.map((row) => [row.material, quantityOf(row)]));
-  for (const { material, quantity } of told) left.set(material, subtract(left.get(material) as Quantity, quantity));
+  for (const { material, quantity } of listed) left.set(material, subtract(left.get(material) as Quantity, quantity));
   return [...left]
     .filter(([, { amount }]) => amount !== '0')
     .map(([material, quantity]) => ({ material, end: null, quantity }));
@@ -51,10 +51,10 @@ function rest(stock: readonly StockRow[], told: readonly Flow[]): Flow[] {
 /**
  * Scales the sources down to the current stock. Material that has left is deducted from all its sources in proportion.
  */
-function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[] {
+function scaleSourcesToStock(stock: readonly StockRow[], sources: readonly Flow[]): Flow[] {
   const came = sources.filter(({ quantity }) => isPositive(quantity));
   const totals = new Map(
-    [...Map.groupBy(came, ({ material }) => material)].map(([material, some]) => [material, massOfAll(some)]),
+    [...Map.groupBy(came, ({ material }) => material)].map(([material, some]) => [material, totalMassOfFlows(some)]),
   );
   const held = new Map(stock.map((row) => [row.material, quantityOf(row)]));
   return came.flatMap((flow) => {
@@ -70,14 +70,14 @@ function stillThere(stock: readonly StockRow[], sources: readonly Flow[]): Flow[
 }
 
 /** The log position of the last change to the stock totals, or 0 if there has been none. */
-export const stockSince = ({ stock }: Pick<StockTables, 'stock'>): number =>
+export const lastStockChange = ({ stock }: Pick<StockTables, 'stock'>): number =>
   Math.max(0, ...[...stock.scan()].map(({ since }) => since));
 
 /**
  * The stock by source and by holder. Only for viewers who may see all lots. `holders` lists the community and the
  * registered parties; the rest is held by individuals.
  */
-export function flows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
+export function stockFlows({ stock, holding, source }: StockTables, holders: readonly string[]): Flows {
   const all = [...stock.scan()].filter(({ lots }) => lots > 0);
   const weighed = all.filter(isMass);
   const flowOf =
@@ -87,22 +87,22 @@ export function flows({ stock, holding, source }: StockTables, holders: readonly
       end,
       quantity: quantityOf(row),
     });
-  const sources = stillThere(
+  const sources = scaleSourcesToStock(
     weighed,
     source
-      .list({ limit: MOST })
+      .list({ limit: MAX_SOURCES })
       .rows.filter(isMass)
       .map((row) => flowOf(row.provenance)(row)),
   );
   const held = holders.flatMap((holder) => [...holding.scan({ custodian: holder })].filter(isMass).map(flowOf(holder)));
   return {
-    sources: [...sources, ...rest(weighed, sources)],
-    holders: [...held, ...rest(weighed, held)],
+    sources: [...sources, ...remainderFlows(weighed, sources)],
+    holders: [...held, ...remainderFlows(weighed, held)],
     unweighed: all.filter((row) => !isMass(row)).map((row) => ({ material: row.material, quantity: quantityOf(row) })),
-    since: stockSince({ stock }),
+    since: lastStockChange({ stock }),
   };
 }
 
 /** The exact sum of the flows, in kilograms. */
-export const massOfAll = (some: readonly Pick<Flow, 'quantity'>[]): Quantity =>
+export const totalMassOfFlows = (some: readonly Pick<Flow, 'quantity'>[]): Quantity =>
   some.reduce((sum, { quantity }) => add(sum, quantity), { amount: '0', unit: 'KGM' } as Quantity);

@@ -3,7 +3,7 @@
 import {
   charter,
   CHARTER_STREAM,
-  evidence,
+  evidenceDecider,
   evidenceStream,
   membership,
   memberStream,
@@ -12,7 +12,7 @@ import {
 } from '#community';
 import type { Act } from '#kernel';
 import type { Load } from '#runtime';
-import { loadReckoning, type Reckoning } from '../limits/account.ts';
+import { loadAccountSummary, type AccountSummary } from '../limits/account.ts';
 import { placeFold, placeStream, type Place } from '../movements/place.ts';
 import { loadHolder, type Holder } from './holder.ts';
 import type { AcceptOffer, OfferCustody } from './lot.commands.ts';
@@ -32,7 +32,7 @@ export interface TransferContext extends Act {
   /** The party that the lot is offered to, or is about to be offered to. */
   readonly recipient: Holder;
   /** The account summaries of the custodian, owner and recipient, keyed by party id. */
-  readonly reckonings: Readonly<Record<string, Reckoning>>;
+  readonly reckonings: Readonly<Record<string, AccountSummary>>;
 }
 
 export interface OfferContext extends TransferContext {
@@ -49,16 +49,16 @@ export interface AnswerContext extends TransferContext {
 }
 
 /** The id of the part that a command splits off a lot: the part offered, or the part refused. */
-export const partId = (act: Act, lot: LotId): LotId => act.newId(`part of ${lot}`);
+export const splitPartId = (act: Act, lot: LotId): LotId => act.newId(`part of ${lot}`);
 
 /** Every movement loads the charter, so that its append fails if the protocols change in the meantime. */
-export const loadStanding = (load: Load, { actor }: Act) => ({
+export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
   charter: load(charter, CHARTER_STREAM),
   membership: load(membership, memberStream(actor)),
 });
 
 /** The terms of an existing or planned offer. */
-interface Offered {
+interface PartialOfferTerms {
   readonly to?: string | undefined;
   readonly transfer?: string | undefined;
   readonly passes?: Passes | undefined;
@@ -68,7 +68,11 @@ interface Offered {
 /**
  * The party or purpose whose share a transfer uses. Undefined unless the community is giving away a lot that it owns.
  */
-export function givenTo(lot: Lot, { to, passes, purpose }: Offered, rules: Charter): string | undefined {
+export function shareRecipientOf(
+  lot: Lot,
+  { to, passes, purpose }: PartialOfferTerms,
+  rules: Charter,
+): string | undefined {
   if (lot.status === 'absent' || rules.status === 'absent' || passes !== 'ownership-and-custody') return undefined;
   return lot.owner === rules.community && to !== rules.community ? (purpose ?? to) : undefined;
 }
@@ -76,49 +80,72 @@ export function givenTo(lot: Lot, { to, passes, purpose }: Offered, rules: Chart
 export const loadHolderIfAny = (id: string | undefined, rules: Charter, load: Load): Holder =>
   id === undefined ? { kind: 'unknown', id: '' } : loadHolder(id, rules, load);
 
-function loadTransfer(lot: Lot, offered: Offered, load: Load, act: Act): Omit<TransferContext, keyof Act> {
-  const on = loadStanding(load, act);
-  const holder = (id: string | undefined) => loadHolderIfAny(id, on.charter, load);
+function loadTransferContext(
+  lot: Lot,
+  offered: PartialOfferTerms,
+  load: Load,
+  act: Act,
+): Omit<TransferContext, keyof Act> {
+  const standing = loadCharterAndMembership(load, act);
+  const holder = (id: string | undefined) => loadHolderIfAny(id, standing.charter, load);
   const { custodian, owner } = lot.status === 'held' ? lot : {};
-  const ends = { custodian: holder(custodian), owner: holder(owner), recipient: holder(offered.to) };
-  if (lot.status === 'absent') return { ...on, ...ends, reckonings: {} };
-  const of = { charter: on.charter, material: lot.material, now: act.now, transfer: offered.transfer };
-  const others = [ends.custodian, ends.owner].map((end) => [end.id, loadReckoning(end, of, load)] as const);
-  const own = loadReckoning(ends.recipient, { ...of, allotTo: givenTo(lot, offered, on.charter) }, load);
-  return { ...on, ...ends, reckonings: Object.fromEntries([...others, [ends.recipient.id, own]]) };
+  const parties = { custodian: holder(custodian), owner: holder(owner), recipient: holder(offered.to) };
+  if (lot.status === 'absent') return { ...standing, ...parties, reckonings: {} };
+  const query = { charter: standing.charter, material: lot.material, now: act.now, transfer: offered.transfer };
+  const giverSummaries = [parties.custodian, parties.owner].map(
+    (end) => [end.id, loadAccountSummary(end, query, load)] as const,
+  );
+  const recipientSummary = loadAccountSummary(
+    parties.recipient,
+    { ...query, allotTo: shareRecipientOf(lot, offered, standing.charter) },
+    load,
+  );
+  return {
+    ...standing,
+    ...parties,
+    reckonings: Object.fromEntries([...giverSummaries, [parties.recipient.id, recipientSummary]]),
+  };
 }
 
 /** Loads the lots whose state shows whether a request has an open offer or has been fulfilled. */
-export function loadLotsOf(request: Request, load: Load): Lot[] {
+export function loadLotsForRequest(request: Request, load: Load): Lot[] {
   const ids = request.status === 'absent' ? [] : [request.lot, request.answeredWith];
   return ids.flatMap((id) => (id === undefined ? [] : load(lotFold, lotStream(id))));
 }
 
 /** Loads the stream of the part to be split off, because an append must be guarded on every lot that it creates. */
-function guardPart(lot: Lot, load: Load, act: Act): void {
-  if (lot.status === 'held') load(lotFold, lotStream(partId(act, lot.lot)));
+function guardNewPartStream(lot: Lot, load: Load, act: Act): void {
+  if (lot.status === 'held') load(lotFold, lotStream(splitPartId(act, lot.lot)));
 }
 
-export function loadOffer(
+export function loadOfferContext(
   lot: Lot,
-  terms: OfferTerms & Pick<Offered, 'transfer'>,
+  terms: OfferTerms & Pick<PartialOfferTerms, 'transfer'>,
   load: Load,
   act: Act,
 ): Omit<OfferContext, keyof Act> {
-  if (terms.quantity) guardPart(lot, load, act);
+  if (terms.quantity) guardNewPartStream(lot, load, act);
   const state = terms.request === undefined ? undefined : load(requestFold, requestStream(terms.request));
-  return { ...loadTransfer(lot, terms, load, act), request: state && { state, lots: loadLotsOf(state, load) } };
+  return {
+    ...loadTransferContext(lot, terms, load, act),
+    request: state && { state, lots: loadLotsForRequest(state, load) },
+  };
 }
 
 /** Loads the context for accepting, declining or withdrawing an offer. */
-export function loadAcceptance(lot: Lot, terms: AcceptanceTerms, load: Load, act: Act): Omit<AnswerContext, keyof Act> {
-  if (terms.refused) guardPart(lot, load, act);
+export function loadAnswerContext(
+  lot: Lot,
+  terms: AcceptanceTerms,
+  load: Load,
+  act: Act,
+): Omit<AnswerContext, keyof Act> {
+  if (terms.refused) guardNewPartStream(lot, load, act);
   const { offer: open, forbidden = undefined } = lot.status === 'held' ? lot : {};
   const offer = forbidden?.transfer === terms.transfer ? forbidden : open;
   return {
-    ...loadTransfer(lot, offer ?? {}, load, act),
+    ...loadTransferContext(lot, offer ?? {}, load, act),
     seconds: (offer?.confirmedBy ?? []).map((person) => ({ person, standing: load(membership, memberStream(person)) })),
     place: terms.place === undefined ? undefined : load(placeFold, placeStream(terms.place)),
-    unfiled: (terms.evidence ?? []).filter((hash) => load(evidence, evidenceStream(hash)).status === 'absent'),
+    unfiled: (terms.evidence ?? []).filter((hash) => load(evidenceDecider, evidenceStream(hash)).status === 'absent'),
   };
 }

@@ -16,22 +16,22 @@ import {
   Views,
   withTotal,
 } from '#http';
-import { Names, namesOf } from '#community/services';
+import { Names, namesSchema } from '#community/services';
 import {
   openDifferences,
   transferById,
   transferCount,
-  transfers,
+  listTransfers,
   TRANSFER_STATES,
   type TransferState,
 } from './material-custody.queries.ts';
-import { materialCustody } from './material-custody.view.ts';
+import { materialCustodyView } from './material-custody.view.ts';
 import { Doc, Optional } from '#validation';
 import { TRANSFER_COLUMNS } from './columns.schemas.ts';
 
-const { tables: shapes } = materialCustody;
+const { tables: shapes } = materialCustodyView;
 const NAMED = ['from', 'to', 'owner', 'offeredBy', 'settledBy', 'explainedBy'] as const;
-const transferRow = rowOf(shapes.transfer, TRANSFER_COLUMNS, { names: namesOf(NAMED) });
+const transferRow = rowOf(shapes.transfer, TRANSFER_COLUMNS, { names: namesSchema(NAMED) });
 
 class TransferListing extends Paging {
   @Doc('Only offers of the lot with this id.')
@@ -81,8 +81,8 @@ export class TransferController {
     @Listing(TransferListing) { cursor, ...filter }: TransferListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    const page = transfers(tables, viewer, { ...filter, after: cursor });
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    const page = listTransfers(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(
       position,
       viewer,
@@ -103,7 +103,7 @@ export class TransferController {
     @Listing(DifferenceListing) { cursor, ...filter }: DifferenceListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerPage(
       position,
       viewer,
@@ -117,7 +117,7 @@ export class TransferController {
   @Describes('One transfer')
   @Answers(transferRow)
   async one(@PathId('transfer') transfer: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
+    const { position, tables } = await this.views.read(materialCustodyView, at);
     return this.names.answerRow(
       position,
       viewer,

@@ -18,7 +18,7 @@ export interface MovementContext {
 }
 
 /** @param ids Every lot that the command changes, including new ones. */
-export function loadMovement(ids: readonly LotId[], load: Load, { actor }: Act): MovementContext {
+export function loadMovementContext(ids: readonly LotId[], load: Load, { actor }: Act): MovementContext {
   const rules = load(charter, CHARTER_STREAM);
   const lots = ids.map((id) => load(lotFold, lotStream(id)));
   const parties = new Set(lots.flatMap((lot) => (lot.status === 'held' ? [lot.owner, lot.custodian] : [])));
@@ -30,7 +30,7 @@ export function loadMovement(ids: readonly LotId[], load: Load, { actor }: Act):
  * A lot cannot change while it is on offer, packed, or in trust for a suspended member. @throws Rejection
  * AlreadyOffered, LotIsPacked, HeldInTrust
  */
-export function assertFree({ lot, offer, container, trust }: HeldLot): void {
+export function assertLotUnlocked({ lot, offer, container, trust }: HeldLot): void {
   if (offer) throw custodyRejections.AlreadyOffered({ lot, transfer: offer.transfer });
   if (container !== undefined) throw movementRejections.LotIsPacked({ lot, container });
   if (trust && !trust.ended) throw custodyRejections.HeldInTrust({ lot, for: trust.for });
@@ -40,12 +40,12 @@ export function assertFree({ lot, offer, container, trust }: HeldLot): void {
  * Checks that the actor acts for the lot's custodian and that the lot is unlocked. Returns the custodian. @throws
  * Rejection NotTheCustodian, InAnotherName, and those of `assertLotUnlocked`
  */
-export function assertInHand(lot: HeldLot, context: MovementContext & Act): Holder {
+export function assertMayChangeLot(lot: HeldLot, context: MovementContext & Act): Holder {
   const custodian = context.holders.get(lot.custodian);
   if (!custodian || !actsFor(custodian, { act: context, membership: context.membership }, 'transfers')) {
     throw custodyRejections.NotTheCustodian({ lot: lot.lot });
   }
   if (!isInNameOf(context, custodian)) throw custodyRejections.InAnotherName();
-  assertFree(lot);
+  assertLotUnlocked(lot);
   return custodian;
 }

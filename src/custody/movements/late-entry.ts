@@ -58,7 +58,7 @@ export function differencesAfter(before: Differences, { data, position, time }: 
 }
 
 /** How much of a difference a change explains: the smaller of the two, or zero if their signs differ. */
-export function overlap(difference: Quantity, change: Quantity): Quantity {
+export function explainedPartOf(difference: Quantity, change: Quantity): Quantity {
   if (isNegative(difference) !== isNegative(change)) return { ...change, amount: '0' };
   const [lower, higher] = compare(difference, change) < 0 ? [difference, change] : [change, difference];
   return isNegative(change) ? higher : lower;
@@ -74,7 +74,7 @@ export interface Explanation {
  * Matches a late entry to the first later count whose difference it explains. Falls back on a count that other entries
  * have already fully explained.
  */
-export function explanationOf(
+export function explainCountDifference(
   change: Quantity,
   occurredAt: Instant | undefined,
   differences: Differences,
@@ -83,10 +83,10 @@ export function explanationOf(
   const cause = isNegative(change) ? 'lost' : 'found';
   const since = differences?.filter(({ at }) => occurredAt < at) ?? [];
   const difference =
-    since.find((one) => overlap(one.change, change).amount !== '0') ?? since.find((one) => one.cause === cause);
+    since.find((one) => explainedPartOf(one.change, change).amount !== '0') ?? since.find((one) => one.cause === cause);
   if (!difference) return undefined;
   const { count: id, position, at } = difference;
-  const explained = overlap(difference.change, change);
+  const explained = explainedPartOf(difference.change, change);
   const reversal = {
     cause,
     change: negated(explained),

@@ -2,7 +2,7 @@
 // every log position.
 import type { Denial, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
-import { lotStream, membersAnd, touches, type CustodyModel, type LotId } from '../lots/lot.events.ts';
+import { lotStream, membersAnd, touchesLotStream, type CustodyModel, type LotId } from '../lots/lot.events.ts';
 
 /** The stream for one command that changes several lots. */
 export const movementStream = (movement: string): string => `movement-${movement}`;
@@ -24,7 +24,7 @@ export interface OnLot {
  * The restrictions that material keeps when it goes into another lot, so that splitting or merging cannot evade a
  * clause.
  */
-export interface Carried {
+export interface InheritedRestrictions {
   /** The log position at which the custodian took the material over. Left out if that happens in the same command. */
   readonly heldSince?: number;
   readonly heldFrom: Instant;
@@ -38,7 +38,7 @@ export interface Carried {
 export type LotSplit = Event<
   'LotSplit',
   OnLot &
-    Carried & {
+    InheritedRestrictions & {
       readonly part: LotId;
       readonly quantity: Quantity;
       readonly left: Quantity;
@@ -61,7 +61,7 @@ export interface ExplainedDifference {
 export type LotMerged = Event<
   'LotMerged',
   OnLot &
-    Carried & {
+    InheritedRestrictions & {
       readonly into: LotId;
       readonly quantity: Quantity;
       readonly total: Quantity;
@@ -121,7 +121,7 @@ export const movementEvents = describeEvents<MovementEvent>({
     visibility,
     touches: ({ lot, into }) => [lotStream(lot), lotStream(into)],
   },
-  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, touches },
-  LotMoved: { wire: 'custody.lot-moved.v1', visibility, touches },
-  LotPacked: { wire: 'custody.lot-packed.v1', visibility, touches },
+  QuantityBooked: { wire: 'custody.quantity-booked.v1', visibility, touches: touchesLotStream },
+  LotMoved: { wire: 'custody.lot-moved.v1', visibility, touches: touchesLotStream },
+  LotPacked: { wire: 'custody.lot-packed.v1', visibility, touches: touchesLotStream },
 });

@@ -1,6 +1,6 @@
 // A movement collects one command's steps on any number of lots, to be appended atomically. Each step sees the result
 // of the previous ones, and throws a rejection if it is impossible. No step changes a lot's owner or holder.
-import { leaveBy, type Charter } from '#community';
+import { findDwellDeadline, type Charter } from '#community';
 import {
   add,
   compare,
@@ -18,13 +18,13 @@ import {
   type Instant,
   type Quantity,
 } from '#kernel';
-import { holdsOn, refusalByHold } from '../holds/on-hold.ts';
+import { holdsOn, rejectionIfOnHold } from '../holds/on-hold.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot, type Lot } from '../lots/lot.ts';
 import { custodyRejections } from '../rejections.ts';
-import { explanationOf, type InCount, type LastCount } from './late-entry.ts';
-import type { Booking, Carried, OnLot } from './movement.events.ts';
-import { at, type Place } from './place.ts';
+import { explainCountDifference, type InCount, type LastCount } from './late-entry.ts';
+import type { Booking, InheritedRestrictions, OnLot } from './movement.events.ts';
+import { placeFieldsOf, type Place } from './place.ts';
 import { movementRejections as rejections } from './rejections.ts';
 
 /** The most lots in one command. More would block other commands for too long. */
@@ -36,7 +36,7 @@ const CLOCK_SLACK = 5 * 60_000;
 /**
  * Turns a stated time into an event's `occurredAt` field, capped at the current time. @throws Rejection NotHappenedYet
  */
-export function occurred(stated: string | undefined, now: Instant): { readonly occurredAt?: Instant } {
+export function occurredAtField(stated: string | undefined, now: Instant): { readonly occurredAt?: Instant } {
   if (stated === undefined) return {};
   if (msOf(stated) > msOf(now) + CLOCK_SLACK) throw rejections.NotHappenedYet({ occurredAt: stated });
   return { occurredAt: instantOf(Math.min(msOf(stated), msOf(now))) };
@@ -50,23 +50,23 @@ function assertWholePieces({ amount, unit }: Quantity): void {
  * Normalises an amount that somebody entered, and checks that it is positive. @throws Rejection NothingThere,
  * PiecesAreWhole
  */
-export function measured(stated: Quantity): Quantity {
+export function requireValidQuantity(stated: Quantity): Quantity {
   const plain = quantity(stated.amount, stated.unit);
   if (!isPositive(plain)) throw custodyRejections.NothingThere();
   assertWholePieces(plain);
   return plain;
 }
 
-const kindOf = (lot: HeldLot): string =>
+const mergeKeyOf = (lot: HeldLot): string =>
   [lot.material, lot.owner, lot.custodian, lot.model, dimensionOf(lot.quantity.unit)].join();
 
-function lotsIn({ type, data }: AnyLotEvent): readonly LotId[] {
+function lotsChangedBy({ type, data }: AnyLotEvent): readonly LotId[] {
   if (type === 'LotSplit') return [data.lot, data.part];
   return type === 'LotMerged' ? [data.lot, data.into] : [data.lot];
 }
 
 /** A lot on hold can only be moved or counted. */
-const passesHold = ({ type, data }: AnyLotEvent): boolean =>
+const isAllowedOnHold = ({ type, data }: AnyLotEvent): boolean =>
   type === 'LotMoved' || (type === 'QuantityBooked' && data.partOf?.kind === 'count');
 
 export class Movement {
@@ -81,7 +81,7 @@ export class Movement {
    */
   constructor(act: Act & { readonly charter: Charter }, lots: readonly Lot[], occurredAt?: string) {
     this.act = act;
-    this.when = occurred(occurredAt, act.now);
+    this.when = occurredAtField(occurredAt, act.now);
     for (const lot of lots) if (lot.status === 'held') this.lots.set(lot.lot, lot);
   }
 
@@ -106,8 +106,8 @@ export class Movement {
   /** Returns a lot with exactly this amount: a newly split part, or the lot itself if the amount is all of it. */
   takeOut(id: LotId, part: LotId, amount: Quantity): HeldLot {
     const reversal = this.reversalForPart(id, amount);
-    if (reversal) this.enter(id, reversal);
-    const lot = this.filled(id);
+    if (reversal) this.addBooking(id, reversal);
+    const lot = this.requireNonEmptyLot(id);
     const order = compare(amount, lot.quantity);
     if (order > 0) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
     if (order === 0) return lot;
@@ -122,74 +122,81 @@ export class Movement {
       location,
       ...defined({ place }),
     };
-    this.add({ type: 'LotSplit', data: { ...this.on(lot), ...this.carried(lot), ...parted } });
+    this.add({ type: 'LotSplit', data: { ...this.lotFields(lot), ...this.inheritedRestrictions(lot), ...parted } });
     return this.lot(part);
   }
 
   /** The heap keeps its id. An empty heap can be refilled, so its label stays valid. */
   merge(id: LotId, into: LotId, inCount?: InCount): void {
-    const [lot, heap] = [this.filled(id), this.unmerged(into)];
+    const [lot, heap] = [this.requireNonEmptyLot(id), this.requireUnmergedLot(into)];
     const mixes =
       id !== into &&
-      kindOf(lot) === kindOf(heap) &&
+      mergeKeyOf(lot) === mergeKeyOf(heap) &&
       lot.model !== 'identity-preserved' &&
       lot.trust?.for === heap.trust?.for;
     if (!mixes) throw rejections.LotsDoNotMix({ lot: id, into });
-    const carried = isEmpty(heap) ? this.carried(lot) : this.carried(lot, heap);
+    const carried = isEmpty(heap) ? this.inheritedRestrictions(lot) : this.inheritedRestrictions(lot, heap);
     const merged = {
       into,
       quantity: lot.quantity,
       total: add(heap.quantity, lot.quantity),
       ...(lot.overdue ? { overdue: true as const } : {}),
     };
-    const missed = this.countSince(heap);
+    const missed = this.laterCountOf(heap);
     const late =
-      missed && inCount === 'no' ? undefined : explanationOf(lot.quantity, this.when.occurredAt, heap.differences);
+      missed && inCount === 'no'
+        ? undefined
+        : explainCountDifference(lot.quantity, this.when.occurredAt, heap.differences);
     this.add({
       type: 'LotMerged',
-      data: { ...this.on(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) },
+      data: { ...this.lotFields(lot), ...carried, ...merged, ...defined({ explains: late?.explains }) },
     });
-    if (late?.reversal) this.enter(into, late.reversal);
+    if (late?.reversal) this.addBooking(into, late.reversal);
     const excess = subtract(this.lot(into).quantity, heap.quantity);
     if (!missed || !isPositive(excess)) return;
     const { count, at: occurredAt, counted } = missed;
     if (inCount === 'ask') throw rejections.LoadBeforeCount({ lot: into, count, countedAt: occurredAt, counted });
     const loss = { cause: 'lost', change: negated(excess), partOf: { kind: 'count', id: count }, occurredAt } as const;
-    if (inCount === 'yes') this.enter(into, loss);
+    if (inCount === 'yes') this.addBooking(into, loss);
   }
 
   /** Books an increase or decrease. The caller must check whether the protocols allow an increase. */
   book(id: LotId, booking: Booking): void {
     const { change, partOf } = booking;
     const isMeasurement = partOf?.kind === 'count' || partOf?.kind === 'transfer';
-    const late = isMeasurement ? undefined : explanationOf(change, this.when.occurredAt, this.lot(id).differences);
+    const late = isMeasurement
+      ? undefined
+      : explainCountDifference(change, this.when.occurredAt, this.lot(id).differences);
     const bookings = late ? [{ ...booking, explains: late.explains }, late.reversal] : [booking];
     // Book additions first, so that the lot's amount never drops below zero.
-    for (const one of isNegative(change) ? bookings.toReversed() : bookings) if (one) this.enter(id, one);
+    for (const one of isNegative(change) ? bookings.toReversed() : bookings) if (one) this.addBooking(id, one);
   }
 
   move(id: LotId, place: Place): void {
-    const lot = this.filled(id);
+    const lot = this.requireNonEmptyLot(id);
     const holds = holdsOn(lot, this.act).map(({ hold }) => hold);
-    this.add({ type: 'LotMoved', data: { ...this.on(lot), ...at(place), ...(holds.length > 0 && { holds }) } });
+    this.add({
+      type: 'LotMoved',
+      data: { ...this.lotFields(lot), ...placeFieldsOf(place), ...(holds.length > 0 && { holds }) },
+    });
   }
 
   /** Packs a lot into a container, or unpacks it if `container` is null. */
   pack(id: LotId, container: string | null): void {
-    this.add({ type: 'LotPacked', data: { ...this.on(this.filled(id)), container } });
+    this.add({ type: 'LotPacked', data: { ...this.lotFields(this.requireNonEmptyLot(id)), container } });
   }
 
   /** Unpacks a lot that a count found to be missing. Unlike other unpacking, this is allowed during a hold. */
   unpackMissing(id: LotId): void {
-    this.apply({ type: 'LotPacked', data: { ...this.on(this.filled(id)), container: null } });
+    this.apply({ type: 'LotPacked', data: { ...this.lotFields(this.requireNonEmptyLot(id)), container: null } });
   }
 
   /** Adds a step that was decided elsewhere, such as an intake, offer or acceptance. Throws if given a rejection. */
   add(event: AnyLotEvent | Rejection): void {
     if (event instanceof Rejection) throw event;
-    for (const id of passesHold(event) ? [] : lotsIn(event)) {
+    for (const id of isAllowedOnHold(event) ? [] : lotsChangedBy(event)) {
       const lot = this.lots.get(id);
-      const onHold = lot?.status === 'held' && refusalByHold(lot, this.act);
+      const onHold = lot?.status === 'held' && rejectionIfOnHold(lot, this.act);
       if (onHold) throw onHold;
     }
     this.apply(event);
@@ -197,7 +204,7 @@ export class Movement {
 
   private apply(event: AnyLotEvent): void {
     const { actor, commandId, now } = this.act;
-    for (const id of lotsIn(event)) {
+    for (const id of lotsChangedBy(event)) {
       // The event has no log position yet, so give it one after all the real ones.
       const place = {
         position: Number.MAX_SAFE_INTEGER,
@@ -213,7 +220,7 @@ export class Movement {
   }
 
   /** The lot's last count, if this movement happened before that count. */
-  private countSince({ lastCount }: HeldLot): LastCount | undefined {
+  private laterCountOf({ lastCount }: HeldLot): LastCount | undefined {
     const { occurredAt } = this.when;
     return lastCount && occurredAt !== undefined && occurredAt < lastCount.at ? lastCount : undefined;
   }
@@ -225,39 +232,39 @@ export class Movement {
   private reversalForPart(id: LotId, amount: Quantity): Booking | undefined {
     const { offer, differences } = this.lot(id);
     if (offer) return undefined;
-    return explanationOf(
+    return explainCountDifference(
       negated(amount),
       this.when.occurredAt,
       differences?.filter((one) => !one.staysOffBooks),
     )?.reversal;
   }
 
-  private enter(id: LotId, booking: Booking): void {
-    const lot = isNegative(booking.change) ? this.filled(id) : this.unmerged(id);
+  private addBooking(id: LotId, booking: Booking): void {
+    const lot = isNegative(booking.change) ? this.requireNonEmptyLot(id) : this.requireUnmergedLot(id);
     if (booking.change.amount === '0') throw custodyRejections.NothingThere();
     assertWholePieces(booking.change);
     const left = add(lot.quantity, booking.change);
     if (isNegative(left)) throw rejections.NotEnoughInLot({ lot: id, quantity: lot.quantity });
     const stay = defined({
-      leaveBy: isEmpty(lot) ? this.carried(lot).leaveBy : undefined,
+      leaveBy: isEmpty(lot) ? this.inheritedRestrictions(lot).leaveBy : undefined,
       overdue: lot.overdue && !isPositive(left) ? (true as const) : undefined,
     });
-    this.add({ type: 'QuantityBooked', data: { ...this.on(lot), ...booking, left, ...stay } });
+    this.add({ type: 'QuantityBooked', data: { ...this.lotFields(lot), ...booking, left, ...stay } });
   }
 
-  private unmerged(id: LotId): HeldLot {
+  private requireUnmergedLot(id: LotId): HeldLot {
     const lot = this.lot(id);
     if (lot.mergedInto !== undefined) throw rejections.LotIsEmpty({ lot: id, mergedInto: lot.mergedInto });
     return lot;
   }
 
-  private filled(id: LotId): HeldLot {
-    const lot = this.unmerged(id);
+  private requireNonEmptyLot(id: LotId): HeldLot {
+    const lot = this.requireUnmergedLot(id);
     if (isEmpty(lot)) throw rejections.LotIsEmpty({ lot: id });
     return lot;
   }
 
-  private on({ lot, material, owner, custodian }: HeldLot): OnLot {
+  private lotFields({ lot, material, owner, custodian }: HeldLot): OnLot {
     return { lot, material, owner, custodian, ...this.when };
   }
 
@@ -265,11 +272,11 @@ export class Movement {
    * Combines two lots' restrictions, taking the stricter of each: the older start for time limits, and the newer one
    * for a barrier's exemption of goods in transit.
    */
-  private carried(lot: HeldLot, other = lot): Carried {
+  private inheritedRestrictions(lot: HeldLot, other = lot): InheritedRestrictions {
     const heldFrom = lot.heldFrom < other.heldFrom ? lot.heldFrom : other.heldFrom;
     const heldSince = Math.max(lot.heldSince, other.heldSince);
     const madeOf = [...new Set([...(lot.madeOf ?? []), ...(other.madeOf ?? [])])];
-    const due = leaveBy(
+    const due = findDwellDeadline(
       this.act.charter,
       { material: lot.material, party: lot.custodian, since: heldFrom },
       this.act.now,

@@ -1,6 +1,6 @@
 // API routes for places.
 import { Controller, Get, Post } from '@nestjs/common';
-import { paging, visiblePage } from '#community';
+import { toPageOptions, visiblePage } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -19,10 +19,10 @@ import {
   Views,
 } from '#http';
 import { membersAnd } from '../lots/lot.events.ts';
-import { materialCustody } from '../lots/material-custody.view.ts';
+import { materialCustodyView } from '../lots/material-custody.view.ts';
 import { RegisterPlace } from './place.commands.ts';
 
-const placeRow = rowOf(materialCustody.tables.place, {
+const placeRow = rowOf(materialCustodyView.tables.place, {
   key: { format: 'uuid', description: 'The place’s id.' },
   name: { description: 'What people call the place.' },
   party: { description: 'Id of the party whose place it is.' },
@@ -48,8 +48,8 @@ export class PlaceController {
   @Describes('Places where material is kept', 'Members see them all. Others see their own.')
   @Answers(placeRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(materialCustody, at);
-    const page = (later?: string) => tables.place.list(paging({ after: cursor, limit }, later));
+    const { position, tables } = await this.views.read(materialCustodyView, at);
+    const page = (later?: string) => tables.place.list(toPageOptions({ after: cursor, limit }, later));
     return answer(
       position,
       visiblePage(viewer, ({ party }) => membersAnd(party), page),

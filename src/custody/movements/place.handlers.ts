@@ -8,7 +8,7 @@ import { RegisterPlace } from './place.commands.ts';
 import { placeFold, placeStream, type Place, type PlaceEvent } from './place.ts';
 import { movementRejections } from './rejections.ts';
 
-const placing = decider<PlaceEvent, Place>()({
+const placeRegistrationDecider = decider<PlaceEvent, Place>()({
   ...placeFold,
   decide: {
     RegisterPlace(
@@ -27,7 +27,7 @@ const placing = decider<PlaceEvent, Place>()({
   },
 });
 
-export const placeBinding = handles(placing, [RegisterPlace], {
+export const placeBinding = handles(placeRegistrationDecider, [RegisterPlace], {
   stream: (_, act) => placeStream(act.newId()),
   context: ({ party }, load, { actor }) => ({
     standing: load(membership, memberStream(actor)),

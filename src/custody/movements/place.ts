@@ -6,7 +6,7 @@ import { movementRejections } from './rejections.ts';
 
 export const placeStream = (place: string): string => `place-${place}`;
 
-interface Named {
+interface PlaceFields {
   readonly place: string;
   readonly name: string;
   /** The party that the place belongs to. */
@@ -14,9 +14,9 @@ interface Named {
 }
 
 export type PlaceEvent =
-  | Event<'PlaceRegistered', Named>
+  | Event<'PlaceRegistered', PlaceFields>
   /** `lots` lists the lots at the place, whose `location` changes to the new name. */
-  | Event<'PlaceRenamed', Named & { readonly lots: readonly string[] }>;
+  | Event<'PlaceRenamed', PlaceFields & { readonly lots: readonly string[] }>;
 
 export const placeEvents = describeEvents<PlaceEvent>({
   PlaceRegistered: {
@@ -27,7 +27,7 @@ export const placeEvents = describeEvents<PlaceEvent>({
   PlaceRenamed: { wire: 'custody.place-renamed.v1', visibility: ({ party }) => membersAnd(party) },
 });
 
-export type Place = { readonly status: 'absent' } | (Named & { readonly status: 'registered' });
+export type Place = { readonly status: 'absent' } | (PlaceFields & { readonly status: 'registered' });
 
 export const placeFold: Fold<PlaceEvent, Place> = {
   name: 'place',
@@ -36,7 +36,7 @@ export const placeFold: Fold<PlaceEvent, Place> = {
 };
 
 /** The `place` and `location` fields for an event. @throws Rejection NoSuchPlace */
-export function at(place: Place): { readonly place: string; readonly location: string } {
+export function placeFieldsOf(place: Place): { readonly place: string; readonly location: string } {
   if (place.status === 'absent') throw movementRejections.NoSuchPlace();
   return { place: place.place, location: place.name };
 }

@@ -1,40 +1,46 @@
 // Command handlers for correcting names and sources.
 import { CommandHandler } from '@nestjs/cqrs';
-import { loadRenaming, materialStream } from '#community';
+import { loadRenamingContext, materialStream } from '#community';
 import { DeciderHandler } from '#http';
 import { ledgerView } from '../ledger/ledger.view.ts';
 import { loadHolder } from '../lots/holder.ts';
-import { loadStanding } from '../lots/transfer.context.ts';
-import { materialCustody } from '../lots/material-custody.view.ts';
+import { loadCharterAndMembership } from '../lots/transfer.context.ts';
+import { materialCustodyView } from '../lots/material-custody.view.ts';
 import { placeStream } from '../movements/place.ts';
 import { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
-import { correctingSource, loadInLedger, MOST_RELABELLED, renamingMaterial, renamingPlace } from './renaming.ts';
+import {
+  sourceCorrectionDecider,
+  findLoadInLedger,
+  MOST_RELABELLED,
+  materialRenameDecider,
+  placeRenameDecider,
+} from './renaming.ts';
 import { sourceStream } from './source.ts';
 
-const isTakenAmong = (rows: Iterable<{ readonly key: string; readonly name: string }>, own: string, name: string) =>
+const isNameTaken = (rows: Iterable<{ readonly key: string; readonly name: string }>, own: string, name: string) =>
   [...rows].some((row) => row.key !== own && row.name.toLowerCase() === name.trim().toLowerCase());
 
 @CommandHandler(RenameMaterial)
-export class RenameMaterialHandler extends DeciderHandler(renamingMaterial, RenameMaterial, {
+export class RenameMaterialHandler extends DeciderHandler(materialRenameDecider, RenameMaterial, {
   stream: ({ material }) => materialStream(material),
   context: async ({ material, name }, load, act) => ({
-    ...loadStanding(load, act),
-    ...loadRenaming(material, act.actor, load),
-    isTaken: await load.closedSet(materialCustody, load.positionAt(act.now), (tables) =>
-      isTakenAmong(tables.material.scan(), material, name),
+    ...loadCharterAndMembership(load, act),
+    ...loadRenamingContext(material, act.actor, load),
+    isTaken: await load.closedSet(materialCustodyView, load.positionAt(act.now), (tables) =>
+      isNameTaken(tables.material.scan(), material, name),
     ),
   }),
 }) {}
 
 @CommandHandler(RenamePlace)
-export class RenamePlaceHandler extends DeciderHandler(renamingPlace, RenamePlace, {
+export class RenamePlaceHandler extends DeciderHandler(placeRenameDecider, RenamePlace, {
   stream: ({ place }) => placeStream(place),
   async context({ place, name }, load, act, state) {
-    const { charter, membership } = loadStanding(load, act);
+    const { charter, membership } = loadCharterAndMembership(load, act);
     if (state.status === 'absent') return { membership, host: undefined, isTaken: false, lots: [] };
     const host = loadHolder(state.party, charter, load);
-    const there = await load.closedSet(materialCustody, load.positionAt(act.now), (tables) => ({
-      isTaken: isTakenAmong(tables.place.scan({ party: state.party }), place, name),
+    const there = await load.closedSet(materialCustodyView, load.positionAt(act.now), (tables) => ({
+      isTaken: isNameTaken(tables.place.scan({ party: state.party }), place, name),
       lots: Array.from(tables.lot.scan({ place }), ({ key }) => key).slice(-MOST_RELABELLED),
     }));
     return { membership, host, ...there };
@@ -42,10 +48,10 @@ export class RenamePlaceHandler extends DeciderHandler(renamingPlace, RenamePlac
 }) {}
 
 @CommandHandler(CorrectSource)
-export class CorrectSourceHandler extends DeciderHandler(correctingSource, CorrectSource, {
+export class CorrectSourceHandler extends DeciderHandler(sourceCorrectionDecider, CorrectSource, {
   stream: ({ lot }) => sourceStream(lot),
   context: async ({ lot }, load, act) => ({
-    ...loadStanding(load, act),
-    load: await load.closedSet(ledgerView, load.positionAt(act.now), (tables) => loadInLedger(tables, lot)),
+    ...loadCharterAndMembership(load, act),
+    load: await load.closedSet(ledgerView, load.positionAt(act.now), (tables) => findLoadInLedger(tables, lot)),
   }),
 }) {}

@@ -4,7 +4,7 @@ import {
   holdsRole,
   isMember,
   material,
-  renamingStep,
+  decideRenamingStep,
   type Material,
   type MaterialEvent,
   type Membership,
@@ -20,7 +20,7 @@ import type { CorrectSource, RenameMaterial, RenamePlace } from './name.commands
 import { nameRejections as rejections } from './rejections.ts';
 import type { SourceCorrected } from './source.ts';
 
-interface Asked extends Act {
+interface RenameContext extends Act {
   readonly membership: Membership;
   /** Whether another material, or another place of the same party, already has this name. */
   readonly isTaken: boolean;
@@ -28,18 +28,18 @@ interface Asked extends Act {
 
 const isOfficer = (standing: Membership): boolean => holdsRole(standing, 'keeper') || holdsRole(standing, 'steward');
 
-export const renamingMaterial = decider<MaterialEvent, Material>()({
+export const materialRenameDecider = decider<MaterialEvent, Material>()({
   ...material,
   decide: {
     RenameMaterial(
       command: RenameMaterial,
       state: Material,
-      context: Asked & RenamingContext,
+      context: RenameContext & RenamingContext,
     ): Decision<MaterialEvent> {
       const [code, name] = [command.material, command.name.trim()];
       if (!isOfficer(context.membership)) return refuse(rejections.MayNotRename());
       if (state.status === 'absent') return refuse(communityRejections.NotInTheCatalogue({ materials: [code] }));
-      const step = renamingStep(name, state, { ...context, isSteward: holdsRole(context.membership, 'steward') });
+      const step = decideRenamingStep(name, state, { ...context, isSteward: holdsRole(context.membership, 'steward') });
       if (step instanceof Rejection) return refuse(step);
       if (step === 'drop') return accept({ type: 'MaterialRenameDropped', data: { material: code } });
       if (context.isTaken) return refuse(rejections.NameTaken());
@@ -49,12 +49,12 @@ export const renamingMaterial = decider<MaterialEvent, Material>()({
   },
 });
 
-type AtPlace = Asked & { readonly host: Holder | undefined; readonly lots: readonly string[] };
+type PlaceRenameContext = RenameContext & { readonly host: Holder | undefined; readonly lots: readonly string[] };
 
-export const renamingPlace = decider<PlaceEvent, Place>()({
+export const placeRenameDecider = decider<PlaceEvent, Place>()({
   ...placeFold,
   decide: {
-    RenamePlace(command: RenamePlace, state: Place, context: AtPlace): Decision<PlaceEvent> {
+    RenamePlace(command: RenamePlace, state: Place, context: PlaceRenameContext): Decision<PlaceEvent> {
       const { membership, host, lots } = context;
       if (state.status === 'absent' || !host) return refuse(movementRejections.NoSuchPlace());
       if (!isOfficer(membership) && !actsFor(host, { act: context, membership }, 'transfers'))
@@ -70,7 +70,7 @@ export const renamingPlace = decider<PlaceEvent, Place>()({
 /** The most lots that one event relabels, so that it fits into one append. Any older lots keep their old text. */
 export const MOST_RELABELLED = 10_000;
 
-interface Load {
+interface LedgerLoad {
   readonly intake: EntryRow;
   readonly quantity: Quantity;
   readonly parts: readonly string[];
@@ -79,7 +79,7 @@ interface Load {
 /**
  * Finds a load's intake entry, corrected amount and split-off parts. Undefined if the lot did not start as an intake.
  */
-export function loadInLedger({ entry, amendment }: LedgerTables, lot: string): Load | undefined {
+export function findLoadInLedger({ entry, amendment }: LedgerTables, lot: string): LedgerLoad | undefined {
   const [intake] = entry.list({ where: { lot }, limit: 1 }).rows;
   if (intake?.kind !== 'intake') return undefined;
   const lots = new Set([lot]);
@@ -93,7 +93,7 @@ export function loadInLedger({ entry, amendment }: LedgerTables, lot: string): L
 }
 
 /** The state is the most recently corrected source, or null. */
-export const correctingSource = decider<SourceCorrected, string | null>()({
+export const sourceCorrectionDecider = decider<SourceCorrected, string | null>()({
   name: 'source',
   initial: null,
   evolve: (_, { data }) => data.provenance,
@@ -101,7 +101,7 @@ export const correctingSource = decider<SourceCorrected, string | null>()({
     CorrectSource(
       command: CorrectSource,
       corrected: string | null,
-      { membership, load, actor }: Act & { readonly membership: Membership; readonly load: Load | undefined },
+      { membership, load, actor }: Act & { readonly membership: Membership; readonly load: LedgerLoad | undefined },
     ): Decision<SourceCorrected> {
       if (!holdsRole(membership, 'keeper') && !(load?.intake.by === actor && isMember(membership)))
         return refuse(rejections.MayNotCorrectSource());

@@ -48,11 +48,11 @@ export const NO_MASS: Quantity = { amount: '0', unit: 'KGM' };
 export const totalMass = (lines: readonly Pick<Line, 'mass'>[]): Quantity =>
   lines.reduce((sum, { mass }) => add(sum, mass), NO_MASS);
 
-export const unexplainedIn = ({ inputs, outputs, losses }: Batch): Quantity =>
+export const unexplainedMassOf = ({ inputs, outputs, losses }: Batch): Quantity =>
   subtract(totalMass(inputs), totalMass([...outputs, ...losses]));
 
 /** Completes a line with its mass in kilograms. @throws Rejection MassNeeded, MassContradictsQuantity */
-export function weighed(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | undefined }): Line {
+export function withMassInKilograms(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | undefined }): Line {
   const { material } = line;
   const stated = line.mass && massOf(line.mass);
   const mass = isPositive(line.quantity) ? (massOf(line.quantity) ?? stated) : NO_MASS;
@@ -61,13 +61,13 @@ export function weighed(line: Omit<Line, 'mass'> & { readonly mass?: Quantity | 
   return { material, quantity: line.quantity, mass };
 }
 
-export const namedLosses = (losses: readonly Loss[] = []): Loss[] =>
+export const normaliseLosses = (losses: readonly Loss[] = []): Loss[] =>
   losses
     .map(({ name, mass }) => ({ name: name.trim(), mass: add(NO_MASS, quantity(mass.amount, mass.unit)) }))
     .filter(({ mass }) => isPositive(mass));
 
 /** @throws Rejection RunIsIncomplete, MoreOutThanIn */
-export function assertBalances({ inputs, outputs, losses }: Batch): void {
+export function assertMassBalance({ inputs, outputs, losses }: Batch): void {
   const [massIn, massOut] = [totalMass(inputs), totalMass([...outputs, ...losses])];
   if (!isPositive(massIn) || !isPositive(massOut)) throw runRejections.RunIsIncomplete();
   if (compare(massOut, massIn) > 0) throw runRejections.MoreOutThanIn({ massIn, massOut });
@@ -84,7 +84,7 @@ export const proposedMass = (recipe: Recipe, batch: Batch, side: 'inputs' | 'out
 export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boolean {
   const allowed = times(totalMass(batch.inputs), recipe?.tolerance ?? USUAL_TOLERANCE);
   const isSmall = (gap: Quantity) => compare(times(isNegative(gap) ? negated(gap) : gap, 100), allowed) <= 0;
-  if (!isSmall(unexplainedIn(batch))) return false;
+  if (!isSmall(unexplainedMassOf(batch))) return false;
   return (
     !recipe ||
     (['inputs', 'outputs'] as const).every((side) => {
@@ -97,7 +97,7 @@ export function isWithinTolerance(batch: Batch, recipe: Recipe | undefined): boo
 }
 
 /** Adds up the lines for each material and dimension, leaving out empty ones. */
-export function byMaterial(lines: readonly Line[]): Line[] {
+export function sumLinesByMaterial(lines: readonly Line[]): Line[] {
   const sums = new Map<string, Line>();
   for (const { material, quantity: amount, mass } of lines.filter((line) => isPositive(line.mass))) {
     const key = `${material} ${dimensionOf(amount.unit)}`;

@@ -1,12 +1,12 @@
 // Queries for facilities and runs. They are visible to members and to the parties involved.
-import { paging, visiblePage, type CommunityTables, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { membersAnd } from '../lots/lot.events.ts';
-import { unexplainedIn, type Recipe } from './balance.ts';
+import { unexplainedMassOf, type Recipe } from './balance.ts';
 import { facilityFold, type Facility } from './facilities/facility.ts';
 import type { ProductionTables } from './production.view.ts';
-import { audienceOfRun, type Figures, type OfRun, type RunCorrection } from './recording/run.ts';
+import { audienceOfRun, type Figures, type RunFields, type RunCorrection } from './recording/run.ts';
 
 export interface FacilityShown extends Facility {
   readonly facility: string;
@@ -28,12 +28,16 @@ export function facilityById(
   };
 }
 
-export const facilitiesShown = (tables: ProductionTables, people: CommunityTables, viewer: Viewer): FacilityShown[] =>
+export const listVisibleFacilities = (
+  tables: ProductionTables,
+  people: CommunityTables,
+  viewer: Viewer,
+): FacilityShown[] =>
   [...people.party.scan({ kind: 'facility' })]
     .filter(({ standing }) => standing !== 'retired')
     .flatMap(({ key }) => facilityById(tables, people, viewer, key) ?? []);
 
-export interface RunShown extends OfRun, Figures {
+export interface RunShown extends RunFields, Figures {
   readonly at: Instant;
   readonly by: string;
   readonly unexplained: Quantity;
@@ -43,7 +47,7 @@ export interface RunShown extends OfRun, Figures {
 
 type RunRow = NonNullable<ReturnType<ProductionTables['run']['get']>>;
 
-function shown(row: RunRow): RunShown {
+function toRunShown(row: RunRow): RunShown {
   const { key: run, facility, owner, at, by, state, inputs, outputs, losses, recipe, waiting } = row;
   const figures = { state, inputs, outputs, losses } as Figures;
   return {
@@ -53,7 +57,7 @@ function shown(row: RunRow): RunShown {
     at,
     by,
     ...figures,
-    unexplained: unexplainedIn(figures),
+    unexplained: unexplainedMassOf(figures),
     ...(recipe ? { recipe: recipe as Recipe } : {}),
     ...(waiting ? { waiting: waiting as RunCorrection } : {}),
   };
@@ -61,20 +65,20 @@ function shown(row: RunRow): RunShown {
 
 export function runById(tables: ProductionTables, viewer: Viewer, run: string): RunShown | undefined {
   const row = tables.run.get(run);
-  return row && maySee(viewer, audienceOfRun(row)) ? shown(row) : undefined;
+  return row && maySee(viewer, audienceOfRun(row)) ? toRunShown(row) : undefined;
 }
 
 type RunFilter = { readonly facility: string } | { readonly needsSecond: true };
 
 /** Lists the matching runs that the viewer may see, newest first. */
-export function runsShown(
+export function listVisibleRuns(
   tables: ProductionTables,
   viewer: Viewer,
   where: RunFilter,
-  page: PageOf = {},
+  page: RequestedPage = {},
 ): Page<RunShown> {
   const found = visiblePage<RunRow>(viewer, audienceOfRun, (later) =>
-    tables.run.list({ where, order: 'newest', ...paging(page, later) }),
+    tables.run.list({ where, order: 'newest', ...toPageOptions(page, later) }),
   );
-  return { ...found, rows: found.rows.map(shown) };
+  return { ...found, rows: found.rows.map(toRunShown) };
 }

@@ -48,14 +48,14 @@ function addStep({ type, data, actor, time }: Recorded<RunEvent>, rows: Rows, no
   rows.step.add({ run: data.run, type, by: actor, at: instantOf(time), note });
 }
 
-const settledAs =
+const projectDeliveryOutcome =
   (state: 'delivered' | 'back') =>
   ({ data, time }: Recorded<Extract<LotEvent, { type: `Offer${string}` }>>, rows: Rows) => {
     if (rows.delivery.current(data.transfer))
       rows.delivery.change(data.transfer, { state, lot: data.lot, at: instantOf(time) });
   };
 
-export const production = view<FacilityEvent | RunEvent | LotEvent>()({
+export const productionView = view<FacilityEvent | RunEvent | LotEvent>()({
   name: 'production',
   version: 1,
   tables,
@@ -111,9 +111,9 @@ export const production = view<FacilityEvent | RunEvent | LotEvent>()({
       if (passes === 'custody' || to === owner) return;
       rows.delivery.open(transfer, { owner, account: purpose ?? to, lot, state: 'claimed', at: instantOf(time) });
     },
-    OfferAccepted: settledAs('delivered'),
-    OfferDeclined: settledAs('back'),
-    OfferWithdrawn: settledAs('back'),
-    OfferLapsed: settledAs('back'),
+    OfferAccepted: projectDeliveryOutcome('delivered'),
+    OfferDeclined: projectDeliveryOutcome('back'),
+    OfferWithdrawn: projectDeliveryOutcome('back'),
+    OfferLapsed: projectDeliveryOutcome('back'),
   },
 });

@@ -3,25 +3,25 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { DeciderHandler } from '#http';
 import { loadDestination } from '../heaps/destination.ts';
 import { lotStream } from '../lots/lot.events.ts';
-import { loadOffer } from '../lots/transfer.context.ts';
-import { collecting, entering, loadEntry } from './entry.ts';
+import { loadOfferContext } from '../lots/transfer.context.ts';
+import { recordAcceptanceDecider, recordHandoverDecider, loadRecordedHandoverContext } from './recorded-handover.ts';
 import { RecordAcceptance, RecordHandover } from './sale.commands.ts';
 
 /**
  * Records a sale, gift or return in one step. If a protocol forbids it, it is refused and recorded as a denied offer.
  */
 @CommandHandler(RecordHandover)
-export class RecordHandoverHandler extends DeciderHandler(entering, RecordHandover, {
+export class RecordHandoverHandler extends DeciderHandler(recordHandoverDecider, RecordHandover, {
   stream: ({ lot }) => lotStream(lot),
   context: (command, load, act, lot) => ({
-    ...loadOffer(lot, { ...command, transfer: act.newId() }, load, act),
+    ...loadOfferContext(lot, { ...command, transfer: act.newId() }, load, act),
     destination: command.place === undefined ? undefined : loadDestination(command.place, load),
   }),
 }) {}
 
 /** Completes an ordinary offer whose recipient has no account to accept it with. */
 @CommandHandler(RecordAcceptance)
-export class RecordAcceptanceHandler extends DeciderHandler(collecting, RecordAcceptance, {
+export class RecordAcceptanceHandler extends DeciderHandler(recordAcceptanceDecider, RecordAcceptance, {
   stream: ({ lot }) => lotStream(lot),
-  context: (command, load, act, lot) => loadEntry(lot, command, load, act),
+  context: (command, load, act, lot) => loadRecordedHandoverContext(lot, command, load, act),
 }) {}

@@ -2,17 +2,17 @@
 import { NO_MEMORY, type Layout, type OpenedTable } from '#community/sheets';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
-import { improbable, usualLoad } from '../intake/improbable.ts';
+import { findExceededLoadLimit, usualLoad } from '../intake/improbable.ts';
 import type { YardTables } from '../intake/yard.view.ts';
 import type { CustodyTables } from '../lots/material-custody.queries.ts';
-import { withHeaps } from './heaps.ts';
+import { assignHeaps } from './heaps.ts';
 import { LEFT_OUT, Matching, materialText, splitAnswer } from './matching.ts';
-import { clockIn } from './reading/dates.ts';
+import { localTimeConverter } from './reading/dates.ts';
 import { Findings, type Question } from './reading/findings.ts';
 import { readTickets, type Ticket } from './reading/read-tickets.ts';
 import type { Knowledge } from './reading/rows.ts';
 import { nameKey } from './reading/vocabulary.ts';
-import { isSameAmount, Recognition, type Comparing } from './recognition.ts';
+import { isSameAmount, Recognition, type RecognitionContext } from './recognition.ts';
 import type { TicketFileOptions } from './ticket-file.commands.ts';
 import type { Intake } from './ticket-file.events.ts';
 import { USUAL_METHOD } from '../lots/lot.events.ts';
@@ -29,15 +29,15 @@ export interface Books {
   readonly counts: Parameters<typeof lastCountOf>[0];
 }
 
-export interface Checked {
+export interface CheckedTicketFile {
   readonly intakes: readonly Intake[];
   readonly findings: Findings;
   readonly matching: Matching;
 }
 
-type Checking = Books & Comparing & { readonly findings: Findings };
+type CheckContext = Books & RecognitionContext & { readonly findings: Findings };
 
-function loadOf(ticket: Ticket, { now, findings, matching, clock }: Checking): Omit<Intake, 'lot'> | undefined {
+function toIntake(ticket: Ticket, { now, findings, matching, clock }: CheckContext): Omit<Intake, 'lot'> | undefined {
   const {
     lines,
     lines: [line],
@@ -65,14 +65,14 @@ function loadOf(ticket: Ticket, { now, findings, matching, clock }: Checking): O
   };
 }
 
-function* newLoads(
+function* findNewLoads(
   tickets: readonly Ticket[],
   { lookalikes, except }: TicketFileOptions,
-  checking: Checking,
+  checking: CheckContext,
 ): Generator<void, Intake[]> {
   const { findings, place } = checking;
   const recognition = new Recognition(checking);
-  const unknown = yield* recognition.unknownAmong(tickets);
+  const unknown = yield* recognition.findUnknownTickets(tickets);
   const exceptions = new Set(except?.map(Number));
   const intakes: Intake[] = [];
   const doubts: Question[] = [];
@@ -83,10 +83,10 @@ function* newLoads(
       lines,
       lines: [line],
     } = ticket;
-    const load = unknown.has(ticket) ? loadOf(ticket, checking) : findings.skip('known', ...lines);
+    const load = unknown.has(ticket) ? toIntake(ticket, checking) : findings.skip('known', ...lines);
     if (!load) continue;
     const inFile = { ...load, place };
-    const onRecord = recognition.lookalike(ticket, inFile);
+    const onRecord = recognition.findLookalike(ticket, inFile);
     if (onRecord && !lookalikes) {
       doubts.push({ about: 'lookalikes', line, text: ticket.ticket, loads: { inFile, onRecord } });
     } else if (onRecord && lookalikes === (exceptions.has(line) ? 'separate' : 'same')) {
@@ -95,7 +95,7 @@ function* newLoads(
         ...lines,
       );
     } else {
-      intakes.push({ ...load, lot: recognition.newLot(ticket) });
+      intakes.push({ ...load, lot: recognition.nextLotId(ticket) });
       if (onRecord) otherLoads.push(onRecord.lot);
     }
   }
@@ -109,7 +109,7 @@ function* newLoads(
   return intakes;
 }
 
-function* askAboutImprobable(intakes: readonly Intake[], { yard, findings }: Checking): Generator<void, void> {
+function* askAboutImprobableLoads(intakes: readonly Intake[], { yard, findings }: CheckContext): Generator<void, void> {
   const usual = new Map<string, Quantity | undefined>();
   for (const {
     lines: [line = 0],
@@ -118,7 +118,7 @@ function* askAboutImprobable(intakes: readonly Intake[], { yard, findings }: Che
   } of intakes) {
     const key = `${material} ${quantity.unit}`;
     if (!usual.has(key)) usual.set(key, usualLoad(yard, material, quantity.unit));
-    if (improbable(quantity, usual.get(key)))
+    if (findExceededLoadLimit(quantity, usual.get(key)))
       findings.ask({ about: 'confirmed', line, text: material, quantity }, line);
     yield;
   }
@@ -131,7 +131,7 @@ function* askAboutImprobable(intakes: readonly Intake[], { yard, findings }: Che
 function withCountAnswers(
   intakes: readonly Intake[],
   answers: readonly string[],
-  { counts, findings }: Checking,
+  { counts, findings }: CheckContext,
 ): Intake[] {
   const said = new Map(answers.map(splitAnswer));
   const answered = new Map<Intake, Intake>();
@@ -148,10 +148,10 @@ function withCountAnswers(
   return intakes.map((intake) => answered.get(intake) ?? intake);
 }
 
-function* ticketsIn(
+function* readTicketsFromTable(
   table: OpenedTable,
   options: TicketFileOptions,
-  { files, findings, matching }: Checking,
+  { files, findings, matching }: CheckContext,
 ): Generator<void, Ticket[]> {
   if ('fault' in table) findings.fault(table.fault, 1);
   if ('sheets' in table) findings.ask({ about: 'sheet', line: 1, text: '', sheets: table.sheets });
@@ -159,21 +159,25 @@ function* ticketsIn(
   const knowledge: Knowledge = {
     // Tickets are not secret, so their layouts need no secret key.
     layouts: { ...NO_MEMORY, recall: (key) => files.layout.get(key)?.layout as Layout | undefined },
-    isMaterial: (name) => matching.knows(name),
+    isMaterial: (name) => matching.isKnownMaterial(name),
     supplied: (['material', 'source'] as const).filter((kind) => matching.hasDefault(kind)),
   };
   return yield* readTickets(table.csv, options, findings, knowledge);
 }
 
-export function* check(table: OpenedTable, options: TicketFileOptions, books: Books): Generator<void, Checked> {
+export function* checkTicketFile(
+  table: OpenedTable,
+  options: TicketFileOptions,
+  books: Books,
+): Generator<void, CheckedTicketFile> {
   const findings = new Findings();
   const matching = new Matching(options, [...books.custody.material.scan()], books.files.match);
-  const checking = { ...books, findings, matching, place: options.place, clock: clockIn(books.timeZone) };
-  const intakes = yield* newLoads(yield* ticketsIn(table, options, checking), options, checking);
+  const checking = { ...books, findings, matching, place: options.place, clock: localTimeConverter(books.timeZone) };
+  const intakes = yield* findNewLoads(yield* readTicketsFromTable(table, options, checking), options, checking);
   // Ask this last, so that the keeper's confirmation covers only the amounts they were shown.
-  if (findings.isClear && options.confirmed !== 'true') yield* askAboutImprobable(intakes, checking);
+  if (findings.isClear && options.confirmed !== 'true') yield* askAboutImprobableLoads(intakes, checking);
   findings.faults.sort((a, b) => a.line - b.line);
-  const heaped = withHeaps(intakes, options.heap ?? [], books.custody);
+  const heaped = assignHeaps(intakes, options.heap ?? [], books.custody);
   return {
     intakes: findings.isClear ? withCountAnswers(heaped, options.inCount ?? [], checking) : heaped,
     findings,

@@ -1,7 +1,7 @@
 // Chooses the heaps that a ticket file's loads go into.
 import { communityRejections } from '#community';
 import { compare, dimensionOf, quantityOf, type Unit } from '#kernel';
-import { anyLot } from '../lots/lots.queries.ts';
+import { findLotUnchecked } from '../lots/lots.queries.ts';
 import type { CustodyTables, LotRow } from '../lots/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections } from '../rejections.ts';
@@ -16,7 +16,7 @@ export const NO_HEAP = 'none';
 const LOTS_SEARCHED = 100;
 
 /** The lots that a load could be merged into, largest first. */
-export function heapsFor({ lot }: CustodyTables, { material, quantity }: Intake, to: Destination): LotRow[] {
+export function candidateHeapsFor({ lot }: CustodyTables, { material, quantity }: Intake, to: Destination): LotRow[] {
   const search = { where: { ...to, material }, limit: LOTS_SEARCHED };
   const rows = new Map(
     [...lot.find(search).rows, ...lot.find({ ...search, order: 'newest' }).rows].map((row) => [row.key, row]),
@@ -34,12 +34,12 @@ export function heapsFor({ lot }: CustodyTables, { material, quantity }: Intake,
  * Assigns each load to the heap chosen for its material. For a new heap, the first load becomes the heap. @throws
  * Rejection NotInTheCatalogue, NoSuchLot, LotsDoNotMix
  */
-export function withHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
+export function assignHeaps(intakes: readonly Intake[], answers: readonly string[], custody: CustodyTables): Intake[] {
   const chosen = new Map(answers.map(splitAnswer));
   for (const [material, into] of chosen) {
     if (!custody.material.get(material)) throw communityRejections.NotInTheCatalogue({ materials: [material] });
     if (into === NEW_HEAP || into === NO_HEAP) continue;
-    const heap = anyLot(custody, into);
+    const heap = findLotUnchecked(custody, into);
     if (!heap) throw custodyRejections.NoSuchLot({ lot: into });
     if (heap.material !== material) throw movementRejections.LotsDoNotMix({ material, into });
   }

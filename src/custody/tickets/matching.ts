@@ -33,7 +33,7 @@ export const materialText = ({ material, wasteCode }: Entry): string => `${mater
 /** Spreadsheets drop a code's leading zero, and files often omit its asterisk. */
 const codeDigits = (code: string): string => code.replace(/[ .*-]/g, '').padStart(6, '0');
 
-function findIn(
+function findInCatalogue(
   catalogue: readonly Catalogued[],
   { material, wasteCode }: Pick<Entry, 'material' | 'wasteCode'>,
 ): string | undefined {
@@ -72,12 +72,12 @@ export class Matching {
   }
 
   material(entry: Entry): string | undefined {
-    return this.match('material', materialText(entry), () => findIn(this.catalogue, entry));
+    return this.match('material', materialText(entry), () => findInCatalogue(this.catalogue, entry));
   }
 
   /** Whether a name is in the catalogue, or was matched before. */
-  knows(name: string): boolean {
-    const isCatalogued = findIn(this.catalogue, { material: name, wasteCode: '' }) !== undefined;
+  isKnownMaterial(name: string): boolean {
+    const isCatalogued = findInCatalogue(this.catalogue, { material: name, wasteCode: '' }) !== undefined;
     return isCatalogued || this.remembered.get(matchKey('material', name)) !== undefined;
   }
 

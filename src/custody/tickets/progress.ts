@@ -1,6 +1,6 @@
 // Reads the progress of a file's import from the log, because the views may lag far behind after a large file.
-import { pastOf, type LogReader } from '#event-log';
-import { byReason, type Skipped, type WrongSum } from './reading/findings.ts';
+import { readStreamHistory, type LogReader } from '#event-log';
+import { groupByReason, type Skipped, type WrongSum } from './reading/findings.ts';
 import { fileStream, ticketFileEvents, type AcceptedFile, type TicketsRecorded } from './ticket-file.events.ts';
 
 export interface Progress {
@@ -15,12 +15,15 @@ export interface Progress {
 }
 
 /** How many events to read before pausing for other work. */
-const AT_ONCE = 1_000;
+const EVENTS_PER_TURN = 1_000;
 
-export function* progressOf(log: Pick<LogReader, 'readStream'>, file: string): Generator<void, Progress | undefined> {
+export function* readImportProgress(
+  log: Pick<LogReader, 'readStream'>,
+  file: string,
+): Generator<void, Progress | undefined> {
   let progress: Progress | undefined;
-  for (const { type, data, position, revision, void: isVoid } of pastOf(log, fileStream(file))) {
-    if (revision % AT_ONCE === 0) yield;
+  for (const { type, data, position, revision, void: isVoid } of readStreamHistory(log, fileStream(file))) {
+    if (revision % EVENTS_PER_TURN === 0) yield;
     if (isVoid) continue;
     if (type === ticketFileEvents.TicketFileAccepted.wire) {
       const { digest, tickets, parts, skipped, wrongSums = [] } = data as AcceptedFile;
@@ -33,7 +36,7 @@ export function* progressOf(log: Pick<LogReader, 'readStream'>, file: string): G
         partsLeft,
         recorded: progress.recorded + recorded,
         keptApart: progress.keptApart + keptApart,
-        skipped: skipped.length > 0 ? byReason([...progress.skipped, ...skipped]) : progress.skipped,
+        skipped: skipped.length > 0 ? groupByReason([...progress.skipped, ...skipped]) : progress.skipped,
       };
     }
   }

@@ -2,18 +2,18 @@
 // issue the same one.
 import { derivedId, inBaseUnit, msOf, quantityOf, type Quantity } from '#kernel';
 import { materialText, type Matching } from './matching.ts';
-import type { clockIn } from './reading/dates.ts';
+import type { localTimeConverter } from './reading/dates.ts';
 import type { LoadFacts } from './reading/findings.ts';
 import type { Ticket } from './reading/read-tickets.ts';
 import { nameKey } from './reading/vocabulary.ts';
 import { typedKey, type TicketTables } from './ticket-files.view.ts';
 
-export interface Comparing {
+export interface RecognitionContext {
   readonly community: string;
   readonly place: string;
   readonly files: TicketTables;
   readonly matching: Matching;
-  readonly clock: ReturnType<typeof clockIn>;
+  readonly clock: ReturnType<typeof localTimeConverter>;
 }
 
 export interface RecordedLoad extends LoadFacts {
@@ -40,19 +40,21 @@ export class Recognition {
   private readonly namesakes = new Map<string, TicketRow[]>();
   private readonly freeIds = new Map<string, string[]>();
   private readonly equalLoads = new Map<string, readonly TicketRow[]>();
-  private readonly books: Comparing;
+  private readonly books: RecognitionContext;
 
-  constructor(books: Comparing) {
+  constructor(books: RecognitionContext) {
     this.books = books;
   }
 
   /** Returns the tickets that are not definitely recorded already. Call this before the other methods. */
-  *unknownAmong(tickets: readonly Ticket[]): Generator<void, Set<Ticket>> {
+  *findUnknownTickets(tickets: readonly Ticket[]): Generator<void, Set<Ticket>> {
     const unknown = new Set(tickets);
     for (const [identity, alike] of Map.groupBy(tickets, (ticket) => ticket.identity)) {
       yield* this.lookUp(identity, alike.length);
       for (const ticket of alike.filter(({ state }) => state === 'incoming')) {
-        const lot = this.namesake(ticket, (row) => this.agrees(ticket, row))?.key ?? this.typedExactly(ticket);
+        const lot =
+          this.findSameIdentity(ticket, (row) => this.matchesExactly(ticket, row))?.key ??
+          this.findExactHandEnteredLot(ticket);
         if (lot) {
           this.claimed.add(lot);
           unknown.delete(ticket);
@@ -64,12 +66,12 @@ export class Recognition {
   }
 
   /** Finds a recorded load that might be the same as this ticket. Only the keeper can tell. */
-  lookalike(ticket: Ticket, load: LoadFacts): RecordedLoad | undefined {
+  findLookalike(ticket: Ticket, load: LoadFacts): RecordedLoad | undefined {
     const row =
-      this.namesake(ticket, ({ material }) => material === load.material) ??
-      this.namesake(ticket) ??
-      this.equalLoad(ticket, load);
-    if (!row) return this.typed(ticket);
+      this.findSameIdentity(ticket, ({ material }) => material === load.material) ??
+      this.findSameIdentity(ticket) ??
+      this.findEqualLoad(ticket, load);
+    if (!row) return this.findHandEnteredLoad(ticket);
     const { key: lot, occurredAt, material, provenance } = row;
     // Leave a row of another material unclaimed, because a later line of the same ticket may match it.
     if (material === load.material) this.claimed.add(lot);
@@ -80,7 +82,7 @@ export class Recognition {
   /** Whether a cancelled ticket matches a recorded load that no other line accounts for. */
   cancelsLoad(ticket: Ticket): boolean {
     return (
-      this.namesake(
+      this.findSameIdentity(
         ticket,
         (row) => ticket.quantity.amount === '0' || isSameAmount(quantityOf(row), ticket.quantity),
       ) !== undefined
@@ -93,7 +95,7 @@ export class Recognition {
   }
 
   /** The id is deterministic, so if two files with this ticket are imported at once, only one can record it. */
-  newLot({ identity }: Ticket): string {
+  nextLotId({ identity }: Ticket): string {
     const lot = this.freeIds.get(identity)?.shift();
     if (!lot) throw new Error(`ticket ${identity} was not looked up`);
     return lot;
@@ -117,12 +119,15 @@ export class Recognition {
     this.freeIds.set(identity, free);
   }
 
-  private namesake({ identity }: Ticket, fits: (row: TicketRow) => boolean = () => true): TicketRow | undefined {
+  private findSameIdentity(
+    { identity }: Ticket,
+    fits: (row: TicketRow) => boolean = () => true,
+  ): TicketRow | undefined {
     return this.namesakes.get(identity)?.find((row) => !this.claimed.has(row.key) && fits(row));
   }
 
   /** Whether a recorded load matches everything that the ticket states. */
-  private agrees(ticket: Ticket, row: TicketRow): boolean {
+  private matchesExactly(ticket: Ticket, row: TicketRow): boolean {
     const { files, matching, clock, place } = this.books;
     const file = files.file.get(row.file);
     if (file?.place !== place || !isSameAmount(ticket.quantity, quantityOf(row))) return false;
@@ -140,7 +145,7 @@ export class Recognition {
    * Finds the same load when only one copy has a ticket number. If the times match, the source may be spelt
    * differently.
    */
-  private equalLoad(
+  private findEqualLoad(
     { ticket, time }: Ticket,
     { occurredAt, material, quantity: { amount }, provenance }: LoadFacts,
   ): TicketRow | undefined {
@@ -152,7 +157,7 @@ export class Recognition {
     return rows.find((row) => !(ticket && row.ticket) && isAlike(row) && !this.claimed.has(row.key));
   }
 
-  private typed(ticket: Ticket): RecordedLoad | undefined {
+  private findHandEnteredLoad(ticket: Ticket): RecordedLoad | undefined {
     const { files, matching, clock } = this.books;
     const material = ticket.ticket && matching.material(ticket);
     const load = material
@@ -162,8 +167,8 @@ export class Recognition {
     return Math.abs(msOf(load.occurredAt) - clock(ticket.day, ticket.time)) <= TYPED_WITHIN_MS ? load : undefined;
   }
 
-  private typedExactly(ticket: Ticket): string | undefined {
-    const load = this.typed(ticket);
+  private findExactHandEnteredLot(ticket: Ticket): string | undefined {
+    const load = this.findHandEnteredLoad(ticket);
     return load && isSameAmount(load.quantity, ticket.quantity) ? load.lot : undefined;
   }
 }

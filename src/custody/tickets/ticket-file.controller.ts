@@ -1,8 +1,8 @@
 // API routes for ticket files.
 import { Controller, Get, Post } from '@nestjs/common';
-import { paging } from '#community';
+import { toPageOptions } from '#community';
 import type { Viewer } from '#kernel';
-import { bytesOf } from '#community/sheets';
+import { readUploadBytes } from '#community/sheets';
 import {
   Acting,
   answer,
@@ -21,13 +21,13 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { byReason, MOST_LISTED } from './reading/findings.ts';
+import { groupByReason, MOST_LISTED } from './reading/findings.ts';
 import { TICKET_MEANINGS } from './reading/guesses.ts';
 import { TICKET_UPLOAD, ticketRejections } from './rejections.ts';
 import { TicketFileOptions } from './ticket-file.commands.ts';
 import { FILE_ROW, TICKET_ROW, UPLOAD_ANSWER, type UploadAnswer } from './ticket-file.schemas.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
-import { assertKeeper, TicketUploads } from './uploads.controller.ts';
+import { assertKeeper, TicketUploads } from './ticket-uploads.service.ts';
 
 @Controller('ticket-files')
 export class TicketFileController {
@@ -74,7 +74,7 @@ export class TicketFileController {
     @Viewing() viewer: Viewer,
   ): Promise<UploadAnswer> {
     assertKeeper(viewer);
-    const upload = { bytes: await bytesOf(content, TICKET_UPLOAD), options };
+    const upload = { bytes: await readUploadBytes(content, TICKET_UPLOAD), options };
     const outcome = await (acting.dryRun ? this.uploads.check(upload, acting) : this.uploads.takeIn(upload, acting));
     if ('file' in outcome) return outcome;
     const {
@@ -92,7 +92,7 @@ export class TicketFileController {
       recorded: 0,
       keptApart: 0,
       partsLeft: 0,
-      skipped: byReason(skipped),
+      skipped: groupByReason(skipped),
       wrongSums,
       ...(acting.dryRun ? { intakes, columns: columns?.columns ?? [] } : {}),
     };
@@ -109,7 +109,7 @@ export class TicketFileController {
     const { position, tables } = await this.views.read(ticketFilesView, at);
     return answer(
       position,
-      viewer.member ? tables.file.list({ ...paging({ after: cursor, limit }), order: 'newest' }) : { rows: [] },
+      viewer.member ? tables.file.list({ ...toPageOptions({ after: cursor, limit }), order: 'newest' }) : { rows: [] },
     );
   }
 
@@ -129,6 +129,6 @@ export class TicketFileController {
   ) {
     const { position, tables } = await this.views.read(ticketFilesView, at);
     if (!viewer.member || !tables.file.get(file)) notFound('file', file);
-    return answer(position, tables.ticket.list({ ...paging({ after: cursor, limit }), where: { file } }));
+    return answer(position, tables.ticket.list({ ...toPageOptions({ after: cursor, limit }), where: { file } }));
   }
 }

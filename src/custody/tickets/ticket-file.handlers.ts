@@ -7,7 +7,7 @@ import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
 import { fileStream, partStream, type Destination, type Intake } from './ticket-file.events.ts';
-import { stagedPart, ticketFile, type Candidate } from './ticket-file.ts';
+import { ticketStagingDecider, ticketFileDecider, type Candidate } from './ticket-file.ts';
 
 function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load, act: Act): Candidate[] {
   const { place, host } = loadDestination(to.place, load);
@@ -22,15 +22,15 @@ function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load,
 }
 
 export const ticketFileBindings: readonly CommandBinding[] = [
-  handles(stagedPart, [StageTickets], { stream: (_, { commandId }) => partStream(commandId) }),
-  handles(ticketFile, [AcceptTicketFile, RecordTickets], {
+  handles(ticketStagingDecider, [StageTickets], { stream: (_, { commandId }) => partStream(commandId) }),
+  handles(ticketFileDecider, [AcceptTicketFile, RecordTickets], {
     stream: (command, act) => fileStream(command instanceof RecordTickets ? command.file : act.newId()),
     context(command, load, act, file) {
       if (command instanceof AcceptTicketFile)
         return { candidates: loadCandidates(command.samples, command.file, load, act) };
       if (!file?.parts[0]) return { candidates: [] };
       return {
-        candidates: loadCandidates(load(stagedPart, partStream(file.parts[0])), file, load, {
+        candidates: loadCandidates(load(ticketStagingDecider, partStream(file.parts[0])), file, load, {
           ...act,
           actor: file.keeper,
         }),

@@ -7,7 +7,7 @@ import { METHODS } from '../lots/lot.events.ts';
 import { SKIP_REASONS, type Skipped, type WrongSum } from './reading/findings.ts';
 import type { Intake } from './ticket-file.events.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
-import type { TakenIn } from './uploads.controller.ts';
+import type { TakenIn } from './ticket-uploads.service.ts';
 
 const text = (description: string) => ({ type: 'string', description });
 

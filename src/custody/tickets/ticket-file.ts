@@ -1,19 +1,19 @@
 // Decides on importing a ticket file. Each part is checked against the keeper's rights and the protocols at the time it
 // is recorded.
 import { accept, decider, refuse, Rejection, type Act } from '#kernel';
-import { placeFor } from '../heaps/destination.ts';
+import { requireAllowedPlace } from '../heaps/destination.ts';
 import type { Holder } from '../lots/holder.ts';
-import { registration, type IntakeContext } from '../lots/intake.ts';
+import { decideRegistration, type IntakeContext } from '../lots/intake.ts';
 import type { CustodyModel } from '../lots/lot.events.ts';
 import type { AnyLotEvent, Lot } from '../lots/lot.ts';
-import { assertFree } from '../movements/in-hand.ts';
+import { assertLotUnlocked } from '../movements/in-hand.ts';
 import { Movement } from '../movements/movement.ts';
-import { at, type Place } from '../movements/place.ts';
-import { byReason, Findings } from './reading/findings.ts';
+import { placeFieldsOf, type Place } from '../movements/place.ts';
+import { groupByReason, Findings } from './reading/findings.ts';
 import type { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
 import type { Destination, Intake, TicketFileEvent } from './ticket-file.events.ts';
 
-export const stagedPart = decider<TicketFileEvent, readonly Intake[]>()({
+export const ticketStagingDecider = decider<TicketFileEvent, readonly Intake[]>()({
   name: 'ticket-part',
   initial: [],
   evolve: (intakes, { type, data }) => (type === 'TicketsStaged' ? data.intakes : intakes),
@@ -35,23 +35,23 @@ type Context = Act & { readonly candidates: readonly Candidate[] };
 /** `parts` lists the parts that are not yet recorded. */
 type TicketFile = (Destination & { readonly keeper: string; readonly parts: readonly string[] }) | null;
 
-const register = (
+const registerCandidate = (
   { intake: { lines: _lines, into: _into, inCount: _inCount, ...lot }, place, context }: Candidate,
   model: CustodyModel = 'segregated',
-) => registration({ ...lot, ...at(place), model }, context);
+) => decideRegistration({ ...lot, ...placeFieldsOf(place), model }, context);
 
 /** Registers a load and merges it into its heap. Returns undefined if the heap cannot take it. */
-function tipped(candidate: Candidate, heap: Lot): Movement | undefined {
+function tryMergeIntoHeap(candidate: Candidate, heap: Lot): Movement | undefined {
   const {
     intake: { lot, occurredAt, inCount },
     place,
     context,
   } = candidate;
-  if (heap.status !== 'held' || heap.place !== at(place).place) return undefined;
+  if (heap.status !== 'held' || heap.place !== placeFieldsOf(place).place) return undefined;
   try {
-    assertFree(heap);
+    assertLotUnlocked(heap);
     const movement = new Movement(context, [heap], occurredAt);
-    movement.add(register(candidate, heap.model));
+    movement.add(registerCandidate(candidate, heap.model));
     movement.merge(lot, heap.lot, inCount);
     return movement;
   } catch (error) {
@@ -61,8 +61,8 @@ function tipped(candidate: Candidate, heap: Lot): Movement | undefined {
 }
 
 /** Registers a load as a separate lot. Returns undefined if it is refused. */
-function setDown(candidate: Candidate): Movement | undefined {
-  const registered = register(candidate);
+function tryRegisterSeparately(candidate: Candidate): Movement | undefined {
+  const registered = registerCandidate(candidate);
   if (registered instanceof Rejection) return undefined;
   const movement = new Movement(candidate.context, []);
   movement.add(registered);
@@ -81,8 +81,8 @@ function recordPart(candidates: readonly Candidate[]) {
       isKnown,
       heap,
     } = candidate;
-    const merged = into && !isKnown ? tipped(candidate, changed.get(into) ?? heap) : undefined;
-    const movement = isKnown ? undefined : (merged ?? setDown(candidate));
+    const merged = into && !isKnown ? tryMergeIntoHeap(candidate, changed.get(into) ?? heap) : undefined;
+    const movement = isKnown ? undefined : (merged ?? tryRegisterSeparately(candidate));
     if (!movement) {
       findings.skip(isKnown ? 'overtaken' : 'refused', ...lines);
       continue;
@@ -93,10 +93,10 @@ function recordPart(candidates: readonly Candidate[]) {
     counts.recorded += 1;
     if (into && !merged) counts.keptApart += 1;
   }
-  return { events, ...counts, skipped: byReason(findings.skipped) };
+  return { events, ...counts, skipped: groupByReason(findings.skipped) };
 }
 
-export const ticketFile = decider<TicketFileEvent | AnyLotEvent, TicketFile>()({
+export const ticketFileDecider = decider<TicketFileEvent | AnyLotEvent, TicketFile>()({
   name: 'ticket-file',
   initial: null,
   evolve(file, { type, data }) {
@@ -108,7 +108,10 @@ export const ticketFile = decider<TicketFileEvent | AnyLotEvent, TicketFile>()({
   decide: {
     AcceptTicketFile({ file }: AcceptTicketFile, _: TicketFile, { candidates, actor, newId }: Context) {
       for (const candidate of candidates) {
-        const outcome = register({ ...candidate, place: placeFor(candidate.context.custodian, candidate) });
+        const outcome = registerCandidate({
+          ...candidate,
+          place: requireAllowedPlace(candidate.context.custodian, candidate),
+        });
         if (!(outcome instanceof Rejection)) continue;
         const {
           lines: [line],

@@ -2,7 +2,7 @@
 import { instantOf } from '#kernel';
 import { temporal, view, type ReaderOf } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
-import { byReason, type Skipped } from './reading/findings.ts';
+import { groupByReason, type Skipped } from './reading/findings.ts';
 import { nameKey, numberKey } from './reading/vocabulary.ts';
 import { fileOf, type Intake, type Match, type TicketFileEvent } from './ticket-file.events.ts';
 
@@ -69,7 +69,7 @@ export const ticketFilesView = view<TicketFileEvent | LotEvent>()({
     TicketsRecorded({ data: { file, recorded, keptApart = 0, skipped, partsLeft } }, rows) {
       const before = rows.file.current(file);
       if (!before) throw new Error(`there is no ticket file ${file}`);
-      const allSkipped = byReason([...(before.skipped as Skipped[]), ...skipped]);
+      const allSkipped = groupByReason([...(before.skipped as Skipped[]), ...skipped]);
       rows.file.change(file, {
         recorded: before.recorded + recorded,
         keptApart: before.keptApart + keptApart,

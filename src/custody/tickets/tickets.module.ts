@@ -4,7 +4,7 @@ import { featureModule } from '#http';
 import { TicketFileController } from './ticket-file.controller.ts';
 import { ticketFileBindings } from './ticket-file.handlers.ts';
 import { ticketsRegistry } from './tickets.registry.ts';
-import { TicketUploads } from './uploads.controller.ts';
+import { TicketUploads } from './ticket-uploads.service.ts';
 
 @Module(
   featureModule({

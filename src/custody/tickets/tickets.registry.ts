@@ -1,12 +1,12 @@
 // Registers the ticket file events, view and process for worker threads.
 import type { Registered } from '#runtime';
 import { ticketFileEvents } from './ticket-file.events.ts';
-import { resumingTicketFiles } from './ticket-file.process.ts';
+import { ticketFileResumeProcess } from './ticket-file.process.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
 
 export const ticketsRegistry: Registered = {
   events: [ticketFileEvents],
   views: [ticketFilesView],
-  processes: [resumingTicketFiles],
+  processes: [ticketFileResumeProcess],
   inquiries: [],
 };

@@ -1,46 +1,46 @@
 // Processes that run when a membership status changes. One lists the member's lots, the other moves each lot into or
 // out of trust.
 import type { MembershipEvent } from '#community';
-import { owes, process, type Process } from '#runtime';
+import { commandToRun, process, type Process } from '#runtime';
 import type { LotEvent } from '../lots/lot.events.ts';
 import type { KeepTrust, ListHoldings } from './trust.commands.ts';
 import type { HoldingsEvent } from './trust.ts';
 
-const keyOf = (person: string, changedAt: number): string => `${person} ${changedAt}`;
+const listingKey = (person: string, changedAt: number): string => `${person} ${changedAt}`;
 
-type Changed = { readonly position: number; readonly data: { readonly person: string } };
-const changed = ({ position, data: { person } }: Changed) => ({
-  key: keyOf(person, position),
+type MembershipChange = { readonly position: number; readonly data: { readonly person: string } };
+const listingTask = ({ position, data: { person } }: MembershipChange) => ({
+  key: listingKey(person, position),
   data: { person, changedAt: position },
 });
 
-export const holdingsListing = process<MembershipEvent | HoldingsEvent>()({
+export const holdingsListingProcess = process<MembershipEvent | HoldingsEvent>()({
   name: 'holdings-listing',
   version: 1,
   opens: {
-    MemberSuspended: changed,
-    MemberReinstated: changed,
-    MemberLeft: changed,
-    MemberExpelled: changed,
-    MemberAdmitted: (event) => (event.data.again ? changed(event) : undefined),
+    MemberSuspended: listingTask,
+    MemberReinstated: listingTask,
+    MemberLeft: listingTask,
+    MemberExpelled: listingTask,
+    MemberAdmitted: (event) => (event.data.again ? listingTask(event) : undefined),
     HoldingsListed: ({ data: { person, changedAt, next } }) =>
-      next === undefined ? undefined : { key: keyOf(person, changedAt), data: { person, changedAt, after: next } },
+      next === undefined ? undefined : { key: listingKey(person, changedAt), data: { person, changedAt, after: next } },
   },
-  discharges: { HoldingsListed: ({ data }) => keyOf(data.person, data.changedAt) },
-  run: ({ data }) => owes<ListHoldings>('ListHoldings', data as ListHoldings),
+  discharges: { HoldingsListed: ({ data }) => listingKey(data.person, data.changedAt) },
+  run: ({ data }) => commandToRun<ListHoldings>('ListHoldings', data as ListHoldings),
 });
 
-const ofLot = (lot: string, person: string): string => `${lot} ${person}`;
+const trustKey = (lot: string, person: string): string => `${lot} ${person}`;
 
-export const trustKeeping = process<HoldingsEvent | LotEvent>()({
+export const trustKeepingProcess = process<HoldingsEvent | LotEvent>()({
   name: 'trust-keeping',
   version: 1,
   opens: {
     HoldingsListed: ({ data: { lots, person } }) =>
-      lots.map((lot) => ({ key: ofLot(lot, person), data: { lot, person } })),
+      lots.map((lot) => ({ key: trustKey(lot, person), data: { lot, person } })),
   },
-  discharges: { TrustSettled: ({ data }) => ofLot(data.lot, data.person) },
-  run: ({ data }) => owes<KeepTrust>('KeepTrust', data as KeepTrust),
+  discharges: { TrustSettled: ({ data }) => trustKey(data.lot, data.person) },
+  run: ({ data }) => commandToRun<KeepTrust>('KeepTrust', data as KeepTrust),
 });
 
-export const trustProcesses: readonly Process[] = [holdingsListing, trustKeeping];
+export const trustProcesses: readonly Process[] = [holdingsListingProcess, trustKeepingProcess];

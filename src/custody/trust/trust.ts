@@ -1,6 +1,6 @@
 // When a member leaves or is suspended, the community takes their lots in trust. The lots go back if the membership is
 // restored. Ownership does not change unless the owner gives it up.
-import { belongs, isInForce, isMember, type Charter, type Membership, type PartyId } from '#community';
+import { isMemberOrSuspended, isInForce, isMember, type Charter, type Membership, type PartyId } from '#community';
 import {
   accept,
   decider,
@@ -14,13 +14,13 @@ import {
   type Fold,
   type Recorded,
 } from '#kernel';
-import { refusalByHold } from '../holds/on-hold.ts';
+import { rejectionIfOnHold } from '../holds/on-hold.ts';
 import type { LotEvent, LotId } from '../lots/lot.events.ts';
 import { isEmpty, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import type { CustodyTables } from '../lots/material-custody.queries.ts';
 import { movementRejections } from '../movements/rejections.ts';
 import { custodyRejections as rejections } from '../rejections.ts';
-import { endsOf } from '../lots/receiving.ts';
+import { transferFieldsOf } from '../lots/receiving.ts';
 import type { GiveUpOwnership, KeepTrust, ListHoldings } from './trust.commands.ts';
 
 export const holdingsStream = (person: string): string => `holdings-${person}`;
@@ -48,10 +48,10 @@ export const trustRejections = defineRejections({
 });
 
 /** The most lots in one event. */
-const MOST_LISTED = 2_000;
+const MAX_LOTS_PER_EVENT = 2_000;
 
 /** Lists the next batch of lots affected by a change in the person's membership, starting after the lot `after`. */
-export function holdingsOf(
+export function listAffectedLots(
   { lot, transfer }: Pick<CustodyTables, 'lot' | 'transfer'>,
   person: string,
   after?: LotId,
@@ -61,7 +61,7 @@ export function holdingsOf(
     for (const { key } of lot.scan(where)) lots.add(key);
   for (const offer of transfer.scan({ to: person, state: 'offered' })) lots.add(offer.lot);
   const left = [...lots].toSorted().filter((one) => after === undefined || one > after);
-  const listed = left.slice(0, MOST_LISTED);
+  const listed = left.slice(0, MAX_LOTS_PER_EVENT);
   return listed.length < left.length ? { lots: listed, next: listed.at(-1) as LotId } : { lots: listed };
 }
 
@@ -69,31 +69,34 @@ export function holdingsOf(
  * The progress of listing lots for the latest membership change. `upTo` is the last lot listed, and is left out once
  * the list is complete.
  */
-type Listed = { readonly changedAt: number; readonly upTo?: LotId };
+type ListingProgress = { readonly changedAt: number; readonly upTo?: LotId };
 
-const listed: Fold<HoldingsEvent, Listed> = {
+const holdingsFold: Fold<HoldingsEvent, ListingProgress> = {
   name: 'holdings',
   initial: { changedAt: 0 },
-  evolve(state: Listed, { data: { changedAt, next } }: Recorded<HoldingsEvent>): Listed {
+  evolve(state: ListingProgress, { data: { changedAt, next } }: Recorded<HoldingsEvent>): ListingProgress {
     if (changedAt < state.changedAt) return state;
     return next === undefined ? { changedAt } : { changedAt, upTo: next };
   },
 };
 
-export const listing = decider<HoldingsEvent, Listed>()({
-  ...listed,
+export const holdingsListingDecider = decider<HoldingsEvent, ListingProgress>()({
+  ...holdingsFold,
   decide: {
     ListHoldings(
       { person, changedAt, after }: ListHoldings,
-      state: Listed,
+      state: ListingProgress,
       { actor, holdings }: { readonly holdings: Holdings } & Act,
     ): Decision<HoldingsEvent> {
       const isNext =
         after === undefined ? changedAt > state.changedAt : changedAt === state.changedAt && after === state.upTo;
       // The membership has changed again since, and the newer list covers the remaining lots.
-      const isOver = changedAt < state.changedAt;
-      if (actor !== SYSTEM_ACTOR || !(isNext || isOver)) return refuse(trustRejections.HoldingsListedAlready());
-      return accept({ type: 'HoldingsListed', data: { person, changedAt, ...(isOver ? { lots: [] } : holdings) } });
+      const isSuperseded = changedAt < state.changedAt;
+      if (actor !== SYSTEM_ACTOR || !(isNext || isSuperseded)) return refuse(trustRejections.HoldingsListedAlready());
+      return accept({
+        type: 'HoldingsListed',
+        data: { person, changedAt, ...(isSuperseded ? { lots: [] } : holdings) },
+      });
     },
   },
 });
@@ -104,23 +107,23 @@ export interface TrustContext {
   readonly standing: Membership;
 }
 
-const lapsed = (lot: HeldLot): readonly LotEvent[] =>
-  lot.offer ? [{ type: 'OfferLapsed', data: endsOf(lot, lot.offer) }] : [];
+const lapseOpenOffer = (lot: HeldLot): readonly LotEvent[] =>
+  lot.offer ? [{ type: 'OfferLapsed', data: transferFieldsOf(lot, lot.offer) }] : [];
 
 /** The events that move a lot into or out of trust, to match the person's membership status. */
-function following(lot: HeldLot, person: PartyId, standing: Membership, community: PartyId): readonly LotEvent[] {
+function trustEventsFor(lot: HeldLot, person: PartyId, standing: Membership, community: PartyId): readonly LotEvent[] {
   const { lot: id, material, owner, custodian, trust: held, offer, overdue } = lot;
-  const of = { lot: id, material, owner, person, community, ...(overdue ? { overdue: true as const } : {}) };
+  const fields = { lot: id, material, owner, person, community, ...(overdue ? { overdue: true as const } : {}) };
   if (isMember(standing)) {
-    return held?.for === person ? [...lapsed(lot), { type: 'CustodyReturned', data: of }] : [];
+    return held?.for === person ? [...lapseOpenOffer(lot), { type: 'CustodyReturned', data: fields }] : [];
   }
-  const because = belongs(standing) ? 'suspended' : 'ended';
+  const because = isMemberOrSuspended(standing) ? 'suspended' : 'ended';
   if (custodian === person || (held?.for === person && because === 'ended' && !held.ended))
-    return [...lapsed(lot), { type: 'CustodyEntrusted', data: { ...of, because } }];
-  return offer?.to === person ? lapsed(lot) : [];
+    return [...lapseOpenOffer(lot), { type: 'CustodyEntrusted', data: { ...fields, because } }];
+  return offer?.to === person ? lapseOpenOffer(lot) : [];
 }
 
-export const trust = decider<LotEvent, Lot>()({
+export const trustDecider = decider<LotEvent, Lot>()({
   ...lotFold,
   decide: {
     /** Always records `TrustSettled`, even if the lot needs no change, so that the process knows it is done. */
@@ -132,7 +135,7 @@ export const trust = decider<LotEvent, Lot>()({
       if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
       if (actor !== SYSTEM_ACTOR) return refuse(rejections.OnlyTheServiceLapses());
       const { material, owner, custodian } = lot;
-      return accept(...following(lot, person, standing, charter.community), {
+      return accept(...trustEventsFor(lot, person, standing, charter.community), {
         type: 'TrustSettled',
         data: { lot: id, material, owner, custodian, person },
       });
@@ -146,10 +149,10 @@ export const trust = decider<LotEvent, Lot>()({
       if (lot.status === 'absent' || !isInForce(charter)) return refuse(rejections.NoSuchLot());
       if (lot.owner !== actor || onBehalfOf !== undefined) return refuse(trustRejections.NotYourLot());
       if (isEmpty(lot)) return refuse(movementRejections.LotIsEmpty({ lot: lot.lot }));
-      const onHold = refusalByHold(lot, { charter, now });
+      const onHold = rejectionIfOnHold(lot, { charter, now });
       if (onHold) return refuse(onHold);
       const { lot: id, material, custodian } = lot;
-      return accept(...lapsed(lot), {
+      return accept(...lapseOpenOffer(lot), {
         type: 'OwnershipGivenUp',
         data: { lot: id, material, custodian, person: actor, community: charter.community },
       });

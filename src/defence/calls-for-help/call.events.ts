@@ -1,6 +1,6 @@
 // The events of a call for help. Only members see them, and none of them holds the code of the call's link.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 
 export const callStream = (id: string): string => `call-for-help-${id}`;
 
@@ -53,7 +53,7 @@ export type CallEvent =
         readonly amount: number;
         readonly dueAt: Instant;
         readonly by?: string;
-        readonly name?: Sealed;
+        readonly name?: Encrypted;
       }
     >
   /** `amount` is how much actually arrived. */

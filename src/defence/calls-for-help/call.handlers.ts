@@ -15,10 +15,10 @@ import {
 } from './call.commands.ts';
 import { callStream } from './call.events.ts';
 import type { Call } from './call.ts';
-import { opening, organising } from './calling.ts';
-import { isCallCode, pledgeProvenBy } from './links.ts';
-import { isCalledOff, obstacleToCalling } from './occasion.ts';
-import { pledging, withdrawing } from './pledging.ts';
+import { openCallDecider, organiseCallDecider } from './call.decider.ts';
+import { isCallCode, pledgeIdFromReceipt } from './links.ts';
+import { isCalledOff, whyCannotCallForHelp } from './occasion.ts';
+import { pledgeDecider, withdrawPledgeDecider } from './pledge.decider.ts';
 
 const stream = ({ call }: { readonly call: string }): string => callStream(call);
 
@@ -28,27 +28,33 @@ const context = (_: object, load: Load, { actor, now }: Act, state: Call) => ({
 });
 
 @CommandHandler(OpenCallForHelp)
-export class OpenCallForHelpHandler extends DeciderHandler(opening, OpenCallForHelp, {
+export class OpenCallForHelpHandler extends DeciderHandler(openCallDecider, OpenCallForHelp, {
   stream: (_, act) => callStream(act.newId()),
   context: (command, load, { actor, now }) => ({
-    obstacle: obstacleToCalling(command, viewerOf(actor, load, now), load, now),
+    obstacle: whyCannotCallForHelp(command, viewerOf(actor, load, now), load, now),
   }),
 }) {}
 
 @CommandHandler(ChangeCallForHelp)
-export class ChangeCallForHelpHandler extends DeciderHandler(organising, ChangeCallForHelp, { stream, context }) {}
+export class ChangeCallForHelpHandler extends DeciderHandler(organiseCallDecider, ChangeCallForHelp, {
+  stream,
+  context,
+}) {}
 
 @CommandHandler(EndCallForHelp)
-export class EndCallForHelpHandler extends DeciderHandler(organising, EndCallForHelp, { stream, context }) {}
+export class EndCallForHelpHandler extends DeciderHandler(organiseCallDecider, EndCallForHelp, { stream, context }) {}
 
 @CommandHandler(MarkPledgeArrived)
-export class MarkPledgeArrivedHandler extends DeciderHandler(organising, MarkPledgeArrived, { stream, context }) {}
+export class MarkPledgeArrivedHandler extends DeciderHandler(organiseCallDecider, MarkPledgeArrived, {
+  stream,
+  context,
+}) {}
 
 @CommandHandler(RemovePledge)
-export class RemovePledgeHandler extends DeciderHandler(organising, RemovePledge, { stream, context }) {}
+export class RemovePledgeHandler extends DeciderHandler(organiseCallDecider, RemovePledge, { stream, context }) {}
 
 @CommandHandler(PledgeHelp)
-export class PledgeHelpHandler extends DeciderHandler(pledging, PledgeHelp, {
+export class PledgeHelpHandler extends DeciderHandler(pledgeDecider, PledgeHelp, {
   stream,
   context: ({ call, code }, load, { actor, now }, state) => ({
     hasLink: isCallCode(load, call, code),
@@ -58,10 +64,10 @@ export class PledgeHelpHandler extends DeciderHandler(pledging, PledgeHelp, {
 }) {}
 
 @CommandHandler(WithdrawPledge)
-export class WithdrawPledgeHandler extends DeciderHandler(withdrawing, WithdrawPledge, {
+export class WithdrawPledgeHandler extends DeciderHandler(withdrawPledgeDecider, WithdrawPledge, {
   stream,
   context: ({ call, code, receipt }, load) => ({
     hasLink: isCallCode(load, call, code),
-    pledge: pledgeProvenBy(load, receipt),
+    pledge: pledgeIdFromReceipt(load, receipt),
   }),
 }) {}

@@ -61,7 +61,7 @@ function evolve(state: Call, { type, data }: Recorded<CallEvent>): Call {
 
 export const callFold: Fold<CallEvent, Call> = { name: 'call-for-help', initial: { status: 'absent' }, evolve };
 
-export const stateAt = ({ state, dueAt }: Pledge, now: Instant): PledgeState =>
+export const pledgeStateAt = ({ state, dueAt }: Pledge, now: Instant): PledgeState =>
   state === 'on-its-way' && dueAt < now ? 'late' : state;
 
 export interface Tally extends Need {
@@ -71,10 +71,10 @@ export interface Tally extends Need {
 }
 
 /** Adds up how much of a need has arrived, is on its way and is missing. Late pledges count as missing. */
-export function tally(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
+export function tallyNeed(need: Need, pledges: readonly Pledge[], now: Instant): Tally {
   const total = (state: PledgeState): number =>
     pledges
-      .filter((pledge) => pledge.need === need.need && stateAt(pledge, now) === state)
+      .filter((pledge) => pledge.need === need.need && pledgeStateAt(pledge, now) === state)
       .reduce((sum, { amount }) => sum + amount, 0);
   const [here, onItsWay] = [total('here'), total('on-its-way')];
   return { ...need, here, onItsWay, missing: Math.max(0, need.amount - here - onItsWay) };

@@ -1,7 +1,7 @@
 // Members' routes for calls for help.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import {
   Acting,
   Answers,
@@ -32,7 +32,7 @@ import {
   OpenCallForHelp,
   RemovePledge,
 } from './call.commands.ts';
-import { callById, callsWhere, pledgesTo } from './calls.queries.ts';
+import { callById, listCalls, pledgesTo } from './calls.queries.ts';
 import { callRow, callWithPledges } from './calls.schemas.ts';
 import { callsView } from './calls.view.ts';
 import { callCode } from './links.ts';
@@ -118,10 +118,10 @@ export class CallsController {
     @Listing(CallListing) { cursor, limit, subject }: CallListing,
     @Viewing() viewer: Viewer,
   ) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(callsView, at);
     const now = momentOf(at, this.log, this.clock);
-    return timedAnswer(position, callsWhere(tables, now, { subject, after: cursor, limit }));
+    return timedAnswer(position, listCalls(tables, now, { subject, after: cursor, limit }));
   }
 
   @Get(':call')
@@ -130,7 +130,7 @@ export class CallsController {
   @Answers(callWithPledges)
   @Rejects('MembersOnly')
   async one(@PathId('call', 'The call’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(callsView, at);
     const now = momentOf(at, this.log, this.clock);
     const call = callById(tables, id, now) ?? notFound('call for help', id);

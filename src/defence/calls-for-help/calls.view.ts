@@ -43,7 +43,7 @@ const columnsOf = ({ title, message, where, until, needs }: Appeal) => ({
 
 const callsFor = (rows: Rows, subject: string) => rows.calls.cell(subject, 'ids') as readonly string[] | undefined;
 
-function end(rows: Rows, calls: readonly string[] | undefined, time: number): void {
+function endCalls(rows: Rows, calls: readonly string[] | undefined, time: number): void {
   for (const call of calls ?? [])
     if (rows.call.cell(call, 'endedAt') === null) rows.call.change(call, { endedAt: instantOf(time) });
 }
@@ -60,9 +60,9 @@ export const callsView = view<CallEvent | IncidentEvent | GatheringEvent>()({
       rows.calls[earlier ? 'change' : 'open'](subject, { ids: [...(earlier ?? []), call] });
     },
     CallForHelpChanged: ({ data }, rows) => rows.call.change(data.call, columnsOf(data)),
-    CallForHelpEnded: ({ data, time }, rows) => end(rows, [data.call], time),
-    IncidentClosed: ({ data, time }, rows) => end(rows, callsFor(rows, data.incident), time),
-    GatheringCancelled: ({ data, time }, rows) => end(rows, callsFor(rows, data.gathering), time),
+    CallForHelpEnded: ({ data, time }, rows) => endCalls(rows, [data.call], time),
+    IncidentClosed: ({ data, time }, rows) => endCalls(rows, callsFor(rows, data.incident), time),
+    GatheringCancelled: ({ data, time }, rows) => endCalls(rows, callsFor(rows, data.gathering), time),
     HelpPledged: ({ data: { pledge, call, need, amount, dueAt, by = null, name = null } }, rows) =>
       rows.pledge.open(pledge, { call, need, amount, dueAt, by, name, state: 'on-its-way' }),
     PledgeArrived: ({ data: { pledge, amount } }, rows) => rows.pledge.change(pledge, { amount, state: 'here' }),

@@ -20,7 +20,7 @@ export const linkPath = (keys: Keys, call: string): string => `/help/${call}/${c
 export const receiptOf = (keys: Keys, pledge: string): string => `${pledge}.${codeOf(keys, 'pledge', pledge)}`;
 
 /** Returns the pledge's id if the receipt is genuine, otherwise undefined. */
-export function pledgeProvenBy(keys: Keys, receipt: string): string | undefined {
+export function pledgeIdFromReceipt(keys: Keys, receipt: string): string | undefined {
   const pledge = /^([0-9a-f-]+)\.[0-9a-f]+$/.exec(receipt)?.[1];
   return pledge !== undefined && isSameCode(receipt, receiptOf(keys, pledge)) ? pledge : undefined;
 }

@@ -1,6 +1,6 @@
 // Checks whether a call's incident, gathering or rally still needs help.
 import { CHARTER_STREAM, type CharterEvent, type LoadNow } from '#community';
-import { gatheringFold, gatheringStream, obstacleToOrganising } from '../gatherings/index.ts';
+import { gatheringFold, gatheringStream, whyCannotOrganise } from '../gatherings/index.ts';
 import { incidentFold, incidentStream } from '../incidents/index.ts';
 import type { Fold, Instant, Rejection, Viewer } from '#kernel';
 import type { Occasion } from './call.events.ts';
@@ -12,7 +12,10 @@ interface Cause {
 }
 
 /** When each voted rally ends, by the id of its proposal. */
-const rallies: Fold<CharterEvent, Readonly<Record<string, { readonly until: Instant; readonly ratified?: true }>>> = {
+const ralliesFold: Fold<
+  CharterEvent,
+  Readonly<Record<string, { readonly until: Instant; readonly ratified?: true }>>
+> = {
   name: 'rallies',
   initial: {},
   evolve(state, { type, data }) {
@@ -28,18 +31,18 @@ const rallies: Fold<CharterEvent, Readonly<Record<string, { readonly until: Inst
 /**
  * Any member may call for help with an incident or a rally. Only a gathering's organisers may call for help with it.
  */
-export function obstacleToCalling(
+export function whyCannotCallForHelp(
   { occasion, subject }: Cause,
   viewer: Viewer,
   load: LoadNow,
   now: Instant,
 ): Rejection | undefined {
   if (!viewer.member) return callRejections.MayNotCallForHelp();
-  if (occasion === 'gathering') return obstacleToOrganising(load(gatheringFold, gatheringStream(subject)), viewer, now);
+  if (occasion === 'gathering') return whyCannotOrganise(load(gatheringFold, gatheringStream(subject)), viewer, now);
   const isOn =
     occasion === 'incident'
       ? load(incidentFold, incidentStream(subject)).status === 'open'
-      : now < (load(rallies, CHARTER_STREAM)[subject]?.until ?? now);
+      : now < (load(ralliesFold, CHARTER_STREAM)[subject]?.until ?? now);
   return isOn ? undefined : callRejections.NothingToHelpWith();
 }
 

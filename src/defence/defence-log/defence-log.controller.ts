@@ -22,20 +22,20 @@ import {
 import { Names } from '#community/services';
 import type { Viewer } from '#kernel';
 import {
-  deniedOffers,
-  refusedRequest,
-  refusedRequestCount,
-  refusedRequests,
-  sabotageReport,
-  sabotageReports,
+  listDeniedOffers,
+  findRefusedRequest,
+  countRefusedRequests,
+  listRefusedRequests,
+  findSabotageReport,
+  listSabotageReports,
 } from './defence-log.queries.ts';
-import { defenceLog } from './defence-log.view.ts';
+import { defenceLogView } from './defence-log.view.ts';
 import {
   AttemptListing,
   deniedRow,
-  NAMED,
+  NAMED_COLUMNS,
   namedRefusal,
-  pageOf,
+  pageSchema,
   refusedRow,
   reportPage,
   reportRow,
@@ -99,8 +99,8 @@ export class SabotageController {
     @Listing(SabotageListing) { cursor, ...filter }: SabotageListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(defenceLog, at);
-    return answer(position, sabotageReports(tables, viewer, this.secrets, { ...filter, after: cursor }));
+    const { position, tables } = await this.views.read(defenceLogView, at);
+    return answer(position, listSabotageReports(tables, viewer, this.secrets, { ...filter, after: cursor }));
   }
 
   @Get(':sabotage')
@@ -113,10 +113,10 @@ export class SabotageController {
     @Listing(Paging) { cursor, limit }: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(defenceLog, at);
+    const { position, tables } = await this.views.read(defenceLogView, at);
     return answer(
       position,
-      sabotageReport(tables, viewer, this.secrets, sabotage, { after: cursor, limit }) ??
+      findSabotageReport(tables, viewer, this.secrets, sabotage, { after: cursor, limit }) ??
         notFound('sabotage', sabotage),
     );
   }
@@ -141,13 +141,13 @@ export class RefusedRequestController {
     @Listing(AttemptListing) { cursor, ...filter }: AttemptListing,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(defenceLog, at);
-    const page = refusedRequests(tables, viewer, { ...filter, after: cursor });
+    const { position, tables } = await this.views.read(defenceLogView, at);
+    const page = listRefusedRequests(tables, viewer, { ...filter, after: cursor });
     return this.names.answerPage(
       position,
       viewer,
-      NAMED,
-      withTotal(page, cursor, () => refusedRequestCount(tables, viewer, filter)),
+      NAMED_COLUMNS,
+      withTotal(page, cursor, () => countRefusedRequests(tables, viewer, filter)),
     );
   }
 
@@ -156,12 +156,12 @@ export class RefusedRequestController {
   @Describes('One refused request, with the clauses that denied it')
   @Answers(namedRefusal)
   async one(@PathId('attempt') attempt: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(defenceLog, at);
+    const { position, tables } = await this.views.read(defenceLogView, at);
     return this.names.answerRow(
       position,
       viewer,
-      NAMED,
-      refusedRequest(tables, viewer, attempt) ?? notFound('refused request', attempt),
+      NAMED_COLUMNS,
+      findRefusedRequest(tables, viewer, attempt) ?? notFound('refused request', attempt),
     );
   }
 }
@@ -178,8 +178,8 @@ export class DeniedOfferController {
   )
   @Answers(deniedRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(defenceLog, at);
-    return answer(position, deniedOffers(tables, viewer, { after: cursor, limit }));
+    const { position, tables } = await this.views.read(defenceLogView, at);
+    return answer(position, listDeniedOffers(tables, viewer, { after: cursor, limit }));
   }
 }
 
@@ -196,18 +196,18 @@ export class DefenceLogController {
   @Answers({
     type: 'object',
     properties: {
-      refusedRequests: { ...pageOf(refusedRow), description: 'The latest refused requests.' },
-      deniedOffers: { ...pageOf(deniedRow), description: 'The latest denied offers.' },
-      sabotage: { ...pageOf(reportRow), description: 'The latest sabotage reports.' },
+      refusedRequests: { ...pageSchema(refusedRow), description: 'The latest refused requests.' },
+      deniedOffers: { ...pageSchema(deniedRow), description: 'The latest denied offers.' },
+      sabotage: { ...pageSchema(reportRow), description: 'The latest sabotage reports.' },
     },
     required: ['refusedRequests', 'deniedOffers', 'sabotage'],
   })
   async glance(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(defenceLog, at);
+    const { position, tables } = await this.views.read(defenceLogView, at);
     return answer(position, {
-      refusedRequests: refusedRequests(tables, viewer),
-      deniedOffers: deniedOffers(tables, viewer),
-      sabotage: sabotageReports(tables, viewer, this.secrets),
+      refusedRequests: listRefusedRequests(tables, viewer),
+      deniedOffers: listDeniedOffers(tables, viewer),
+      sabotage: listSabotageReports(tables, viewer, this.secrets),
     });
   }
 }

@@ -10,7 +10,7 @@ import {
 import { EvidenceController } from './evidence.controller.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { AddSabotageEvidenceHandler, defenceBindings } from '../sabotage/sabotage.handlers.ts';
-import { defenceLog } from './defence-log.view.ts';
+import { defenceLogView } from './defence-log.view.ts';
 import { RefusalController } from './refusal.controller.ts';
 
 @Global()
@@ -27,7 +27,7 @@ import { RefusalController } from './refusal.controller.ts';
     ],
     handlers: [AddSabotageEvidenceHandler],
     bindings: defenceBindings,
-    views: [defenceLog],
+    views: [defenceLogView],
   }),
   exports: [EvidenceFiles],
 })

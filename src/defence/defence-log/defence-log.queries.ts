@@ -1,11 +1,11 @@
 // Queries on the defence log. The tables are read at a fixed position, and rows are filtered by what the viewer may
 // see.
-import { eachShown, paging, visiblePage, type PageOf } from '#community';
+import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
-import { corroborationKey, defenceLog } from './defence-log.view.ts';
+import { corroborationKey, defenceLogView } from './defence-log.view.ts';
 
-type T = typeof defenceLog.tables;
+type T = typeof defenceLogView.tables;
 export type DefenceTables = ReaderOf<T>;
 export type AttemptRow = Read<T['attempt']['columns']>;
 export type DeniedOfferRow = Read<T['deniedOffer']['columns']>;
@@ -14,19 +14,19 @@ export type SabotageRow = Read<T['sabotage']['columns']>;
 export type CorroborationRow = Read<T['corroboration']['columns']>;
 
 /** The neutral term shown to users for an attempt that has not been upheld. */
-export const CALLED = 'refused request';
+export const ATTEMPT_LABEL = 'refused request';
 
-export type RefusedRequest = AttemptRow & { readonly called: typeof CALLED };
+export type RefusedRequest = AttemptRow & { readonly called: typeof ATTEMPT_LABEL };
 
 const COMMUNITY: readonly Audience[] = ['community'];
-const ofAttempt = ({ party }: AttemptRow): readonly Audience[] => ['community', { party }];
-const ofSabotage = ({ facility }: SabotageRow): readonly Audience[] => ['community', { party: facility }];
+const attemptAudience = ({ party }: AttemptRow): readonly Audience[] => ['community', { party }];
+const sabotageAudience = ({ facility }: SabotageRow): readonly Audience[] => ['community', { party: facility }];
 
 /**
  * Builds a list's `where` option from the filter's defined values. The table needs an index for each field and for
  * their combination.
  */
-function where<F extends Readonly<Record<string, string | undefined>>>(
+function toWhere<F extends Readonly<Record<string, string | undefined>>>(
   filter: F,
 ): { readonly where?: { readonly [K in keyof F]?: string } } {
   const named = Object.entries(filter).filter(([, value]) => value !== undefined);
@@ -36,19 +36,23 @@ function where<F extends Readonly<Record<string, string | undefined>>>(
 /**
  * Lists refused requests, newest first, optionally by `party` and `lot`. Members see all of them; a party sees its own.
  */
-export function refusedRequests(
+export function listRefusedRequests(
   { attempt }: DefenceTables,
   viewer: Viewer,
-  { party, lot, ...page }: PageOf & { readonly party?: string | undefined; readonly lot?: string | undefined } = {},
+  {
+    party,
+    lot,
+    ...page
+  }: RequestedPage & { readonly party?: string | undefined; readonly lot?: string | undefined } = {},
 ): Page<RefusedRequest> {
-  const visible = visiblePage(viewer, ofAttempt, (later) =>
-    attempt.list({ ...where({ party, lot }), order: 'newest', ...paging(page, later) }),
+  const visible = visiblePage(viewer, attemptAudience, (later) =>
+    attempt.list({ ...toWhere({ party, lot }), order: 'newest', ...toPageOptions(page, later) }),
   );
-  return eachShown(visible, (row) => ({ ...row, called: CALLED }));
+  return mapPage(visible, (row) => ({ ...row, called: ATTEMPT_LABEL }));
 }
 
 /** Counts the refused requests that the viewer may see, using the running total kept for each party. */
-export function refusedRequestCount(
+export function countRefusedRequests(
   { attempt, attempts }: DefenceTables,
   viewer: Viewer,
   { party, lot }: { readonly party?: string | undefined; readonly lot?: string | undefined },
@@ -62,34 +66,39 @@ export function refusedRequestCount(
   );
 }
 
-export function refusedRequest({ attempt }: DefenceTables, viewer: Viewer, id: string): RefusedRequest | undefined {
+export function findRefusedRequest({ attempt }: DefenceTables, viewer: Viewer, id: string): RefusedRequest | undefined {
   const row = attempt.get(id);
-  return row && maySee(viewer, ofAttempt(row)) ? { ...row, called: CALLED } : undefined;
+  return row && maySee(viewer, attemptAudience(row)) ? { ...row, called: ATTEMPT_LABEL } : undefined;
 }
 
 /** Lists denied offers, newest first. Only members see them, since they are not attempts by the intended receiver. */
-export const deniedOffers = ({ deniedOffer }: DefenceTables, viewer: Viewer, page: PageOf = {}): Page<DeniedOfferRow> =>
+export const listDeniedOffers = (
+  { deniedOffer }: DefenceTables,
+  viewer: Viewer,
+  page: RequestedPage = {},
+): Page<DeniedOfferRow> =>
   visiblePage(
     viewer,
     () => COMMUNITY,
-    (later) => deniedOffer.list({ order: 'newest', ...paging(page, later) }),
+    (later) => deniedOffer.list({ order: 'newest', ...toPageOptions(page, later) }),
   );
 
-export function deniedOffer(tables: DefenceTables, viewer: Viewer, id: string): DeniedOfferRow | undefined {
+export function findDeniedOffer(tables: DefenceTables, viewer: Viewer, id: string): DeniedOfferRow | undefined {
   const row = tables.deniedOffer.get(id);
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
 
 /** A row with its statement decrypted. The statement is null if there is none or its key was destroyed. */
-export type Opened<R extends { readonly statement: string | null }> = Omit<R, 'statement'> & {
+export type WithDecryptedStatement<R extends { readonly statement: string | null }> = Omit<R, 'statement'> & {
   readonly statement: string | null;
 };
 
 /** Returns null if the key was destroyed. The caller must check that the viewer may see the statement. */
-const opened = (secrets: Pick<Secrets, 'open'>, sealed: string): string | null => secrets.open(sealed) ?? null;
+const decryptStatement = (secrets: Pick<Secrets, 'open'>, encrypted: string): string | null =>
+  secrets.open(encrypted) ?? null;
 
 /** Lists sabotage reports, newest first, optionally by `state` and `facility`. */
-export function sabotageReports(
+export function listSabotageReports(
   { sabotage }: DefenceTables,
   viewer: Viewer,
   secrets: Pick<Secrets, 'open'>,
@@ -97,35 +106,37 @@ export function sabotageReports(
     facility,
     state,
     ...page
-  }: PageOf & { readonly facility?: string | undefined; readonly state?: string | undefined } = {},
-): Page<Opened<SabotageRow>> {
-  const visible = visiblePage(viewer, ofSabotage, (later) =>
-    sabotage.list({ ...where({ facility, state }), order: 'newest', ...paging(page, later) }),
+  }: RequestedPage & { readonly facility?: string | undefined; readonly state?: string | undefined } = {},
+): Page<WithDecryptedStatement<SabotageRow>> {
+  const visible = visiblePage(viewer, sabotageAudience, (later) =>
+    sabotage.list({ ...toWhere({ facility, state }), order: 'newest', ...toPageOptions(page, later) }),
   );
-  return eachShown(visible, (row) => ({ ...row, statement: opened(secrets, row.statement) }));
+  return mapPage(visible, (row) => ({ ...row, statement: decryptStatement(secrets, row.statement) }));
 }
 
-export type SabotageReport = Opened<SabotageRow> & { readonly corroborators: Page<Opened<CorroborationRow>> };
+export type SabotageReport = WithDecryptedStatement<SabotageRow> & {
+  readonly corroborators: Page<WithDecryptedStatement<CorroborationRow>>;
+};
 
 /** One sabotage report, with a page of its corroborations in the order they were given. */
-export function sabotageReport(
+export function findSabotageReport(
   { sabotage, corroboration }: DefenceTables,
   viewer: Viewer,
   secrets: Pick<Secrets, 'open'>,
   id: string,
-  page: PageOf = {},
+  page: RequestedPage = {},
 ): SabotageReport | undefined {
   const row = sabotage.get(id);
-  if (!row || !maySee(viewer, ofSabotage(row))) return undefined;
-  const said = corroboration.list({ where: { sabotage: id }, ...paging(page) });
-  const corroborators = eachShown(said, (one) => ({
+  if (!row || !maySee(viewer, sabotageAudience(row))) return undefined;
+  const corroborations = corroboration.list({ where: { sabotage: id }, ...toPageOptions(page) });
+  const corroborators = mapPage(corroborations, (one) => ({
     ...one,
-    statement: one.statement === null ? null : opened(secrets, one.statement),
+    statement: one.statement === null ? null : decryptStatement(secrets, one.statement),
   }));
-  return { ...row, statement: opened(secrets, row.statement), corroborators };
+  return { ...row, statement: decryptStatement(secrets, row.statement), corroborators };
 }
 
-export function evidenceOnFile({ evidence }: DefenceTables, viewer: Viewer, hash: string): EvidenceRow | undefined {
+export function findEvidence({ evidence }: DefenceTables, viewer: Viewer, hash: string): EvidenceRow | undefined {
   const row = evidence.get(hash);
   return row && maySee(viewer, COMMUNITY) ? row : undefined;
 }
@@ -134,7 +145,7 @@ export function evidenceOnFile({ evidence }: DefenceTables, viewer: Viewer, hash
  * Unconfirmed reports that the viewer can still corroborate. The viewer must be a member who has neither filed nor
  * corroborated the report.
  */
-export function awaitingCorroborationBy(
+export function reportsToCorroborate(
   { sabotage, corroboration }: DefenceTables,
   viewer: Viewer,
   limit: number,

@@ -1,28 +1,28 @@
 // The filters and response schemas of the defence routes.
 import { IsIn, IsUUID } from 'class-validator';
 import { Paging, rowOf, withProperties } from '#http';
-import { namesOf } from '#community/services';
+import { namesSchema } from '#community/services';
 import { UNITS } from '#kernel';
 import type { DecidingBarrier, DecidingClause } from '#custody';
-import { CALLED } from './defence-log.queries.ts';
-import { defenceLog } from './defence-log.view.ts';
+import { ATTEMPT_LABEL } from './defence-log.queries.ts';
+import { defenceLogView } from './defence-log.view.ts';
 import { SABOTAGE_STATES, type SabotageState } from '../sabotage/sabotage.ts';
 import { Doc, Optional } from '#validation';
 
 type Schema = Record<string, unknown>;
 
-const { tables: shapes } = defenceLog;
-export const list = (items: object): Schema => ({ type: 'array', items });
-export const pageOf = (row: Schema): Schema => ({
+const { tables: shapes } = defenceLogView;
+export const arraySchema = (items: object): Schema => ({ type: 'array', items });
+export const pageSchema = (row: Schema): Schema => ({
   type: 'object',
-  properties: { rows: { ...list(row), description: 'The entries on this page.' }, next: { type: 'string' } },
+  properties: { rows: { ...arraySchema(row), description: 'The entries on this page.' }, next: { type: 'string' } },
   required: ['rows'],
 });
 const id = { format: 'uuid' };
 const text = { type: 'string' };
-const decided: Readonly<Record<keyof DecidingClause, Schema>> = { protocol: text, clause: text, words: text };
-const standing: Readonly<Record<keyof DecidingBarrier, Schema>> = { barrier: { ...text, ...id }, words: text };
-const REFUSED = {
+const clauseProperties: Readonly<Record<keyof DecidingClause, Schema>> = { protocol: text, clause: text, words: text };
+const barrierProperties: Readonly<Record<keyof DecidingBarrier, Schema>> = { barrier: { ...text, ...id }, words: text };
+const REFUSAL_FIELDS = {
   key: { ...id, description: 'Id of the refused attempt.' },
   unit: { enum: UNITS },
   passes: {
@@ -30,18 +30,18 @@ const REFUSED = {
     description: 'Whether custody alone or ownership too would have passed.',
   },
   clauses: {
-    ...list({ type: 'object', properties: decided, required: Object.keys(decided) }),
+    ...arraySchema({ type: 'object', properties: clauseProperties, required: Object.keys(clauseProperties) }),
     description: 'Every clause that denied it.',
   },
   barriers: {
-    ...list({ type: 'object', properties: standing, required: Object.keys(standing) }),
+    ...arraySchema({ type: 'object', properties: barrierProperties, required: Object.keys(barrierProperties) }),
     description: 'Every barrier that stood in its way.',
   },
 };
-const REPORT = {
+const REPORT_FIELDS = {
   key: { ...id, description: 'The report’s id.' },
   state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
-  evidence: { ...list(text), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
+  evidence: { ...arraySchema(text), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
   reporter: 'Id of the person who filed the report.',
   occurredAt: 'When the sabotage happened, if known.',
   needed: 'How many corroborations it takes to confirm the report.',
@@ -49,7 +49,7 @@ const REPORT = {
   reportedAt: 'When the report was filed.',
   confirmedAt: 'When the report was confirmed; null until then.',
 };
-const OPENED = {
+const DECRYPTED_STATEMENT = {
   statement: {
     type: ['string', 'null'],
     description: 'The person’s statement; null if there is none or it was erased.',
@@ -58,7 +58,7 @@ const OPENED = {
 export const refusedRow = rowOf(
   shapes.attempt,
   {
-    ...REFUSED,
+    ...REFUSAL_FIELDS,
     kind: { enum: ['automatic'], description: 'How it was recorded: `automatic` means by the service itself.' },
     act: {
       enum: ['request', 'acceptance'],
@@ -70,12 +70,12 @@ export const refusedRow = rowOf(
     actor: 'Id of the person who acted for the party.',
     at: 'When it was refused.',
   },
-  { called: { const: CALLED, description: 'The neutral term to use for this record.' } },
+  { called: { const: ATTEMPT_LABEL, description: 'The neutral term to use for this record.' } },
 );
-export const NAMED = ['party', 'actor'] as const;
-export const namedRefusal = withProperties(refusedRow, { names: namesOf(NAMED) });
+export const NAMED_COLUMNS = ['party', 'actor'] as const;
+export const namedRefusal = withProperties(refusedRow, { names: namesSchema(NAMED_COLUMNS) });
 export const deniedRow = rowOf(shapes.deniedOffer, {
-  ...REFUSED,
+  ...REFUSAL_FIELDS,
   from: 'Id of the party that held the lot when it was offered.',
   intendedReceiver: 'Id of the party the offer was meant for.',
   request: 'Id of the request that the offer answers, if any.',
@@ -83,11 +83,11 @@ export const deniedRow = rowOf(shapes.deniedOffer, {
   actor: 'Id of the person who made the offer.',
   at: 'When it was refused.',
 });
-export const reportRow = rowOf(shapes.sabotage, REPORT, OPENED);
-export const reportPage = rowOf(shapes.sabotage, REPORT, {
-  ...OPENED,
+export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, DECRYPTED_STATEMENT);
+export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
+  ...DECRYPTED_STATEMENT,
   corroborators: {
-    ...pageOf(
+    ...pageSchema(
       rowOf(
         shapes.corroboration,
         {
@@ -95,7 +95,7 @@ export const reportPage = rowOf(shapes.sabotage, REPORT, {
           at: 'When they corroborated it.',
           key: '`<report id>/<person id>`.',
         },
-        OPENED,
+        DECRYPTED_STATEMENT,
       ),
     ),
     description: 'A page of the report’s corroborations.',

@@ -6,7 +6,7 @@ import type { EvidenceEvent } from '#community';
 import type { SabotageEvent } from '../sabotage/sabotage.ts';
 
 /** Columns shared by refused requests and denied offers. */
-const refused = {
+const refusalColumns = {
   lot: 'text',
   material: 'text',
   /** An exact decimal. `unit` is a UN/CEFACT code. */
@@ -25,7 +25,7 @@ const refused = {
 
 const tables = {
   /** Refused requests, keyed by attempt id. */
-  attempt: temporal({ ...refused, lot: 'text?', kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [
+  attempt: temporal({ ...refusalColumns, lot: 'text?', kind: 'text', act: 'text', party: 'text', transfer: 'text?' }, [
     ['party'],
     ['lot'],
     ['party', 'lot'],
@@ -36,7 +36,10 @@ const tables = {
    */
   attempts: temporal({ all: 'integer', under: 'json' }),
   /** Keyed by attempt id. */
-  deniedOffer: temporal({ ...refused, from: 'text', intendedReceiver: 'text', request: 'text?' }, [['from'], ['lot']]),
+  deniedOffer: temporal({ ...refusalColumns, from: 'text', intendedReceiver: 'text', request: 'text?' }, [
+    ['from'],
+    ['lot'],
+  ]),
   /** Keyed by the file's hash. */
   evidence: temporal({ size: 'integer', mediaType: 'text', by: 'text', filedAt: 'instant' }),
   /** Keyed by the report's id. The statement is encrypted. */
@@ -66,15 +69,15 @@ type Attempted = Extract<AttemptEvent, { type: 'SiphonAttempted' }>['data'];
 function countAttempt(rows: Rows, { party, clauses, barriers = [] }: Attempted): void {
   const before = rows.attempts.current(party);
   const under: Record<string, number> = { ...(before?.under as Readonly<Record<string, number>> | undefined) };
-  for (const by of new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]))
-    under[by] = (under[by] ?? 0) + 1;
+  for (const rule of new Set([...clauses.map(({ protocol }) => protocol), ...barriers.map(({ barrier }) => barrier)]))
+    under[rule] = (under[rule] ?? 0) + 1;
   if (before) rows.attempts.change(party, { all: before.all + 1, under });
   else rows.attempts.open(party, { all: 1, under });
 }
 
 export const corroborationKey = (sabotage: string, by: string): string => `${sabotage}/${by}`;
 
-export const defenceLog = view<AttemptEvent | EvidenceEvent | SabotageEvent>()({
+export const defenceLogView = view<AttemptEvent | EvidenceEvent | SabotageEvent>()({
   name: 'defence-log',
   version: 6,
   tables,

@@ -17,8 +17,8 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { evidenceOnFile } from './defence-log.queries.ts';
-import { defenceLog } from './defence-log.view.ts';
+import { findEvidence } from './defence-log.queries.ts';
+import { defenceLogView } from './defence-log.view.ts';
 import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
 import { Doc } from '#validation';
 
@@ -107,8 +107,8 @@ export class EvidenceController {
    * @throws Rejection NotFound
    */
   private async onFile(hash: string, at: Reading, viewer: Viewer, reply: FastifyReply) {
-    const { position, tables } = await this.views.read(defenceLog, at);
-    const file = evidenceOnFile(tables, viewer, hash) ?? notFound('evidence', hash);
+    const { position, tables } = await this.views.read(defenceLogView, at);
+    const file = findEvidence(tables, viewer, hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));
     return file;
   }

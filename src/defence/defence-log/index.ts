@@ -1,5 +1,5 @@
 // What other features may use of the defence log, which lists siphon attempts, sabotage reports and evidence.
-export * from './attempts-counted.ts';
+export * from './attempt-counts.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
 export * from './refusal.ts';

@@ -1,9 +1,9 @@
 // The API route that explains a recorded refusal.
 import { Controller, Get } from '@nestjs/common';
 import type { Viewer } from '#kernel';
-import { attemptOfStream, custodyRejections, type DecidingBarrier } from '#custody';
-import { defenceLog } from './index.ts';
-import { protocolStatus } from '#governance';
+import { attemptIdOfStream, custodyRejections, type DecidingBarrier } from '#custody';
+import { defenceLogView } from './index.ts';
+import { protocolStatusView } from '#governance';
 import {
   Answers,
   Describes,
@@ -17,7 +17,7 @@ import {
   notFound,
   objectOf,
 } from '#http';
-import { explained, refusalOnRecord, type Explained, type ExplainedClause } from './refusal.ts';
+import { explainRefusal, findRecordedRefusal, type ExplainedRefusal, type ExplainedClause } from './refusal.ts';
 
 const text = { type: 'string' };
 const id = { type: 'string', format: 'uuid' };
@@ -33,7 +33,7 @@ const clause = objectOf<ExplainedClause>({
     description: 'Conditions under which the clause would have allowed it. Any one is enough.',
   },
 });
-const refusal = objectOf<Explained & { readonly name: string; readonly rule: string }>({
+const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly rule: string }>({
   attempt: id,
   position: { ...position, description: 'The refusal’s position in the log.' },
   at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
@@ -83,17 +83,18 @@ export class RefusalController {
     @Reading() at: Reading,
     @Viewing() viewer: Viewer,
   ) {
-    const read = await this.views.read(defenceLog, at);
-    const found = refusalOnRecord(read.tables, viewer, this.attemptAt(asked) ?? asked) ?? notFound('refusal', asked);
-    const before = await this.views.read(protocolStatus, { asOf: found.position - 1, waitFor: found.position - 1 });
+    const read = await this.views.read(defenceLogView, at);
+    const found =
+      findRecordedRefusal(read.tables, viewer, this.attemptAt(asked) ?? asked) ?? notFound('refusal', asked);
+    const before = await this.views.read(protocolStatusView, { asOf: found.position - 1, waitFor: found.position - 1 });
     const { name, rule } = custodyRejections[found.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier']();
-    return answer(read.position, { ...explained(found, before.tables), name, rule });
+    return answer(read.position, { ...explainRefusal(found, before.tables), name, rule });
   }
 
   /** If given a log position, returns the id of the attempt recorded there. */
   private attemptAt(asked: string): string | undefined {
     if (!/^[1-9][0-9]{0,14}$/.test(asked)) return undefined;
     const [event] = this.log.readAll(Number(asked) - 1, 1);
-    return event && attemptOfStream(event.stream);
+    return event && attemptIdOfStream(event.stream);
   }
 }

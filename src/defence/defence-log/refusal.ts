@@ -1,12 +1,12 @@
 // Explains a recorded refusal, using the protocols that were in force when it happened.
-import { isAbout, lasting, wordsOf, type Clause } from '#community';
-import { deniedOffer, refusedRequest, type DefenceTables } from './index.ts';
+import { coversMaterial, describeDuration, describeClause, type Clause } from '#community';
+import { findDeniedOffer, findRefusedRequest, type DefenceTables } from './index.ts';
 import type { DecidingBarrier, DecidingClause, Passes } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Viewer, Instant } from '#kernel';
 
 /** A recorded refusal, as a viewer sees it in the defence log. */
-export interface RefusalOnRecord {
+export interface RecordedRefusal {
   readonly attempt: string;
   readonly position: number;
   readonly at: Instant;
@@ -32,12 +32,16 @@ export interface ExplainedClause extends DecidingClause {
   readonly needed: readonly string[];
 }
 
-export type Explained = Omit<RefusalOnRecord, 'clauses'> & { readonly clauses: readonly ExplainedClause[] };
+export type ExplainedRefusal = Omit<RecordedRefusal, 'clauses'> & { readonly clauses: readonly ExplainedClause[] };
 
 /** Returns undefined if there is no such refusal, or the viewer may not see it. */
-export function refusalOnRecord(tables: DefenceTables, viewer: Viewer, attempt: string): RefusalOnRecord | undefined {
-  const asked = refusedRequest(tables, viewer, attempt);
-  const row = asked ?? deniedOffer(tables, viewer, attempt);
+export function findRecordedRefusal(
+  tables: DefenceTables,
+  viewer: Viewer,
+  attempt: string,
+): RecordedRefusal | undefined {
+  const request = findRefusedRequest(tables, viewer, attempt);
+  const row = request ?? findDeniedOffer(tables, viewer, attempt);
   if (!row) return undefined;
   const { since: position, at, lot, material, passes, charterRevision, clauses, barriers } = row;
   const party = 'party' in row ? row.party : row.intendedReceiver;
@@ -59,7 +63,10 @@ export function refusalOnRecord(tables: DefenceTables, viewer: Viewer, attempt: 
  * Describes the conditions under which a clause would have allowed the transfer. Leaves out changing the clause by a
  * vote, which is always possible.
  */
-export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecord, 'party' | 'passes'>): string[] {
+export function describeConditionsToAllow(
+  clause: Clause,
+  { party, passes }: Pick<RecordedRefusal, 'party' | 'passes'>,
+): string[] {
   switch (clause.kind) {
     case 'untouchable':
       return [
@@ -74,7 +81,7 @@ export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecor
           .filter((quota) => quota.party === party)
           .map(
             ({ quantity, window }) =>
-              `It is no more than is left of the party’s quota of ${quantity.amount} ${quantity.unit} within ${lasting(window)}.`,
+              `It is no more than is left of the party’s quota of ${quantity.amount} ${quantity.unit} within ${describeDuration(window)}.`,
           ),
       ];
     case 'certified-keeper':
@@ -91,7 +98,7 @@ export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecor
       return [
         ...(clause.closes
           ? [
-              `Less than ${clause.closes.attempts} refused requests of the party within ${lasting(clause.closes.within)}, or ${lasting(clause.closes.lasting)} since the last of them.`,
+              `Less than ${clause.closes.attempts} refused requests of the party within ${describeDuration(clause.closes.within)}, or ${describeDuration(clause.closes.lasting)} since the last of them.`,
             ]
           : []),
         ...(clause.hands ? [`A ${clause.hands.join(' or a ')} takes it over, or no barrier keeps it in.`] : []),
@@ -103,22 +110,24 @@ export function neededFor(clause: Clause, { party, passes }: Pick<RefusalOnRecor
  * The conditions for a product made of a restricted material. Quotas are left out, since a quota on an input does not
  * cover the product.
  */
-const neededForProduct = (clause: Clause, refusal: Pick<RefusalOnRecord, 'party' | 'passes'>): string[] => [
-  ...neededFor(clause.kind === 'untouchable' ? { ...clause, quotas: [] } : clause, refusal),
+const describeConditionsForProduct = (clause: Clause, refusal: Pick<RecordedRefusal, 'party' | 'passes'>): string[] => [
+  ...describeConditionsToAllow(clause.kind === 'untouchable' ? { ...clause, quotas: [] } : clause, refusal),
   'The clause frees products made of its materials.',
 ];
 
 /** `governance` must be read as of the log position just before the refusal. */
-export function explained(
-  { clauses, ...refusal }: RefusalOnRecord,
+export function explainRefusal(
+  { clauses, ...refusal }: RecordedRefusal,
   governance: Pick<GovernanceTables, 'protocol'>,
-): Explained {
-  const told = clauses.flatMap((one): ExplainedClause[] => {
+): ExplainedRefusal {
+  const explainedClauses = clauses.flatMap((one): ExplainedClause[] => {
     const text = governance.protocol.get(one.protocol);
     const clause = (text?.clauses as readonly Clause[] | undefined)?.find(({ id }) => id === one.clause);
     if (!text || !clause) return [];
-    const needed = isAbout(clause, refusal.material) ? neededFor(clause, refusal) : neededForProduct(clause, refusal);
-    return [{ ...one, words: wordsOf(clause, text.title), proposal: text.proposal, needed }];
+    const needed = coversMaterial(clause, refusal.material)
+      ? describeConditionsToAllow(clause, refusal)
+      : describeConditionsForProduct(clause, refusal);
+    return [{ ...one, words: describeClause(clause, text.title), proposal: text.proposal, needed }];
   });
-  return { ...refusal, clauses: told };
+  return { ...refusal, clauses: explainedClauses };
 }

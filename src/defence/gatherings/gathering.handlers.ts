@@ -1,6 +1,6 @@
 // Command handlers for gatherings.
 import { CommandHandler } from '@nestjs/cqrs';
-import { isKnown, party, partyStream, viewerOf } from '#community';
+import { isKnownParty, party, partyStream, viewerOf } from '#community';
 import { placeFold, placeStream } from '#custody';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
@@ -13,7 +13,7 @@ import {
   TakeDownAnnouncement,
 } from './gathering.commands.ts';
 import { gatheringStream } from './gathering.events.ts';
-import { organising, planning } from './gathering.ts';
+import { organiseGatheringDecider, planGatheringDecider } from './gathering.ts';
 
 const stream = ({ gathering }: { readonly gathering: string }): string => gatheringStream(gathering);
 const context = (_: object, load: Load, { actor, now }: Act) => ({ viewer: viewerOf(actor, load, now) });
@@ -21,7 +21,7 @@ const context = (_: object, load: Load, { actor, now }: Act) => ({ viewer: viewe
 function isSite(id: string, load: Load): boolean {
   if (load(placeFold, placeStream(id)).status === 'registered') return true;
   const named = load(party, partyStream(id));
-  return isKnown(named) && named.kind === 'facility';
+  return isKnownParty(named) && named.kind === 'facility';
 }
 
 const planningContext = (command: PlanGathering, load: Load, act: Act) => ({
@@ -30,25 +30,31 @@ const planningContext = (command: PlanGathering, load: Load, act: Act) => ({
 });
 
 @CommandHandler(PlanGathering)
-export class PlanGatheringHandler extends DeciderHandler(planning, PlanGathering, {
+export class PlanGatheringHandler extends DeciderHandler(planGatheringDecider, PlanGathering, {
   stream: (_, act) => gatheringStream(act.newId()),
   context: planningContext,
 }) {}
 
 @CommandHandler(ChangeGathering)
-export class ChangeGatheringHandler extends DeciderHandler(planning, ChangeGathering, {
+export class ChangeGatheringHandler extends DeciderHandler(planGatheringDecider, ChangeGathering, {
   stream,
   context: planningContext,
 }) {}
 
 @CommandHandler(CancelGathering)
-export class CancelGatheringHandler extends DeciderHandler(organising, CancelGathering, { stream, context }) {}
+export class CancelGatheringHandler extends DeciderHandler(organiseGatheringDecider, CancelGathering, {
+  stream,
+  context,
+}) {}
 
 @CommandHandler(PostAnnouncement)
-export class PostAnnouncementHandler extends DeciderHandler(organising, PostAnnouncement, { stream, context }) {}
+export class PostAnnouncementHandler extends DeciderHandler(organiseGatheringDecider, PostAnnouncement, {
+  stream,
+  context,
+}) {}
 
 @CommandHandler(TakeDownAnnouncement)
-export class TakeDownAnnouncementHandler extends DeciderHandler(organising, TakeDownAnnouncement, {
+export class TakeDownAnnouncementHandler extends DeciderHandler(organiseGatheringDecider, TakeDownAnnouncement, {
   stream,
   context,
 }) {}

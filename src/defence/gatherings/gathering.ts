@@ -62,16 +62,16 @@ export const gatheringFold: Fold<GatheringEvent, Gathering> = {
 export const isOrganiser = ({ member, person, roles }: Viewer, { by }: { readonly by: string }): boolean =>
   member && (person === by || roles.includes('steward') || roles.includes('keeper'));
 
-interface Organising extends Act {
+interface OrganiserContext extends Act {
   readonly viewer: Viewer;
 }
 
-interface Planning extends Organising {
+interface PlanningContext extends OrganiserContext {
   /** Also true if the command has no site. */
   readonly isSiteKnown: boolean;
 }
 
-export function obstacleToOrganising(state: Gathering, viewer: Viewer, now: Instant): Rejection | undefined {
+export function whyCannotOrganise(state: Gathering, viewer: Viewer, now: Instant): Rejection | undefined {
   if (state.status === 'absent') return rejections.NoSuchGathering();
   if (!isOrganiser(viewer, state)) return rejections.NotAnOrganiser();
   return state.status === 'planned' && now < state.endsAt ? undefined : rejections.GatheringOver();
@@ -79,32 +79,35 @@ export function obstacleToOrganising(state: Gathering, viewer: Viewer, now: Inst
 
 function asOrganiser(
   state: Gathering,
-  { viewer, now }: Organising,
+  { viewer, now }: OrganiserContext,
   decide: (announcements: readonly string[]) => Decision<GatheringEvent>,
 ): Decision<GatheringEvent> {
-  const obstacle = obstacleToOrganising(state, viewer, now);
+  const obstacle = whyCannotOrganise(state, viewer, now);
   return obstacle ? refuse(obstacle) : decide(state.status === 'absent' ? [] : state.announcements);
 }
 
-const inUtc = (at: string): Instant => instantOf(msOf(at));
+const toUtc = (at: string): Instant => instantOf(msOf(at));
 
-function planIn({ title, description, where, site, startsAt, endsAt, programme = [] }: PlanGathering): Plan {
+function toPlan({ title, description, where, site, startsAt, endsAt, programme = [] }: PlanGathering): Plan {
   const items = programme.map((item) => ({
     title: item.title,
-    startsAt: inUtc(item.startsAt),
-    ...defined({ endsAt: item.endsAt && inUtc(item.endsAt), where: item.where }),
+    startsAt: toUtc(item.startsAt),
+    ...defined({ endsAt: item.endsAt && toUtc(item.endsAt), where: item.where }),
   }));
   return {
     title,
     where,
     ...defined({ description, site }),
-    startsAt: inUtc(startsAt),
-    endsAt: inUtc(endsAt),
+    startsAt: toUtc(startsAt),
+    endsAt: toUtc(endsAt),
     programme: items.toSorted((a, b) => msOf(a.startsAt) - msOf(b.startsAt)),
   };
 }
 
-function faultOf({ startsAt, endsAt, programme }: Plan, { isSiteKnown, now }: Planning): Rejection | undefined {
+function checkPlan(
+  { startsAt, endsAt, programme }: Plan,
+  { isSiteKnown, now }: PlanningContext,
+): Rejection | undefined {
   if (endsAt <= startsAt || endsAt <= now) return rejections.GatheringEndsTooEarly();
   if (endsAt > after(startsAt, LONGEST_GATHERING)) return rejections.GatheringTooLong();
   const outside = programme.find(
@@ -114,40 +117,40 @@ function faultOf({ startsAt, endsAt, programme }: Plan, { isSiteKnown, now }: Pl
   return isSiteKnown ? undefined : rejections.NoSuchGatheringSite();
 }
 
-export const planning = decider<GatheringEvent, Gathering>()({
+export const planGatheringDecider = decider<GatheringEvent, Gathering>()({
   ...gatheringFold,
   decide: {
-    PlanGathering(command: PlanGathering, _, context: Planning): Decision<GatheringEvent> {
-      const plan = planIn(command);
-      const fault = context.viewer.member ? faultOf(plan, context) : rejections.MayNotPlanGathering();
+    PlanGathering(command: PlanGathering, _, context: PlanningContext): Decision<GatheringEvent> {
+      const plan = toPlan(command);
+      const fault = context.viewer.member ? checkPlan(plan, context) : rejections.MayNotPlanGathering();
       return fault
         ? refuse(fault)
         : accept({ type: 'GatheringPlanned', data: { gathering: context.newId(), ...plan } });
     },
 
-    ChangeGathering: (command: ChangeGathering, state, context: Planning) =>
+    ChangeGathering: (command: ChangeGathering, state, context: PlanningContext) =>
       asOrganiser(state, context, () => {
-        const [{ gathering }, plan] = [command, planIn(command)];
-        const fault = faultOf(plan, context);
+        const [{ gathering }, plan] = [command, toPlan(command)];
+        const fault = checkPlan(plan, context);
         return fault ? refuse(fault) : accept({ type: 'GatheringChanged', data: { gathering, ...plan } });
       }),
   },
 });
 
-export const organising = decider<GatheringEvent, Gathering>()({
+export const organiseGatheringDecider = decider<GatheringEvent, Gathering>()({
   ...gatheringFold,
   decide: {
-    CancelGathering: ({ gathering, reason }: CancelGathering, state, context: Organising) =>
+    CancelGathering: ({ gathering, reason }: CancelGathering, state, context: OrganiserContext) =>
       asOrganiser(state, context, () => accept({ type: 'GatheringCancelled', data: { gathering, reason } })),
 
-    PostAnnouncement: ({ gathering, text }: PostAnnouncement, state, context: Organising) =>
+    PostAnnouncement: ({ gathering, text }: PostAnnouncement, state, context: OrganiserContext) =>
       asOrganiser(state, context, (up) =>
         up.length < MOST_ANNOUNCEMENTS
           ? accept({ type: 'AnnouncementPosted', data: { gathering, announcement: context.newId(), text } })
           : refuse(rejections.TooManyAnnouncements()),
       ),
 
-    TakeDownAnnouncement: ({ gathering, announcement }: TakeDownAnnouncement, state, context: Organising) =>
+    TakeDownAnnouncement: ({ gathering, announcement }: TakeDownAnnouncement, state, context: OrganiserContext) =>
       asOrganiser(state, context, (up) =>
         up.includes(announcement)
           ? accept({ type: 'AnnouncementTakenDown', data: { gathering, announcement } })

@@ -1,13 +1,13 @@
 // Routes for gatherings.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { communityShown, communityView, localeOf } from '#community';
-import { membersOnly } from '#governance';
+import { readCommunity, communityView, noticeLocaleOf } from '#community';
+import { assertMembersOnly } from '#governance';
 import {
   Acting,
   answer,
   Answers,
   CALENDAR,
-  calendarOf,
+  renderCalendar,
   Command,
   Commands,
   Describes,
@@ -125,7 +125,7 @@ export class GatheringsController {
   async calendar(@GatheringId() id: string, @Reading() at: Reading) {
     const { position, gathering } = await this.read(id, at);
     const { tables } = await this.views.read(communityView, { asOf: position, waitFor: position });
-    const { community, timeZone, language } = communityShown(tables) ?? notFound('community', 'self');
+    const { community, timeZone, language } = readCommunity(tables) ?? notFound('community', 'self');
     const { title, description, where, startsAt, endsAt, cancelledBecause, since } = gathering;
     const entry = {
       uid: `gathering-${id}@${community}`,
@@ -138,8 +138,8 @@ export class GatheringsController {
       url: `${this.site.url}/gatherings/${id}`,
       since,
     };
-    const parts = { name: title, timeZone, language: localeOf(language), timeOf: timeOfPosition(this.log) };
-    return answer(position, calendarOf({ ...parts, entries: [entry] }), CALENDAR);
+    const parts = { name: title, timeZone, language: noticeLocaleOf(language), timeOf: timeOfPosition(this.log) };
+    return answer(position, renderCalendar({ ...parts, entries: [entry] }), CALENDAR);
   }
 
   @Get(':gathering/material')
@@ -151,9 +151,9 @@ export class GatheringsController {
   @Answers(materialReport)
   @Rejects('MembersOnly')
   async report(@GatheringId() id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, gathering } = await this.read(id, at);
-    return answer(position, await this.material.of(gathering, position));
+    return answer(position, await this.material.reportFor(gathering, position));
   }
 
   private async read(id: string, at: Reading) {

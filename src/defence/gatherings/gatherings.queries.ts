@@ -1,5 +1,5 @@
 // Queries on gatherings, including each one's current state and what is on now and next.
-import { eachShown, paging, type PageOf } from '#community';
+import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import { msOf, type Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import type { ProgrammeItem } from './gathering.events.ts';
@@ -14,14 +14,14 @@ export type TimedItem = ProgrammeItem & { readonly timing: (typeof TIMINGS)[numb
 type Tables = ReaderOf<typeof gatheringsView.tables>;
 type Row = Read<typeof gatheringsView.tables.gathering.columns>;
 
-export type GatheringSeen = Omit<Row, 'programme' | 'announcements'> & {
+export type GatheringDetails = Omit<Row, 'programme' | 'announcements'> & {
   readonly state: GatheringState;
   readonly programme: readonly TimedItem[];
   readonly announcements: readonly Announcement[];
 };
 
 /** How many of the most recently planned gatherings to search for upcoming ones. */
-const LOOKED_AT = 200;
+const RECENT_GATHERINGS = 200;
 
 function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): GatheringState {
   if (cancelledBecause !== null) return 'cancelled';
@@ -34,7 +34,7 @@ function stateOf({ startsAt, endsAt, cancelledBecause }: Row, now: Instant): Gat
  * @param items sorted by start time
  * @param end when the gathering ends
  */
-export function timed(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
+export function withTimings(items: readonly ProgrammeItem[], end: Instant, now: Instant): TimedItem[] {
   const firstAfter = (at: Instant) => items.find(({ startsAt }) => startsAt > at)?.startsAt;
   const next = firstAfter(now);
   return items.map((item) => {
@@ -44,35 +44,39 @@ export function timed(items: readonly ProgrammeItem[], end: Instant, now: Instan
   });
 }
 
-function seen(row: Row, now: Instant): GatheringSeen {
+function toGatheringDetails(row: Row, now: Instant): GatheringDetails {
   const state = stateOf(row, now);
   return {
     ...row,
     state,
     // Nothing is on at a cancelled gathering.
-    programme: timed(row.programme as readonly ProgrammeItem[], row.endsAt, state === 'cancelled' ? row.endsAt : now),
+    programme: withTimings(
+      row.programme as readonly ProgrammeItem[],
+      row.endsAt,
+      state === 'cancelled' ? row.endsAt : now,
+    ),
     announcements: row.announcements as readonly Announcement[],
   };
 }
 
-export function gatheringById({ gathering }: Tables, id: string, now: Instant): GatheringSeen | undefined {
+export function gatheringById({ gathering }: Tables, id: string, now: Instant): GatheringDetails | undefined {
   const row = gathering.get(id);
-  return row && seen(row, now);
+  return row && toGatheringDetails(row, now);
 }
 
 /** A page of gatherings, the most recently planned first. */
-export const allGatherings = ({ gathering }: Tables, now: Instant, page: PageOf): Page<GatheringSeen> =>
-  eachShown(gathering.list({ order: 'newest', ...paging(page) }), (row) => seen(row, now));
+export const allGatherings = ({ gathering }: Tables, now: Instant, page: RequestedPage): Page<GatheringDetails> =>
+  mapPage(gathering.list({ order: 'newest', ...toPageOptions(page) }), (row) => toGatheringDetails(row, now));
 
 /**
  * Gatherings that have not ended, soonest first. Cancelled ones stay listed until their end, so that nobody turns up
  * for nothing.
  */
-export const gatheringsAhead = ({ gathering }: Tables, now: Instant): GatheringSeen[] =>
+export const upcomingGatherings = ({ gathering }: Tables, now: Instant): GatheringDetails[] =>
   gathering
-    .list({ order: 'newest', limit: LOOKED_AT })
+    .list({ order: 'newest', limit: RECENT_GATHERINGS })
     .rows.filter(({ endsAt }) => now < endsAt)
     .toSorted((a, b) => msOf(a.startsAt) - msOf(b.startsAt))
-    .map((row) => seen(row, now));
+    .map((row) => toGatheringDetails(row, now));
 
-export const isAhead = ({ state }: GatheringSeen): boolean => state === 'coming' || state === 'on';
+export const isUpcomingOrRunning = ({ state }: GatheringDetails): boolean => state === 'coming' || state === 'on';

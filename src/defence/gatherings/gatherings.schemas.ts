@@ -3,7 +3,7 @@ import { listOf, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.ts';
 import { gatheringsView, type Announcement } from './gatherings.view.ts';
-import type { MaterialReport, MaterialTotal } from './material.ts';
+import type { MaterialReport, MaterialTotal } from './material-report.ts';
 
 const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
 

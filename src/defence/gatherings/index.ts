@@ -4,5 +4,5 @@ export * from './gathering.events.ts';
 export * from './gathering.ts';
 export * from './gatherings.queries.ts';
 export * from './gatherings.view.ts';
-export type { MaterialReport, MaterialTotal } from './material.ts';
+export type { MaterialReport, MaterialTotal } from './material-report.ts';
 export { gatheringRejections } from './rejections.ts';

@@ -1,6 +1,6 @@
 // The events of an incident: the alarms that open or join it, notes, and its closing. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 
 export const incidentStream = (incident: string): string => `incident-${incident}`;
 
@@ -50,7 +50,12 @@ export type IncidentEvent =
   | Event<'AlarmJoined', Alarm & { readonly repeats: boolean }>
   | Event<
       'IncidentNoteAdded',
-      { readonly incident: string; readonly by: string; readonly text?: Sealed; readonly evidence: readonly string[] }
+      {
+        readonly incident: string;
+        readonly by: string;
+        readonly text?: Encrypted;
+        readonly evidence: readonly string[];
+      }
     >
   /** For a false alarm, `cause` explains why it was false. */
   | Event<

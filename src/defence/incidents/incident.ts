@@ -57,7 +57,7 @@ export const sceneFold: Fold<IncidentEvent, string | null> = {
 /**
  * The site's contacts, or all keepers and stewards if it has none. The person who raised the alarm is never included.
  */
-export function alertedBy({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
+export function peopleToAlert({ contacts, by }: Pick<Alarm, 'contacts' | 'by'>, people: CommunityTables): string[] {
   if (contacts.length > 0) return [...contacts];
   const officers = ['keeper', 'steward'].flatMap((role) => [...people.role.scan({ role })]);
   return [...new Set(officers.flatMap(({ person, resting }) => (resting || person === by ? [] : person)))];

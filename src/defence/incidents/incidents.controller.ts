@@ -32,13 +32,13 @@ import {
 } from './incident.commands.ts';
 import { INCIDENT_STATES, type IncidentState } from './incident.ts';
 import {
-  alarmsIn,
+  incidentAlarms,
   emergencyNumber,
   incidentById,
-  incidentsWhere,
-  notesIn,
-  planAmong,
-  seesIncidents,
+  listIncidents,
+  incidentNotes,
+  findAlarmPlan,
+  maySeeIncidents,
 } from './incidents.queries.ts';
 import { emergencyNumberShown, incidentInFull, incidentRow, planRow } from './incidents.schemas.ts';
 import { incidentsView } from './incidents.view.ts';
@@ -129,7 +129,7 @@ export class IncidentsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(incidentsView, at);
-    return answer(position, incidentsWhere(tables, viewer, defined({ state }), defined({ after: cursor, limit })));
+    return answer(position, listIncidents(tables, viewer, defined({ state }), defined({ after: cursor, limit })));
   }
 
   @Get('plans/:site')
@@ -142,7 +142,9 @@ export class IncidentsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(incidentsView, at);
-    const plan = seesIncidents(viewer) ? planAmong(tables, [site], (sealed) => this.secrets.open(sealed)) : undefined;
+    const plan = maySeeIncidents(viewer)
+      ? findAlarmPlan(tables, [site], (sealed) => this.secrets.open(sealed))
+      : undefined;
     return answer(position, plan ?? notFound('plan', site));
   }
 
@@ -162,7 +164,7 @@ export class IncidentsController {
   async one(@PathId('incident', 'The incident’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(incidentsView, at);
     const row = incidentById(tables, viewer, id) ?? notFound('incident', id);
-    const notes = notesIn(tables, row, (sealed) => this.secrets.open(sealed));
-    return answer(position, { ...row, alarms: alarmsIn(tables, row), notes });
+    const notes = incidentNotes(tables, row, (sealed) => this.secrets.open(sealed));
+    return answer(position, { ...row, alarms: incidentAlarms(tables, row), notes });
   }
 }

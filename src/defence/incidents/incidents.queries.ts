@@ -9,7 +9,7 @@ export type IncidentTables = ReaderOf<typeof incidentsView.tables>;
 type RowIn<T extends keyof IncidentTables> = NonNullable<ReturnType<IncidentTables[T]['get']>>;
 
 /** Decrypts a personal text; undefined if its author's key was destroyed. */
-type Open = (sealed: string) => string | undefined;
+type Decrypt = (sealed: string) => string | undefined;
 
 export type IncidentRow = RowIn<'incident'> & {
   readonly kind: IncidentKind;
@@ -20,36 +20,37 @@ export type AlarmRow = RowIn<'alarm'> & { readonly kind: IncidentKind; readonly 
 export type NoteRow = RowIn<'note'> & { readonly evidence: readonly string[] };
 export type PlanRow = RowIn<'plan'> & { readonly contacts: readonly string[] };
 
-export const seesIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);
+export const maySeeIncidents = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
 export const incidentById = (tables: IncidentTables, viewer: Viewer, id: string): IncidentRow | undefined =>
-  seesIncidents(viewer) ? (tables.incident.get(id) as IncidentRow | undefined) : undefined;
+  maySeeIncidents(viewer) ? (tables.incident.get(id) as IncidentRow | undefined) : undefined;
 
 /** A page of incidents, newest first. Empty for non-members. */
-export const incidentsWhere = (
+export const listIncidents = (
   tables: IncidentTables,
   viewer: Viewer,
   where: { readonly state?: IncidentState; readonly scene?: string },
   asked: { readonly after?: string; readonly limit?: number } = {},
 ): Page<IncidentRow> =>
-  seesIncidents(viewer)
+  maySeeIncidents(viewer)
     ? (tables.incident.find({ where, order: 'newest', ...asked }) as Page<IncidentRow>)
     : { rows: [] };
 
 /** An incident's alarms, oldest first. */
-export const alarmsIn = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
+export const incidentAlarms = (tables: IncidentTables, { key }: IncidentRow): AlarmRow[] =>
   [...tables.alarm.scan({ incident: key })] as AlarmRow[];
 
-const opened = (sealed: string | null, open: Open): string | null => (sealed === null ? null : (open(sealed) ?? null));
+const decryptOrNull = (encrypted: string | null, open: Decrypt): string | null =>
+  encrypted === null ? null : (open(encrypted) ?? null);
 
 /** An incident's notes, decrypted, oldest first. */
-export const notesIn = (tables: IncidentTables, { key }: IncidentRow, open: Open): NoteRow[] =>
-  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: opened(row.text, open) }) as NoteRow);
+export const incidentNotes = (tables: IncidentTables, { key }: IncidentRow, open: Decrypt): NoteRow[] =>
+  [...tables.note.scan({ incident: key })].map((row) => ({ ...row, text: decryptOrNull(row.text, open) }) as NoteRow);
 
 /** The alarm plan of the first of `sites` that has one. */
-export function planAmong(tables: IncidentTables, sites: readonly string[], open: Open): PlanRow | undefined {
+export function findAlarmPlan(tables: IncidentTables, sites: readonly string[], open: Decrypt): PlanRow | undefined {
   const row = sites.map((site) => tables.plan.get(site)).find((plan) => plan !== undefined);
-  return row && ({ ...row, call: opened(row.call, open), phone: opened(row.phone, open) } as PlanRow);
+  return row && ({ ...row, call: decryptOrNull(row.call, open), phone: decryptOrNull(row.phone, open) } as PlanRow);
 }
 
 export const emergencyNumber = (tables: IncidentTables): string | null =>

@@ -2,7 +2,7 @@
 import type { Registered } from '#runtime';
 import { incidentEvents } from './incident.events.ts';
 import { incidentsView } from './incidents.view.ts';
-import { planEvents } from './plan.ts';
+import { planEvents } from './alarm-plan.ts';
 
 export const incidentsRegistry: Registered = {
   events: [incidentEvents, planEvents],

@@ -3,7 +3,7 @@ import { instantOf, type Recorded } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
 import { sceneOf, type IncidentEvent, type IncidentKind } from './incident.events.ts';
 import { union } from './incident.ts';
-import { isEmpty, type PlanEvent } from './plan.ts';
+import { isEmptyPlan, type PlanEvent } from './alarm-plan.ts';
 
 const tables = {
   incident: temporal(
@@ -50,9 +50,9 @@ const tables = {
 
 export const EMERGENCY_ROW = 'public';
 
-type Raised = Recorded<Extract<IncidentEvent, { type: 'IncidentOpened' | 'AlarmJoined' }>>;
+type AlarmEvent = Recorded<Extract<IncidentEvent, { type: 'IncidentOpened' | 'AlarmJoined' }>>;
 
-function addAlarm({ type, data, position, time }: Raised, rows: RowsOf<typeof tables>): void {
+function addAlarm({ type, data, position, time }: AlarmEvent, rows: RowsOf<typeof tables>): void {
   const { incident, kind, by, contacts, sabotage = null, tappedAt = null } = data;
   const repeats = type === 'AlarmJoined' && data.repeats;
   rows.alarm.open(String(position), { incident, kind, by, contacts, repeats, sabotage, tappedAt, at: instantOf(time) });
@@ -83,7 +83,7 @@ export const incidentsView = view<IncidentEvent | PlanEvent>()({
     AlarmPlanSaved({ data }, rows) {
       const { site, contacts, firstStep = null, call = null, phone = null } = data;
       if (rows.plan.current(site)) rows.plan.close(site);
-      if (!isEmpty(data)) rows.plan.open(site, { contacts, firstStep, call, phone });
+      if (!isEmptyPlan(data)) rows.plan.open(site, { contacts, firstStep, call, phone });
     },
     EmergencyNumberSet({ data }, rows) {
       if (rows.emergency.current(EMERGENCY_ROW)) rows.emergency.change(EMERGENCY_ROW, data);

@@ -12,7 +12,7 @@ export interface SiteLookup {
  * Resolves the id of a place or a facility. A place resolves to a facility if that facility owns it and is located
  * there.
  */
-export function siteOf(id: string, lookup: SiteLookup): (Site & { readonly location: string }) | undefined {
+export function resolveSite(id: string, lookup: SiteLookup): (Site & { readonly location: string }) | undefined {
   const facility = lookup.facility(id);
   if (facility) return { facility: id, ...defined({ place: facility.place }), location: facility.name };
   const place = lookup.place(id);
@@ -24,5 +24,5 @@ export function siteOf(id: string, lookup: SiteLookup): (Site & { readonly locat
 }
 
 /** The ids whose alarm plans apply, in order of preference: the facility, then its place. */
-export const plannedFor = (site: { readonly facility?: string | null; readonly place?: string | null }): string[] =>
+export const planSiteIds = (site: { readonly facility?: string | null; readonly place?: string | null }): string[] =>
   [site.facility, site.place].flatMap((id) => id ?? []);

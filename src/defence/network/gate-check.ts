@@ -1,7 +1,7 @@
 // The check at a gate: finds the lot or container for a label, and says whether it may leave.
 import type { containersView } from '#custody/containers';
-import { anyLot, type CustodyTables } from '#custody';
-import { mayLeave, type LotLeaving } from '#custody/leaving';
+import { findLotUnchecked, type CustodyTables } from '#custody';
+import { mayLeaveInquiry, type LotLeaving } from '#custody/leaving';
 import { defined, type Instant } from '#kernel';
 import type { Inquiry, ReaderOf } from '#runtime';
 import { networkRejections } from './rejections.ts';
@@ -32,10 +32,10 @@ const ID = /[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/;
  * Finds the lots or containers that match a label: a URL with an id from a QR code, or a typed lot number or container
  * name.
  */
-function idsFor({ custody, containers }: Sources, label: string): string[] {
+function resolveLabel({ custody, containers }: Sources, label: string): string[] {
   const text = label.trim().toLowerCase();
   const id = ID.exec(text)?.[0];
-  if (id) return anyLot(custody, id) || containers.container.get(id) ? [id] : [];
+  if (id) return findLotUnchecked(custody, id) || containers.container.get(id) ? [id] : [];
   const number = text.replace(/[\s-]/g, '');
   const lots = /^[0-9a-f]{8}$/.test(number)
     ? [
@@ -57,12 +57,12 @@ export async function checkAtGate(
   { label, to, by }: { readonly label: string; readonly to: string | undefined; readonly by: string },
 ): Promise<GateCheck> {
   const { containers, inquiries, position, now } = sources;
-  const [id, ...others] = idsFor(sources, label);
+  const [id, ...others] = resolveLabel(sources, label);
   if (id === undefined) throw networkRejections.NoSuchLabel();
   if (others.length > 0) throw networkRejections.LabelNotUnique();
   const container = containers.container.get(id) ? id : null;
   const ids = container === null ? [id] : Array.from(containers.packed.scan({ container }), ({ key }) => key);
-  const lots = await inquiries.answer(mayLeave, { lots: ids, now, ...defined({ to }) }, { by, asOf: position });
+  const lots = await inquiries.answer(mayLeaveInquiry, { lots: ids, now, ...defined({ to }) }, { by, asOf: position });
   const grounds = new Set(lots.map(({ ground }) => ground));
   if (grounds.has('refused')) return { answer: 'no', container, lots };
   return { answer: grounds.has('depends') || grounds.has('not-for-sale') ? 'wait' : 'yes', container, lots };

@@ -4,10 +4,10 @@ import { membership, memberStream, party, partyStream } from '#community';
 import { placeFold, placeStream } from '#custody';
 import { DeciderHandler } from '#http';
 import { MarkGate } from './gate.commands.ts';
-import { gateStream, gating } from './gate.ts';
+import { gateStream, gateDecider } from './gate.ts';
 
 @CommandHandler(MarkGate)
-export class MarkGateHandler extends DeciderHandler(gating, MarkGate, {
+export class MarkGateHandler extends DeciderHandler(gateDecider, MarkGate, {
   stream: ({ place }) => gateStream(place),
   context(command, load, { actor }) {
     const place = load(placeFold, placeStream(command.place));

@@ -20,7 +20,7 @@ interface Context extends Act {
   readonly host: Party;
 }
 
-export const gating = decider<GateEvent, boolean>()({
+export const gateDecider = decider<GateEvent, boolean>()({
   name: 'gate',
   initial: false,
   evolve: (_, { data }) => data.gate,

@@ -1,10 +1,10 @@
 // Routes for the network of places and its gates.
 import { Controller, Get, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { eachShown, paging } from '#community';
+import { mapPage, toPageOptions } from '#community';
 import { containersView } from '#custody/containers';
-import { materialCustody } from '#custody';
-import { mandatesView, membersOnly } from '#governance';
+import { materialCustodyView } from '#custody';
+import { mandatesView, assertMembersOnly } from '#governance';
 import {
   Acting,
   Answers,
@@ -28,7 +28,7 @@ import type { Viewer } from '#kernel';
 import { Doc, IsText, Optional } from '#validation';
 import { checkAtGate } from './gate-check.ts';
 import { MarkGate } from './gate.commands.ts';
-import { placeInNetwork, standingBarriers } from './network.queries.ts';
+import { toNetworkPlace, activeBarriers } from './network.queries.ts';
 import { gateCheck, networkPlace } from './network.schemas.ts';
 import { networkView } from './network.view.ts';
 
@@ -65,14 +65,14 @@ export class NetworkController {
   @Answers(networkPlace, 'page')
   @Rejects('MembersOnly')
   async places(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Viewer) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(networkView, at);
     const mandates = await this.views.read(mandatesView, { asOf: position, waitFor: position });
-    const barriers = standingBarriers(mandates.tables, momentOf(at, this.log, this.clock));
-    const page = tables.place.list(paging({ after: cursor, limit }));
+    const barriers = activeBarriers(mandates.tables, momentOf(at, this.log, this.clock));
+    const page = tables.place.list(toPageOptions({ after: cursor, limit }));
     return timedAnswer(
       position,
-      eachShown(page, (row) => placeInNetwork(tables, row, barriers)),
+      mapPage(page, (row) => toNetworkPlace(tables, row, barriers)),
     );
   }
 
@@ -86,8 +86,8 @@ export class NetworkController {
   @Answers(gateCheck)
   @Rejects('MembersOnly', 'NoSuchLabel', 'LabelNotUnique', 'TooMuchContention', 'ShuttingDown')
   async check(@Reading() at: Reading, @Listing(LabelAtGate) { label, to }: LabelAtGate, @Viewing() viewer: Viewer) {
-    membersOnly(viewer);
-    const { position, tables: custody } = await this.views.read(materialCustody, at);
+    assertMembersOnly(viewer);
+    const { position, tables: custody } = await this.views.read(materialCustodyView, at);
     const { tables: containers } = await this.views.read(containersView, { asOf: position, waitFor: position });
     const sources = {
       custody,

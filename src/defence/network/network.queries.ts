@@ -1,5 +1,5 @@
 // Queries on the network: a place's routes, the materials stored there, and how many lots the barriers protect.
-import { keepsIn, type BarrierScope } from '#community';
+import { barrierCoversMaterial, type BarrierScope } from '#community';
 import type { mandatesView } from '#governance';
 import type { Instant } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
@@ -14,7 +14,7 @@ export interface Route {
   readonly loads: number;
 }
 
-export interface Stored {
+export interface StoredMaterial {
   readonly material: string;
   readonly lots: number;
   /** How many of the lots a barrier covers. */
@@ -23,20 +23,24 @@ export interface Stored {
 
 export interface NetworkPlace extends NetworkPlaceRow {
   readonly routes: readonly Route[];
-  readonly stored: readonly Stored[];
+  readonly stored: readonly StoredMaterial[];
 }
 
-export const standingBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>, now: Instant): BarrierRow[] =>
+export const activeBarriers = ({ barrier }: ReaderOf<typeof mandatesView.tables>, now: Instant): BarrierRow[] =>
   [...barrier.scan({ state: 'raised' })].filter(({ until }) => now < until);
 
 /**
  * The materials stored at a place, those with the most lots first. A barrier also covers anything made from its
  * materials.
  */
-export function storedAt({ stored }: NetworkTables, place: NetworkPlaceRow, barriers: readonly BarrierRow[]): Stored[] {
+export function materialsStoredAt(
+  { stored }: NetworkTables,
+  place: NetworkPlaceRow,
+  barriers: readonly BarrierRow[],
+): StoredMaterial[] {
   const isKeptIn = (material: string) =>
-    barriers.some(({ scope }) => keepsIn({ scope: scope as BarrierScope }, material));
-  const sums = new Map<string, Stored>();
+    barriers.some(({ scope }) => barrierCoversMaterial({ scope: scope as BarrierScope }, material));
+  const sums = new Map<string, StoredMaterial>();
   for (const { material, madeOf, lots } of [place.key, place.name].flatMap((spot) => [...stored.scan({ spot })])) {
     const sum = sums.get(material) ?? { lots: 0, covered: 0 };
     const covered = [material, ...(madeOf as readonly string[])].some(isKeptIn) ? lots : 0;
@@ -46,11 +50,15 @@ export function storedAt({ stored }: NetworkTables, place: NetworkPlaceRow, barr
 }
 
 /** Adds a place's stored materials and its routes, busiest first. */
-export function placeInNetwork(
+export function toNetworkPlace(
   tables: NetworkTables,
   row: NetworkPlaceRow,
   barriers: readonly BarrierRow[],
 ): NetworkPlace {
   const routes = Array.from(tables.route.scan({ place: row.key }), ({ other, loads }) => ({ other, loads }));
-  return { ...row, routes: routes.toSorted((a, b) => b.loads - a.loads), stored: storedAt(tables, row, barriers) };
+  return {
+    ...row,
+    routes: routes.toSorted((a, b) => b.loads - a.loads),
+    stored: materialsStoredAt(tables, row, barriers),
+  };
 }

@@ -1,5 +1,5 @@
 // Registers the network's events, view and inquiry, for worker threads.
-import { mayLeave } from '#custody/leaving';
+import { mayLeaveInquiry } from '#custody/leaving';
 import type { Registered } from '#runtime';
 import { gateEvents } from './gate.ts';
 import { networkView } from './network.view.ts';
@@ -8,5 +8,5 @@ export const networkRegistry: Registered = {
   events: [gateEvents],
   views: [networkView],
   processes: [],
-  inquiries: [mayLeave],
+  inquiries: [mayLeaveInquiry],
 };

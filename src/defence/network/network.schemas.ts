@@ -2,7 +2,7 @@
 import { LEAVING_GROUNDS, type LotLeaving } from '#custody/leaving';
 import { objectOf, rowOf, withProperties } from '#http';
 import { GATE_ANSWERS, type GateCheck } from './gate-check.ts';
-import type { Route, Stored } from './network.queries.ts';
+import type { Route, StoredMaterial } from './network.queries.ts';
 import { networkView } from './network.view.ts';
 
 const route = objectOf<Route>({
@@ -10,7 +10,7 @@ const route = objectOf<Route>({
   loads: { type: 'integer', description: 'How many lots moved between the two places, in either direction.' },
 });
 
-const stored = objectOf<Stored>({
+const stored = objectOf<StoredMaterial>({
   material: { type: 'string', description: 'The material’s code in the catalogue.' },
   lots: { type: 'integer', description: 'How many lots of it are here.' },
   covered: { type: 'integer', description: 'How many of these lots a standing barrier covers.' },

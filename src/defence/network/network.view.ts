@@ -61,7 +61,7 @@ function countLoad(rows: Rows, place: string, other: string): void {
 /**
  * A load that makes a stop off the map, with a carrier for example, still counts on the route between the two places.
  */
-function move(rows: Rows, id: string, spot: string | undefined): void {
+function moveLot(rows: Rows, id: string, spot: string | undefined): void {
   const lot = rows.lot.current(id);
   if (!lot || spot === undefined) return;
   const [from, to] = [placeAt(rows, lot.spot) ?? lot.last, placeAt(rows, spot)];
@@ -72,7 +72,7 @@ function move(rows: Rows, id: string, spot: string | undefined): void {
   changeLot(rows, id, { spot, last: to ?? from });
 }
 
-function nameAs({ named }: Rows, name: string, place: string): void {
+function indexPlaceName({ named }: Rows, name: string, place: string): void {
   if (!named.current(name)) named.open(name, { place });
 }
 
@@ -87,14 +87,14 @@ export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEven
     PlaceRegistered({ data: { place, name, party } }, rows) {
       if (rows.outsider.current(party)) return;
       rows.place.open(place, { name, party, gate: false, loads: 0 });
-      nameAs(rows, name, place);
+      indexPlaceName(rows, name, place);
     },
     PlaceRenamed({ data: { place, name } }, rows) {
       const former = rows.place.cell(place, 'name');
       if (former === undefined) return;
       if (rows.named.cell(former, 'place') === place) rows.named.close(former);
       rows.place.change(place, { name });
-      nameAs(rows, name, place);
+      indexPlaceName(rows, name, place);
     },
     GateMarked: ({ data: { place, gate } }, rows) => rows.place.change(place, { gate }),
 
@@ -107,12 +107,12 @@ export const networkView = view<PartyEvent | PlaceEvent | AnyLotEvent | GateEven
       changeLot(rows, lot, { isEmpty: isZero(left) });
     },
     LotMerged({ data: { lot, into, total, madeOf = [] } }, rows) {
-      move(rows, lot, rows.lot.cell(into, 'spot'));
+      moveLot(rows, lot, rows.lot.cell(into, 'spot'));
       changeLot(rows, lot, { isEmpty: true });
       changeLot(rows, into, { madeOf, isEmpty: isZero(total) });
     },
     QuantityBooked: ({ data: { lot, left } }, rows) => changeLot(rows, lot, { isEmpty: isZero(left) }),
-    LotMoved: ({ data: { lot, place } }, rows) => move(rows, lot, place),
-    OfferAccepted: ({ data: { lot, place, location } }, rows) => move(rows, lot, place ?? location),
+    LotMoved: ({ data: { lot, place } }, rows) => moveLot(rows, lot, place),
+    OfferAccepted: ({ data: { lot, place, location } }, rows) => moveLot(rows, lot, place ?? location),
   },
 });

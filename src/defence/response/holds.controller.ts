@@ -1,9 +1,9 @@
 // Routes for holds on the lots at an incident's place.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { isHolding } from '#community';
+import { isHoldActive } from '#community';
 import { holdsView, lotsOnHold } from '#custody/holds';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import {
   Acting,
   Answers,
@@ -26,7 +26,7 @@ import {
 } from '#http';
 import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { seesIncidents } from '../incidents/incidents.queries.ts';
+import { maySeeIncidents } from '../incidents/incidents.queries.ts';
 import { LiftHold, OrderHold } from './response.commands.ts';
 import { holdRow, holdWithLots } from './response.schemas.ts';
 
@@ -79,7 +79,7 @@ export class HoldsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(holdsView, at);
-    if (!seesIncidents(viewer)) return timedAnswer(position, { rows: [] });
+    if (!maySeeIncidents(viewer)) return timedAnswer(position, { rows: [] });
     const now = momentOf(at, this.log, this.clock);
     const page = tables.hold.find({
       where: defined({ incident }),
@@ -88,7 +88,7 @@ export class HoldsController {
     });
     return timedAnswer(position, {
       ...page,
-      rows: page.rows.map((row) => ({ ...row, standing: isHolding(row, now) })),
+      rows: page.rows.map((row) => ({ ...row, standing: isHoldActive(row, now) })),
     });
   }
 
@@ -98,9 +98,9 @@ export class HoldsController {
   @Answers(holdWithLots)
   async one(@PathId('hold', 'The hold’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(holdsView, at);
-    const row = (seesIncidents(viewer) ? tables.hold.get(id) : undefined) ?? notFound('hold', id);
-    const standing = isHolding(row, momentOf(at, this.log, this.clock));
-    const custody = await this.views.read(materialCustody, { asOf: position, waitFor: position });
+    const row = (maySeeIncidents(viewer) ? tables.hold.get(id) : undefined) ?? notFound('hold', id);
+    const standing = isHoldActive(row, momentOf(at, this.log, this.clock));
+    const custody = await this.views.read(materialCustodyView, { asOf: position, waitFor: position });
     const { there, moved } = standing ? lotsOnHold(tables, custody.tables, row) : { there: [], moved: [] };
     return timedAnswer(position, { ...row, standing, lots: idsOf(there), moved: idsOf(moved) });
   }

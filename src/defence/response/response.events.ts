@@ -1,6 +1,6 @@
 // The events of an incident's countdown and tasks. Only members see them.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 
 /** Separate from the incident's own stream, so that task updates never delay an alarm. */
 export const responseStream = (incident: string): string => `response-${incident}`;
@@ -19,8 +19,8 @@ export interface OfTask {
 export type TaskEvent =
   | Event<'IncidentTaskAdded', OfTask>
   | Event<'IncidentTaskTaken', OfTask & { readonly reportBy: Instant }>
-  | Event<'IncidentTaskReported', OfTask & { readonly report: Sealed; readonly reportBy: Instant }>
-  | Event<'IncidentTaskFinished', OfTask & { readonly report?: Sealed }>
+  | Event<'IncidentTaskReported', OfTask & { readonly report: Encrypted; readonly reportBy: Instant }>
+  | Event<'IncidentTaskFinished', OfTask & { readonly report?: Encrypted }>
   | Event<'IncidentTaskGivenBack', OfTask>
   | Event<'IncidentTaskOverdue', OfTask & { readonly reportBy: Instant }>;
 

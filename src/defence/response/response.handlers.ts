@@ -6,7 +6,7 @@ import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { incidentStream } from '../incidents/incident.events.ts';
 import { incidentFold } from '../incidents/incident.ts';
-import { lifting, ordering } from './holding.ts';
+import { liftHoldDecider, orderHoldDecider } from './hold.decider.ts';
 import {
   AddIncidentTask,
   FinishIncidentTask,
@@ -20,7 +20,7 @@ import {
   TakeIncidentTask,
 } from './response.commands.ts';
 import { responseStream } from './response.events.ts';
-import { responding } from './response.ts';
+import { responseDecider } from './response.ts';
 
 type OnIncident = { readonly incident: string };
 
@@ -32,31 +32,34 @@ const context = ({ incident }: OnIncident, load: Load, { actor }: Act) => ({
 const streams = { stream: ({ incident }: OnIncident) => responseStream(incident), context };
 
 @CommandHandler(SetCountdown)
-export class SetCountdownHandler extends DeciderHandler(responding, SetCountdown, streams) {}
+export class SetCountdownHandler extends DeciderHandler(responseDecider, SetCountdown, streams) {}
 
 @CommandHandler(StopCountdown)
-export class StopCountdownHandler extends DeciderHandler(responding, StopCountdown, streams) {}
+export class StopCountdownHandler extends DeciderHandler(responseDecider, StopCountdown, streams) {}
 
 @CommandHandler(AddIncidentTask)
-export class AddIncidentTaskHandler extends DeciderHandler(responding, AddIncidentTask, streams) {}
+export class AddIncidentTaskHandler extends DeciderHandler(responseDecider, AddIncidentTask, streams) {}
 
 @CommandHandler(TakeIncidentTask)
-export class TakeIncidentTaskHandler extends DeciderHandler(responding, TakeIncidentTask, streams) {}
+export class TakeIncidentTaskHandler extends DeciderHandler(responseDecider, TakeIncidentTask, streams) {}
 
 @CommandHandler(ReportOnIncidentTask)
-export class ReportOnIncidentTaskHandler extends DeciderHandler(responding, ReportOnIncidentTask, streams) {}
+export class ReportOnIncidentTaskHandler extends DeciderHandler(responseDecider, ReportOnIncidentTask, streams) {}
 
 @CommandHandler(FinishIncidentTask)
-export class FinishIncidentTaskHandler extends DeciderHandler(responding, FinishIncidentTask, streams) {}
+export class FinishIncidentTaskHandler extends DeciderHandler(responseDecider, FinishIncidentTask, streams) {}
 
 @CommandHandler(GiveBackIncidentTask)
-export class GiveBackIncidentTaskHandler extends DeciderHandler(responding, GiveBackIncidentTask, streams) {}
+export class GiveBackIncidentTaskHandler extends DeciderHandler(responseDecider, GiveBackIncidentTask, streams) {}
 
 @CommandHandler(OrderHold)
-export class OrderHoldHandler extends DeciderHandler(ordering, OrderHold, { stream: () => CHARTER_STREAM, context }) {}
+export class OrderHoldHandler extends DeciderHandler(orderHoldDecider, OrderHold, {
+  stream: () => CHARTER_STREAM,
+  context,
+}) {}
 
 @CommandHandler(LiftHold)
-export class LiftHoldHandler extends DeciderHandler(lifting, LiftHold, {
+export class LiftHoldHandler extends DeciderHandler(liftHoldDecider, LiftHold, {
   stream: () => CHARTER_STREAM,
   context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
 }) {}
@@ -73,4 +76,4 @@ export const responseHandlers = [
   LiftHoldHandler,
 ];
 
-export const reopeningBinding = handles(responding, [ReopenOverdueTasks], streams);
+export const reopeningBinding = handles(responseDecider, [ReopenOverdueTasks], streams);

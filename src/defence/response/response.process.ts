@@ -1,5 +1,5 @@
 // Reopens an incident's overdue tasks. While any task is taken, one run is scheduled for the earliest report deadline.
-import { owes, process, type Owed } from '#runtime';
+import { commandToRun, process, type NewObligation } from '#runtime';
 import type { IncidentEvent } from '../incidents/incident.events.ts';
 import type { ReopenOverdueTasks } from './response.commands.ts';
 import type { OfTask, TaskEvent } from './response.events.ts';
@@ -13,15 +13,15 @@ const onTaskEvents = <T>(handler: T): Record<TaskEvent['type'], T> => ({
   IncidentTaskOverdue: handler,
 });
 
-const itsIncident = ({ data }: { readonly data: { readonly incident: string } }): string => data.incident;
+const incidentIdOf = ({ data }: { readonly data: { readonly incident: string } }): string => data.incident;
 
-const nextReport = ({ data: { incident, nextDue } }: { readonly data: OfTask }): Owed | undefined =>
+const nextReportDeadline = ({ data: { incident, nextDue } }: { readonly data: OfTask }): NewObligation | undefined =>
   nextDue === undefined ? undefined : { key: incident, due: nextDue };
 
-export const reopeningTasks = process<TaskEvent | IncidentEvent>()({
+export const reopenTasksProcess = process<TaskEvent | IncidentEvent>()({
   name: 'reopening-incident-tasks',
   version: 1,
-  opens: onTaskEvents(nextReport),
-  discharges: { ...onTaskEvents(itsIncident), IncidentClosed: itsIncident },
-  run: ({ key }) => owes<ReopenOverdueTasks>('ReopenOverdueTasks', { incident: key }),
+  opens: onTaskEvents(nextReportDeadline),
+  discharges: { ...onTaskEvents(incidentIdOf), IncidentClosed: incidentIdOf },
+  run: ({ key }) => commandToRun<ReopenOverdueTasks>('ReopenOverdueTasks', { incident: key }),
 });

@@ -61,13 +61,13 @@ const responseFold: Fold<ResponseEvent, Response> = {
   evolve,
 };
 
-export interface Responding extends Act {
+export interface ResponseContext extends Act {
   readonly incident: Incident;
   readonly membership: Membership;
 }
 
 /** @throws Rejection NoSuchIncident, IncidentOver */
-export function stillOpen(incident: Incident): KnownIncident {
+export function requireOpenIncident(incident: Incident): KnownIncident {
   if (incident.status === 'absent') throw incidentRejections.NoSuchIncident();
   if (incident.status !== 'open') throw incidentRejections.IncidentOver();
   return incident;
@@ -77,21 +77,25 @@ export function stillOpen(incident: Incident): KnownIncident {
  * Checks that the actor is a member and the incident is open, and returns the fields common to all response events.
  * @throws Rejection MayNotRespond, NoSuchIncident, IncidentOver
  */
-function responder({ incident, membership, actor }: Responding) {
+function requireResponder({ incident, membership, actor }: ResponseContext) {
   if (!isMember(membership)) throw rejections.MayNotRespond();
-  return { incident: stillOpen(incident).incident, by: actor };
+  return { incident: requireOpenIncident(incident).incident, by: actor };
 }
 
-function unfinished(id: string, { tasks }: Response, context: Responding): { task: Task; data: OfTask } {
-  const who = responder(context);
+function requireUnfinishedTask(
+  id: string,
+  { tasks }: Response,
+  context: ResponseContext,
+): { task: Task; data: OfTask } {
+  const who = requireResponder(context);
   const task = tasks[id];
   if (!task) throw rejections.NoSuchTask();
   if (task.state === 'done') throw rejections.TaskFinished();
   return { task, data: { ...who, task: id, title: task.title } };
 }
 
-function own(id: string, state: Response, context: Responding): OfTask {
-  const { task, data } = unfinished(id, state, context);
+function requireOwnTask(id: string, state: Response, context: ResponseContext): OfTask {
+  const { task, data } = requireUnfinishedTask(id, state, context);
   if (task.state !== 'taken' || task.by !== context.actor) throw rejections.NotYourTask();
   return data;
 }
@@ -99,7 +103,7 @@ function own(id: string, state: Response, context: Responding): OfTask {
 /**
  * Accepts the events, adding the earliest report deadline to each. The service checks for overdue tasks at that time.
  */
-function withNextDue(state: Response, ...events: readonly TaskEvent[]) {
+function acceptWithNextDue(state: Response, ...events: readonly TaskEvent[]) {
   const tasks = Object.values(events.reduce(evolve, state).tasks);
   const [nextDue] = tasks.flatMap((task) => (task.state === 'taken' ? task.reportBy : [])).toSorted();
   return accept(
@@ -107,59 +111,59 @@ function withNextDue(state: Response, ...events: readonly TaskEvent[]) {
   );
 }
 
-export const responding = decider<ResponseEvent, Response>()({
+export const responseDecider = decider<ResponseEvent, Response>()({
   ...responseFold,
   decide: {
-    SetCountdown(command: SetCountdown, _, context: Responding) {
-      const who = responder(context);
+    SetCountdown(command: SetCountdown, _, context: ResponseContext) {
+      const who = requireResponder(context);
       const endsAt = instantOf(msOf(command.endsAt));
       if (endsAt <= context.now) throw rejections.CountdownInThePast();
       return accept({ type: 'CountdownSet', data: { ...who, endsAt, loss: command.loss.trim() } });
     },
 
-    StopCountdown(_: StopCountdown, { isCounting }, context: Responding) {
-      const data = responder(context);
+    StopCountdown(_: StopCountdown, { isCounting }, context: ResponseContext) {
+      const data = requireResponder(context);
       if (!isCounting) throw rejections.NoCountdownRunning();
       return accept({ type: 'CountdownStopped', data });
     },
 
-    AddIncidentTask({ title }: AddIncidentTask, state, context: Responding) {
-      const data = { ...responder(context), task: context.newId(), title: title.trim() };
+    AddIncidentTask({ title }: AddIncidentTask, state, context: ResponseContext) {
+      const data = { ...requireResponder(context), task: context.newId(), title: title.trim() };
       const waiting = Object.values(state.tasks).filter((task) => task.state !== 'done');
       if (waiting.length >= MOST_UNFINISHED) throw rejections.TooManyTasks();
-      return withNextDue(state, { type: 'IncidentTaskAdded', data });
+      return acceptWithNextDue(state, { type: 'IncidentTaskAdded', data });
     },
 
-    TakeIncidentTask({ task: id, minutes }: TakeIncidentTask, state, context: Responding) {
-      const { task, data } = unfinished(id, state, context);
+    TakeIncidentTask({ task: id, minutes }: TakeIncidentTask, state, context: ResponseContext) {
+      const { task, data } = requireUnfinishedTask(id, state, context);
       if (task.state === 'taken') throw rejections.TaskTaken({ by: task.by });
       const reportBy = after(context.now, { minutes });
-      return withNextDue(state, { type: 'IncidentTaskTaken', data: { ...data, reportBy } });
+      return acceptWithNextDue(state, { type: 'IncidentTaskTaken', data: { ...data, reportBy } });
     },
 
-    ReportOnIncidentTask({ task, report, minutes }: ReportOnIncidentTask, state, context: Responding) {
-      const data = { ...own(task, state, context), report, reportBy: after(context.now, { minutes }) };
-      return withNextDue(state, { type: 'IncidentTaskReported', data });
+    ReportOnIncidentTask({ task, report, minutes }: ReportOnIncidentTask, state, context: ResponseContext) {
+      const data = { ...requireOwnTask(task, state, context), report, reportBy: after(context.now, { minutes }) };
+      return acceptWithNextDue(state, { type: 'IncidentTaskReported', data });
     },
 
     /** Any member may finish a task, since the person who did the work often has no hand free for a phone. */
-    FinishIncidentTask({ task, report }: FinishIncidentTask, state, context: Responding) {
-      const data = { ...unfinished(task, state, context).data, ...defined({ report }) };
-      return withNextDue(state, { type: 'IncidentTaskFinished', data });
+    FinishIncidentTask({ task, report }: FinishIncidentTask, state, context: ResponseContext) {
+      const data = { ...requireUnfinishedTask(task, state, context).data, ...defined({ report }) };
+      return acceptWithNextDue(state, { type: 'IncidentTaskFinished', data });
     },
 
-    GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: Responding) =>
-      withNextDue(state, { type: 'IncidentTaskGivenBack', data: own(task, state, context) }),
+    GiveBackIncidentTask: ({ task }: GiveBackIncidentTask, state, context: ResponseContext) =>
+      acceptWithNextDue(state, { type: 'IncidentTaskGivenBack', data: requireOwnTask(task, state, context) }),
 
-    ReopenOverdueTasks(_: ReopenOverdueTasks, state, context: Responding) {
-      const { incident } = stillOpen(context.incident);
+    ReopenOverdueTasks(_: ReopenOverdueTasks, state, context: ResponseContext) {
+      const { incident } = requireOpenIncident(context.incident);
       const overdue = Object.entries(state.tasks).flatMap(([id, task]): TaskEvent[] => {
         if (task.state !== 'taken' || context.now < task.reportBy) return [];
         const { title, by, reportBy } = task;
         return [{ type: 'IncidentTaskOverdue', data: { incident, task: id, title, by, reportBy } }];
       });
       if (context.actor !== SYSTEM_ACTOR || overdue.length === 0) return refuse(rejections.NoTaskOverdue());
-      return withNextDue(state, ...overdue);
+      return acceptWithNextDue(state, ...overdue);
     },
   },
 });

@@ -28,7 +28,7 @@ function addReport({ data: { task, by, report }, position, time }: Reported, row
   if (report !== undefined) rows.report.open(String(position), { task, by, text: report, at: instantOf(time) });
 }
 
-const free = (time: number) => ({
+const openTaskColumns = (time: number) => ({
   state: 'open',
   by: null,
   reportBy: null,
@@ -48,18 +48,18 @@ export const responseView = view<ResponseEvent>()({
     },
     CountdownStopped: ({ data, time }, rows) => rows.countdown.change(data.incident, { stoppedAt: instantOf(time) }),
     IncidentTaskAdded: ({ data: { task, incident, title }, time }, rows) =>
-      rows.task.open(task, { incident, title, ...free(time) }),
+      rows.task.open(task, { incident, title, ...openTaskColumns(time) }),
     IncidentTaskTaken: ({ data: { task, by, reportBy }, time }, rows) =>
-      rows.task.change(task, { ...free(time), state: 'taken', by, reportBy }),
+      rows.task.change(task, { ...openTaskColumns(time), state: 'taken', by, reportBy }),
     IncidentTaskReported(event, rows) {
       rows.task.change(event.data.task, { reportBy: event.data.reportBy, changedAt: instantOf(event.time) });
       addReport(event, rows);
     },
     IncidentTaskFinished(event, rows) {
-      rows.task.change(event.data.task, { ...free(event.time), state: 'done', by: event.data.by });
+      rows.task.change(event.data.task, { ...openTaskColumns(event.time), state: 'done', by: event.data.by });
       addReport(event, rows);
     },
-    IncidentTaskGivenBack: ({ data, time }, rows) => rows.task.change(data.task, free(time)),
+    IncidentTaskGivenBack: ({ data, time }, rows) => rows.task.change(data.task, openTaskColumns(time)),
     IncidentTaskOverdue: ({ data, time }, rows) =>
       rows.task.change(data.task, { state: 'open', overdue: true, changedAt: instantOf(time) }),
   },

@@ -25,7 +25,7 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from './sabotage.commands.ts';
 
 export type SabotageId = string;
@@ -42,7 +42,7 @@ export type SabotageEvent =
         readonly sabotage: SabotageId;
         readonly facility: string;
         readonly reporter: string;
-        readonly statement: Sealed;
+        readonly statement: Encrypted;
         readonly evidence: readonly EvidenceHash[];
         readonly occurredAt?: Instant;
         /** How many other members must corroborate the report, according to the charter at the time it was made. */
@@ -51,7 +51,7 @@ export type SabotageEvent =
     >
   | Event<
       'SabotageCorroborated',
-      { readonly sabotage: SabotageId; readonly facility: string; readonly by: string; readonly statement?: Sealed }
+      { readonly sabotage: SabotageId; readonly facility: string; readonly by: string; readonly statement?: Encrypted }
     >
   | Event<
       'SabotageEvidenceAdded',
@@ -65,16 +65,16 @@ export type SabotageEvent =
   | Event<'SabotageConfirmed', { readonly sabotage: SabotageId; readonly facility: string; readonly k: number }>;
 
 /** Sabotage events are visible to members and to the facility's representatives. */
-const concerned = ({ facility }: { readonly facility: string }): readonly Audience[] => [
+const sabotageVisibility = ({ facility }: { readonly facility: string }): readonly Audience[] => [
   'community',
   { party: facility },
 ];
 
 export const sabotageEvents = describeEvents<SabotageEvent>({
-  SabotageReported: { wire: 'defence.sabotage-reported.v1', visibility: concerned },
-  SabotageCorroborated: { wire: 'defence.sabotage-corroborated.v1', visibility: concerned },
-  SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: concerned },
-  SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: concerned },
+  SabotageReported: { wire: 'defence.sabotage-reported.v1', visibility: sabotageVisibility },
+  SabotageCorroborated: { wire: 'defence.sabotage-corroborated.v1', visibility: sabotageVisibility },
+  SabotageEvidenceAdded: { wire: 'defence.sabotage-evidence-added.v1', visibility: sabotageVisibility },
+  SabotageConfirmed: { wire: 'defence.sabotage-confirmed.v1', visibility: sabotageVisibility },
 });
 
 export const sabotageRejections = defineRejections({
@@ -127,12 +127,12 @@ export interface CorroborationContext extends Act {
   readonly membership: Membership;
 }
 
-export interface AdditionContext extends CorroborationContext {
+export interface AddEvidenceContext extends CorroborationContext {
   /** The state of each piece of evidence that the command names. */
   readonly evidence: readonly Evidence[];
 }
 
-const notFiled = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
+const findUnfiledHashes = (hashes: readonly EvidenceHash[], states: readonly Evidence[]): EvidenceHash[] =>
   hashes.filter((_, index) => states[index]?.status !== 'filed');
 
 function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
@@ -153,16 +153,16 @@ function evolve(state: Sabotage, event: Recorded<SabotageEvent>): Sabotage {
   }
 }
 
-const fold = { name: 'sabotage', initial: { status: 'absent' } as Sabotage, evolve };
+const sabotageFold = { name: 'sabotage', initial: { status: 'absent' } as Sabotage, evolve };
 
-export const reporting = decider<SabotageEvent, Sabotage>()({
-  ...fold,
+export const reportSabotageDecider = decider<SabotageEvent, Sabotage>()({
+  ...sabotageFold,
   decide: {
     ReportSabotage(command: ReportSabotage, _: Sabotage, context: ReportContext): Decision<SabotageEvent> {
       const { membership, charter, facility, now, actor } = context;
       if (!isMember(membership) || charter.status === 'absent') return refuse(sabotageRejections.MayNotReport());
       if (!isRegistered(facility) || facility.kind !== 'facility') return refuse(sabotageRejections.NotAFacility());
-      const missing = notFiled(command.evidence, context.evidence);
+      const missing = findUnfiledHashes(command.evidence, context.evidence);
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       const occurredAt = command.occurredAt === undefined ? undefined : instantOf(msOf(command.occurredAt));
       if (occurredAt !== undefined && occurredAt > now)
@@ -183,20 +183,20 @@ export const reporting = decider<SabotageEvent, Sabotage>()({
   },
 });
 
-export const addingEvidence = decider<SabotageEvent, Sabotage>()({
-  ...fold,
+export const addEvidenceDecider = decider<SabotageEvent, Sabotage>()({
+  ...sabotageFold,
   decide: {
     AddSabotageEvidence(
       command: AddSabotageEvidence,
       state: Sabotage,
-      context: AdditionContext,
+      context: AddEvidenceContext,
     ): Decision<SabotageEvent> {
       const { membership, actor } = context;
       if (!isMember(membership)) return refuse(sabotageRejections.MayNotReport());
       if (state.status === 'absent') return refuse(sabotageRejections.NoSuchReport());
       const { facility, reporter, corroborators } = state;
       if (actor !== reporter && !corroborators.includes(actor)) return refuse(sabotageRejections.NotAWitness());
-      const missing = notFiled(command.evidence, context.evidence);
+      const missing = findUnfiledHashes(command.evidence, context.evidence);
       if (missing.length > 0) return refuse(evidenceRejections.EvidenceNotFiled({ missing }));
       const evidence = command.evidence.filter((hash) => !state.evidence.includes(hash));
       if (evidence.length === 0) return refuse(sabotageRejections.EvidenceAttachedAlready());
@@ -209,8 +209,8 @@ export const addingEvidence = decider<SabotageEvent, Sabotage>()({
   },
 });
 
-export const corroborating = decider<SabotageEvent, Sabotage>()({
-  ...fold,
+export const corroborationDecider = decider<SabotageEvent, Sabotage>()({
+  ...sabotageFold,
   decide: {
     CorroborateSabotage(
       command: CorroborateSabotage,
@@ -225,10 +225,10 @@ export const corroborating = decider<SabotageEvent, Sabotage>()({
       if (corroborators.includes(actor)) return refuse(sabotageRejections.CorroboratedAlready());
       if (state.status === 'confirmed') return refuse(sabotageRejections.SabotageConfirmedAlready());
       const { sabotage, statement } = command;
-      const said = statement === undefined ? {} : { statement };
+      const optionalStatement = statement === undefined ? {} : { statement };
       const corroborated: SabotageEvent = {
         type: 'SabotageCorroborated',
-        data: { sabotage, facility, by: actor, ...said },
+        data: { sabotage, facility, by: actor, ...optionalStatement },
       };
       if (corroborators.length + 1 < needed) return accept(corroborated);
       return accept<SabotageEvent>(corroborated, {

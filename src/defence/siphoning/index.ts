@@ -2,6 +2,6 @@
 export * from './patterns.queries.ts';
 export { siphoningRejections, type Channel } from './report.ts';
 export { siphoningRegistry } from './siphoning.registry.ts';
-export type { Entry } from './siphoning.rows.ts';
-export { siphoningView, SOON_DAYS } from './siphoning.view.ts';
+export type { Entry } from './siphoning.tables.ts';
+export { siphoningView, FOLLOW_UP_DAYS } from './siphoning.view.ts';
 export * from './summaries.queries.ts';

@@ -2,7 +2,7 @@
 // rule depends on it. Members' reports are ignored, because they are unverified.
 import type { Quantity } from '#kernel';
 import type { Read, ReaderOf } from '#runtime';
-import type { Entry, siphoningTables } from './siphoning.rows.ts';
+import type { Entry, siphoningTables } from './siphoning.tables.ts';
 
 export type SiphoningTables = ReaderOf<typeof siphoningTables>;
 export type TallyRow = Read<typeof siphoningTables.tally.columns>;
@@ -32,7 +32,7 @@ export interface PatternWithEntries extends Pattern {
 export const LATEST_ENTRIES = 10;
 
 /** `tallies` must all belong to one group of affiliated parties. */
-export function patternsIn({ followed }: SiphoningTables, tallies: readonly TallyRow[]): Pattern[] {
+export function findPatterns({ followed }: SiphoningTables, tallies: readonly TallyRow[]): Pattern[] {
   const byMaterial = Map.groupBy(tallies, ({ material }) => material);
   return tallies.flatMap(({ party, material, refused, firstRefused }) => {
     if (firstRefused === null) return [];
@@ -59,9 +59,9 @@ export const handoverEntry = ({ key: id, party, quantity, position, at }: Handov
   at,
 });
 
-const inOrder = (a: Entry, b: Entry): number => a.position - b.position;
+const byPosition = (a: Entry, b: Entry): number => a.position - b.position;
 
-function askedAfterRefusal({ asking }: SiphoningTables, { kind, material, party, later }: Pattern) {
+function requestsAfterRefusal({ asking }: SiphoningTables, { kind, material, party, later }: Pattern) {
   const listed = (who: string, what: Entry['kind'], order: 'oldest' | 'newest', limit: number): Entry[] =>
     asking
       .list({ where: { party: who, material, kind: what }, order, limit })
@@ -78,11 +78,11 @@ function askedAfterRefusal({ asking }: SiphoningTables, { kind, material, party,
   const after = kinds
     .flatMap((what) => listed(later, what, 'newest', LATEST_ENTRIES + 1))
     .filter(({ position }) => position > first.position)
-    .toSorted(inOrder);
+    .toSorted(byPosition);
   return { entries: [first, ...after.slice(-LATEST_ENTRIES)], hasMore: after.length > LATEST_ENTRIES };
 }
 
-function handedOverAfterRefusal({ followed, handover }: SiphoningTables, { material, party, later }: Pattern) {
+function handoversAfterRefusal({ followed, handover }: SiphoningTables, { material, party, later }: Pattern) {
   const where = { party, receiver: later, material };
   const { rows, next } = followed.list({ where, order: 'newest', limit: LATEST_ENTRIES });
   const entries = rows.flatMap(({ refusal, transfer, member }): PatternEntry[] => [
@@ -91,10 +91,10 @@ function handedOverAfterRefusal({ followed, handover }: SiphoningTables, { mater
   ]);
   // Several handovers can follow the same refusal.
   const distinct = new Map(entries.map((entry) => [entry.id, entry]));
-  return { entries: [...distinct.values()].toSorted(inOrder), hasMore: next !== undefined };
+  return { entries: [...distinct.values()].toSorted(byPosition), hasMore: next !== undefined };
 }
 
-export const withEntries = (tables: SiphoningTables, pattern: Pattern): PatternWithEntries => ({
+export const withPatternEntries = (tables: SiphoningTables, pattern: Pattern): PatternWithEntries => ({
   ...pattern,
-  ...(pattern.kind === 'through-a-member' ? handedOverAfterRefusal : askedAfterRefusal)(tables, pattern),
+  ...(pattern.kind === 'through-a-member' ? handoversAfterRefusal : requestsAfterRefusal)(tables, pattern),
 });

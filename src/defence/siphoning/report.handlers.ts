@@ -3,10 +3,10 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { material, materialStream, memberStream, membership, party, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
-import { reportingAttempts, reportStream, withdrawingReports } from './report.ts';
+import { reportAttemptDecider, reportStream, withdrawReportDecider } from './report.ts';
 
 @CommandHandler(ReportAttempt)
-export class ReportAttemptHandler extends DeciderHandler(reportingAttempts, ReportAttempt, {
+export class ReportAttemptHandler extends DeciderHandler(reportAttemptDecider, ReportAttempt, {
   stream: (_, act) => reportStream(act.newId()),
   context: (command, load, { actor }) => ({
     membership: load(membership, memberStream(actor)),
@@ -16,6 +16,6 @@ export class ReportAttemptHandler extends DeciderHandler(reportingAttempts, Repo
 }) {}
 
 @CommandHandler(WithdrawAttemptReport)
-export class WithdrawAttemptReportHandler extends DeciderHandler(withdrawingReports, WithdrawAttemptReport, {
+export class WithdrawAttemptReportHandler extends DeciderHandler(withdrawReportDecider, WithdrawAttemptReport, {
   stream: ({ report }) => reportStream(report),
 }) {}

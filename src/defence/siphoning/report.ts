@@ -75,7 +75,7 @@ const reporterFold: Fold<AttemptReportEvent, string | null> = {
   evolve: (_, { type, data }) => (type === 'AttemptReported' ? data.reporter : null),
 };
 
-export const reportingAttempts = decider<AttemptReportEvent, string | null>()({
+export const reportAttemptDecider = decider<AttemptReportEvent, string | null>()({
   ...reporterFold,
   decide: {
     ReportAttempt(command: ReportAttempt, _, context: AttemptReportContext): Decision<AttemptReportEvent> {
@@ -93,7 +93,7 @@ export const reportingAttempts = decider<AttemptReportEvent, string | null>()({
   },
 });
 
-export const withdrawingReports = decider<AttemptReportEvent, string | null>()({
+export const withdrawReportDecider = decider<AttemptReportEvent, string | null>()({
   ...reporterFold,
   decide: {
     WithdrawAttemptReport({ report }: WithdrawAttemptReport, reporter, { actor }: Act): Decision<AttemptReportEvent> {

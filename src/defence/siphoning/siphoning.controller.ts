@@ -23,11 +23,11 @@ import {
   Views,
 } from '#http';
 import type { Viewer } from '#kernel';
-import { withEntries } from './patterns.queries.ts';
+import { withPatternEntries } from './patterns.queries.ts';
 import { ReportAttempt, WithdrawAttemptReport } from './report.commands.ts';
 import { ReportedAttemptListing, reportRow, summary, summaryWithEntries } from './siphoning.schemas.ts';
 import { siphoningView } from './siphoning.view.ts';
-import { activeGroups, groupOf, reportedAttempts, summaryOf } from './summaries.queries.ts';
+import { activeGroups, findGroup, listReportedAttempts, summariseGroup } from './summaries.queries.ts';
 import { Trends } from './trends.service.ts';
 
 @Controller('defence')
@@ -49,7 +49,7 @@ export class SummariesController {
   async all(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people, trendOf } = await this.read(at);
     const groups = activeGroups(tables, people, viewer);
-    const rows = groups.map((group) => ({ ...summaryOf(tables, viewer, group), trend: trendOf(group) }));
+    const rows = groups.map((group) => ({ ...summariseGroup(tables, viewer, group), trend: trendOf(group) }));
     return timedAnswer(position, { rows });
   }
 
@@ -62,9 +62,9 @@ export class SummariesController {
   @Answers(summaryWithEntries)
   async one(@PathId('party') party: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people, trendOf } = await this.read(at);
-    const group = groupOf(tables, people, viewer, party) ?? notFound('party', party);
-    const found = summaryOf(tables, viewer, group);
-    const patterns = found.patterns.map((pattern) => withEntries(tables, pattern));
+    const group = findGroup(tables, people, viewer, party) ?? notFound('party', party);
+    const found = summariseGroup(tables, viewer, group);
+    const patterns = found.patterns.map((pattern) => withPatternEntries(tables, pattern));
     return timedAnswer(position, { ...found, patterns, trend: trendOf(group) });
   }
 
@@ -72,7 +72,7 @@ export class SummariesController {
     const { position, tables } = await this.views.read(siphoningView, at);
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const now = at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position);
-    return { position, tables, people, trendOf: await this.trends.weekly(position, now) };
+    return { position, tables, people, trendOf: await this.trends.weeklyRefusals(position, now) };
   }
 }
 
@@ -113,6 +113,6 @@ export class ReportedAttemptsController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(siphoningView, at);
-    return answer(position, reportedAttempts(tables, viewer, this.secrets, { ...filter, after: cursor }));
+    return answer(position, listReportedAttempts(tables, viewer, this.secrets, { ...filter, after: cursor }));
   }
 }

@@ -11,8 +11,8 @@ import {
   type PatternWithEntries,
 } from './patterns.queries.ts';
 import { CHANNELS } from './report.ts';
-import { ENTRY_KINDS, siphoningTables } from './siphoning.rows.ts';
-import { SOON_DAYS } from './siphoning.view.ts';
+import { ENTRY_KINDS, siphoningTables } from './siphoning.tables.ts';
+import { FOLLOW_UP_DAYS } from './siphoning.view.ts';
 import type { MaterialSummary, Summary } from './summaries.queries.ts';
 
 const id = (description: string) => ({ type: 'string', format: 'uuid', description });
@@ -47,7 +47,7 @@ const materialSummary = objectOf<MaterialSummary>({
 const pattern = {
   kind: {
     enum: PATTERN_KINDS,
-    description: `What followed a refusal: another one, an affiliate’s request, or a member’s handover within ${SOON_DAYS} days.`,
+    description: `What followed a refusal: another one, an affiliate’s request, or a member’s handover within ${FOLLOW_UP_DAYS} days.`,
   },
   material,
   party: id('Id of the party that was refused.'),

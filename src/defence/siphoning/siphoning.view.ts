@@ -4,20 +4,34 @@ import type { AttemptEvent, LotEvent, MovementEvent, RequestEvent } from '#custo
 import { instantOf, msOf, negated, quantityOf, subtract, type Quantity, type Recorded } from '#kernel';
 import { view, type Row, type RowsOf } from '#runtime';
 import type { AttemptReportEvent } from './report.ts';
-import { ALL, siphoningTables, tallyKey, type Entry, type FromOutsiders, type RuleCounts } from './siphoning.rows.ts';
+import {
+  TOTAL_ROW,
+  siphoningTables,
+  tallyKey,
+  type Entry,
+  type FromOutsiders,
+  type RuleCounts,
+} from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** A handover within this many days of a refusal counts as following it. */
-export const SOON_DAYS = 30;
-const SOON = SOON_DAYS * 86_400_000;
+export const FOLLOW_UP_DAYS = 30;
+const FOLLOW_UP_MS = FOLLOW_UP_DAYS * 86_400_000;
 
-type Watched = CharterEvent | PartyEvent | LotEvent | MovementEvent | RequestEvent | AttemptEvent | AttemptReportEvent;
-type Of<T extends Watched['type']> = Recorded<Extract<Watched, { type: T }>>;
+type SiphoningEvent =
+  | CharterEvent
+  | PartyEvent
+  | LotEvent
+  | MovementEvent
+  | RequestEvent
+  | AttemptEvent
+  | AttemptReportEvent;
+type RecordedOfType<T extends SiphoningEvent['type']> = Recorded<Extract<SiphoningEvent, { type: T }>>;
 type Rows = RowsOf<typeof siphoningTables>;
 type Tally = Row<typeof siphoningTables.tally.columns>;
 type Handover = Row<typeof siphoningTables.handover.columns>;
 
-const NOTHING = {
+const EMPTY_TALLY = {
   asked: 0,
   refused: 0,
   rules: {},
@@ -31,7 +45,7 @@ const NOTHING = {
 function changeTally(rows: Rows, party: string, material: string, change: (before: Tally) => Partial<Tally>): void {
   const key = tallyKey(party, material);
   const before = rows.tally.current(key);
-  const empty = { ...NOTHING, party, material };
+  const empty = { ...EMPTY_TALLY, party, material };
   if (before) rows.tally.change(key, change(before));
   else rows.tally.open(key, { ...empty, ...change(empty) });
 }
@@ -49,7 +63,7 @@ function noteActivity(rows: Rows, party: string, time: number, counted?: 'refuse
 
 const amountOf = (rows: Rows, lot: string): Quantity => quantityOf(rows.lot.current(lot) as Quantity);
 
-function receive(rows: Rows, { party, from, material }: Handover, ...amounts: readonly Quantity[]): void {
+function addToReceived(rows: Rows, { party, from, material }: Handover, ...amounts: readonly Quantity[]): void {
   const plus = (before: readonly Quantity[] = []) => sumQuantities([...before, ...amounts]);
   changeTally(rows, party, material, (before) => {
     const givers = before.fromOutsiders as FromOutsiders;
@@ -60,7 +74,7 @@ function receive(rows: Rows, { party, from, material }: Handover, ...amounts: re
   });
 }
 
-function requested({ data, position, time }: Of<'MaterialRequested'>, rows: Rows): void {
+function recordRequest({ data, position, time }: RecordedOfType<'MaterialRequested'>, rows: Rows): void {
   const { request: id, party, material, lot = '' } = data;
   if (!noteActivity(rows, party, time)) return;
   const quantity = data.quantity ?? amountOf(rows, lot);
@@ -68,7 +82,7 @@ function requested({ data, position, time }: Of<'MaterialRequested'>, rows: Rows
   changeTally(rows, party, material, ({ asked }) => ({ asked: asked + 1, lastAsked: position }));
 }
 
-function refused({ data, position, time }: Of<'SiphonAttempted'>, rows: Rows): void {
+function recordRefusal({ data, position, time }: RecordedOfType<'SiphonAttempted'>, rows: Rows): void {
   const { attempt: id, party, material, quantity, clauses, barriers = [] } = data;
   if (!noteActivity(rows, party, time, 'refused')) return;
   const entry = { kind: 'refusal', id, party, quantity, at: instantOf(time) } as const;
@@ -82,23 +96,26 @@ function refused({ data, position, time }: Of<'SiphonAttempted'>, rows: Rows): v
     lastAsked: position,
     lastRefusal: { ...entry, position } satisfies Entry,
   }));
-  const parties = refusedTo(rows, material);
+  const parties = partiesRefused(rows, material);
   if (parties.length === 0) rows.refusedTo.open(material, { parties: [party] });
   else if (!parties.includes(party)) rows.refusedTo.change(material, { parties: [...parties, party] });
 }
 
-const refusedTo = (rows: Rows, material: string) => (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
+const partiesRefused = (rows: Rows, material: string) => (rows.refusedTo.cell(material, 'parties') ?? []) as string[];
 
 /**
  * The member responsible for a handover: the one who held the lot, or else the owner who sold it. Undefined if neither
  * is a member.
  */
-function memberBehind({ from, owner, passes }: Of<'OfferAccepted'>['data'], rows: Rows): string | undefined {
+function responsibleMember(
+  { from, owner, passes }: RecordedOfType<'OfferAccepted'>['data'],
+  rows: Rows,
+): string | undefined {
   const givers = passes === 'custody' ? [from] : [from, owner];
   return givers.find((id) => !rows.ours.current(id) && !rows.outsider.current(id));
 }
 
-function handedOver({ data, position, time }: Of<'OfferAccepted'>, rows: Rows): void {
+function recordHandover({ data, position, time }: RecordedOfType<'OfferAccepted'>, rows: Rows): void {
   const { transfer, lot, material, from, to, arrival } = data;
   // Skip a party buying a lot that it already holds, since no material moves.
   if (from === to || !noteActivity(rows, to, time)) return;
@@ -106,42 +123,42 @@ function handedOver({ data, position, time }: Of<'OfferAccepted'>, rows: Rows): 
   const turnedAway = arrival?.refused ?? null;
   const handover = { party: to, from, material, quantity, turnedAway, position, at: instantOf(time) };
   rows.handover.open(transfer, handover);
-  receive(rows, handover, quantity);
+  addToReceived(rows, handover, quantity);
 
-  const member = memberBehind(data, rows);
+  const member = responsibleMember(data, rows);
   if (member === undefined) return;
-  for (const party of refusedTo(rows, material)) {
+  for (const party of partiesRefused(rows, material)) {
     const refusal = rows.tally.cell(tallyKey(party, material), 'lastRefusal') as Entry;
-    if (time - msOf(refusal.at) <= SOON)
+    if (time - msOf(refusal.at) <= FOLLOW_UP_MS)
       rows.followed.add({ party, receiver: to, material, refusal, transfer, member });
   }
 }
 
-function booked({ data: { lot, left, reweighed } }: Of<'QuantityBooked'>, rows: Rows): void {
+function recordBooking({ data: { lot, left, reweighed } }: RecordedOfType<'QuantityBooked'>, rows: Rows): void {
   rows.lot.change(lot, left);
   const before = reweighed && rows.handover.current(reweighed.transfer);
   if (!before) return;
   const { arrived, transfer } = reweighed;
   const quantity = before.turnedAway ? subtract(arrived, before.turnedAway as Quantity) : arrived;
   rows.handover.change(transfer, { quantity });
-  receive(rows, before, quantity, negated(before.quantity as Quantity));
+  addToReceived(rows, before, quantity, negated(before.quantity as Quantity));
 }
 
-function reported({ data, time }: Of<'AttemptReported'>, rows: Rows): void {
+function recordReport({ data, time }: RecordedOfType<'AttemptReported'>, rows: Rows): void {
   const reportedAt = instantOf(time);
   const { report, party = null, material = null, occurredAt = reportedAt, ...said } = data;
   rows.report.open(report, { ...said, party, material, occurredAt, reportedAt });
   if (party !== null) noteActivity(rows, party, time, 'reports');
 }
 
-function withdrawn({ data: { report } }: Of<'AttemptReportWithdrawn'>, rows: Rows): void {
+function removeReport({ data: { report } }: RecordedOfType<'AttemptReportWithdrawn'>, rows: Rows): void {
   const party = rows.report.cell(report, 'party');
   rows.report.close(report);
   const before = party && rows.outsider.current(party);
   if (before) rows.outsider.change(party, { reports: before.reports - 1 });
 }
 
-export const siphoningView = view<Watched>()({
+export const siphoningView = view<SiphoningEvent>()({
   name: 'siphoning',
   version: 2,
   tables: siphoningTables,
@@ -161,17 +178,17 @@ export const siphoningView = view<Watched>()({
       rows.lot.change(lot, { amount: '0' });
       rows.lot.change(into, total);
     },
-    QuantityBooked: booked,
+    QuantityBooked: recordBooking,
 
-    MaterialRequested: requested,
-    SiphonAttempted: refused,
-    OfferAccepted: handedOver,
-    AttemptReported: reported,
-    AttemptReportWithdrawn: withdrawn,
+    MaterialRequested: recordRequest,
+    SiphonAttempted: recordRefusal,
+    OfferAccepted: recordHandover,
+    AttemptReported: recordReport,
+    AttemptReportWithdrawn: removeReport,
     OfferDenied(_, rows) {
-      const offers = rows.stopped.cell(ALL, 'offers');
-      if (offers === undefined) rows.stopped.open(ALL, { offers: 1 });
-      else rows.stopped.change(ALL, { offers: offers + 1 });
+      const offers = rows.stopped.cell(TOTAL_ROW, 'offers');
+      if (offers === undefined) rows.stopped.open(TOTAL_ROW, { offers: 1 });
+      else rows.stopped.change(TOTAL_ROW, { offers: offers + 1 });
     },
   },
 });

@@ -1,10 +1,10 @@
 // One summary for each outside party and its affiliates. Members see them all; a representative sees only their own
 // party's requests and handovers, without its affiliates, the patterns or what members reported.
-import { affiliatesOf, eachShown, paging, type CommunityTables, type PageOf } from '#community';
+import { affiliatesOf, mapPage, toPageOptions, type CommunityTables, type RequestedPage } from '#community';
 import { maySee, negated, type Instant, type Quantity, type Viewer } from '#kernel';
 import type { Page, Read, Secrets } from '#runtime';
-import { handoverEntry, patternsIn, type Pattern, type SiphoningTables, type TallyRow } from './patterns.queries.ts';
-import type { Entry, FromOutsiders, RuleCounts, siphoningTables } from './siphoning.rows.ts';
+import { handoverEntry, findPatterns, type Pattern, type SiphoningTables, type TallyRow } from './patterns.queries.ts';
+import type { Entry, FromOutsiders, RuleCounts, siphoningTables } from './siphoning.tables.ts';
 import { sumCounts, sumQuantities } from './sums.ts';
 
 /** Ids of a party and its affiliates, the party first. */
@@ -30,7 +30,7 @@ export interface Summary {
 
 type People = Pick<CommunityTables, 'party'>;
 
-export const seesEverybody = (viewer: Viewer): boolean => maySee(viewer, ['community']);
+export const maySeeAllParties = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
@@ -38,7 +38,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a +
  * Groups outside parties by affiliation. An affiliation is declared in one direction, but is treated as mutual and
  * transitive.
  */
-function grouped(outsiders: readonly string[], people: People): Group[] {
+function groupByAffiliation(outsiders: readonly string[], people: People): Group[] {
   const ties = new Map(outsiders.map((party) => [party, new Set<string>()]));
   const declared = new Set<string>();
   for (const party of outsiders)
@@ -60,22 +60,22 @@ function grouped(outsiders: readonly string[], people: People): Group[] {
   return groups;
 }
 
-function groupsSeenBy(viewer: Viewer, outsiders: readonly string[], people: People): Group[] {
-  if (seesEverybody(viewer)) return grouped(outsiders, people);
+function visibleGroups(viewer: Viewer, outsiders: readonly string[], people: People): Group[] {
+  if (maySeeAllParties(viewer)) return groupByAffiliation(outsiders, people);
   return outsiders.filter((party) => viewer.parties.includes(party)).map((party) => [party]);
 }
 
-export function groupOf(tables: SiphoningTables, people: People, viewer: Viewer, party: string): Group | undefined {
+export function findGroup(tables: SiphoningTables, people: People, viewer: Viewer, party: string): Group | undefined {
   const outsiders = [...tables.outsider.scan()].map(({ key }) => key);
-  return groupsSeenBy(viewer, outsiders, people).find((group) => group.includes(party));
+  return visibleGroups(viewer, outsiders, people).find((group) => group.includes(party));
 }
 
 /** The groups with any activity. Those that were refused or reported come first, then the most recently active. */
 export function activeGroups(tables: SiphoningTables, people: People, viewer: Viewer): Group[] {
   const outsiders = new Map([...tables.outsider.scan()].map((row) => [row.key, row]));
-  const groups = groupsSeenBy(viewer, [...outsiders.keys()], people);
+  const groups = visibleGroups(viewer, [...outsiders.keys()], people);
   // For representatives, neither the order nor the choice of parties may reveal that members have filed reports.
-  if (!seesEverybody(viewer)) return groups.filter(([party]) => tables.tally.count({ party }) > 0);
+  if (!maySeeAllParties(viewer)) return groups.filter(([party]) => tables.tally.count({ party }) > 0);
   return groups
     .map((group) => {
       const rows = group.flatMap((party) => outsiders.get(party) ?? []);
@@ -107,13 +107,13 @@ const materialSummary = (group: Group, material: string, tallies: readonly Tally
 });
 
 /** `group` must come from `findGroup` or `activeGroups`, called for the same viewer. */
-export function summaryOf(tables: SiphoningTables, viewer: Viewer, group: Group): Summary {
+export function summariseGroup(tables: SiphoningTables, viewer: Viewer, group: Group): Summary {
   const [party, ...affiliates] = group;
   const tallies = group.flatMap((one) => [...tables.tally.scan({ party: one })]);
   const materials = [...Map.groupBy(tallies, ({ material }) => material)]
     .map(([material, alike]) => materialSummary(group, material, alike))
     .toSorted((a, b) => b.refused - a.refused || b.asked - a.asked);
-  const isInside = seesEverybody(viewer);
+  const isInside = maySeeAllParties(viewer);
   return {
     party,
     affiliates,
@@ -121,7 +121,7 @@ export function summaryOf(tables: SiphoningTables, viewer: Viewer, group: Group)
     refused: sum(materials.map(({ refused }) => refused)),
     reports: isInside ? sum(group.map((one) => tables.outsider.get(one)?.reports ?? 0)) : 0,
     materials,
-    patterns: isInside ? patternsIn(tables, tallies) : [],
+    patterns: isInside ? findPatterns(tables, tallies) : [],
   };
 }
 
@@ -137,13 +137,17 @@ type ReportRow = Read<typeof siphoningTables.report.columns>;
 export type ReportedAttempt = Omit<ReportRow, 'statement'> & { readonly statement: string | null };
 
 /** Lists members' reports of attempts, newest first. Empty for readers outside the community. */
-export function reportedAttempts(
+export function listReportedAttempts(
   { report }: SiphoningTables,
   viewer: Viewer,
   secrets: Pick<Secrets, 'open'>,
-  { party, ...page }: PageOf & { readonly party?: string | undefined },
+  { party, ...page }: RequestedPage & { readonly party?: string | undefined },
 ): Page<ReportedAttempt> {
-  if (!seesEverybody(viewer)) return { rows: [] };
-  const rows = report.list({ ...(party === undefined ? {} : { where: { party } }), order: 'newest', ...paging(page) });
-  return eachShown(rows, (row) => ({ ...row, statement: secrets.open(row.statement) ?? null }));
+  if (!maySeeAllParties(viewer)) return { rows: [] };
+  const rows = report.list({
+    ...(party === undefined ? {} : { where: { party } }),
+    order: 'newest',
+    ...toPageOptions(page),
+  });
+  return mapPage(rows, (row) => ({ ...row, statement: secrets.open(row.statement) ?? null }));
 }

@@ -1,6 +1,6 @@
 // Adds up amounts and counts, for the view's totals and for a party together with its affiliates.
 import { add, inBaseUnit, isPositive, type Quantity } from '#kernel';
-import type { RuleCounts } from './siphoning.rows.ts';
+import type { RuleCounts } from './siphoning.tables.ts';
 
 /** One sum each for mass, volume and pieces. Sums that are not positive are left out. */
 export const sumQuantities = (all: readonly Quantity[]): Quantity[] =>

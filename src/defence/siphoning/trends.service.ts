@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { LogReader, Views } from '#http';
 import type { SiphoningTables } from './patterns.queries.ts';
-import { ALL } from './siphoning.rows.ts';
+import { TOTAL_ROW } from './siphoning.tables.ts';
 import { siphoningView } from './siphoning.view.ts';
 import type { Group } from './summaries.queries.ts';
 
@@ -17,7 +17,7 @@ export class Trends {
   ) {}
 
   /** Returns a function that gives a group's refusals in each of the eight weeks up to `now` (in ms), oldest first. */
-  async weekly(position: number, now: number): Promise<(group: Group) => number[]> {
+  async weeklyRefusals(position: number, now: number): Promise<(group: Group) => number[]> {
     const begins = Array.from({ length: WEEKS }, (_, n) => this.positionAt(now - (WEEKS - n) * WEEK, position));
     const moments = await Promise.all([...begins, position].map((at) => this.tablesAt(at)));
     return (group) => {
@@ -29,8 +29,8 @@ export class Trends {
   }
 
   /** How many of the community's own offers were denied between the time `begins` (in ms) and `position`. */
-  async stoppedSince(begins: number, position: number): Promise<number> {
-    const stoppedBy = async (at: number) => (await this.tablesAt(at))?.stopped.get(ALL)?.offers ?? 0;
+  async deniedOffersSince(begins: number, position: number): Promise<number> {
+    const stoppedBy = async (at: number) => (await this.tablesAt(at))?.stopped.get(TOTAL_ROW)?.offers ?? 0;
     return (await stoppedBy(position)) - (await stoppedBy(this.positionAt(begins - 1, position)));
   }
 

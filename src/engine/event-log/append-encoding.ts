@@ -37,7 +37,7 @@ function assertText(text: string): void {
     throw new InvalidAppend('names hold neither NUL nor half characters');
 }
 
-function jsonOf(value: unknown): string {
+function toJsonText(value: unknown): string {
   let text: string | undefined;
   try {
     text = JSON.stringify(value);
@@ -49,7 +49,7 @@ function jsonOf(value: unknown): string {
 }
 
 /** Lists the other streams that the events touch. Each must have a guard. @throws InvalidAppend */
-function touchedBy({ stream, events, guards }: AppendRequest): string[] {
+function listTouchedStreams({ stream, events, guards }: AppendRequest): string[] {
   const touched = events.flatMap(({ touches = [] }) => touches);
   if (touched.length === 0) return touched;
   const guarded = new Set(guards.map((guard) => guard.stream));
@@ -70,7 +70,7 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
   if (events.length === 0) throw new InvalidAppend('an append has at least one event');
   if (!isUuid(commandId)) throw new InvalidAppend(`the command id is no UUID: ${commandId}`);
   if (!isCount(attempt) || !isRevision(expected)) throw new InvalidAppend('attempts and revisions are counted from 0');
-  const common = jsonOf(request.metadata);
+  const common = toJsonText(request.metadata);
   const types: string[] = [];
   const datas: string[] = [];
   const metadatas: string[] = [];
@@ -78,8 +78,8 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
   for (const { type, data, touches } of events) {
     if (type === '') throw new InvalidAppend('an event has a type');
     assertText(type);
-    const text = jsonOf(data);
-    const metadata = touches?.length ? jsonOf({ ...request.metadata, touches }) : common;
+    const text = toJsonText(data);
+    const metadata = touches?.length ? toJsonText({ ...request.metadata, touches }) : common;
     types.push(type);
     datas.push(text);
     metadatas.push(metadata);
@@ -92,8 +92,19 @@ export function encodeAppend(request: AppendRequest): EncodedAppend {
     bytes += EVENT_OVERHEAD + Buffer.byteLength(guard.stream);
   }
   if (bytes > APPEND_LIMIT) throw new AppendTooLarge(bytes, APPEND_LIMIT);
-  return { stream, expected, commandId, attempt, guards, touched: touchedBy(request), types, datas, metadatas, bytes };
+  return {
+    stream,
+    expected,
+    commandId,
+    attempt,
+    guards,
+    touched: listTouchedStreams(request),
+    types,
+    datas,
+    metadatas,
+    bytes,
+  };
 }
 
 /** Checks a request's form and size without appending it. @throws InvalidAppend, AppendTooLarge */
-export const assertFits = (request: AppendRequest): void => void encodeAppend(request);
+export const assertValidAppend = (request: AppendRequest): void => void encodeAppend(request);

@@ -219,7 +219,7 @@ export interface EventLog extends Omit<LogReader, 'close' | 'readOf' | 'readFact
    * Calls the listener after each successful append, and with the error whenever an append or `catchUp` finds the log
    * unavailable.
    */
-  onOutcome(told: OutcomeListener): void;
+  onOutcome(listener: OutcomeListener): void;
   status(): LogStatus;
   /** Finishes the pending appends, then closes. Idempotent. */
   shutdown(): Promise<void>;

@@ -5,7 +5,7 @@ import type { AppendRequest, LogReader } from './event-log.ts';
 type Guarded = Pick<AppendRequest, 'stream' | 'guards'>;
 
 /** Returns a conflict for the first guard that fails, or undefined if all of them hold. */
-export function brokenGuard(
+export function findBrokenGuard(
   log: Pick<LogReader, 'streamHead' | 'touchedAt'>,
   { stream: own, guards }: Guarded,
 ): RevisionConflict | undefined {

@@ -16,7 +16,7 @@ export interface LogOpened {
 }
 
 /** Every replica builds the same request, so the first one opens the log and the others count as resends. */
-export const logOpening = (namespace: string, clock: LogOpened['clock']): AppendRequest => ({
+export const createOpeningAppend = (namespace: string, clock: LogOpened['clock']): AppendRequest => ({
   stream: LOG_OPENED_STREAM,
   expected: 'none',
   events: [{ type: LOG_OPENED_TYPE, data: { format: LOG_FORMAT, namespace, clock } satisfies LogOpened }],

@@ -4,7 +4,7 @@ import type { LogReader, ReadStreamOptions, StoredEvent } from './event-log.ts';
 const PAGE = 4096;
 
 /** Reads in pages, so that no statement stays open. Includes the stream's own void events. */
-export function* pastOf(
+export function* readStreamHistory(
   log: Pick<LogReader, 'readStream'>,
   stream: string,
   options: Omit<ReadStreamOptions, 'limit'> = {},

@@ -9,24 +9,24 @@ import { FastifyAdapter, type NestFastifyApplication } from '@nestjs/platform-fa
 import { LogController, type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 import { ApiDocument } from './openapi/api-document.ts';
 import { serveAssets } from './responses/assets.ts';
-import { parseBodies } from './requests/body.ts';
+import { installBodyParsers } from './requests/body.ts';
 import { CALLER } from './auth/caller.ts';
-import { followCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
+import { watchCertificate, readCertificate, type CertificateFiles } from './operations/certificate.ts';
 import { compressPages } from './responses/compression.ts';
 import { serveDocsPage } from './openapi/docs-page.ts';
 import { withoutExtension } from './requests/extension.ts';
-import { parseForms } from './requests/form-body.ts';
+import { installFormParsers } from './requests/form-body.ts';
 import { logRequests, NestLogger, type Logger } from './operations/logger.ts';
 import { BrowserPages } from './responses/pages.ts';
-import { problemOf, PROBLEM_TYPE, sendProblem } from './problems/problem.ts';
+import { toProblem, PROBLEM_TYPE, sendProblem } from './problems/problem.ts';
 import { ProblemFilter, type Routes } from './problems/problem-filter.ts';
 import { setTimeline, type Timeline } from './requests/reading.ts';
 import { rowSchemaOf } from './openapi/api-routes.ts';
 import { edgeRejections } from './problems/rejections.ts';
 import { representation } from './requests/representation.ts';
-import { describeAnswers } from './responses/responses.ts';
+import { installResponseHook } from './responses/responses.ts';
 import { sendSecurityHeaders } from './responses/security-headers.ts';
-import { shareAnswers } from './responses/shared.ts';
+import { installResponseCache } from './responses/response-cache.ts';
 
 export interface EdgeSettings {
   readonly bodyLimit: number;
@@ -45,7 +45,7 @@ export interface EdgeSettings {
  * The time allowed for receiving a request, in ms, plus time for the largest upload. It stops slow senders from holding
  * connections open.
  */
-const ARRIVAL = 120_000;
+const REQUEST_TIMEOUT_MS = 120_000;
 /** A phone with poor reception sends 256 kbit/s. */
 const SLOW_BYTES_PER_SECOND = 32 * 1024;
 /** How often idle connections are closed during shutdown, in ms. */
@@ -70,7 +70,7 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
     logController: new LogController({ disableRequestLogging: true }),
     // Share one logger, because creating a child for each request costs more than the few lines that we write.
     childLoggerFactory: () => logger,
-    requestTimeout: ARRIVAL + Math.ceil(evidenceLimit / SLOW_BYTES_PER_SECOND) * 1000,
+    requestTimeout: REQUEST_TIMEOUT_MS + Math.ceil(evidenceLimit / SLOW_BYTES_PER_SECOND) * 1000,
     // Keep answering requests on open connections during shutdown.
     return503OnClosing: false,
     // Trust forwarding headers only from known proxies.
@@ -86,10 +86,10 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   const server = adapter.getInstance() as unknown as FastifyInstance;
   await sendSecurityHeaders(server);
   server.decorateRequest(CALLER, undefined);
-  parseBodies(server);
-  parseForms(server);
+  installBodyParsers(server);
+  installFormParsers(server);
   let pages: BrowserPages | undefined;
-  describeAnswers(
+  installResponseHook(
     server,
     () => pages,
     (route) => rowSchemaOf(app, route),
@@ -99,8 +99,8 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   serveDocsPage(server, () => app.get(ApiDocument));
   serveAssets(server);
   compressPages(server);
-  shareAnswers(server);
-  const routes = rememberRoutes(server);
+  installResponseCache(server);
+  const routes = collectRoutes(server);
   const app = await NestFactory.create<NestFastifyApplication>(root, adapter, {
     bodyParser: false,
     abortOnError: false,
@@ -108,8 +108,8 @@ export async function openEdge(root: DynamicModule | Type, settings: EdgeSetting
   });
   app.useGlobalFilters(new ProblemFilter(onProblem, routes, () => pages));
   await app.init();
-  pages = pagesOf(app);
-  const unfollow = certificate && followCertificate(server.server as unknown as HttpsServer, certificate, logger);
+  pages = findBrowserPages(app);
+  const unfollow = certificate && watchCertificate(server.server as unknown as HttpsServer, certificate, logger);
   return new Edge(app, server, unfollow);
 }
 
@@ -161,7 +161,7 @@ export class Edge {
 }
 
 /** Returns undefined if the application was assembled without pages. */
-function pagesOf(app: INestApplication): BrowserPages | undefined {
+function findBrowserPages(app: INestApplication): BrowserPages | undefined {
   try {
     return app.get(BrowserPages, { strict: false });
   } catch {
@@ -169,7 +169,7 @@ function pagesOf(app: INestApplication): BrowserPages | undefined {
   }
 }
 
-function rememberRoutes(server: FastifyInstance): Routes {
+function collectRoutes(server: FastifyInstance): Routes {
   const routes: { method: string; pattern: RegExp }[] = [];
   server.addHook('onRoute', ({ method, url, constraints }) => {
     // Record only API routes, not pages.
@@ -189,7 +189,7 @@ function refuseUnreadable(error: NodeJS.ErrnoException, socket: Socket): void {
       : error.code === 'ERR_HTTP_REQUEST_TIMEOUT'
         ? edgeRejections.TooSlow()
         : edgeRejections.MalformedRequest();
-  const body = JSON.stringify(problemOf(rejection, 'unread'));
+  const body = JSON.stringify(toProblem(rejection, 'unread'));
   if (socket.writable) {
     socket.write(
       `HTTP/1.1 ${rejection.status} Refused\r\ncontent-type: ${PROBLEM_TYPE}\r\ncontent-length: ${Buffer.byteLength(body)}\r\nconnection: close\r\n\r\n${body}`,

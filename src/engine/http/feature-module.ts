@@ -1,7 +1,7 @@
 // Declares a feature's Nest module: its controllers, command handlers, views and processes.
 import type { ModuleMetadata, Provider, Type } from '@nestjs/common';
 import type { CommandBinding, Process, View } from '#runtime';
-import { handlersOf, type HandlerClass } from './commands/decider-handler.ts';
+import { createHandlerClasses, type HandlerClass } from './commands/decider-handler.ts';
 
 export interface FeatureParts {
   readonly controllers: readonly Type[];
@@ -26,7 +26,7 @@ export class Feature {
 /** Metadata for `@Module`. */
 export function featureModule(parts: FeatureParts): ModuleMetadata {
   const { controllers, handlers: named = [], bindings = [], views, processes = [], providers = [] } = parts;
-  const handlers = [...named, ...bindings.flatMap(handlersOf)];
+  const handlers = [...named, ...bindings.flatMap(createHandlerClasses)];
   const feature = new Feature(
     handlers.map(({ binding }) => binding),
     views,

@@ -53,13 +53,13 @@ export {
   Public,
 } from './auth/access.ts';
 export { Acknowledgement, Answer, answer, notFound, timedAnswer } from './responses/answer.ts';
-export { inTurns } from '#runtime';
+export { runInSteps } from '#runtime';
 export { assetBytes, assetPath } from './responses/assets.ts';
 export { Acting, NOBODY } from './commands/acting.ts';
 export { Command } from './commands/command.ts';
 export { BrowserSessions } from './auth/browser-sessions.ts';
-export { cookieHeader, cookieIn } from './auth/cookies.ts';
-export { CALENDAR, calendarOf, type CalendarEntry } from './responses/calendar.ts';
+export { cookieHeader, readCookie } from './auth/cookies.ts';
+export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calendar.ts';
 export { Commands } from './commands/commands.ts';
 export { DeciderHandler } from './commands/decider-handler.ts';
 export { Answers, Describes, objectOf, Rejects, rowOf, withProperties } from './openapi/describe.ts';
@@ -68,7 +68,7 @@ export { featureModule, Feature, featuresOf } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { ReadsForm, SentFile } from './requests/form-file.ts';
 export { FileContent, IgnoresBody, TakesFile, TriesFile } from './requests/file-content.ts';
-export { hourly, HourlyLimits } from './auth/hourly-limits.ts';
+export { createHourlyLimit, HourlyLimits } from './auth/hourly-limits.ts';
 export { LocalIssuer, type MintedToken } from './auth/local-issuer.ts';
 export { issuerRejections, OpenIdIssuer } from './auth/openid-issuer.ts';
 export {
@@ -88,12 +88,12 @@ export {
   Views,
 } from './ports.ts';
 export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
-export { Shared } from './responses/shared.ts';
+export { Shared } from './responses/response-cache.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
-export { checked } from './requests/validation.ts';
+export { createValidationPipe } from './requests/validation.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseBody } from './requests/body.ts';
-export { bodyOf, OPENED_OVER, takeForm, typedIn } from './requests/form-body.ts';
+export { formToBody, OPENED_OVER, takeForm, submittedFieldsOf } from './requests/form-body.ts';
 export { asksForPage, FormRoute, PageRoute } from './requests/representation.ts';
 export { Listing, Paging, PathId, Reading, readingOf } from './requests/reading.ts';
 export { callerOf, Viewing, type Identity } from './auth/caller.ts';
@@ -105,4 +105,4 @@ export { edgeRejections } from './problems/rejections.ts';
 export { ApiSchemas, type Schema as JsonSchema } from './openapi/api-schemas.ts';
 export { AccessGuard } from './auth/guard.ts';
 export { ClockDial } from './operations/clock.controller.ts';
-export { reached } from './requests/waiting.ts';
+export { waitForLogPosition } from './requests/waiting.ts';

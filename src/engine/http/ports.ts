@@ -3,7 +3,7 @@ import type { LogLocation, LogReader as LogReaderPort } from '#event-log';
 import type { Clock, Instant } from '#kernel';
 import type {
   KeyPurpose,
-  Asking,
+  InquiryRequest,
   Blobs as BlobsPort,
   Delivery,
   Inquiry,
@@ -24,7 +24,7 @@ export abstract class Views {
 
 /** Runs inquiries over the log in worker threads; see `Inquiries` in the runtime. */
 export abstract class Inquiries {
-  abstract answer<A, R>(inquiry: Inquiry<A, R>, asked: A, asking: Asking): Promise<R>;
+  abstract answer<A, R>(inquiry: Inquiry<A, R>, asked: A, asking: InquiryRequest): Promise<R>;
 }
 
 /** The commands that the service has scheduled for itself. */

@@ -24,7 +24,7 @@ interface KeyPads {
 
 const padsOfKey = new WeakMap<Uint8Array, KeyPads>();
 
-function padsOf(key: Uint8Array): KeyPads {
+function getKeyPads(key: Uint8Array): KeyPads {
   const known = padsOfKey.get(key);
   if (known) return known;
   const short = key.length > BLOCK_BYTES ? hash('sha256', key, 'buffer') : key;
@@ -44,7 +44,7 @@ function padsOf(key: Uint8Array): KeyPads {
  * so never mutate a key.
  */
 export function hmacOf(key: Uint8Array, text: string, encoding: 'base64url' | 'hex'): string {
-  const { inner, outer } = padsOf(key);
+  const { inner, outer } = getKeyPads(key);
   inner.copy().update(text).digest().copy(outer, BLOCK_BYTES);
   return hash('sha256', outer, encoding);
 }

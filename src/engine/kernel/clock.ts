@@ -54,7 +54,7 @@ export class StoryClock extends SimulatedClock {
   private readonly started = systemClock.monotonic();
 
   override now(): number {
-    return super.now() + this.passed();
+    return super.now() + this.elapsedMs();
   }
 
   override monotonic(): number {
@@ -64,10 +64,10 @@ export class StoryClock extends SimulatedClock {
   /** Does nothing if the clock has already passed that time. */
   override advanceTo(instant: Instant | number): void {
     const to = typeof instant === 'number' ? instant : msOf(instant);
-    super.advanceTo(Math.max(to - this.passed(), super.now()));
+    super.advanceTo(Math.max(to - this.elapsedMs(), super.now()));
   }
 
-  private passed(): number {
+  private elapsedMs(): number {
     return Math.floor(systemClock.monotonic() - this.started);
   }
 }

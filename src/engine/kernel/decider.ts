@@ -4,17 +4,17 @@ import type { Event, Recorded } from './event.ts';
 import type { Rejection } from './rejection.ts';
 
 /** A command given by class name and body, so that a process can request it without importing the class. */
-export interface OwedCommand {
+export interface NamedCommand {
   readonly command: string;
   readonly body: object;
 }
 
 /** Builds a `NamedCommand`, type-checked against its class: `commandToRun<ClosePolls>('ClosePolls', { proposal })`. */
-export const owes = <C extends object>(command: string, body: C): OwedCommand => ({ command, body });
+export const commandToRun = <C extends object>(command: string, body: C): NamedCommand => ({ command, body });
 
 /** A command that the service must run on another stream before a decision's events can be appended. */
-export interface Preparation {
-  readonly command: OwedCommand;
+export interface Prerequisite {
+  readonly command: NamedCommand;
   /** The rejection to give if that command is refused. */
   readonly orElse: Rejection;
 }
@@ -22,7 +22,7 @@ export interface Preparation {
 /** The outcome of a decision: events to append, or a refusal, optionally with events that record it. */
 export type Decision<E extends Event> =
   /** If `first` is set, the service runs that command and then decides this one again. */
-  | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Preparation }
+  | { readonly accepted: true; readonly events: readonly E[]; readonly first?: Prerequisite }
   | { readonly accepted: false; readonly rejection: Rejection; readonly record: readonly Event[] };
 
 export function accept<E extends Event>(...events: readonly E[]): Decision<E> {
@@ -41,7 +41,7 @@ export function refuse(rejection: Rejection, ...record: readonly Event[]): Decis
  * Accepts only after another command, such as a reservation, has succeeded. The service runs that command, then decides
  * again on the new state.
  */
-export function acceptAfter<E extends Event>(first: Preparation, ...events: readonly E[]): Decision<E> {
+export function acceptAfter<E extends Event>(first: Prerequisite, ...events: readonly E[]): Decision<E> {
   return { accepted: true, events, first };
 }
 

@@ -106,7 +106,7 @@ export class EventCatalogue {
   }
 
   /** An event's data without its `withheld` properties. */
-  toldOf({ type, data }: Event): unknown {
+  visibleDataOf({ type, data }: Event): unknown {
     const { withheld } = this.describe(type);
     return withheld
       ? Object.fromEntries(Object.entries(data as object).filter(([name]) => !withheld.includes(name)))

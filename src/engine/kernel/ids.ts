@@ -11,7 +11,7 @@ const PERSONS = '5c1f1fc7-5b0d-5b0e-9a52-3f0f2a1f7b03';
 const VARIANT = '89ab';
 
 /** UUID version 5 of a name in a namespace (RFC 9562): the same as the uuid package's, at a third of its cost. */
-function v5(name: string, namespace: string): string {
+function uuidV5(name: string, namespace: string): string {
   const bytes = Buffer.allocUnsafe(16 + Buffer.byteLength(name));
   if (bytes.write(namespace.replaceAll('-', ''), 0, 16, 'hex') < 16) throw new TypeError(`not a UUID: ${namespace}`);
   bytes.write(name, 16, 'utf8');
@@ -27,23 +27,23 @@ const SEPARATOR = '\u001f';
  * collide.
  */
 export const commandIdOfRequest = (actor: string, idempotencyKey: string): string =>
-  v5(actor + SEPARATOR + idempotencyKey, HTTP_COMMANDS);
+  uuidV5(actor + SEPARATOR + idempotencyKey, HTTP_COMMANDS);
 
 /** An obligation's command id. It has its own UUID namespace, so no request can produce the same id. */
 export const commandIdOfObligation = (process: string, key: string, openedAt: number): string =>
-  v5([process, key, openedAt].join(SEPARATOR), OBLIGATIONS);
+  uuidV5([process, key, openedAt].join(SEPARATOR), OBLIGATIONS);
 
 /** A person's id: a UUID v5 of their token's issuer and subject. */
-export const personIdOf = (issuer: string, subject: string): string => v5(issuer + SEPARATOR + subject, PERSONS);
+export const personIdOf = (issuer: string, subject: string): string => uuidV5(issuer + SEPARATOR + subject, PERSONS);
 
 /** A new entity's id, derived from the command that makes it. */
-export const derivedId = (commandId: string, label = ''): string => v5(`entity${SEPARATOR}${label}`, commandId);
+export const derivedId = (commandId: string, label = ''): string => uuidV5(`entity${SEPARATOR}${label}`, commandId);
 
 /**
  * An event's id: a UUID v5 of the command id, attempt and index. `attempt` counts the command's earlier void attempts.
  */
 export const eventIdOf = (commandId: string, attempt: number, index: number): string =>
-  v5(`event${SEPARATOR}${attempt}${SEPARATOR}${index}`, commandId);
+  uuidV5(`event${SEPARATOR}${attempt}${SEPARATOR}${index}`, commandId);
 
 const UUID = /^[0-9a-f]{8}-[0-9a-f]{4}-[1-8][0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/;
 

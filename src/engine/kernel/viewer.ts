@@ -28,7 +28,7 @@ export interface Viewer {
   readonly until?: Instant;
 }
 
-const includes = (viewer: Viewer, audience: Audience): boolean => {
+const isInAudience = (viewer: Viewer, audience: Audience): boolean => {
   if (audience === 'public') return true;
   if (audience === 'community') return viewer.member;
   if ('role' in audience) return viewer.roles.includes(audience.role as Role);
@@ -38,4 +38,4 @@ const includes = (viewer: Viewer, audience: Audience): boolean => {
 
 /** Auditors read everything. */
 export const maySee = (viewer: Viewer, audience: readonly Audience[]): boolean =>
-  viewer.roles.includes('auditor') || audience.some((one) => includes(viewer, one));
+  viewer.roles.includes('auditor') || audience.some((one) => isInAudience(viewer, one));

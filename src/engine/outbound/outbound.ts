@@ -9,7 +9,7 @@ import { outboundRejections } from './rejections.ts';
 
 const MOST_BYTES = 512 * 1024;
 /** The timeout for a whole request, from the DNS lookup to the last byte, in ms. */
-const PATIENCE = 10_000;
+const TIMEOUT_MS = 10_000;
 
 export interface OutboundSettings {
   /** Private IP addresses that the operator allows. */
@@ -25,7 +25,7 @@ export interface Reply {
 }
 
 /** Parses a URL that somebody typed, where `https://` is optional. @throws Rejection NotAWebAddress */
-export function webAddress(typed: string): URL {
+export function parseWebAddress(typed: string): URL {
   const text = typed.trim();
   const url = /\s/.test(text) ? null : URL.parse(text.includes('://') ? text : `https://${text}`);
   if (!url || !/^https?:$/.test(url.protocol) || url.username !== '' || url.password !== '')
@@ -55,9 +55,9 @@ export class Outbound {
 
   /** Returns a response of any status, but throws on a redirect. */
   async get(address: string): Promise<Reply> {
-    const url = webAddress(address);
+    const url = parseWebAddress(address);
     const agent = await this.agentFor(url);
-    const signal = AbortSignal.any([this.closing.signal, AbortSignal.timeout(this.settings.patience ?? PATIENCE)]);
+    const signal = AbortSignal.any([this.closing.signal, AbortSignal.timeout(this.settings.patience ?? TIMEOUT_MS)]);
     const options = { agent, signal, headers: { accept: 'application/json, text/plain', 'user-agent': 'Biolithic' } };
     try {
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
@@ -66,7 +66,7 @@ export class Outbound {
           .on('error', reject)
           .on('close', () => reject(new Error('closed without an answer')));
       });
-      return await replyIn(response);
+      return await readReply(response);
     } catch (error) {
       if (error instanceof Rejection) throw error;
       throw outboundRejections[isRefusedAddress(error as Error) ? 'AddressNotPublic' : 'SiteNotReached']();
@@ -97,7 +97,7 @@ export class Outbound {
   }
 }
 
-async function replyIn(response: IncomingMessage): Promise<Reply> {
+async function readReply(response: IncomingMessage): Promise<Reply> {
   const status = response.statusCode ?? 0;
   if (status >= 300 && status < 400) {
     response.destroy();

@@ -24,12 +24,12 @@ export interface Acknowledgement {
 }
 
 /** Whether a command is already in the log, and if so, its events. */
-export type Remembered =
+export type PriorOutcome =
   /** The command is new, or all its attempts were void. `attempt` is the number to use next. */
   | { readonly inEffect: false; readonly attempt: number }
   | { readonly inEffect: true; readonly events: readonly [StoredEvent, ...StoredEvent[]] };
 
-export function rememberedIn(trace: CommandTrace | undefined): Remembered {
+export function priorOutcomeOf(trace: CommandTrace | undefined): PriorOutcome {
   if (trace === undefined) return { inEffect: false, attempt: 0 };
   const [first, ...rest] = trace.events.filter((event) => !event.void);
   if (first) return { inEffect: true, events: [first, ...rest] };
@@ -40,7 +40,7 @@ export function rememberedIn(trace: CommandTrace | undefined): Remembered {
  * Rebuilds a command's original response from its stored events.
  * @throws Rejection the original rejection, if the events record a refusal
  */
-export function answerFrom(
+export function replayAcknowledgement(
   catalogue: EventCatalogue,
   events: readonly [StoredEvent, ...StoredEvent[]],
 ): Acknowledgement {

@@ -43,7 +43,7 @@ class BlobsDirectory implements Blobs {
     const incoming = join(this.directory, INCOMING, randomBytes(16).toString('hex'));
     const file = await open(incoming, 'wx', 0o600);
     try {
-      const stored = await receive(content, file, limit);
+      const stored = await writeAndHash(content, file, limit);
       await this.publish(incoming, stored.hash);
       return stored;
     } finally {
@@ -65,7 +65,7 @@ class BlobsDirectory implements Blobs {
     }
     const { size } = await file.stat();
     const source = file.createReadStream();
-    const content = verified(hash, path);
+    const content = createHashVerifier(hash, path);
     source.on('error', (error) => content.destroy(error));
     content.on('close', () => source.destroy());
     return { size, content: source.pipe(content) };
@@ -89,7 +89,7 @@ class BlobsDirectory implements Blobs {
   }
 }
 
-async function receive(content: Readable, file: FileHandle, limit: number): Promise<StoredBlob> {
+async function writeAndHash(content: Readable, file: FileHandle, limit: number): Promise<StoredBlob> {
   const hash: Hash = createHash('sha256');
   let size = 0;
   for await (const chunk of content as AsyncIterable<Uint8Array | string>) {
@@ -107,7 +107,7 @@ async function receive(content: Readable, file: FileHandle, limit: number): Prom
  * Passes a stream through, but holds back the last chunk until the hash matches, so a damaged file never arrives
  * complete.
  */
-function verified(hash: string, path: string): Transform {
+function createHashVerifier(hash: string, path: string): Transform {
   const actual = createHash('sha256');
   let last: Uint8Array | undefined;
   return new Transform({

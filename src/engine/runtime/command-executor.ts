@@ -8,7 +8,7 @@ import {
   type Act,
   type Clock,
   type EventCatalogue,
-  type OwedCommand,
+  type NamedCommand,
 } from '#kernel';
 import type { Acknowledgement } from './acknowledgement.ts';
 import { ClockWatch } from './clock-watch.ts';
@@ -16,7 +16,7 @@ import { DecisionLoop, type Execution } from './decision-loop.ts';
 import type { ExecutionOutcome, ExecutorObserver } from './executor-observer.ts';
 import type { CommandBinding } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
-import { instantsInRow } from './instants-in-row.ts';
+import { createTimestampFormatter } from './timestamp-formatter.ts';
 import { keyHolderOf, personalFieldsOf, withPersonalFields } from './personal.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { runtimeRejections } from './rejections.ts';
@@ -53,7 +53,7 @@ export interface CommandExecutorParts {
   readonly cacheBytes?: number;
 }
 
-interface Bound {
+interface BoundCommand {
   readonly name: string;
   readonly make: () => object;
   readonly binding: CommandBinding;
@@ -72,11 +72,11 @@ export class CommandExecutor {
   readonly folds: StreamCache;
   private readonly loop: DecisionLoop;
   private readonly queues = new StreamQueues();
-  private readonly byClass = new Map<unknown, Bound>();
-  private readonly byName = new Map<string, Bound>();
+  private readonly byClass = new Map<unknown, BoundCommand>();
+  private readonly byName = new Map<string, BoundCommand>();
   private bodyKey: Uint8Array | undefined;
   private closing = false;
-  private readonly nowText = instantsInRow();
+  private readonly nowText = createTimestampFormatter();
 
   /** @throws Error when two command classes share a name, or a decider has no decision for a command bound to it. */
   constructor(parts: CommandExecutorParts) {
@@ -85,7 +85,7 @@ export class CommandExecutor {
     this.clockWatch = parts.clockWatch ?? new ClockWatch(parts.clock);
     this.observer = parts.observer ?? {};
     this.folds = new StreamCache(parts.log, parts.catalogue, parts.cacheBytes ?? 64 * 1024 * 1024);
-    const carryOut = ({ command, body }: OwedCommand, commandId: string) =>
+    const carryOut = ({ command, body }: NamedCommand, commandId: string) =>
       this.execute({ command: this.commandNamed(command, body), actor: SYSTEM_ACTOR, commandId });
     this.loop = new DecisionLoop({ ...parts, cache: this.folds, observer: this.observer, carryOut });
     for (const binding of parts.bindings) for (const commandClass of binding.commands) this.bind(binding, commandClass);
@@ -98,16 +98,16 @@ export class CommandExecutor {
    */
   async execute(submission: Submission): Promise<Acknowledgement> {
     const began = performance.now();
-    const bound = this.boundTo(submission.command);
+    const bound = this.findBinding(submission.command);
     let outcome: ExecutionOutcome = 'failed';
     try {
       if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
       this.clockWatch.assertTrusted();
-      const execution = this.begin(bound, submission);
+      const execution = this.prepareExecution(bound, submission);
       if (this.queues.depth(execution.stream) >= MAX_QUEUE)
         throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
-      const remember = (): void => void (outcome = 'answered-again');
-      const answer = await this.queues.run(execution.stream, () => this.loop.run(execution, remember));
+      const markAsResent = (): void => void (outcome = 'answered-again');
+      const answer = await this.queues.run(execution.stream, () => this.loop.run(execution, markAsResent));
       if (outcome === 'failed') outcome = 'accepted';
       return answer;
     } catch (error) {
@@ -126,7 +126,7 @@ export class CommandExecutor {
   async rehearse(submission: Submission): Promise<Rehearsal> {
     if (this.closing) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
     this.clockWatch.assertTrusted();
-    const execution = this.begin(this.boundTo(submission.command), submission);
+    const execution = this.prepareExecution(this.findBinding(submission.command), submission);
     return this.loop.rehearse({ ...execution, act: () => ({ ...execution.act(), rehearsed: true }) });
   }
 
@@ -157,13 +157,13 @@ export class CommandExecutor {
     this.byClass.set(commandClass, bound);
   }
 
-  private boundTo({ constructor }: object): Bound {
+  private findBinding({ constructor }: object): BoundCommand {
     const bound = this.byClass.get(constructor);
     if (!bound) throw new Error(`no decider is bound to ${constructor.name}`);
     return bound;
   }
 
-  private begin(bound: Bound, submission: Submission): Execution {
+  private prepareExecution(bound: BoundCommand, submission: Submission): Execution {
     const { command: given, actor, onBehalfOf, commandId, ifPosition } = submission;
     const { secrets } = this;
     this.bodyKey ??= secrets.key('body-hash');
@@ -171,14 +171,14 @@ export class CommandExecutor {
     const holder = keyHolderOf(given, actor);
     // Hash personal texts with the person's own key, so that once the key is erased nobody can guess them from the
     // fingerprint.
-    const told =
+    const commandToHash =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.mark(holder, text));
     // The fingerprint includes the command id, so that identical bodies, such as ballots, look different in the log.
-    const fingerprint = (of: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, of);
-    const body = fingerprint([name, told, commandId]);
+    const fingerprint = (parts: readonly unknown[]): string => keyedHash(this.bodyKey as Uint8Array, parts);
+    const body = fingerprint([name, commandToHash, commandId]);
     const metadata = onBehalfOf === undefined ? { actor, body } : { actor, onBehalfOf, body };
     // Older logs hold fingerprints made without the command id, so accept those too.
-    const isBody = (recorded: unknown): boolean => recorded === body || recorded === fingerprint([name, told]);
+    const isBody = (recorded: unknown): boolean => recorded === body || recorded === fingerprint([name, commandToHash]);
     const command =
       personal.length === 0 ? given : withPersonalFields(given, personal, (text) => secrets.seal(holder, text));
     const act = (): Act => this.actOf(submission);

@@ -2,7 +2,7 @@
 // append.
 import {
   AppendTooLarge,
-  assertFits,
+  assertValidAppend,
   CommandAlreadyAppended,
   LogDiverged,
   LogUnavailable,
@@ -20,16 +20,16 @@ import {
   type Decision,
   type Event,
   type EventCatalogue,
-  type OwedCommand,
+  type NamedCommand,
 } from '#kernel';
-import { answerFrom, rememberedIn, type Acknowledgement, type Remembered } from './acknowledgement.ts';
-import { appendSurely, pause, until } from './append-surely.ts';
+import { replayAcknowledgement, priorOutcomeOf, type Acknowledgement, type PriorOutcome } from './acknowledgement.ts';
+import { appendWithRetry, pause, pollUntil } from './append-with-retry.ts';
 import type { ExecutorObserver } from './executor-observer.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import type { CommandBinding } from './command-binding.ts';
 import type { Inquire } from './inquiries/index.ts';
-import { instantsInRow } from './instants-in-row.ts';
-import { Moment, StreamMoved } from './moment.ts';
+import { createTimestampFormatter } from './timestamp-formatter.ts';
+import { DecisionBasis, StreamMoved } from './decision-basis.ts';
 import { runtimeRejections } from './rejections.ts';
 import type { Secrets } from './secrets.ts';
 import type { StreamCache } from './stream-cache.ts';
@@ -54,7 +54,7 @@ export interface Execution {
 }
 
 /** The dependencies of the decision loop. */
-export interface ExecutionMeans {
+export interface DecisionLoopParts {
   readonly log: EventLog;
   readonly catalogue: EventCatalogue;
   readonly views: Views;
@@ -63,22 +63,23 @@ export interface ExecutionMeans {
   readonly cache: StreamCache;
   readonly observer: ExecutorObserver;
   /** Runs another command, with the service itself as the actor. */
-  readonly carryOut: (command: OwedCommand, commandId: string) => Promise<unknown>;
+  readonly carryOut: (command: NamedCommand, commandId: string) => Promise<unknown>;
 }
 
 /** The most times that one command is decided, including retries after conflicts. */
 const MAX_DECISIONS = 16;
 
-const tooLarge = ({ bytes, limit }: AppendTooLarge): Rejection => runtimeRejections.CommandTooLarge({ bytes, limit });
+const toTooLargeRejection = ({ bytes, limit }: AppendTooLarge): Rejection =>
+  runtimeRejections.CommandTooLarge({ bytes, limit });
 
 export class DecisionLoop {
   private readonly log: EventLog;
   private readonly catalogue: EventCatalogue;
-  private readonly means: ExecutionMeans;
+  private readonly means: DecisionLoopParts;
   private readonly observer: ExecutorObserver;
-  private readonly timeText = instantsInRow();
+  private readonly timeText = createTimestampFormatter();
 
-  constructor(means: ExecutionMeans) {
+  constructor(means: DecisionLoopParts) {
     this.means = means;
     this.log = means.log;
     this.catalogue = means.catalogue;
@@ -90,47 +91,47 @@ export class DecisionLoop {
    * log.
    * @throws Rejection from the decider or from `runtimeRejections`
    */
-  async run(execution: Execution, remembered: () => void): Promise<Acknowledgement> {
+  async run(execution: Execution, onResend: () => void): Promise<Acknowledgement> {
     const { commandId } = execution;
     let fresh = false;
     let attempt = 0;
-    let inVain = false;
+    let prerequisiteRefused = false;
     for (let decisions = 0; decisions < MAX_DECISIONS; decisions += 1) {
-      const past = this.remember(execution);
+      const past = this.findPriorOutcome(execution);
       if (past.inEffect) {
-        remembered();
+        onResend();
         // Another replica may have run the command, so this replica's cached state may be stale.
         this.means.cache.changed(execution.stream);
-        return answerFrom(this.catalogue, past.events);
+        return replayAcknowledgement(this.catalogue, past.events);
       }
       if (past.attempt > attempt) this.observer.voided?.();
       attempt = past.attempt;
-      const moment = new Moment(this.means, execution.stream, fresh);
+      const basis = new DecisionBasis(this.means, execution.stream, fresh);
       try {
-        const decided = await this.decide(execution, moment);
-        const first = decided.accepted ? decided.first : undefined;
-        if (first && !inVain) {
-          inVain = !(await this.prepare(first.command, commandId));
+        const decided = await this.decide(execution, basis);
+        const prerequisite = decided.accepted ? decided.first : undefined;
+        if (prerequisite && !prerequisiteRefused) {
+          prerequisiteRefused = !(await this.runPrerequisite(prerequisite.command, commandId));
           fresh = true;
           continue;
         }
-        const decision = first ? refuse(first.orElse) : decided;
+        const decision = prerequisite ? refuse(prerequisite.orElse) : decided;
         if (decision.accepted && decision.events.length > 0)
-          return await this.appendAccepted(execution, moment, attempt, decision.events);
+          return await this.appendAccepted(execution, basis, attempt, decision.events);
         // Refuse only if the state behind the decision is still current and no resend of this command got in first. A
         // recorded refusal is protected by the guards on its append. An unrecorded one has no append, so catch up with
         // the other replicas first.
-        if (decision.accepted || decision.record.length === 0) await this.upToDate();
-        if (moment.stands(this.log) && !this.remember(execution).inEffect) {
+        if (decision.accepted || decision.record.length === 0) await this.catchUpWithLog();
+        if (basis.isCurrent(this.log) && !this.findPriorOutcome(execution).inEffect) {
           if (decision.accepted) throw runtimeRejections.NothingToDo();
           throw decision.record.length > 0
-            ? await this.appendRecord(execution, moment, attempt, decision)
+            ? await this.appendRefusal(execution, basis, attempt, decision)
             : decision.rejection;
         }
       } catch (error) {
         if (error instanceof CommandAlreadyAppended)
-          await until(() => rememberedIn(this.log.findCommand(commandId)).inEffect);
-        else if (error instanceof RevisionConflict) await this.untilMoved(error, decisions);
+          await pollUntil(() => priorOutcomeOf(this.log.findCommand(commandId)).inEffect);
+        else if (error instanceof RevisionConflict) await this.waitAfterConflict(error, decisions);
         else if (!(error instanceof StreamMoved)) throw error;
       }
       fresh = true;
@@ -144,14 +145,14 @@ export class DecisionLoop {
    */
   async rehearse(execution: Execution): Promise<Rehearsal> {
     for (let decisions = 0; decisions < MAX_DECISIONS; decisions += 1) {
-      const past = this.remember(execution);
-      if (past.inEffect) return this.recalled(past.events);
-      const moment = new Moment(this.means, execution.stream, decisions > 0);
+      const past = this.findPriorOutcome(execution);
+      if (past.inEffect) return this.toRehearsalOfResend(past.events);
+      const basis = new DecisionBasis(this.means, execution.stream, decisions > 0);
       try {
-        const decision = await this.decide(execution, moment);
-        await this.upToDate();
-        if (moment.stands(this.log) && !this.remember(execution).inEffect)
-          return this.foretold(execution, moment, decision);
+        const decision = await this.decide(execution, basis);
+        await this.catchUpWithLog();
+        if (basis.isCurrent(this.log) && !this.findPriorOutcome(execution).inEffect)
+          return this.toRehearsal(execution, basis, decision);
       } catch (error) {
         if (!(error instanceof StreamMoved)) throw error;
       }
@@ -159,26 +160,26 @@ export class DecisionLoop {
     throw runtimeRejections.TooMuchContention({ retryAfter: 1 });
   }
 
-  private foretold(execution: Execution, moment: Moment, decision: Decision<Event>): Rehearsal {
+  private toRehearsal(execution: Execution, basis: DecisionBasis, decision: Decision<Event>): Rehearsal {
     const { position } = this.log.head();
-    const told = (events: readonly Event[]) =>
+    const withAudiences = (events: readonly Event[]) =>
       events.map((event) => ({ ...event, audience: this.catalogue.audienceOf(event) }));
-    if (!decision.accepted) return { position, rejection: decision.rejection, events: told(decision.record) };
+    if (!decision.accepted) return { position, rejection: decision.rejection, events: withAudiences(decision.record) };
     if (decision.events.length === 0) return { position, rejection: runtimeRejections.NothingToDo(), events: [] };
     try {
-      assertFits(this.requestOf(execution, moment, 0, decision.events));
+      assertValidAppend(this.buildAppendRequest(execution, basis, 0, decision.events));
     } catch (error) {
       if (!(error instanceof AppendTooLarge)) throw error;
-      return { position, rejection: tooLarge(error), events: [] };
+      return { position, rejection: toTooLargeRejection(error), events: [] };
     }
-    return { position, events: told(decision.events) };
+    return { position, events: withAudiences(decision.events) };
   }
 
   /** The dry-run result for a command whose events, or recorded refusal, are already in the log. */
-  private recalled(past: Parameters<typeof answerFrom>[1]): Rehearsal {
+  private toRehearsalOfResend(past: Parameters<typeof replayAcknowledgement>[1]): Rehearsal {
     const { position } = this.log.head();
     try {
-      const { events, position: doneAt } = answerFrom(this.catalogue, past);
+      const { events, position: doneAt } = replayAcknowledgement(this.catalogue, past);
       return {
         position,
         doneAt,
@@ -194,8 +195,8 @@ export class DecisionLoop {
    * Looks the command up in the log by its id.
    * @throws Rejection IdempotencyKeyReused if that id was used for a different command or body
    */
-  private remember({ commandId, metadata, isBody }: Execution): Remembered {
-    const past = rememberedIn(this.log.findCommand(commandId));
+  private findPriorOutcome({ commandId, metadata, isBody }: Execution): PriorOutcome {
+    const past = priorOutcomeOf(this.log.findCommand(commandId));
     if (past.inEffect) {
       const { body, onBehalfOf } = past.events[0].metadata;
       if (!isBody(body) || onBehalfOf !== metadata.onBehalfOf) throw runtimeRejections.IdempotencyKeyReused();
@@ -205,16 +206,16 @@ export class DecisionLoop {
 
   private async decide(
     { name, binding, command, act: actNow, ifPosition }: Execution,
-    moment: Moment,
+    basis: DecisionBasis,
   ): Promise<Decision<Event>> {
     const { decider, context: contextOf } = binding;
     const act = actNow();
     try {
-      const target = moment.target(decider);
+      const target = basis.loadTarget(decider);
       if (ifPosition !== undefined && target.position > ifPosition) {
         throw runtimeRejections.StreamChanged({ changedAt: target.position, ifPosition });
       }
-      const loading = contextOf(command as never, moment.load, act, target.state as never);
+      const loading = contextOf(command as never, basis.load, act, target.state as never);
       const context = loading instanceof Promise ? await loading : loading;
       const decide = decider.decide[name] as (command: object, state: unknown, context: object) => Decision<Event>;
       return decide(command, target.state, { ...context, ...act });
@@ -229,9 +230,9 @@ export class DecisionLoop {
    * current position, so it can run again if its effect was undone, but never twice on the same state.
    * @returns false if it was refused
    */
-  private async prepare(first: OwedCommand, commandId: string): Promise<boolean> {
+  private async runPrerequisite(prerequisite: NamedCommand, commandId: string): Promise<boolean> {
     try {
-      await this.means.carryOut(first, derivedId(commandId, `first at ${this.log.head().position}`));
+      await this.means.carryOut(prerequisite, derivedId(commandId, `first at ${this.log.head().position}`));
       return true;
     } catch (error) {
       if (error instanceof Rejection && error.status < 500) return false;
@@ -239,9 +240,9 @@ export class DecisionLoop {
     }
   }
 
-  private requestOf(
+  private buildAppendRequest(
     { commandId, stream, metadata }: Execution,
-    { expected, guards }: Moment,
+    { expected, guards }: DecisionBasis,
     attempt: number,
     accepted: readonly Event[],
   ): AppendRequest {
@@ -254,13 +255,13 @@ export class DecisionLoop {
 
   private async appendAccepted(
     execution: Execution,
-    moment: Moment,
+    basis: DecisionBasis,
     attempt: number,
     accepted: readonly Event[],
   ): Promise<Acknowledgement> {
     const { commandId, stream } = execution;
     const { firstPosition, lastPosition, revision, time } = await this.append(
-      this.requestOf(execution, moment, attempt, accepted),
+      this.buildAppendRequest(execution, basis, attempt, accepted),
     );
     return {
       commandId,
@@ -277,9 +278,9 @@ export class DecisionLoop {
    * append has the same guards as an accepted command, so nobody is recorded as breaking a rule that is no longer in
    * force.
    */
-  private async appendRecord(
+  private async appendRefusal(
     { commandId, metadata }: Execution,
-    moment: Moment,
+    basis: DecisionBasis,
     attempt: number,
     { rejection, record }: { readonly rejection: Rejection; readonly record: readonly Event[] },
   ): Promise<Rejection> {
@@ -289,7 +290,7 @@ export class DecisionLoop {
       // The stream can only hold void attempts of this same command.
       expected: this.log.streamHead(stream)?.revision ?? 'none',
       events: record.map((event) => this.catalogue.encode(event)),
-      guards: moment.guardsOfRecord,
+      guards: basis.guardsOfRecord,
       commandId,
       attempt,
       metadata: { ...metadata, refusal: rejection.toJSON() },
@@ -300,18 +301,18 @@ export class DecisionLoop {
   private async append(request: AppendRequest): Promise<Appended> {
     const began = performance.now();
     try {
-      const appended = await appendSurely(this.log, request);
+      const appended = await appendWithRetry(this.log, request);
       this.observer.appended?.(performance.now() - began);
       return appended;
     } catch (error) {
-      if (error instanceof AppendTooLarge) throw tooLarge(error);
+      if (error instanceof AppendTooLarge) throw toTooLargeRejection(error);
       if (error instanceof LogDiverged) throw runtimeRejections.LogUnavailable({ retryAfter: 60 });
       throw error;
     }
   }
 
   /** @throws Rejection LogUnavailable */
-  private async upToDate(): Promise<void> {
+  private async catchUpWithLog(): Promise<void> {
     try {
       await this.log.catchUp();
     } catch (error) {
@@ -324,10 +325,10 @@ export class DecisionLoop {
    * After a conflict, waits for the local copy of the log to show the conflicting event. Repeated conflicts add a
    * random backoff.
    */
-  private async untilMoved(conflict: RevisionConflict, decisions: number): Promise<void> {
+  private async waitAfterConflict(conflict: RevisionConflict, decisions: number): Promise<void> {
     this.observer.conflicted?.(conflict.kind);
     const { stream, expected, kind } = conflict;
-    await until(() => {
+    await pollUntil(() => {
       if (kind === 'touch') return this.log.touchedAt(stream) !== expected;
       const head = this.log.streamHead(stream);
       return (kind === 'guard' ? (head?.inEffect ?? 'none') : (head?.revision ?? 'none')) !== expected;

@@ -38,7 +38,7 @@ const isErrno = (error: unknown, code: string): boolean => (error as NodeJS.Errn
 
 const checksum = (key: string): string => createHash('sha256').update(`${HEADER}\n${key}`).digest('hex').slice(0, 16);
 
-function textOf(key: Uint8Array): string {
+function formatKeyFile(key: Uint8Array): string {
   const encoded = Buffer.from(key).toString('base64url');
   return `${HEADER}\n${encoded}\n${checksum(encoded)}\n`;
 }
@@ -72,7 +72,7 @@ export function publishFile(file: string, content: Uint8Array): void {
 export function makeKeyFile(file: string): Uint8Array | 'destroyed' {
   const key = randomBytes(KEY_BYTES);
   mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
-  const draft = writeDraft(file, textOf(key));
+  const draft = writeDraft(file, formatKeyFile(key));
   try {
     // Unlike rename, link fails if the name is taken. The file still appears with all its content at once.
     linkSync(draft, file);
@@ -105,7 +105,7 @@ export function destroyKeyFile(file: string): void {
   syncDirectory(dirname(file));
   if (old === undefined) return;
   try {
-    writeSync(old, Buffer.alloc(textOf(new Uint8Array(KEY_BYTES)).length), 0, null, 0);
+    writeSync(old, Buffer.alloc(formatKeyFile(new Uint8Array(KEY_BYTES)).length), 0, null, 0);
     fsyncSync(old);
   } finally {
     closeSync(old);

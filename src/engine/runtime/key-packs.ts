@@ -24,7 +24,7 @@ const NAME = /^[0-9a-f]{32}$/;
 const ENDING = '.pack';
 
 /** A record identifies its person by this hash, not by their id. */
-const whoseOf = (person: string): Buffer => hash('sha256', person, 'buffer').subarray(0, WHOSE_BYTES);
+const hashPersonId = (person: string): Buffer => hash('sha256', person, 'buffer').subarray(0, WHOSE_BYTES);
 
 export interface KeyPack {
   /** 32 hexadecimal digits. */
@@ -39,18 +39,18 @@ export function makeKeyPack(directory: string, persons: readonly string[]): KeyP
   const keys = persons.map(() => randomBytes(KEY_BYTES));
   publishFile(
     join(directory, name + ENDING),
-    Buffer.concat([HEADER, ...persons.flatMap((person, at) => [whoseOf(person), keys[at] as Buffer])]),
+    Buffer.concat([HEADER, ...persons.flatMap((person, at) => [hashPersonId(person), keys[at] as Buffer])]),
   );
   return { name, keys };
 }
 
-const isHere = (error: unknown): boolean => (error as NodeJS.ErrnoException).code !== 'ENOENT';
+const isOtherThanMissingFile = (error: unknown): boolean => (error as NodeJS.ErrnoException).code !== 'ENOENT';
 
 /**
  * Returns the key at an index of a pack, or 'destroyed'. Returns undefined if the pack is missing or the key is someone
  * else's.
  */
-export function keyInPack(
+export function readKeyFromPack(
   directory: string,
   { name, at, person }: { readonly name: string; readonly at: number; readonly person: string },
 ): Uint8Array | 'destroyed' | undefined {
@@ -60,12 +60,12 @@ export function keyInPack(
   try {
     descriptor = openSync(join(directory, name + ENDING), constants.O_RDONLY);
   } catch (error) {
-    if (isHere(error)) throw error;
+    if (isOtherThanMissingFile(error)) throw error;
     return undefined;
   }
   try {
     const read = readSync(descriptor, record, 0, RECORD_BYTES, HEADER.length + at * RECORD_BYTES);
-    if (read < RECORD_BYTES || !record.subarray(0, WHOSE_BYTES).equals(whoseOf(person))) return undefined;
+    if (read < RECORD_BYTES || !record.subarray(0, WHOSE_BYTES).equals(hashPersonId(person))) return undefined;
   } finally {
     closeSync(descriptor);
   }
@@ -76,7 +76,7 @@ export function keyInPack(
 /** Overwrites a person's keys in every pack. */
 export function destroyInPacks(directory: string, person: string): void {
   if (!existsSync(directory)) return;
-  const whose = whoseOf(person);
+  const whose = hashPersonId(person);
   for (const name of readdirSync(directory)) {
     if (!name.endsWith(ENDING)) continue;
     const descriptor = openSync(join(directory, name), constants.O_RDWR);

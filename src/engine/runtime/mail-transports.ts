@@ -7,16 +7,16 @@ import { MailUnavailable, provesNoMailbox, type Delivery, type Letter, type Mail
 /** The most simultaneous connections to the server. */
 const CONNECTIONS = 5;
 /** Timeouts for connecting to the server and for a silent connection, in ms. */
-const CONNECTING = 10_000;
-const SILENCE = 30_000;
+const CONNECT_TIMEOUT_MS = 10_000;
+const SOCKET_TIMEOUT_MS = 30_000;
 
 const DEFAULT_FROM = 'biolithic@localhost';
 
 /** Loaded on first use, because it takes a third of a thread's startup time and most threads send no mail. */
-const nodemailer = () => import('nodemailer');
+const loadNodemailer = () => import('nodemailer');
 
 /** Converts a letter to nodemailer's format. File and URL access are turned off. */
-const messageOf = ({ id, to, subject, text, language, unsubscribe }: Letter, from: string) => ({
+const toNodemailerMessage = ({ id, to, subject, text, language, unsubscribe }: Letter, from: string) => ({
   from,
   to: { name: '', address: to },
   subject,
@@ -64,9 +64,9 @@ class MailDirectory implements Mail {
   }
 
   async send(letter: Letter): Promise<Delivery> {
-    const { createTransport } = await nodemailer();
+    const { createTransport } = await loadNodemailer();
     const { message } = await createTransport({ streamTransport: true, buffer: true, newline: 'windows' }).sendMail(
-      messageOf(letter, this.from),
+      toNodemailerMessage(letter, this.from),
     );
     const file = join(this.directory, `${letter.id}.eml`);
     try {
@@ -99,7 +99,7 @@ interface SmtpFailure {
 }
 
 /** SMTP commands whose failure concerns one letter, not the sender or the connection. */
-const OF_THE_LETTER = new Set(['RCPT TO', 'DATA']);
+const PER_LETTER_COMMANDS = new Set(['RCPT TO', 'DATA']);
 
 class SmtpMail implements Mail {
   readonly kind = 'smtp';
@@ -117,15 +117,15 @@ class SmtpMail implements Mail {
     try {
       if ([letter.to, this.from].some(needsUtf8) && !(await this.offersUtf8()))
         return { outcome: 'deferred', cause: 'SMTPUTF8NotOffered' };
-      await (await this.connected()).sendMail(messageOf(letter, this.from));
+      await (await this.getTransport()).sendMail(toNodemailerMessage(letter, this.from));
       return { outcome: 'sent' };
     } catch (error) {
-      return deliveryOf(error as SmtpFailure);
+      return classifyFailure(error as SmtpFailure);
     }
   }
 
   async works(): Promise<boolean> {
-    const transport = await this.connected();
+    const transport = await this.getTransport();
     return transport.verify().then(
       () => true,
       () => false,
@@ -136,15 +136,15 @@ class SmtpMail implements Mail {
     void this.transport?.then((transport) => transport.close());
   }
 
-  private connected(): ReturnType<SmtpMail['connect']> {
+  private getTransport(): ReturnType<SmtpMail['connect']> {
     return (this.transport ??= this.connect());
   }
 
   private async connect() {
     const { username, password } = this.url;
-    const { createTransport } = await nodemailer();
+    const { createTransport } = await loadNodemailer();
     return createTransport({
-      ...connectionTo(this.url),
+      ...toConnectionOptions(this.url),
       pool: true,
       maxConnections: CONNECTIONS,
       ...(username === '' ? {} : { auth: { user: decodeURIComponent(username), pass: decodeURIComponent(password) } }),
@@ -153,13 +153,13 @@ class SmtpMail implements Mail {
 
   /** Letters that are sent at the same time share one check. */
   private offersUtf8(): Promise<boolean> {
-    return (this.askingForUtf8 ??= extensionsOf(this.url)
+    return (this.askingForUtf8 ??= fetchSmtpExtensions(this.url)
       .then((extensions) => /^250[ -]SMTPUTF8\b/im.test(extensions))
       .finally(() => (this.askingForUtf8 = undefined)));
   }
 }
 
-function connectionTo(url: URL) {
+function toConnectionOptions(url: URL) {
   const { protocol, hostname, port, username } = url;
   const secure = protocol === 'smtps:';
   return {
@@ -169,10 +169,10 @@ function connectionTo(url: URL) {
     // A password is never sent in the clear.
     requireTLS: !secure && username !== '',
     ...(allowsSelfSigned(url) ? { tls: { rejectUnauthorized: false } } : {}),
-    connectionTimeout: CONNECTING,
-    greetingTimeout: CONNECTING,
-    dnsTimeout: CONNECTING,
-    socketTimeout: SILENCE,
+    connectionTimeout: CONNECT_TIMEOUT_MS,
+    greetingTimeout: CONNECT_TIMEOUT_MS,
+    dnsTimeout: CONNECT_TIMEOUT_MS,
+    socketTimeout: SOCKET_TIMEOUT_MS,
   };
 }
 
@@ -184,9 +184,9 @@ const needsUtf8 = (address: string): boolean =>
  * Fetches the server's reply to EHLO. nodemailer's pool does not expose it, and would send a UTF-8 address to any
  * server.
  */
-async function extensionsOf(url: URL): Promise<string> {
+async function fetchSmtpExtensions(url: URL): Promise<string> {
   const { default: Connection } = await import('nodemailer/lib/smtp-connection');
-  const connection = new Connection(connectionTo(url));
+  const connection = new Connection(toConnectionOptions(url));
   return new Promise((resolve, reject) => {
     connection.on('error', reject).on('end', () => reject(new Error('the server closed the connection')));
     connection.connect((error) => {
@@ -198,10 +198,10 @@ async function extensionsOf(url: URL): Promise<string> {
 }
 
 /** nodemailer's error codes for a letter that it rejects without contacting the server. */
-const UNFIT = new Set(['EENVELOPE', 'EMESSAGE']);
+const UNUSABLE_LETTER_CODES = new Set(['EENVELOPE', 'EMESSAGE']);
 
 /** Describes why a connection failed. Leaves out the server's message, which may contain an address. */
-function outageOf({ code, message, response, command }: SmtpFailure, status: string): string {
+function describeOutage({ code, message, response, command }: SmtpFailure, status: string): string {
   if (code === 'EAUTH') return `the server refused the user name or password (${status})`;
   if (response)
     return `the server answered ${command === undefined || command === 'CONN' ? 'the connection' : command} with ${status}`;
@@ -213,12 +213,12 @@ function outageOf({ code, message, response, command }: SmtpFailure, status: str
 }
 
 /** @throws MailUnavailable if the failure does not concern this particular letter */
-function deliveryOf(failure: SmtpFailure): Delivery {
+function classifyFailure(failure: SmtpFailure): Delivery {
   const { code = '', responseCode, response = '', command = '' } = failure;
-  if (!responseCode && UNFIT.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
+  if (!responseCode && UNUSABLE_LETTER_CODES.has(code)) return { outcome: 'deferred', cause: 'AddressNotUsable' };
   const enhanced = /^\d{3}[ -](\d\.\d{1,3}\.\d{1,3})\b/.exec(response)?.[1] ?? '';
   const cause = `${responseCode || 'no status'} ${enhanced}`.trim();
-  if (!responseCode || !OF_THE_LETTER.has(command)) throw new MailUnavailable(outageOf(failure, cause));
+  if (!responseCode || !PER_LETTER_COMMANDS.has(command)) throw new MailUnavailable(describeOutage(failure, cause));
   // A failure at DATA concerns the content (a spam filter, perhaps), so it never proves that the mailbox is gone.
   const isGone = command === 'RCPT TO' && responseCode >= 500 && provesNoMailbox(enhanced);
   return { outcome: isGone ? 'refused' : 'deferred', cause };

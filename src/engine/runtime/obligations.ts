@@ -1,5 +1,5 @@
 // Runs obligations (commands that a process has scheduled) when they fall due, earliest first, once each.
-import { followSurely, type EventLog, type Following, type StoredEvent } from '#event-log';
+import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
 import {
   instantOf,
   msOf,
@@ -13,13 +13,13 @@ import {
 import type { Acknowledgement } from './acknowledgement.ts';
 import type { ClockWatch } from './clock-watch.ts';
 import type { CommandExecutor, Submission } from './command-executor.ts';
-import { owedChanges, type Process } from './process.ts';
-import { recordedOf } from './recorded.ts';
+import { obligationChangesOf, type Process } from './process.ts';
+import { toRecordedEvent } from './recorded.ts';
 import { Settlement } from './settlement.ts';
 import { ToDoList, type OpenObligation, type ToDo } from './to-do-list.ts';
 
 /** Reads the open obligations from their view, as of position `atLeast` or later. */
-export type ReadOwed = (
+export type ReadOpenObligations = (
   atLeast: number,
 ) => Promise<{ readonly position: number; readonly owed: Iterable<OpenObligation> }>;
 
@@ -51,7 +51,7 @@ export interface ObligationsParts {
   readonly log: EventLog;
   readonly catalogue: EventCatalogue;
   readonly processes: readonly Process[];
-  readonly owed: ReadOwed;
+  readonly owed: ReadOpenObligations;
   /** The command executor, or a wrapper that does some work first, such as sending a letter. */
   readonly executor: Pick<CommandExecutor, 'commandNamed'> & {
     execute(submission: Submission): Promise<Pick<Acknowledgement, 'position'>>;
@@ -68,13 +68,13 @@ const LAST_RETRY = 300_000;
 const FIRST_PAUSE = 100;
 const LAST_PAUSE = 10_000;
 /** How often to try an obligation that gets a 503 before moving on to the next one. */
-const PATIENT_TRIES = 5;
+const MAX_TRIES_WHEN_BUSY = 5;
 /**
  * How often to check the clock, in ms, even when nothing is due. Recovery from a clock jump starts only once it is
  * noticed.
  */
-const GLANCE = 10_000;
-const GLANCE_UNTRUSTED = 1_000;
+const CLOCK_CHECK_MS = 10_000;
+const UNTRUSTED_CLOCK_CHECK_MS = 1_000;
 const SETTLE_WITHIN = 5_000;
 const ASIDE_SHOWN = 100;
 /** Rejections that mean a general outage, not a problem with one obligation. */
@@ -135,15 +135,15 @@ export class ObligationsRunner {
     for (const obligation of list.owed) if (this.processes.has(obligation.process)) this.list.open(obligation, '');
     this.followed = list.position;
     if (this.stopped) return;
-    this.following = followSurely(
+    this.following = followWithRetry(
       log,
       this.followed,
-      (events) => this.take(events),
+      (events) => this.applyEvents(events),
       (error) => this.parts.observer?.paused?.(error),
     );
-    await this.reach(log.head().position);
+    await this.waitForPosition(log.head().position);
     this.started = true;
-    this.work();
+    this.startWork();
   }
 
   /**
@@ -157,15 +157,15 @@ export class ObligationsRunner {
     this.settlements.add(settlement);
     const { promise: timeout, resolve } = Promise.withResolvers<void>();
     const timer = setTimeout(resolve, within);
-    this.check();
-    this.work();
+    this.checkSettlements();
+    this.startWork();
     await Promise.race([settlement.done, timeout]);
     clearTimeout(timer);
     this.settlements.delete(settlement);
     const now = this.parts.clock.now();
     return [...this.list.all()]
       .filter((todo) => todo.dueMs <= now && todo.aside !== 'acknowledged' && settlement.concerns(todo))
-      .map(plain);
+      .map(toOpenObligation);
   }
 
   /**
@@ -173,12 +173,12 @@ export class ObligationsRunner {
    * for them.
    */
   async clockMoved(): Promise<void> {
-    for (const todo of this.list.all()) if (todo.aside === 'refused') this.list.takeUp(todo);
+    for (const todo of this.list.all()) if (todo.aside === 'refused') this.list.resume(todo);
     const { log, clock, clockWatch } = this.parts;
     const isDue = (): boolean => (this.list.next()?.dueMs ?? Infinity) <= clock.now() && clockWatch.trusted();
     do {
-      await this.reach(log.head().position);
-      this.work();
+      await this.waitForPosition(log.head().position);
+      this.startWork();
       await this.working;
     } while (!this.stopped && !this.paused && (this.followed < log.head().position || isDue()));
   }
@@ -195,7 +195,7 @@ export class ObligationsRunner {
     for (const todo of this.list.all()) {
       const { process, aside: why, refusals, reason } = todo;
       if (todo.dueMs <= now) overdue[process] = (overdue[process] ?? 0) + 1;
-      if (why && aside.length < ASIDE_SHOWN) aside.push({ ...plain(todo), why, refusals, reason });
+      if (why && aside.length < ASIDE_SHOWN) aside.push({ ...toOpenObligation(todo), why, refusals, reason });
     }
     return { ready: this.isReady, followed: this.followed, open: this.list.size, overdue, aside };
   }
@@ -210,23 +210,23 @@ export class ObligationsRunner {
     await this.working;
   }
 
-  private take(events: readonly StoredEvent[]): void {
+  private applyEvents(events: readonly StoredEvent[]): void {
     const open = this.opened;
     for (const stored of events) {
       // A batch may be delivered again if processing failed partway through.
       if (stored.position <= this.followed) continue;
       const interested = this.byWire.get(stored.type);
-      const event = interested && recordedOf(this.parts.catalogue, stored);
+      const event = interested && toRecordedEvent(this.parts.catalogue, stored);
       if (event) for (const process of interested) this.apply(process, event);
       this.followed = stored.position;
     }
     while (this.waiting[0] && this.waiting[0].position <= this.followed) this.waiting.shift()?.reached();
-    this.check();
-    if (this.opened > open) this.work();
+    this.checkSettlements();
+    if (this.opened > open) this.startWork();
   }
 
-  private apply(process: Process, event: Parameters<typeof owedChanges>[1]): void {
-    const { discharged, opened } = owedChanges(process, event);
+  private apply(process: Process, event: Parameters<typeof obligationChangesOf>[1]): void {
+    const { discharged, opened } = obligationChangesOf(process, event);
     const lastPosition = (): number =>
       this.parts.log.findCommand(event.commandId)?.events.at(-1)?.position ?? event.position;
     for (const key of discharged) {
@@ -249,12 +249,12 @@ export class ObligationsRunner {
     }
   }
 
-  private check(): void {
+  private checkSettlements(): void {
     const now = this.parts.clock.now();
     for (const settlement of this.settlements) settlement.check(this.followed, this.list.runnable(now));
   }
 
-  private reach(position: number): Promise<void> {
+  private waitForPosition(position: number): Promise<void> {
     if (this.followed >= position || this.stopped) return Promise.resolve();
     return new Promise((reached) => {
       const at = this.waiting.findIndex((other) => other.position > position);
@@ -263,18 +263,18 @@ export class ObligationsRunner {
   }
 
   /** Starts running the due obligations, unless they are already being run. */
-  private work(): void {
+  private startWork(): void {
     if (!this.started || this.stopped || this.paused || this.working) return;
-    this.working = this.workOff()
+    this.working = this.runDueObligations()
       .catch((error: Error) => this.pauseFor(FIRST_RETRY, error))
       .finally(() => {
         this.working = undefined;
-        this.check();
-        this.sleep();
+        this.checkSettlements();
+        this.scheduleWakeUp();
       });
   }
 
-  private async workOff(): Promise<void> {
+  private async runDueObligations(): Promise<void> {
     const { clock, clockWatch } = this.parts;
     while (!this.stopped && !this.paused && clockWatch.trusted()) {
       const todo = this.list.next();
@@ -284,49 +284,49 @@ export class ObligationsRunner {
         this.becomeReady();
         return;
       }
-      await this.carryOut(todo);
+      await this.runObligation(todo);
     }
   }
 
-  private async carryOut(todo: ToDo): Promise<void> {
+  private async runObligation(todo: ToDo): Promise<void> {
     const { executor, log } = this.parts;
     try {
-      const { command, body } = (this.processes.get(todo.process) as Process).run(plain(todo));
+      const { command, body } = (this.processes.get(todo.process) as Process).run(toOpenObligation(todo));
       const { position } = await executor.execute({
         command: executor.commandNamed(command, body),
         actor: SYSTEM_ACTOR,
         commandId: todo.commandId,
       });
       this.pauses = 0;
-      await this.reach(position);
+      await this.waitForPosition(position);
       if (todo.open) this.list.putAside(todo, 'acknowledged');
     } catch (error) {
       // The command may have been refused because the work was already done, so catch up with the log before counting a
       // failure.
-      await this.reach(log.head().position);
-      if (todo.open && !this.stopped) this.refused(todo, error as Error);
+      await this.waitForPosition(log.head().position);
+      if (todo.open && !this.stopped) this.handleFailure(todo, error as Error);
     }
-    this.check();
+    this.checkSettlements();
   }
 
-  private refused(todo: ToDo, error: Error): void {
+  private handleFailure(todo: ToDo, error: Error): void {
     const outage = error instanceof Rejection && OUTAGES.includes(error.name);
     const unavailable = error instanceof Rejection && error.status === 503;
     todo.reason = `${error.name}: ${error.message}`;
     todo.refusals += 1;
-    if (outage || (unavailable && todo.refusals < PATIENT_TRIES)) {
+    if (outage || (unavailable && todo.refusals < MAX_TRIES_WHEN_BUSY)) {
       todo.refusals = outage ? 0 : todo.refusals;
       this.pauseFor(Math.min(FIRST_PAUSE * 2 ** this.pauses++, LAST_PAUSE), error);
       return;
     }
     this.pauses = 0;
     this.list.putAside(todo, 'refused');
-    this.parts.observer?.refused?.(plain(todo), error);
-    this.forget(this.retries.get(todo));
-    const retry = this.later(Math.min(FIRST_RETRY * 2 ** (todo.refusals - 1), LAST_RETRY), () => {
+    this.parts.observer?.refused?.(toOpenObligation(todo), error);
+    this.cancelTimer(this.retries.get(todo));
+    const retry = this.startTimer(Math.min(FIRST_RETRY * 2 ** (todo.refusals - 1), LAST_RETRY), () => {
       this.retries.delete(todo);
-      this.list.takeUp(todo);
-      this.work();
+      this.list.resume(todo);
+      this.startWork();
     });
     if (retry) this.retries.set(todo, retry);
   }
@@ -335,13 +335,13 @@ export class ObligationsRunner {
   private pauseFor(ms: number, error: Error): void {
     this.paused = true;
     this.parts.observer?.paused?.(error);
-    this.later(ms, () => {
+    this.startTimer(ms, () => {
       this.paused = false;
-      this.work();
+      this.startWork();
     });
   }
 
-  private later(ms: number, then: () => void): NodeJS.Timeout | undefined {
+  private startTimer(ms: number, then: () => void): NodeJS.Timeout | undefined {
     if (this.stopped) return undefined;
     const timer = setTimeout(() => {
       this.timers.delete(timer);
@@ -351,7 +351,7 @@ export class ObligationsRunner {
     return timer;
   }
 
-  private forget(timer: NodeJS.Timeout | undefined): void {
+  private cancelTimer(timer: NodeJS.Timeout | undefined): void {
     clearTimeout(timer);
     if (timer) this.timers.delete(timer);
   }
@@ -360,15 +360,21 @@ export class ObligationsRunner {
    * Sets a timer for the next deadline. A stopped simulated clock needs no timer, because `clockMoved` is called
    * instead.
    */
-  private sleep(): void {
+  private scheduleWakeUp(): void {
     clearTimeout(this.glance);
     const { clock, clockWatch } = this.parts;
     if (this.stopped || this.paused) return;
     const wait = (this.list.next()?.dueMs ?? Infinity) - clock.now();
     if (clock instanceof SimulatedClock && clock.stands && wait > 0) return;
-    const ms = clockWatch.trusted() ? Math.min(Math.max(wait, 0), GLANCE) : GLANCE_UNTRUSTED;
-    this.glance = setTimeout(() => this.work(), ms).unref();
+    const ms = clockWatch.trusted() ? Math.min(Math.max(wait, 0), CLOCK_CHECK_MS) : UNTRUSTED_CLOCK_CHECK_MS;
+    this.glance = setTimeout(() => this.startWork(), ms).unref();
   }
 }
 
-const plain = ({ process, key, openedAt, due, data }: ToDo): OpenObligation => ({ process, key, openedAt, due, data });
+const toOpenObligation = ({ process, key, openedAt, due, data }: ToDo): OpenObligation => ({
+  process,
+  key,
+  openedAt,
+  due,
+  data,
+});

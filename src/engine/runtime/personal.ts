@@ -37,7 +37,7 @@ export function personalFieldsOf(commandClass: { readonly prototype: object }): 
 export function withPersonalFields<C extends object>(
   command: C,
   fields: readonly string[],
-  instead: (text: string) => string,
+  replace: (text: string) => string,
 ): C {
   const values = command as Readonly<Record<string, unknown>>;
   const present = fields.filter((field) => values[field] !== undefined && values[field] !== null);
@@ -47,7 +47,7 @@ export function withPersonalFields<C extends object>(
     const text = values[field];
     if (typeof text !== 'string')
       throw new TypeError(`personal field ${field} of ${command.constructor.name} is no text`);
-    replaced[field] = instead(text);
+    replaced[field] = replace(text);
   }
   return Object.assign(Object.create(Object.getPrototypeOf(command) as object) as C, command, replaced);
 }

@@ -1,10 +1,10 @@
 // Process managers. Events open obligations (commands that the service must run by a due time), and later events
 // discharge them.
-import type { Event, Instant, OwedCommand, Recorded } from '#kernel';
+import type { Event, Instant, NamedCommand, Recorded } from '#kernel';
 
-export { owes, type OwedCommand } from '#kernel';
+export { commandToRun, type NamedCommand } from '#kernel';
 
-export interface Owed {
+export interface NewObligation {
   /** Unique among the process's open obligations. */
   readonly key: string;
   /** If omitted, the obligation is due immediately. */
@@ -26,10 +26,10 @@ export interface Process {
   readonly name: string;
   /** Increase this whenever `opens` or `discharges` changes, so that the to-do list is rebuilt. */
   readonly version: number;
-  readonly opens: Readonly<Record<string, (event: never) => Owed | readonly Owed[] | undefined>>;
+  readonly opens: Readonly<Record<string, (event: never) => NewObligation | readonly NewObligation[] | undefined>>;
   /** The keys of the obligations that an event completes. Keys that are not open are ignored. */
   readonly discharges: Readonly<Record<string, (event: never) => string | readonly string[]>>;
-  readonly run: (owed: Obligation) => OwedCommand;
+  readonly run: (owed: Obligation) => NamedCommand;
 }
 
 type OnEvents<E extends Event, R> = {
@@ -41,27 +41,32 @@ export function process<E extends Event>() {
   return (definition: {
     readonly name: string;
     readonly version: number;
-    readonly opens: OnEvents<E, Owed | readonly Owed[] | undefined>;
+    readonly opens: OnEvents<E, NewObligation | readonly NewObligation[] | undefined>;
     readonly discharges: OnEvents<E, string | readonly string[]>;
-    readonly run: (owed: Obligation) => OwedCommand;
+    readonly run: (owed: Obligation) => NamedCommand;
   }): Process => definition as Process;
 }
 
-export interface OwedChanges {
+export interface ObligationChanges {
   /** The keys of completed obligations. Keys that are not open are ignored. */
   readonly discharged: readonly string[];
   /** New obligations. Each replaces any open obligation with the same key. */
-  readonly opened: readonly Owed[];
+  readonly opened: readonly NewObligation[];
 }
 
 const NOTHING: readonly never[] = [];
 
 /** The obligations that one event discharges and opens. Apply the discharges first. */
-export function owedChanges(of: Process, event: Recorded): OwedChanges {
+export function obligationChangesOf(of: Process, event: Recorded): ObligationChanges {
   const discharges = of.discharges[event.type]?.(event as never);
   const opens = of.opens[event.type]?.(event as never);
   return {
     discharged: discharges === undefined ? NOTHING : typeof discharges === 'string' ? [discharges] : discharges,
-    opened: opens === undefined ? NOTHING : Array.isArray(opens) ? (opens as readonly Owed[]) : [opens as Owed],
+    opened:
+      opens === undefined
+        ? NOTHING
+        : Array.isArray(opens)
+          ? (opens as readonly NewObligation[])
+          : [opens as NewObligation],
   };
 }

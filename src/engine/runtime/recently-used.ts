@@ -39,7 +39,7 @@ export class RecentlyUsed<E extends Sized> {
   put(key: string, entry: E): void {
     this.young.set(key, entry);
     this.youngBytes += entry.bytes;
-    this.turn();
+    this.rotateIfFull();
   }
 
   /** Updates the size of an entry that was just read or added. */
@@ -48,10 +48,10 @@ export class RecentlyUsed<E extends Sized> {
     if (this.young.get(key) === entry) this.youngBytes += bytes - entry.bytes;
     else if (this.old.get(key) === entry) this.oldBytes += bytes - entry.bytes;
     entry.bytes = bytes;
-    this.turn();
+    this.rotateIfFull();
   }
 
-  private turn(): void {
+  private rotateIfFull(): void {
     if (this.youngBytes > this.half) {
       this.old = this.young;
       this.oldBytes = this.youngBytes;

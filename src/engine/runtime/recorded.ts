@@ -3,7 +3,7 @@ import type { StoredEvent } from '#event-log';
 import type { EventCatalogue, Event, Recorded } from '#kernel';
 
 /** Returns undefined for void events and for event types that this version does not know. */
-export function recordedOf(catalogue: EventCatalogue, stored: StoredEvent): Recorded<Event> | undefined {
+export function toRecordedEvent(catalogue: EventCatalogue, stored: StoredEvent): Recorded<Event> | undefined {
   if (stored.void) return undefined;
   const event = catalogue.decode(stored.type, stored.data);
   if (!event) return undefined;

@@ -13,9 +13,9 @@ import { existsSync, mkdirSync, readdirSync, statSync, unlinkSync, writeFileSync
 import { join } from 'node:path';
 import { systemClock, type Clock } from '#kernel';
 import { DRAFT, destroyKeyFile, makeKeyFile, publishFile, readKeyFile } from './key-files.ts';
-import { destroyInPacks, keyInPack, makeKeyPack } from './key-packs.ts';
+import { destroyInPacks, readKeyFromPack, makeKeyPack } from './key-packs.ts';
 import { runtimeRejections } from './rejections.ts';
-import type { PersonalText, Sealed, Secrets } from './secrets.ts';
+import type { PersonalText, Encrypted, Secrets } from './secrets.ts';
 
 const MARKER = 'biolithic-secrets';
 const MARKER_TEXT = 'biolithic secrets 1\n';
@@ -79,13 +79,15 @@ export function openSecretsDirectory(
   return new SecretsDirectory(directory, clock);
 }
 
-const erasedIn = (directory: string): string => join(directory, 'person', 'erased');
+const erasedMarkersDirectory = (directory: string): string => join(directory, 'person', 'erased');
 
 /** The people whose keys are all destroyed. */
-export const peopleErasedIn = (directory: string): string[] =>
-  existsSync(erasedIn(directory)) ? readdirSync(erasedIn(directory)).filter((name) => ID.test(name)) : [];
+export const listErasedPeople = (directory: string): string[] =>
+  existsSync(erasedMarkersDirectory(directory))
+    ? readdirSync(erasedMarkersDirectory(directory)).filter((name) => ID.test(name))
+    : [];
 
-interface HeldKey {
+interface CachedKey {
   readonly key: Uint8Array | 'destroyed' | undefined;
   readonly checked: number;
 }
@@ -94,7 +96,7 @@ class SecretsDirectory implements Secrets {
   private readonly directory: string;
   private readonly clock: Pick<Clock, 'monotonic'>;
   private readonly purposes = new Map<string, Uint8Array>();
-  private readonly persons = new Map<string, HeldKey>();
+  private readonly persons = new Map<string, CachedKey>();
 
   constructor(directory: string, clock: Pick<Clock, 'monotonic'>) {
     this.directory = directory;
@@ -102,12 +104,12 @@ class SecretsDirectory implements Secrets {
   }
 
   /** @throws Rejection KeyDestroyed if the person was erased */
-  seal(person: string, text: string): Sealed {
-    return sealedUnder(this.madeKeyOf(person), PREFIX + person, text);
+  seal(person: string, text: string): Encrypted {
+    return encryptWithKey(this.getOrCreateKey(person), PREFIX + person, text);
   }
 
-  sealAll(texts: readonly PersonalText[]): (Sealed | undefined)[] {
-    this.assertThere();
+  sealAll(texts: readonly PersonalText[]): (Encrypted | undefined)[] {
+    this.assertDirectoryExists();
     const kept = texts.filter(({ person }) => !existsSync(this.fileOf(person)) || this.keyOf(person) !== 'destroyed');
     const { name, keys } = makeKeyPack(
       this.packs,
@@ -116,7 +118,7 @@ class SecretsDirectory implements Secrets {
     const sealed = new Map(
       kept.map((one, at) => [
         one,
-        sealedUnder(keys[at] as Uint8Array, `${PACKED}${one.person}.${name}-${at}`, one.text),
+        encryptWithKey(keys[at] as Uint8Array, `${PACKED}${one.person}.${name}-${at}`, one.text),
       ]),
     );
     return texts.map((one) => sealed.get(one));
@@ -124,11 +126,11 @@ class SecretsDirectory implements Secrets {
 
   /** @throws Rejection KeyDestroyed */
   mark(person: string, text: string): string {
-    const key = hkdfSync('sha256', this.madeKeyOf(person), '', 'mark', 32);
+    const key = hkdfSync('sha256', this.getOrCreateKey(person), '', 'mark', 32);
     return createHmac('sha256', new Uint8Array(key)).update(text).digest('base64url');
   }
 
-  open(sealed: Sealed): string | undefined {
+  open(sealed: Encrypted): string | undefined {
     const end = sealed.lastIndexOf('.');
     const [header, bytes] = [sealed.slice(0, end), Buffer.from(sealed.slice(end + 1), 'base64url')];
     const [kind, version, person = '', place, rest] = header.split('.');
@@ -152,10 +154,10 @@ class SecretsDirectory implements Secrets {
 
   destroy(person: string): void {
     destroyKeyFile(this.fileOf(person));
-    this.hold(person, 'destroyed');
+    this.cacheKey(person, 'destroyed');
     destroyInPacks(this.packs, person);
     // Write the marker last, so that an erasure interrupted by a crash is run again.
-    publishFile(join(erasedIn(this.directory), person), new Uint8Array());
+    publishFile(join(erasedMarkersDirectory(this.directory), person), new Uint8Array());
   }
 
   key(purpose: string): Uint8Array {
@@ -165,7 +167,7 @@ class SecretsDirectory implements Secrets {
     const file = join(this.directory, 'service', `${purpose}.key`);
     let key = readKeyFile(file);
     if (key === undefined) {
-      this.assertThere();
+      this.assertDirectoryExists();
       key = makeKeyFile(file);
     }
     if (key === 'destroyed') throw new Error(`${file}: the service's key was destroyed`);
@@ -174,7 +176,7 @@ class SecretsDirectory implements Secrets {
   }
 
   /** If the directory is lost while the service runs, it must not be refilled with new keys. @throws SecretsMissing */
-  private assertThere(): void {
+  private assertDirectoryExists(): void {
     if (!existsSync(join(this.directory, MARKER))) throw new SecretsMissing(this.directory);
   }
 
@@ -185,15 +187,15 @@ class SecretsDirectory implements Secrets {
   /** `place` has the form `<pack name>-<index>`. */
   private packedKeyOf(person: string, place: string): Uint8Array | 'destroyed' | undefined {
     const [name = '', at = ''] = place.split('-');
-    return /^\d{1,9}$/.test(at) ? keyInPack(this.packs, { name, at: Number(at), person }) : undefined;
+    return /^\d{1,9}$/.test(at) ? readKeyFromPack(this.packs, { name, at: Number(at), person }) : undefined;
   }
 
-  private madeKeyOf(person: string): Uint8Array {
+  private getOrCreateKey(person: string): Uint8Array {
     let key = this.keyOf(person);
     if (key === undefined) {
-      this.assertThere();
+      this.assertDirectoryExists();
       key = makeKeyFile(this.fileOf(person));
-      this.hold(person, key);
+      this.cacheKey(person, key);
     }
     if (key === 'destroyed') throw runtimeRejections.KeyDestroyed();
     return key;
@@ -203,11 +205,11 @@ class SecretsDirectory implements Secrets {
     const held = this.persons.get(person);
     if (held && held.key !== undefined && this.clock.monotonic() - held.checked < RECHECK) return held.key;
     const key = readKeyFile(this.fileOf(person));
-    if (key !== undefined) this.hold(person, key);
+    if (key !== undefined) this.cacheKey(person, key);
     return key;
   }
 
-  private hold(person: string, key: Uint8Array | 'destroyed'): void {
+  private cacheKey(person: string, key: Uint8Array | 'destroyed'): void {
     this.persons.delete(person);
     this.persons.set(person, { key, checked: this.clock.monotonic() });
     if (this.persons.size > CACHED_KEYS)
@@ -221,7 +223,7 @@ class SecretsDirectory implements Secrets {
 }
 
 /** `header` becomes the prefix of the result, and is authenticated on decryption. */
-function sealedUnder(key: Uint8Array, header: string, text: string): Sealed {
+function encryptWithKey(key: Uint8Array, header: string, text: string): Encrypted {
   const nonce = randomBytes(NONCE_BYTES);
   const cipher = createCipheriv('aes-256-gcm', key, nonce).setAAD(Buffer.from(header));
   const sealed = Buffer.concat([nonce, cipher.update(text, 'utf8'), cipher.final(), cipher.getAuthTag()]);

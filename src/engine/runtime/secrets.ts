@@ -7,7 +7,7 @@
  * or, if the key is in a pack:
  * `sealed.2.<personId>.<pack>-<index>.<…>`
  */
-export type Sealed = string;
+export type Encrypted = string;
 
 export interface PersonalText {
   readonly person: string;
@@ -37,12 +37,12 @@ export type KeyPurpose = (typeof KEY_PURPOSES)[number];
 
 export interface Secrets {
   /** Encrypts a text with the person's key, which is created on first use. Uses AES-256-GCM and a random nonce. */
-  seal(person: string, text: string): Sealed;
+  seal(person: string, text: string): Encrypted;
   /**
    * Encrypts many people's texts at once, each with a new key that `destroy` also destroys. The result is undefined for
    * a person who was erased.
    */
-  sealAll(texts: readonly PersonalText[]): (Sealed | undefined)[];
+  sealAll(texts: readonly PersonalText[]): (Encrypted | undefined)[];
   /**
    * Hashes a text with the person's key, giving 43 base64url characters. The hash identifies equal texts, and reveals
    * nothing once the key is destroyed.
@@ -51,7 +51,7 @@ export interface Secrets {
   /**
    * Decrypts a text. Returns undefined if the key was destroyed. @throws Error if the text is malformed or was altered
    */
-  open(sealed: Sealed): string | undefined;
+  open(sealed: Encrypted): string | undefined;
   /** Destroys the person's key, for good. */
   destroy(person: string): void;
   /** A service-wide key, shared by all replicas. It is created if it is missing. */

@@ -1,8 +1,8 @@
 // Caches the folded state of streams, up to a size limit. A cached state is updated by reading only the new events.
-import { pastOf, type EventLog } from '#event-log';
+import { readStreamHistory, type EventLog } from '#event-log';
 import type { Event, EventCatalogue, Fold } from '#kernel';
 import { RecentlyUsed, type Sized } from './recently-used.ts';
-import { recordedOf } from './recorded.ts';
+import { toRecordedEvent } from './recorded.ts';
 
 /** A stream as folded up to a revision. */
 export interface Folded<S> {
@@ -17,7 +17,7 @@ export interface Folded<S> {
   readonly position: number;
 }
 
-interface Held {
+interface CachedFold {
   readonly fold: Fold<Event, unknown>;
   folded: Folded<unknown>;
   /** Whether the stream may have new events, which the next load must read. */
@@ -28,7 +28,7 @@ interface Held {
 }
 
 interface Entry extends Sized {
-  readonly held: Held[];
+  readonly held: CachedFold[];
 }
 
 /** An entry's overhead in addition to its states: map slots, strings and objects. */
@@ -69,9 +69,9 @@ export class StreamCache {
     }
     if (held && !fresh && !held.stale) return held.folded as Folded<S>;
     const before = held?.folded as Folded<S> | undefined;
-    const { folded, bytes } = this.readOn(fold, stream, before);
+    const { folded, bytes } = this.foldNewEvents(fold, stream, before);
     if (ifEmpty === 'keep' || folded.position > 0 || folded.revision !== 'none')
-      this.keep(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
+      this.store(stream, fold as unknown as Fold<Event, unknown>, folded, bytes);
     return folded;
   }
 
@@ -86,7 +86,7 @@ export class StreamCache {
     else for (const held of this.entries.get(stream)?.held ?? []) held.stale = true;
   }
 
-  private readOn<E extends Event, S>(
+  private foldNewEvents<E extends Event, S>(
     fold: Fold<E, S>,
     stream: string,
     before?: Folded<S>,
@@ -100,14 +100,14 @@ export class StreamCache {
     };
     let { state, revision, inEffect, touchedAt, position } = start;
     let bytes = 0;
-    for (const stored of pastOf(this.log, stream, {
+    for (const stored of readStreamHistory(this.log, stream, {
       from: revision === 'none' ? 0 : revision + 1,
       touchedAfter: touchedAt,
     })) {
       const isOwn = stored.stream === stream;
       if (isOwn) revision = stored.revision;
       if (stored.void) continue;
-      const event = recordedOf(this.catalogue, stored);
+      const event = toRecordedEvent(this.catalogue, stored);
       // Failing is safer than deciding on an incomplete history.
       if (!event)
         throw new Error(`event type ${stored.type} at position ${stored.position} is not known to this version`);
@@ -115,12 +115,12 @@ export class StreamCache {
       if (isOwn) inEffect = stored.revision;
       else touchedAt = stored.position;
       position = stored.position;
-      bytes += bytesOf(stored.data);
+      bytes += estimateBytes(stored.data);
     }
     return { folded: { state, revision, inEffect, touchedAt, position }, bytes };
   }
 
-  private keep(stream: string, fold: Fold<Event, unknown>, folded: Folded<unknown>, bytes: number): void {
+  private store(stream: string, fold: Fold<Event, unknown>, folded: Folded<unknown>, bytes: number): void {
     let entry = this.entries.get(stream);
     if (!entry) {
       entry = { held: [], bytes: ENTRY_BYTES };
@@ -137,7 +137,7 @@ export class StreamCache {
     const before = held.measured + held.since;
     held.since += bytes;
     if (held.since > Math.max(MEASURE_AFTER, held.measured)) {
-      held.measured = bytesOf(folded.state);
+      held.measured = estimateBytes(folded.state);
       held.since = 0;
     }
     const grown = held.measured + held.since - before;
@@ -146,12 +146,12 @@ export class StreamCache {
 }
 
 /** Estimates the memory that plain data, maps and sets use, in bytes. */
-function bytesOf(data: unknown): number {
+function estimateBytes(data: unknown): number {
   if (typeof data === 'string') return 24 + data.length * 2;
   if (typeof data !== 'object' || data === null) return 16;
   let bytes = 64;
-  if (data instanceof Map) for (const [key, value] of data) bytes += 16 + bytesOf(key) + bytesOf(value);
-  else if (data instanceof Set) for (const value of data) bytes += 16 + bytesOf(value);
-  else for (const value of Object.values(data)) bytes += 16 + bytesOf(value);
+  if (data instanceof Map) for (const [key, value] of data) bytes += 16 + estimateBytes(key) + estimateBytes(value);
+  else if (data instanceof Set) for (const value of data) bytes += 16 + estimateBytes(value);
+  else for (const value of Object.values(data)) bytes += 16 + estimateBytes(value);
   return bytes;
 }

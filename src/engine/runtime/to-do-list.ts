@@ -32,7 +32,7 @@ const SLACK = 64;
 
 const idOf = (process: string, key: string): string => `${process}\n${key}`;
 
-const earlier = (a: ToDo, b: ToDo): boolean =>
+const isDueEarlier = (a: ToDo, b: ToDo): boolean =>
   a.dueMs !== b.dueMs
     ? a.dueMs < b.dueMs
     : a.openedAt !== b.openedAt
@@ -77,7 +77,7 @@ export class ToDoList {
     if (!todo) return undefined;
     this.byId.delete(id);
     todo.open = false;
-    if (this.heap.length > 2 * this.byId.size + SLACK) this.tidy();
+    if (this.heap.length > 2 * this.byId.size + SLACK) this.compact();
     return todo;
   }
 
@@ -95,7 +95,7 @@ export class ToDoList {
   }
 
   /** Makes an obligation that was put aside runnable again. */
-  takeUp(todo: ToDo): void {
+  resume(todo: ToDo): void {
     if (!todo.open || !todo.aside) return;
     todo.aside = undefined;
     // It may still be in the heap, below the top.
@@ -115,7 +115,7 @@ export class ToDoList {
     yield* this.runnable(now, 2 * at + 2);
   }
 
-  private tidy(): void {
+  private compact(): void {
     const kept = this.heap.filter((todo) => todo.open);
     this.heap = [];
     for (const todo of kept) this.push(todo);
@@ -128,7 +128,7 @@ export class ToDoList {
     while (at > 0) {
       const above = (at - 1) >> 1;
       const parent = heap[above];
-      if (!parent || !earlier(todo, parent)) break;
+      if (!parent || !isDueEarlier(todo, parent)) break;
       heap[at] = parent;
       at = above;
     }
@@ -146,8 +146,8 @@ export class ToDoList {
       const [left, right] = [2 * at + 1, 2 * at + 2];
       const [a, b] = [heap[left], heap[right]];
       if (!a) break;
-      const [child, below] = b && earlier(b, a) ? [b, right] : [a, left];
-      if (!earlier(child, last)) break;
+      const [child, below] = b && isDueEarlier(b, a) ? [b, right] : [a, left];
+      if (!isDueEarlier(child, last)) break;
       heap[at] = child;
       at = below;
     }

@@ -2,7 +2,7 @@
 import { setImmediate as turn } from 'node:timers/promises';
 
 /** Runs a generator to its end, yielding to the event loop after each step. */
-export async function inTurns<R>(work: Generator<unknown, R>): Promise<R> {
+export async function runInSteps<R>(work: Generator<unknown, R>): Promise<R> {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;

@@ -17,7 +17,7 @@ import { INSTANT, instantOf, msOf } from '#kernel';
 
 export * from './doc.ts';
 
-const all =
+const combineDecorators =
   (...decorators: readonly PropertyDecorator[]): PropertyDecorator =>
   (target, property) => {
     for (const decorator of decorators) decorator(target, property);
@@ -28,7 +28,7 @@ export const Optional = (): PropertyDecorator => ValidateIf((_, value) => value 
 
 /** Free text that must not be empty or blank. */
 export const IsText = (most: number): PropertyDecorator =>
-  all(IsString(), Length(1, most), Matches(/\S/, { message: '$property must not be blank' }));
+  combineDecorators(IsString(), Length(1, most), Matches(/\S/, { message: '$property must not be blank' }));
 
 /** Strips whitespace and invisible characters from a pasted or typed code. */
 export const WithoutSpaces = (): PropertyDecorator =>
@@ -37,22 +37,26 @@ export const WithoutSpaces = (): PropertyDecorator =>
   );
 
 /** Instants are compared as text, which sorts correctly only for the years 0 to 9999 in UTC. */
-const inOrder = (text: unknown): boolean =>
+const isSortableInstant = (text: unknown): boolean =>
   typeof text === 'string' && INSTANT.test(text) && /^\d{4}-/.test(instantOf(msOf(text)));
 
 /** An RFC 3339 instant with a UTC offset and a real calendar date. */
 export const IsInstant = (): PropertyDecorator =>
-  all(
+  combineDecorators(
     IsISO8601({ strict: true }),
     Matches(INSTANT, { message: '$property must be an RFC 3339 instant' }),
     ValidateBy({
       name: 'isInOrder',
-      validator: { validate: inOrder, defaultMessage: () => '$property must lie in the years 0 to 9999 in UTC' },
+      validator: {
+        validate: isSortableInstant,
+        defaultMessage: () => '$property must lie in the years 0 to 9999 in UTC',
+      },
     }),
   );
 
 /** One object of a class. `ValidateNested` alone would also accept a list. */
-export const Nested = (of: () => new () => object): PropertyDecorator => all(IsObject(), ValidateNested(), Type(of));
+export const Nested = (of: () => new () => object): PropertyDecorator =>
+  combineDecorators(IsObject(), ValidateNested(), Type(of));
 
 type Kinds = Readonly<Record<string, new () => object>>;
 
@@ -63,7 +67,7 @@ export interface TypeOfKind {
 }
 
 /** A fallback class for objects of an unknown kind. It fails validation on `kind`. */
-function ofSomeKind(kinds: Kinds): new () => object {
+function createUnknownKindClass(kinds: Kinds): new () => object {
   class OfSomeKind {
     readonly kind!: string;
   }
@@ -72,17 +76,17 @@ function ofSomeKind(kinds: Kinds): new () => object {
 }
 
 /** The class that matches an object's `kind`. */
-function classOf(value: unknown, kinds: Kinds, none: new () => object): new () => object {
+function classForKind(value: unknown, kinds: Kinds, none: new () => object): new () => object {
   const kind = (value as { readonly kind?: unknown } | null | undefined)?.kind;
   return typeof kind === 'string' && Object.hasOwn(kinds, kind) ? (kinds[kind] as new () => object) : none;
 }
 
 /** One object of one of several classes, chosen by its `kind`. */
 export function OneOf(kinds: Kinds): PropertyDecorator {
-  const none = ofSomeKind(kinds);
+  const none = createUnknownKindClass(kinds);
   const typeOf = ({ object, property }: Parameters<TypeOfKind>[0]): new () => object =>
-    classOf(object[property], kinds, none);
-  return all(IsObject(), ValidateNested(), Type(Object.assign(typeOf, { kinds }) as never));
+    classForKind(object[property], kinds, none);
+  return combineDecorators(IsObject(), ValidateNested(), Type(Object.assign(typeOf, { kinds }) as never));
 }
 
 /**
@@ -90,10 +94,10 @@ export function OneOf(kinds: Kinds): PropertyDecorator {
  * afterwards.
  */
 export function ListOfKinds(kinds: Kinds, most: number): PropertyDecorator {
-  const none = ofSomeKind(kinds);
+  const none = createUnknownKindClass(kinds);
   const made = ({ value }: { readonly value: unknown }): unknown =>
-    Array.isArray(value) ? value.map((item: unknown) => plainToInstance(classOf(item, kinds, none), item)) : value;
-  return all(
+    Array.isArray(value) ? value.map((item: unknown) => plainToInstance(classForKind(item, kinds, none), item)) : value;
+  return combineDecorators(
     IsArray(),
     ArrayMaxSize(most),
     IsObject({ each: true }),
@@ -105,4 +109,4 @@ export function ListOfKinds(kinds: Kinds, most: number): PropertyDecorator {
 
 /** A list of objects of a class. */
 export const ListOf = (of: () => new () => object, most: number): PropertyDecorator =>
-  all(IsArray(), ArrayMaxSize(most), IsObject({ each: true }), ValidateNested({ each: true }), Type(of));
+  combineDecorators(IsArray(), ArrayMaxSize(most), IsObject({ each: true }), ValidateNested({ each: true }), Type(of));

@@ -1,9 +1,9 @@
 // Computes from the log how many votes each delegate carries in a proposal's current vote.
 import { cursorRejections, type Inquiry, type Page } from '#runtime';
-import { ballotsOf, castOn } from '../voting/counting.ts';
-import { votesGiven } from './loads.ts';
+import { readBallots, readCurrentVote } from '../voting/counting.ts';
+import { uncappedVotesByDelegate } from './loads.ts';
 
-export interface Load {
+export interface DelegateLoad {
   readonly person: string;
   /** The votes carried, not counting the delegate's own. */
   readonly carried: number;
@@ -11,7 +11,7 @@ export interface Load {
   readonly beyond?: number;
 }
 
-export interface LoadsAsked {
+export interface DelegateLoadQuery {
   readonly proposal: string;
   /** Limits the result to this delegate. */
   readonly delegate?: string;
@@ -24,14 +24,19 @@ export interface LoadsAsked {
 /**
  * Lists delegates, most votes first, as of the close of the polls. While they are open, uses the requested position.
  */
-export const delegates: Inquiry<LoadsAsked, Page<Load>> = {
+export const delegateLoadsInquiry: Inquiry<DelegateLoadQuery, Page<DelegateLoad>> = {
   name: 'delegates',
   answer(log, { proposal, delegate, after, limit = 50 }) {
-    const { pollsClosedAt: upTo = Infinity, ...cast } = castOn(proposal, log);
+    const { pollsClosedAt: upTo = Infinity, ...cast } = readCurrentVote(proposal, log);
     const { delegation } = cast.frozen;
     if (!delegation) return { rows: [] };
     const { cap = Infinity } = delegation;
-    const given = votesGiven(proposal, delegation, { cast, ballots: ballotsOf(proposal, cast, upTo, log), upTo }, log);
+    const given = uncappedVotesByDelegate(
+      proposal,
+      delegation,
+      { cast, ballots: readBallots(proposal, cast, upTo, log), upTo },
+      log,
+    );
     const loads = [...given].flatMap(([person, number]) =>
       delegate === undefined || person === delegate
         ? [{ person, carried: Math.min(number, cap), ...(number > cap ? { beyond: number - cap } : {}) }]

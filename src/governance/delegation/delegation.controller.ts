@@ -1,6 +1,6 @@
 // Routes for delegation: a member's own delegations and chain, disclosed delegations, and delegates' vote counts.
 import { Controller, Delete, Get, Put } from '@nestjs/common';
-import { communityView, listing, type Somebody } from '#community';
+import { communityView, toListOptions, type Somebody } from '#community';
 import {
   Acting,
   Answers,
@@ -27,22 +27,22 @@ import {
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { membersOnly, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 import { recountRejections } from '../voting/recount.ts';
-import { delegates, type Load } from './delegates.ts';
+import { delegateLoadsInquiry, type DelegateLoad } from './delegates.ts';
 import { GiveDelegation, IsScope, RevokeDelegation } from './delegation.commands.ts';
 import {
   beginningOfWeek,
-  delegatesShown,
+  listDelegates,
   delegationsOf,
   namedDelegations,
-  ownChain,
+  traceDelegatedVote,
   type DelegateShown,
   type DelegationShown,
   type OwnChain,
 } from './delegation.queries.ts';
-import { delegationsView, STEP_TOLD } from './delegation.view.ts';
+import { delegationsView, DELEGATION_COUNT_STEP } from './delegation.view.ts';
 import type { FrozenDelegation } from '../voting/certificate.ts';
 
 class DelegateFilter extends Paging {
@@ -66,8 +66,8 @@ const DELEGATE = objectOf<DelegateShown>({
   scope,
   direct: {
     type: 'integer',
-    minimum: STEP_TOLD,
-    multipleOf: STEP_TOLD,
+    minimum: DELEGATION_COUNT_STEP,
+    multipleOf: DELEGATION_COUNT_STEP,
     description: 'How many members delegated directly to this person, rounded down to a multiple of five.',
   },
 });
@@ -90,7 +90,7 @@ const CHAIN = objectOf<OwnChain>({
     description: 'How your vote was cast; null if it was not used or the choice is not public.',
   },
 });
-const LOAD = objectOf<Load, 'beyond'>(
+const LOAD = objectOf<DelegateLoad, 'beyond'>(
   {
     person: { ...person, description: 'The delegate’s id.' },
     carried: { type: 'integer', minimum: 1, description: 'How many votes the delegate carried besides their own.' },
@@ -145,7 +145,7 @@ export class DelegationController {
   @Answers(DELEGATION, 'page')
   async own(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(delegationsView, at);
-    return answer(position, delegationsOf(tables, viewer.person, listing(paging)));
+    return answer(position, delegationsOf(tables, viewer.person, toListOptions(paging)));
   }
 
   @Get('named')
@@ -154,9 +154,9 @@ export class DelegationController {
   @Answers(DELEGATION, 'page')
   @Rejects('MembersOnly')
   async named(@Reading() at: Reading, @Listing(Paging) paging: Paging, @Viewing() viewer: Somebody) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(delegationsView, at);
-    return answer(position, namedDelegations(tables, listing(paging)));
+    return answer(position, namedDelegations(tables, toListOptions(paging)));
   }
 }
 
@@ -182,7 +182,7 @@ export class DelegateController {
     const { position, tables } = await this.views.read(delegationsView, {
       asOf: this.log.positionAt(beginningOfWeek(time) - 1),
     });
-    return answer(position, delegatesShown(tables, listing(filter)));
+    return answer(position, listDelegates(tables, toListOptions(filter)));
   }
 }
 
@@ -203,8 +203,8 @@ export class CarriedController {
   @Answers(CHAIN)
   @Rejects('TooMuchContention', 'ShuttingDown')
   async chain(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const same = { asOf: position, waitFor: position };
     // The roll is fixed when the proposal is frozen.
     const fixed = row.frozenAt === null ? same : { asOf: row.frozenAt, waitFor: position };
@@ -217,7 +217,7 @@ export class CarriedController {
       this.views.read(delegationsView, closed),
       this.views.read(communityView, fixed),
     ]);
-    const { own, delegate } = ownChain(delegations.tables, tables, community.tables, row, viewer.person);
+    const { own, delegate } = traceDelegatedVote(delegations.tables, tables, community.tables, row, viewer.person);
     if (
       delegate === undefined ||
       pollsClosedAt === null ||
@@ -226,7 +226,11 @@ export class CarriedController {
       return answer(position, own);
     const {
       rows: [load],
-    } = await this.inquiries.answer(delegates, { proposal, delegate }, { by: viewer.person, asOf: pollsClosedAt });
+    } = await this.inquiries.answer(
+      delegateLoadsInquiry,
+      { proposal, delegate },
+      { by: viewer.person, asOf: pollsClosedAt },
+    );
     return answer(position, load?.beyond === undefined ? own : { ...own, standing: 'over-cap' });
   }
 
@@ -244,16 +248,16 @@ export class CarriedController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
     const { certificate, state, pollsClosedAt } =
-      proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+      findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     if (certificate === null) throw recountRejections.NotCertified({ phase: state });
     // The result cannot change after the close, so read as of then. Concurrent requests become identical inquiries.
     return answer(
       position,
       await this.inquiries.answer(
-        delegates,
-        { proposal, ...listing(paging) },
+        delegateLoadsInquiry,
+        { proposal, ...toListOptions(paging) },
         { by: viewer.person ?? NOBODY, asOf: pollsClosedAt ?? position },
       ),
     );

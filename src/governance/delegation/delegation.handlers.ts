@@ -2,11 +2,11 @@
 import { charter, CHARTER_STREAM, membership, memberStream } from '#community';
 import { handles, type CommandBinding } from '#runtime';
 import { GiveDelegation, RevokeDelegation } from './delegation.commands.ts';
-import { delegation, delegationStream, proposalIn } from './delegation.ts';
-import { proposal, proposalStream } from '../proposals/proposal.ts';
+import { delegationDecider, delegationStream, proposalIn } from './delegation.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 
 export const delegationBindings: readonly CommandBinding[] = [
-  handles(delegation, [GiveDelegation, RevokeDelegation], {
+  handles(delegationDecider, [GiveDelegation, RevokeDelegation], {
     stream: (_, { actor }) => delegationStream(actor),
     context: (command, load, { actor }) => {
       const of = proposalIn(command.scope);
@@ -14,7 +14,7 @@ export const delegationBindings: readonly CommandBinding[] = [
         charter: load(charter, CHARTER_STREAM),
         membership: load(membership, memberStream(actor)),
         delegate: command instanceof GiveDelegation ? load(membership, memberStream(command.to)) : membership.initial,
-        proposal: of === undefined ? proposal.initial : load(proposal, proposalStream(of)),
+        proposal: of === undefined ? proposalFold.initial : load(proposalFold, proposalStream(of)),
       };
     },
   }),

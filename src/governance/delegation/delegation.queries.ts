@@ -1,19 +1,19 @@
 // Queries for delegations: a member's own, the disclosed ones, and what happens to a delegated vote on a proposal.
-import { admissionsOf, eachShown, hasSuffrage, type CommunityTables } from '#community';
+import { admissionsOf, mapPage, hasSuffrage, type CommunityTables } from '#community';
 import { after, type Instant } from '#kernel';
 import type { Page, ReaderOf } from '#runtime';
-import { ballotKey } from '../proposals/ballots-on-record.ts';
-import type { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { isOnItsRoll, presentVote, type ProposalRow } from '../proposals/queries.ts';
-import { votesOnScreen } from '../voting/on-roll.ts';
-import { chainOf } from './carrying.ts';
+import { ballotKey } from '../proposals/ballots.rows.ts';
+import type { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { isOnProposalRoll, currentVoteKey, type ProposalRow } from '../proposals/queries.ts';
+import { mayVoteOnline } from '../voting/on-roll.ts';
+import { followChain } from './chains.ts';
 import { scopesOf } from './delegation.ts';
-import { delegationKey, STEP_TOLD, type delegationsView } from './delegation.view.ts';
+import { delegationKey, DELEGATION_COUNT_STEP, type delegationsView } from './delegation.view.ts';
 import type { FrozenDelegation } from '../voting/certificate.ts';
 
 type Tables = ReaderOf<(typeof delegationsView)['tables']>;
 export type DelegationTables = Tables;
-type StatusTables = ReaderOf<(typeof protocolStatus)['tables']>;
+type StatusTables = ReaderOf<(typeof protocolStatusView)['tables']>;
 
 export interface DelegationShown {
   readonly person: string;
@@ -28,7 +28,7 @@ interface Paging {
   readonly limit?: number;
 }
 
-const shown = ({ person, to, scope, named, givenAt }: DelegationShown): DelegationShown => ({
+const toDelegationShown = ({ person, to, scope, named, givenAt }: DelegationShown): DelegationShown => ({
   person,
   to,
   scope,
@@ -38,12 +38,12 @@ const shown = ({ person, to, scope, named, givenAt }: DelegationShown): Delegati
 
 /** Lists the delegations that a person has given. */
 export function delegationsOf(tables: Tables, person: string, paging: Paging): Page<DelegationShown> {
-  return eachShown(tables.delegation.list({ ...paging, where: { person } }), shown);
+  return mapPage(tables.delegation.list({ ...paging, where: { person } }), toDelegationShown);
 }
 
 /** Lists the delegations that their givers have chosen to disclose. */
 export function namedDelegations(tables: Tables, paging: Paging): Page<DelegationShown> {
-  return eachShown(tables.delegation.list({ ...paging, where: { named: true } }), shown);
+  return mapPage(tables.delegation.list({ ...paging, where: { named: true } }), toDelegationShown);
 }
 
 /** A delegation that ended because the delegate's membership ended, and has not been replaced. */
@@ -54,19 +54,23 @@ export interface LostDelegation {
 }
 
 /** How long a lost delegation shows on the member's own page. It must expire, because the member cannot dismiss it. */
-const TOLD = { days: 30 };
+const LOST_NOTICE_PERIOD = { days: 30 };
 
-export const delegationsLost = ({ kept }: Tables, person: string, now: Instant, limit: number): LostDelegation[] =>
+export const listLostDelegations = ({ kept }: Tables, person: string, now: Instant, limit: number): LostDelegation[] =>
   kept
     .list({ where: { person }, limit })
-    .rows.filter(({ endedOn }) => now < after(endedOn, TOLD))
+    .rows.filter(({ endedOn }) => now < after(endedOn, LOST_NOTICE_PERIOD))
     .map(({ scope, to, endedOn }) => ({ scope, to, endedOn }));
 
 /**
  * The people who lost this delegate when the delegate's membership ended at `endedAt`, and have not chosen another for
  * that scope.
  */
-export function leftWithout({ delegation, kept }: Tables, delegate: string, endedAt: number): ReadonlySet<string> {
+export function delegatorsLeftWithout(
+  { delegation, kept }: Tables,
+  delegate: string,
+  endedAt: number,
+): ReadonlySet<string> {
   const before = [
     ...delegation.scan({ to: delegate }),
     ...[...kept.scan({ to: delegate })].filter((one) => one.endedAt > endedAt),
@@ -89,15 +93,15 @@ const DAY = 86_400_000;
  */
 export const beginningOfWeek = (time: number): number => time - ((time + 3 * DAY) % (7 * DAY));
 
-export function delegatesShown(
+export function listDelegates(
   tables: Tables,
   { scope, ...paging }: Paging & { readonly scope?: string },
 ): Page<DelegateShown> {
   const page = tables.delegate.list({ ...paging, where: { isTold: true, ...(scope === undefined ? {} : { scope }) } });
-  return eachShown(page, ({ person, scope: of, direct }) => ({
+  return mapPage(page, ({ person, scope: of, direct }) => ({
     person,
     scope: of,
-    direct: direct - (direct % STEP_TOLD),
+    direct: direct - (direct % DELEGATION_COUNT_STEP),
   }));
 }
 
@@ -127,14 +131,14 @@ export interface OwnChain {
 }
 
 /** The maximum number of delegates shown in a chain. */
-const LONGEST = 100;
+const MAX_CHAIN_LENGTH = 100;
 
 /**
  * Traces a person's delegated vote. Before the freeze, it follows current delegations, as there is no roll yet. Pass
  * `tables` as of the closing time and `community` as of the freeze, once those have happened. The returned `delegate`
  * carries the vote and is for internal use only.
  */
-export function ownChain(
+export function traceDelegatedVote(
   tables: Tables,
   status: StatusTables,
   community: CommunityTables,
@@ -148,7 +152,7 @@ export function ownChain(
   const fixed = delegation as FrozenDelegation | null;
   if (frozenAt !== null && !fixed) return ends('off');
   const scopes = scopesOf(row.key, fixed?.topic ?? row.topic ?? undefined);
-  const vote = presentVote(row);
+  const vote = currentVoteKey(row);
   const isOnPaper = (who: string): boolean =>
     frozenAt !== null && status.onPaper.get(ballotKey(vote, who)) !== undefined;
   const hasBallot = (who: string): boolean =>
@@ -162,12 +166,12 @@ export function ownChain(
   const given = (who: string) => scopes.map((scope) => givenFor(who, scope)).find((one) => one !== undefined);
   const isOnRoll = (who: string): boolean => {
     const admissions = admissionsOf(community, who);
-    return frozenAt === null ? hasSuffrage(admissions) : isOnItsRoll(row, who, admissions);
+    return frozenAt === null ? hasSuffrage(admissions) : isOnProposalRoll(row, who, admissions);
   };
   if (frozenAt !== null && !isOnRoll(person)) return ends('off-roll');
   const delegateOf = (who: string): string | undefined =>
-    frozenAt === null || votesOnScreen(frozenAt, admissionsOf(community, who)) ? given(who)?.to : undefined;
-  const { delegates, end } = chainOf(person, { roll: isOnRoll, hasBallot, delegateOf }, LONGEST);
+    frozenAt === null || mayVoteOnline(frozenAt, admissionsOf(community, who)) ? given(who)?.to : undefined;
+  const { delegates, end } = followChain(person, { roll: isOnRoll, hasBallot, delegateOf }, MAX_CHAIN_LENGTH);
   let known = true;
   const chain = delegates.map((delegate, at) => {
     // People may always see their own delegate.

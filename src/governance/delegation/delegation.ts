@@ -56,12 +56,12 @@ export type DelegationEvent =
       }
     >;
 
-const owners = ({ person, named }: DelegationEvent['data']) =>
+const delegationAudience = ({ person, named }: DelegationEvent['data']) =>
   named ? (['community', { person }] as const) : [{ person }];
 
 export const delegationEvents = describeEvents<DelegationEvent>({
-  DelegationGiven: { wire: 'governance.delegation-given.v1', visibility: owners },
-  DelegationRevoked: { wire: 'governance.delegation-revoked.v1', visibility: owners },
+  DelegationGiven: { wire: 'governance.delegation-given.v1', visibility: delegationAudience },
+  DelegationRevoked: { wire: 'governance.delegation-revoked.v1', visibility: delegationAudience },
 });
 
 export const delegationRejections = defineRejections({
@@ -93,10 +93,10 @@ interface Context {
   readonly proposal: Proposal;
 }
 
-const allowed = (charter: Charter): DelegationRule | undefined =>
+const delegationRuleOf = (charter: Charter): DelegationRule | undefined =>
   isInForce(charter) && charter.rules.delegation?.allowed ? charter.rules.delegation : undefined;
 
-export const delegation = decider<DelegationEvent, Delegations>()({
+export const delegationDecider = decider<DelegationEvent, Delegations>()({
   name: 'delegation',
   initial: {},
   decide: {
@@ -105,7 +105,7 @@ export const delegation = decider<DelegationEvent, Delegations>()({
       state,
       { charter, membership, delegate, proposal, actor, onBehalfOf }: Context & Act,
     ): Decision<DelegationEvent> {
-      const rule = allowed(charter);
+      const rule = delegationRuleOf(charter);
       // A vote keeps the rules it was frozen with, even if the charter has changed since.
       const isFixed =
         proposalIn(scope) !== undefined && proposal.status !== 'absent' && proposal.frozen?.delegation !== undefined;

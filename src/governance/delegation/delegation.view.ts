@@ -29,18 +29,18 @@ const tables = {
  * Published delegation counts are rounded down to a multiple of this. Exact counts could reveal a departing member's
  * delegate.
  */
-export const STEP_TOLD = 5;
+export const DELEGATION_COUNT_STEP = 5;
 
 type Rows = RowsOf<typeof tables>;
 
 export const delegationKey = (person: string, scope: string): string => `${person}/${scope}`;
 
-function count(rows: Rows, person: string, scope: string, by: 1 | -1): void {
+function adjustDirectCount(rows: Rows, person: string, scope: string, by: 1 | -1): void {
   const key = delegationKey(person, scope);
   const direct = (rows.delegate.current(key)?.direct ?? 0) + by;
   if (direct === 0) rows.delegate.close(key);
   else if (direct === 1 && by === 1) rows.delegate.open(key, { person, scope, direct, isTold: false });
-  else rows.delegate.change(key, { direct, isTold: direct >= STEP_TOLD });
+  else rows.delegate.change(key, { direct, isTold: direct >= DELEGATION_COUNT_STEP });
 }
 
 export const delegationsView = view<DelegationEvent>()({
@@ -56,14 +56,14 @@ export const delegationsView = view<DelegationEvent>()({
       if (before) rows.delegation.change(key, row);
       else rows.delegation.open(key, row);
       if (before?.to === to) return;
-      if (before) count(rows, before.to, scope, -1);
-      count(rows, to, scope, 1);
+      if (before) adjustDirectCount(rows, before.to, scope, -1);
+      adjustDirectCount(rows, to, scope, 1);
     },
     DelegationRevoked({ data: { person, to, scope, named, keeps }, position, time }, rows) {
       const key = delegationKey(person, scope);
       rows.delegation.close(key);
       if (keeps) rows.kept.open(key, { person, to, scope, named, endedAt: position, endedOn: instantOf(time) });
-      count(rows, to, scope, -1);
+      adjustDirectCount(rows, to, scope, -1);
     },
   },
 });

@@ -1,9 +1,9 @@
 // The running tally of an open vote, including delegated votes: the result if the polls closed now. Uses only views.
 import { admissionsOf, type CommunityTables } from '#community';
-import { ballotKey } from '../proposals/ballots-on-record.ts';
-import { isOnItsRoll, presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
-import { votesOnScreen } from '../voting/on-roll.ts';
-import { carriedBy } from './carrying.ts';
+import { ballotKey } from '../proposals/ballots.rows.ts';
+import { isOnProposalRoll, currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { mayVoteOnline } from '../voting/on-roll.ts';
+import { countCarriedVotes } from './chains.ts';
 import { scopesOf } from './delegation.ts';
 import type { DelegationTables } from './delegation.queries.ts';
 import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
@@ -12,7 +12,7 @@ import type { FrozenDelegation, PlainCounts } from '../voting/certificate.ts';
  * With more delegations than this, an interim tally would be too slow, so delegated votes are counted only at the
  * close.
  */
-const MOST = 500;
+const MAX_DELEGATIONS = 500;
 
 interface Given {
   readonly person: string;
@@ -23,27 +23,30 @@ interface Given {
 }
 
 /** All delegations on record. */
-export interface Delegated {
+export interface DelegationSnapshot {
   readonly given: readonly Given[];
   /** A fingerprint that changes whenever any delegation changes. */
   readonly mark: string;
 }
 
 /** Reads all delegations, or returns undefined if there are too many. */
-export function delegated({ delegation, kept }: DelegationTables): Delegated | undefined {
-  const [present, ended] = [delegation.list({ limit: MOST }), kept.list({ limit: MOST })];
+export function snapshotDelegations({ delegation, kept }: DelegationTables): DelegationSnapshot | undefined {
+  const [present, ended] = [delegation.list({ limit: MAX_DELEGATIONS }), kept.list({ limit: MAX_DELEGATIONS })];
   if (present.next !== undefined || ended.next !== undefined) return undefined;
   const given = [...present.rows, ...ended.rows];
   return { given, mark: `${given.length} ${Math.max(0, ...given.map(({ since }) => since))}` };
 }
 
-export interface SoFar extends PlainCounts {
+export interface InterimTally extends PlainCounts {
   /** How many of the counted votes were delegated. */
   readonly carried: number;
 }
 
 /** Maps each person to their delegate for this vote, using their most specific delegation. */
-function delegatesIn({ given }: Delegated, { key, delegation, frozenAt }: ProposalRow): ReadonlyMap<string, string> {
+function delegatesIn(
+  { given }: DelegationSnapshot,
+  { key, delegation, frozenAt }: ProposalRow,
+): ReadonlyMap<string, string> {
   const scopes: readonly string[] = scopesOf(key, (delegation as FrozenDelegation).topic);
   const held = given.filter(
     ({ scope, endedAt }) => scopes.includes(scope) && (endedAt === undefined || endedAt > (frozenAt ?? 0)),
@@ -58,28 +61,28 @@ type Members = Pick<CommunityTables, 'member'>;
  * Tallies an open vote. `frozen` holds the members at the freeze, which fixes the roll. `present` holds the current
  * members, because anyone who leaves gives up their vote.
  */
-export function soFar(
+export function interimTallyOf(
   tables: GovernanceTables,
   row: ProposalRow,
-  all: Delegated,
+  all: DelegationSnapshot,
   { frozen, present }: { readonly frozen: Members; readonly present: Members },
-): SoFar | undefined {
-  const vote = presentVote(row);
+): InterimTally | undefined {
+  const vote = currentVoteKey(row);
   const tally = tables.tally.get(vote);
   if (!tally) return undefined;
   const counts = { yes: tally.yes, no: tally.no, abstain: tally.abstain, carried: 0 };
   if (row.delegation === null) return counts;
   const to = delegatesIn(all, row);
   const isOnRoll = (person: string, members: Members): boolean =>
-    isOnItsRoll(row, person, admissionsOf(members, person));
+    isOnProposalRoll(row, person, admissionsOf(members, person));
   const voters = [...new Set([...to].flat())].filter((person) => isOnRoll(person, frozen));
   const ballots = new Map(voters.map((person) => [person, tables.ballot.get(ballotKey(vote, person))]));
   const isOnPaper = (person: string): boolean => tables.onPaper.get(ballotKey(vote, person)) !== undefined;
-  const carried = carriedBy({
+  const carried = countCarriedVotes({
     roll: new Set(voters),
     hasBallot: (person) => ballots.get(person) !== undefined || isOnPaper(person),
     delegateOf: (person) =>
-      isOnRoll(person, present) && votesOnScreen(row.frozenAt ?? 0, admissionsOf(present, person))
+      isOnRoll(person, present) && mayVoteOnline(row.frozenAt ?? 0, admissionsOf(present, person))
         ? to.get(person)
         : undefined,
   });

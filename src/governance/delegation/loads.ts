@@ -3,14 +3,14 @@ import { createHash } from 'node:crypto';
 import type { MembershipEvent } from '#community';
 import { msOf } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { rollAt } from '../voting/roll.ts';
-import { carriedBy } from './carrying.ts';
+import { readRoll } from '../voting/roll.ts';
+import { countCarriedVotes } from './chains.ts';
 import { scopesOf, type DelegationEvent } from './delegation.ts';
 import type { FrozenDelegation, DelegatedVotes } from '../voting/certificate.ts';
-import type { Ballots, Cast } from '../voting/ballots.ts';
+import type { Ballots, VoteToCount } from '../voting/ballots.ts';
 
-interface At {
-  readonly cast: Cast;
+interface VoteAtPosition {
+  readonly cast: VoteToCount;
   readonly ballots: Ballots;
   readonly upTo: number;
 }
@@ -19,10 +19,10 @@ interface At {
  * Counts the votes delegated to each delegate as of a position, ignoring the cap. Changes after the closing time are
  * ignored even if the polls closed late, because by then everyone can see how people voted.
  */
-export function votesGiven(
+export function uncappedVotesByDelegate(
   proposal: string,
   { topic }: FrozenDelegation,
-  { cast, ballots, upTo }: At,
+  { cast, ballots, upTo }: VoteAtPosition,
   log: WholeLog,
 ): ReadonlyMap<string, number> {
   const scopes: readonly string[] = scopesOf(proposal, topic);
@@ -51,8 +51,8 @@ export function votesGiven(
     if (type === 'MemberLeft' ? data.because === undefined && time < closes : data.onPaper) without.add(data.person);
   }
   const voted = ballots.voted();
-  const carried = carriedBy({
-    roll: new Set(rollAt(cast.frozen, log)),
+  const carried = countCarriedVotes({
+    roll: new Set(readRoll(cast.frozen, log)),
     hasBallot: (person) => voted.has(person),
     delegateOf: (person) => (without.has(person) ? undefined : given.find((reach) => reach.has(person))?.get(person)),
   });
@@ -61,20 +61,20 @@ export function votesGiven(
 }
 
 /** The votes that each delegate carries, limited to the cap. */
-export const votesCarried = (
+export const cappedVotesByDelegate = (
   proposal: string,
   delegation: FrozenDelegation,
-  at: At,
+  at: VoteAtPosition,
   log: WholeLog,
 ): ReadonlyMap<string, number> =>
   new Map(
-    [...votesGiven(proposal, delegation, at, log)].map(([delegate, number]) => [
+    [...uncappedVotesByDelegate(proposal, delegation, at, log)].map(([delegate, number]) => [
       delegate,
       Math.min(number, delegation.cap ?? Infinity),
     ]),
   );
 
-export function loadsOf(carried: ReadonlyMap<string, number>): DelegatedVotes {
+export function summariseDelegatedVotes(carried: ReadonlyMap<string, number>): DelegatedVotes {
   const hash = createHash('sha256');
   let [all, largest] = [0, 0];
   for (const [delegate, number] of [...carried].toSorted(([a], [b]) => (a < b ? -1 : 1))) {

@@ -1,6 +1,6 @@
 // Routes for ruling a proposal inadmissible, sponsoring it, and taking it over after its proposer has left.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '#community';
+import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -25,7 +25,7 @@ import {
   TakeOverProposal,
   WithdrawSponsorship,
 } from '../proposals/proposal.commands.ts';
-import { membersOnly } from '../proposals/queries.ts';
+import { assertMembersOnly } from '../proposals/queries.ts';
 import { sponsorsView } from './sponsors.view.ts';
 
 const sponsorRow = rowOf(sponsorsView.tables.sponsor, {
@@ -106,8 +106,8 @@ export class AdmissionController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const { position, tables } = await this.views.read(sponsorsView, at);
-    return answer(position, tables.sponsor.list({ where: { proposal }, ...listing(paging) }));
+    return answer(position, tables.sponsor.list({ where: { proposal }, ...toListOptions(paging) }));
   }
 }

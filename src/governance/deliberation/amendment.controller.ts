@@ -20,10 +20,10 @@ import {
   rowOf,
 } from '#http';
 import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
-import { AMENDMENT_STATES, amendmentOf, amendmentsOf } from './amendments.queries.ts';
+import { AMENDMENT_STATES, findAmendmentWithDiff, listAmendments } from './amendments.queries.ts';
 import { amendmentsView } from './amendments.view.ts';
-import { TEXT_FAULTS } from '../proposals/text-faults.ts';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { differenceAnswer, measure, requires } from './texts.controller.ts';
 import { textsView } from './texts.view.ts';
 
@@ -72,7 +72,7 @@ export class AmendmentController {
     'AnotherMatter',
     'TextUnchanged',
     'TooManyAmendments',
-    ...TEXT_FAULTS,
+    ...TEXT_REJECTIONS,
   )
   propose(@Command(ProposeAmendment) command: ProposeAmendment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -104,7 +104,7 @@ export class AmendmentController {
     'NeedsRebase',
     'AnotherMatter',
     'TextUnchanged',
-    ...TEXT_FAULTS,
+    ...TEXT_REJECTIONS,
   )
   accept(@Command(AcceptAmendment) command: AcceptAmendment, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -124,8 +124,8 @@ export class AmendmentController {
   @Answers(amendmentRow, 'page')
   async list(@PathId('proposal') proposal: string, @Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging) {
     const { position, tables } = await this.views.read(amendmentsView, at);
-    const { tables: proposals } = await this.views.read(protocolStatus, { asOf: position, waitFor: position });
-    return answer(position, amendmentsOf(tables, proposals, this.secrets, proposal, { after: cursor, limit }));
+    const { tables: proposals } = await this.views.read(protocolStatusView, { asOf: position, waitFor: position });
+    return answer(position, listAmendments(tables, proposals, this.secrets, proposal, { after: cursor, limit }));
   }
 
   @Get(':amendment')
@@ -136,12 +136,13 @@ export class AmendmentController {
     const { position, tables } = await this.views.read(amendmentsView, at);
     const same = { asOf: position, waitFor: position };
     const [{ tables: proposals }, { tables: texts }] = await Promise.all([
-      this.views.read(protocolStatus, same),
+      this.views.read(protocolStatusView, same),
       this.views.read(textsView, same),
     ]);
     return answer(
       position,
-      amendmentOf(tables, proposals, texts, this.secrets, { proposal, amendment }) ?? notFound('amendment', amendment),
+      findAmendmentWithDiff(tables, proposals, texts, this.secrets, { proposal, amendment }) ??
+        notFound('amendment', amendment),
     );
   }
 }

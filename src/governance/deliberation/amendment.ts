@@ -13,14 +13,14 @@ import {
   type Recorded,
 } from '#kernel';
 import { isMember } from '#community';
-import type { Sealed } from '#runtime';
-import { entered, type Contributions } from './contributions.ts';
+import type { Encrypted } from '#runtime';
+import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type { ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
-import { textOf, type DeliberationContext } from '../proposals/deliberation.ts';
+import { toProposedText, type DeliberationContext } from '../proposals/deliberation.ts';
 import type { ProposedText } from '../proposals/measure.ts';
-import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { faultInRevision } from '../proposals/revising.ts';
+import { checkRevision } from '../proposals/revising.ts';
 
 export const amendmentStream = (amendment: string): string => `amendment-${amendment}`;
 
@@ -36,7 +36,7 @@ export type AmendmentEvent =
       OfAmendment & ProposedText & { /** The revision that it amends. */ readonly against: number }
     >
   | Event<'AmendmentWithdrawn', OfAmendment>
-  | Event<'AmendmentRejected', OfAmendment & { readonly reason: Sealed }>;
+  | Event<'AmendmentRejected', OfAmendment & { readonly reason: Encrypted }>;
 
 export const amendmentEvents = describeEvents<AmendmentEvent>({
   AmendmentProposed: { wire: 'governance.amendment-proposed.v1', visibility: 'public' },
@@ -75,10 +75,10 @@ function evolve(state: Amendment, event: Recorded<AmendmentEvent>): Amendment {
 export const amendment = { name: 'amendment', initial: { status: 'absent' } as Amendment, evolve };
 
 /** An amendment that can still be accepted, and the proposal that it would change. */
-type Open = { readonly found: Exclude<Amendment, { status: 'absent' }>; readonly present: PresentProposal };
+type Open = { readonly found: Exclude<Amendment, { status: 'absent' }>; readonly present: ExistingProposal };
 
 /** Returns the amendment and its proposal if the amendment is still open, or else a refusal. */
-export function openAmendment(
+export function requireOpenAmendment(
   state: Amendment,
   proposal: Proposal,
   id: string,
@@ -101,9 +101,13 @@ type Context = DeliberationContext & {
   /** The author's contributions so far. */ readonly contributions?: Contributions;
 } & Act;
 
-const of = ({ amendment: id, proposal, author }: OfAmendment): OfAmendment => ({ amendment: id, proposal, author });
+const amendmentRefOf = ({ amendment: id, proposal, author }: OfAmendment): OfAmendment => ({
+  amendment: id,
+  proposal,
+  author,
+});
 
-export const amending = decider<AmendmentEvent, Amendment>()({
+export const amendmentDecider = decider<AmendmentEvent, Amendment>()({
   ...amendment,
   decide: {
     ProposeAmendment(command: ProposeAmendment, _, context: Context): Decision<AmendmentEvent> {
@@ -116,11 +120,11 @@ export const amending = decider<AmendmentEvent, Amendment>()({
       const { against } = command;
       const { textRevision } = proposal;
       if (against !== textRevision) return refuse(amendmentRejections.AmendmentOutdated({ against, textRevision }));
-      const text = textOf(command);
-      const fault = faultInRevision(proposal, text, context);
+      const text = toProposedText(command);
+      const fault = checkRevision(proposal, text, context);
       if (fault) return refuse(fault);
       const { proposal: about } = proposal;
-      return entered(
+      return acceptWithinLimit(
         contributions,
         { kind: 'amendment', id: newId(), proposal: about, person: actor, against },
         {
@@ -135,10 +139,10 @@ export const amending = decider<AmendmentEvent, Amendment>()({
       state,
       { proposal, actor }: Context,
     ): Decision<AmendmentEvent> {
-      const open = openAmendment(state, proposal, id);
+      const open = requireOpenAmendment(state, proposal, id);
       if ('refused' in open) return open.refused;
       return open.found.author === actor
-        ? accept({ type: 'AmendmentWithdrawn', data: of(open.found) })
+        ? accept({ type: 'AmendmentWithdrawn', data: amendmentRefOf(open.found) })
         : refuse(amendmentRejections.NotTheAmender());
     },
 
@@ -147,10 +151,10 @@ export const amending = decider<AmendmentEvent, Amendment>()({
       state,
       { proposal, actor }: Context,
     ): Decision<AmendmentEvent> {
-      const open = openAmendment(state, proposal, id);
+      const open = requireOpenAmendment(state, proposal, id);
       if ('refused' in open) return open.refused;
       if (open.present.proposer !== actor) return refuse(proposalRejections.NotTheProposer());
-      return accept({ type: 'AmendmentRejected', data: { ...of(open.found), reason } });
+      return accept({ type: 'AmendmentRejected', data: { ...amendmentRefOf(open.found), reason } });
     },
   },
 });

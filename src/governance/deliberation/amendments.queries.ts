@@ -1,16 +1,16 @@
 // Queries for amendments. Only public texts can be amended, so anyone may read an amendment.
-import { eachShown, paging, type PageOf } from '#community';
+import { mapPage, toPageOptions, type RequestedPage } from '#community';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { AmendmentState, amendmentsView } from './amendments.view.ts';
-import type { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { difference, type Comparable, type Difference } from './text-diff.ts';
+import type { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { diffTexts, type Comparable, type Difference } from './text-diff.ts';
 import { textKey } from './texts.view.ts';
 import type { TextTables } from './texts.queries.ts';
 
 type T = typeof amendmentsView.tables;
 export type AmendmentTables = ReaderOf<T>;
 type AmendmentRow = Read<T['amendment']['columns']>;
-type Proposals = Pick<ReaderOf<(typeof protocolStatus)['tables']>, 'proposal'>;
+type Proposals = Pick<ReaderOf<(typeof protocolStatusView)['tables']>, 'proposal'>;
 
 export const AMENDMENT_STATES = ['open', 'withdrawn', 'rejected', 'accepted', 'lapsed'] as const satisfies readonly (
   | AmendmentState
@@ -26,7 +26,7 @@ const isOpen = ({ proposal }: Proposals, row: AmendmentRow): boolean => {
   return row.state === 'open' && of?.state === 'deliberation' && of.textRevision === row.against;
 };
 
-function shown(proposals: Proposals, secrets: Pick<Secrets, 'open'>, row: AmendmentRow): AmendmentShown {
+function toAmendmentShown(proposals: Proposals, secrets: Pick<Secrets, 'open'>, row: AmendmentRow): AmendmentShown {
   const reason = row.reason === null ? null : (secrets.open(row.reason) ?? null);
   const state = row.state === 'open' && !isOpen(proposals, row) ? 'lapsed' : (row.state as AmendmentState);
   return { ...row, state, reason };
@@ -38,28 +38,30 @@ interface Named {
 }
 
 /** Lists a proposal's amendments, oldest first. */
-export function amendmentsOf(
+export function listAmendments(
   { amendment }: AmendmentTables,
   proposals: Proposals,
   secrets: Pick<Secrets, 'open'>,
   proposal: string,
-  page: PageOf,
+  page: RequestedPage,
 ): Page<AmendmentShown> {
-  return eachShown(amendment.list({ where: { proposal }, ...paging(page) }), (row) => shown(proposals, secrets, row));
+  return mapPage(amendment.list({ where: { proposal }, ...toPageOptions(page) }), (row) =>
+    toAmendmentShown(proposals, secrets, row),
+  );
 }
 
-export function amendmentShown(
+export function findAmendment(
   { amendment }: AmendmentTables,
   proposals: Proposals,
   secrets: Pick<Secrets, 'open'>,
   { proposal, amendment: id }: Named,
 ): AmendmentShown | undefined {
   const row = amendment.get(id);
-  return row?.proposal === proposal ? shown(proposals, secrets, row) : undefined;
+  return row?.proposal === proposal ? toAmendmentShown(proposals, secrets, row) : undefined;
 }
 
 /** Finds an amendment and compares it with the revision that it amends. */
-export function amendmentOf(
+export function findAmendmentWithDiff(
   { amendment }: AmendmentTables,
   proposals: Proposals,
   { revision }: TextTables,
@@ -69,14 +71,14 @@ export function amendmentOf(
   const row = amendment.get(id);
   const before = row && revision.get(textKey(proposal, row.against));
   if (row?.proposal !== proposal || !before) return undefined;
-  const said = ({ requires, measure, ...words }: typeof row | typeof before): Comparable => ({
+  const toComparable = ({ requires, measure, ...words }: typeof row | typeof before): Comparable => ({
     ...words,
     requires: requires as readonly string[],
     does: measure,
   });
   return {
-    ...shown(proposals, secrets, row),
-    ...difference(said(before), said(row), [`revision ${row.against}`, 'amendment']),
+    ...toAmendmentShown(proposals, secrets, row),
+    ...diffTexts(toComparable(before), toComparable(row), [`revision ${row.against}`, 'amendment']),
   };
 }
 

@@ -4,7 +4,7 @@ import { IsBoolean, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';
 
-const MOST = 5_000;
+const MAX_COMMENT_LENGTH = 5_000;
 
 export class MakeComment {
   @IsUUID()
@@ -12,7 +12,7 @@ export class MakeComment {
 
   @Doc('Your comment.')
   @Personal()
-  @IsText(MOST)
+  @IsText(MAX_COMMENT_LENGTH)
   readonly text!: string;
 
   @Doc('Id of the comment this one replies to, if any.')
@@ -32,7 +32,7 @@ class OnComment {
 export class EditComment extends OnComment {
   @Doc('The comment’s new text.')
   @Personal()
-  @IsText(MOST)
+  @IsText(MAX_COMMENT_LENGTH)
   readonly text!: string;
 }
 
@@ -47,7 +47,7 @@ export class HideComment extends OnComment {
 export class AppealHiding extends OnComment {
   @Doc('Why the comment should be restored. Shown to stewards.')
   @Personal()
-  @IsText(MOST)
+  @IsText(MAX_COMMENT_LENGTH)
   readonly statement!: string;
 }
 

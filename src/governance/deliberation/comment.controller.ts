@@ -32,7 +32,7 @@ import {
   WithdrawComment,
 } from './comment.commands.ts';
 import { COMMENT_STATES } from './comment.ts';
-import { authorsInConfidence, commentOn, commentsOn, type CommentPage } from './comments.queries.ts';
+import { authorsOfRestrictedText, findCommentWithHistory, listComments, type CommentPage } from './comments.queries.ts';
 import { commentsView } from './comments.view.ts';
 
 const { tables: shapes } = commentsView;
@@ -164,8 +164,8 @@ export class CommentController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, read } = await this.read(at, viewer);
-    const page = commentsOn(read, proposal, { after: cursor, limit });
-    await this.disclosures.record(viewer, 'comment', authorsInConfidence(read, page.rows));
+    const page = listComments(read, proposal, { after: cursor, limit });
+    await this.disclosures.record(viewer, 'comment', authorsOfRestrictedText(read, page.rows));
     return answer(position, page);
   }
 
@@ -181,8 +181,9 @@ export class CommentController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, read } = await this.read(at, viewer);
-    const page = commentOn(read, proposal, comment, { after: cursor, limit }) ?? notFound('comment', comment);
-    await this.disclosures.record(viewer, 'comment', authorsInConfidence(read, [page]));
+    const page =
+      findCommentWithHistory(read, proposal, comment, { after: cursor, limit }) ?? notFound('comment', comment);
+    await this.disclosures.record(viewer, 'comment', authorsOfRestrictedText(read, [page]));
     return answer(position, page);
   }
 

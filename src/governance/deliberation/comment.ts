@@ -13,8 +13,8 @@ import {
   type Rejection,
 } from '#kernel';
 import { communityRejections, holdsRole, isMember, type Membership } from '#community';
-import type { Sealed } from '#runtime';
-import { entered, type Contributions } from './contributions.ts';
+import type { Encrypted } from '#runtime';
+import { acceptWithinLimit, type Contributions } from './contributions.ts';
 import type {
   AppealHiding,
   DecideAppeal,
@@ -23,7 +23,7 @@ import type {
   MakeComment,
   WithdrawComment,
 } from './comment.commands.ts';
-import { isConcerned, type Proposal } from '../proposals/proposal.ts';
+import { hasConflictOfInterest, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 
 export const commentStream = (comment: string): string => `comment-${comment}`;
@@ -42,28 +42,28 @@ type Ruled = OfComment & { readonly by: string; readonly reason: string };
 export type CommentEvent =
   | Event<
       'CommentMade',
-      OfComment & { readonly text: Sealed; /** The comment that it replies to. */ readonly replyTo?: string }
+      OfComment & { readonly text: Encrypted; /** The comment that it replies to. */ readonly replyTo?: string }
     >
-  | Event<'CommentEdited', OfComment & { readonly text: Sealed }>
+  | Event<'CommentEdited', OfComment & { readonly text: Encrypted }>
   | Event<'CommentWithdrawn', OfComment>
   | Event<'CommentHidden', Ruled>
-  | Event<'HidingAppealed', OfComment & { readonly statement: Sealed }>
+  | Event<'HidingAppealed', OfComment & { readonly statement: Encrypted }>
   | Event<'HidingUpheld', Ruled>
   | Event<'CommentRestored', Ruled>;
 
-const asShown = ({ shown }: OfComment) => [shown];
+const commentAudience = ({ shown }: OfComment) => [shown];
 
 export const commentEvents = describeEvents<CommentEvent>({
-  CommentMade: { wire: 'governance.comment-made.v1', visibility: asShown },
-  CommentEdited: { wire: 'governance.comment-edited.v1', visibility: asShown },
-  CommentWithdrawn: { wire: 'governance.comment-withdrawn.v1', visibility: asShown },
-  CommentHidden: { wire: 'governance.comment-hidden.v1', visibility: asShown },
+  CommentMade: { wire: 'governance.comment-made.v1', visibility: commentAudience },
+  CommentEdited: { wire: 'governance.comment-edited.v1', visibility: commentAudience },
+  CommentWithdrawn: { wire: 'governance.comment-withdrawn.v1', visibility: commentAudience },
+  CommentHidden: { wire: 'governance.comment-hidden.v1', visibility: commentAudience },
   HidingAppealed: {
     wire: 'governance.hiding-appealed.v1',
     visibility: ({ author }) => [{ role: 'steward' }, { person: author }],
   },
-  HidingUpheld: { wire: 'governance.hiding-upheld.v1', visibility: asShown },
-  CommentRestored: { wire: 'governance.comment-restored.v1', visibility: asShown },
+  HidingUpheld: { wire: 'governance.hiding-upheld.v1', visibility: commentAudience },
+  CommentRestored: { wire: 'governance.comment-restored.v1', visibility: commentAudience },
 });
 
 export const commentRejections = defineRejections({
@@ -91,7 +91,7 @@ export const COMMENT_STATES = ['shown', 'hidden', 'appealed', 'upheld', 'restore
 export type CommentState = (typeof COMMENT_STATES)[number];
 
 /** The states in which the text is hidden from ordinary readers. */
-export const HIDDEN: readonly CommentState[] = ['hidden', 'appealed', 'upheld'];
+export const HIDDEN_COMMENT_STATES: readonly CommentState[] = ['hidden', 'appealed', 'upheld'];
 
 export type Comment =
   | { readonly status: 'absent' }
@@ -136,7 +136,7 @@ export interface CommentContext {
 
 type Context = CommentContext & Act;
 
-const of = ({ comment: id, proposal, author, shown }: PresentComment): OfComment => ({
+const commentRefOf = ({ comment: id, proposal, author, shown }: PresentComment): OfComment => ({
   comment: id,
   proposal,
   author,
@@ -144,7 +144,7 @@ const of = ({ comment: id, proposal, author, shown }: PresentComment): OfComment
 });
 
 /** Runs `decide` if the comment exists on this proposal and has not been withdrawn; otherwise refuses. */
-function present(
+function withComment(
   state: Comment,
   proposal: string,
   decide: (comment: PresentComment) => Decision<CommentEvent>,
@@ -155,17 +155,17 @@ function present(
 }
 
 /** Why the actor may not moderate this comment; undefined if they may. */
-function partiality(
+function whyCannotModerate(
   { author, hiddenBy }: PresentComment,
   { membership, proposal, representatives, actor }: Context,
-  judging: boolean,
+  isAppeal: boolean,
 ): Rejection | undefined {
   if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
-  const isParty = proposal.status !== 'absent' && isConcerned(proposal, actor, representatives);
-  return actor === author || isParty || (judging && actor === hiddenBy) ? commentRejections.NotImpartial() : undefined;
+  const isParty = proposal.status !== 'absent' && hasConflictOfInterest(proposal, actor, representatives);
+  return actor === author || isParty || (isAppeal && actor === hiddenBy) ? commentRejections.NotImpartial() : undefined;
 }
 
-export const commenting = decider<CommentEvent, Comment>()({
+export const commentDecider = decider<CommentEvent, Comment>()({
   ...comment,
   decide: {
     MakeComment(
@@ -179,7 +179,7 @@ export const commenting = decider<CommentEvent, Comment>()({
         return refuse(commentRejections.NoSuchComment({ replyTo }));
       const shown = proposal.admitted ? 'public' : 'community';
       const { proposal: about } = proposal;
-      return entered(
+      return acceptWithinLimit(
         contributions,
         { kind: 'comment', id: newId(), proposal: about, person: actor },
         {
@@ -197,50 +197,50 @@ export const commenting = decider<CommentEvent, Comment>()({
     },
 
     EditComment({ proposal, text }: EditComment, state, { membership, actor }: Context): Decision<CommentEvent> {
-      return present(state, proposal, (found) => {
+      return withComment(state, proposal, (found) => {
         if (found.author !== actor) return refuse(commentRejections.NotTheAuthor());
         if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
-        if (HIDDEN.includes(found.status)) return refuse(commentRejections.CommentIsHidden());
-        return accept({ type: 'CommentEdited', data: { ...of(found), text } });
+        if (HIDDEN_COMMENT_STATES.includes(found.status)) return refuse(commentRejections.CommentIsHidden());
+        return accept({ type: 'CommentEdited', data: { ...commentRefOf(found), text } });
       });
     },
 
     WithdrawComment({ proposal }: WithdrawComment, state, { actor }: Context): Decision<CommentEvent> {
-      return present(state, proposal, (found) =>
+      return withComment(state, proposal, (found) =>
         found.author === actor
-          ? accept({ type: 'CommentWithdrawn', data: of(found) })
+          ? accept({ type: 'CommentWithdrawn', data: commentRefOf(found) })
           : refuse(commentRejections.NotTheAuthor()),
       );
     },
 
     HideComment({ proposal, reason }: HideComment, state, context: Context): Decision<CommentEvent> {
-      return present(state, proposal, (found) => {
-        const partial = partiality(found, context, false);
+      return withComment(state, proposal, (found) => {
+        const partial = whyCannotModerate(found, context, false);
         if (partial) return refuse(partial);
-        if (HIDDEN.includes(found.status)) return refuse(commentRejections.CommentIsHidden());
+        if (HIDDEN_COMMENT_STATES.includes(found.status)) return refuse(commentRejections.CommentIsHidden());
         if (found.status === 'restored') return refuse(commentRejections.RestoredOnAppeal());
-        return accept({ type: 'CommentHidden', data: { ...of(found), by: context.actor, reason } });
+        return accept({ type: 'CommentHidden', data: { ...commentRefOf(found), by: context.actor, reason } });
       });
     },
 
     AppealHiding({ proposal, statement }: AppealHiding, state, { actor }: Context): Decision<CommentEvent> {
-      return present(state, proposal, (found) => {
+      return withComment(state, proposal, (found) => {
         if (found.author !== actor) return refuse(commentRejections.NotTheAuthor());
         if (found.status === 'appealed' || found.status === 'upheld')
           return refuse(commentRejections.AppealedAlready());
         if (found.status !== 'hidden') return refuse(commentRejections.CommentNotHidden());
-        return accept({ type: 'HidingAppealed', data: { ...of(found), statement } });
+        return accept({ type: 'HidingAppealed', data: { ...commentRefOf(found), statement } });
       });
     },
 
     DecideAppeal({ proposal, restore, reason }: DecideAppeal, state, context: Context): Decision<CommentEvent> {
-      return present(state, proposal, (found) => {
-        const partial = partiality(found, context, true);
+      return withComment(state, proposal, (found) => {
+        const partial = whyCannotModerate(found, context, true);
         if (partial) return refuse(partial);
         if (found.status !== 'appealed') return refuse(commentRejections.NoAppeal());
         return accept({
           type: restore ? 'CommentRestored' : 'HidingUpheld',
-          data: { ...of(found), by: context.actor, reason },
+          data: { ...commentRefOf(found), by: context.actor, reason },
         });
       });
     },

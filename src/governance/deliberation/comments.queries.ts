@@ -1,9 +1,9 @@
 // Queries for comments. Access depends on a comment's current state, even when reading the past, so a historical query
 // cannot reveal a comment that was later hidden or withdrawn.
-import { eachShown, paging, visiblePage, type PageOf } from '#community';
+import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
-import { HIDDEN, type CommentState } from './comment.ts';
+import { HIDDEN_COMMENT_STATES, type CommentState } from './comment.ts';
 import { commentsView } from './comments.view.ts';
 
 type T = typeof commentsView.tables;
@@ -28,58 +28,61 @@ export interface CommentsRead {
   readonly secrets: Pick<Secrets, 'open'>;
 }
 
-const ofComment = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
+const audienceOf = ({ shown }: CommentRow): readonly Audience[] => [shown as 'community' | 'public'];
 
 /** The author and stewards. Auditors can read everything anyway. */
-const concerned = (row: CommentRow): readonly Audience[] => [{ role: 'steward' }, { person: row.author }];
+const restrictedAudienceOf = (row: CommentRow): readonly Audience[] => [{ role: 'steward' }, { person: row.author }];
 
 const stateNow = ({ now }: CommentsRead, row: Pick<CommentRow, 'key' | 'state'>): CommentState =>
   (now.comment.get(row.key) ?? row).state as CommentState;
 
-function readable(read: CommentsRead, row: CommentRow): boolean {
+function mayReadText(read: CommentsRead, row: CommentRow): boolean {
   const { viewer } = read;
   const state = stateNow(read, row);
   if (state === 'withdrawn') return maySee(viewer, []);
-  return HIDDEN.includes(state) ? maySee(viewer, concerned(row)) : true;
+  return HIDDEN_COMMENT_STATES.includes(state) ? maySee(viewer, restrictedAudienceOf(row)) : true;
 }
 
-function opened(read: CommentsRead, row: CommentRow): CommentShown {
+function decryptComment(read: CommentsRead, row: CommentRow): CommentShown {
   const { secrets, viewer } = read;
-  const appeal = row.appeal !== null && maySee(viewer, concerned(row)) ? (secrets.open(row.appeal) ?? null) : null;
-  return { ...row, text: readable(read, row) ? (secrets.open(row.text) ?? null) : null, appeal };
+  const appeal =
+    row.appeal !== null && maySee(viewer, restrictedAudienceOf(row)) ? (secrets.open(row.appeal) ?? null) : null;
+  return { ...row, text: mayReadText(read, row) ? (secrets.open(row.text) ?? null) : null, appeal };
 }
 
 /** Lists a proposal's comments, oldest first. */
-export function commentsOn(read: CommentsRead, proposal: string, page: PageOf): Page<CommentShown> {
-  const visible = visiblePage(read.viewer, ofComment, (later) =>
-    read.asked.comment.list({ where: { proposal }, ...paging(page, later) }),
+export function listComments(read: CommentsRead, proposal: string, page: RequestedPage): Page<CommentShown> {
+  const visible = visiblePage(read.viewer, audienceOf, (later) =>
+    read.asked.comment.list({ where: { proposal }, ...toPageOptions(page, later) }),
   );
-  return eachShown(visible, (row) => opened(read, row));
+  return mapPage(visible, (row) => decryptComment(read, row));
 }
 
 /** Finds a comment with its earlier versions. `page` selects among the versions. */
-export function commentOn(
+export function findCommentWithHistory(
   read: CommentsRead,
   proposal: string,
   comment: string,
-  page: PageOf,
+  page: RequestedPage,
 ): CommentPage | undefined {
   const { asked, viewer, secrets } = read;
   const row = asked.comment.get(comment);
-  if (!row || row.proposal !== proposal || !maySee(viewer, ofComment(row))) return undefined;
-  const may = readable(read, row);
-  const texts = asked.commentText.list({ where: { comment }, ...paging(page) });
+  if (!row || row.proposal !== proposal || !maySee(viewer, audienceOf(row))) return undefined;
+  const may = mayReadText(read, row);
+  const texts = asked.commentText.list({ where: { comment }, ...toPageOptions(page) });
   return {
-    ...opened(read, row),
-    history: eachShown(texts, (one) => ({ ...one, text: may ? (secrets.open(one.text) ?? null) : null })),
+    ...decryptComment(read, row),
+    history: mapPage(texts, (one) => ({ ...one, text: may ? (secrets.open(one.text) ?? null) : null })),
   };
 }
 
 /** The authors whose restricted text appears in these rows: an appeal, or a hidden or withdrawn comment. */
-export const authorsInConfidence = (read: CommentsRead, rows: readonly CommentShown[]): string[] =>
+export const authorsOfRestrictedText = (read: CommentsRead, rows: readonly CommentShown[]): string[] =>
   rows
     .filter(
-      (row) => row.appeal !== null || (row.text !== null && [...HIDDEN, 'withdrawn'].includes(stateNow(read, row))),
+      (row) =>
+        row.appeal !== null ||
+        (row.text !== null && [...HIDDEN_COMMENT_STATES, 'withdrawn'].includes(stateNow(read, row))),
     )
     .map(({ author }) => author);
 

@@ -37,11 +37,11 @@ const tables = {
 
 type Rows = RowsOf<typeof tables>;
 
-function write(rows: Rows, comment: string, number: number, text: string, time: number): void {
+function addVersion(rows: Rows, comment: string, number: number, text: string, time: number): void {
   rows.commentText.open(`${comment}.${number}`, { comment, text, writtenAt: instantOf(time) });
 }
 
-const UNRULED = {
+const NOT_MODERATED = {
   hiddenBy: null,
   hiddenAt: null,
   reason: null,
@@ -51,7 +51,7 @@ const UNRULED = {
   decisionReason: null,
 };
 
-const decided =
+const projectAppealDecision =
   (state: CommentState) =>
   (
     {
@@ -86,21 +86,27 @@ export const commentsView = view<CommentEvent>()({
         texts: 1,
         madeAt: instantOf(time),
         editedAt: null,
-        ...UNRULED,
+        ...NOT_MODERATED,
       });
-      write(rows, comment, 1, text, time);
+      addVersion(rows, comment, 1, text, time);
     },
     CommentEdited({ data: { comment, text }, time }, rows) {
       const texts = (rows.comment.current(comment)?.texts ?? 0) + 1;
       rows.comment.change(comment, { state: 'shown', text, texts, editedAt: instantOf(time) });
-      write(rows, comment, texts, text, time);
+      addVersion(rows, comment, texts, text, time);
     },
     CommentWithdrawn: ({ data }, rows) => rows.comment.change(data.comment, { state: 'withdrawn' }),
     CommentHidden: ({ data: { comment, by, reason }, time }, rows) =>
-      rows.comment.change(comment, { state: 'hidden', ...UNRULED, hiddenBy: by, hiddenAt: instantOf(time), reason }),
+      rows.comment.change(comment, {
+        state: 'hidden',
+        ...NOT_MODERATED,
+        hiddenBy: by,
+        hiddenAt: instantOf(time),
+        reason,
+      }),
     HidingAppealed: ({ data }, rows) =>
       rows.comment.change(data.comment, { state: 'appealed', appeal: data.statement }),
-    HidingUpheld: decided('upheld'),
-    CommentRestored: decided('restored'),
+    HidingUpheld: projectAppealDecision('upheld'),
+    CommentRestored: projectAppealDecision('restored'),
   },
 });

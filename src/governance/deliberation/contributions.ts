@@ -14,7 +14,7 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { owes } from '#runtime';
+import { commandToRun } from '#runtime';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { EnterContribution } from './contributions.commands.ts';
 
@@ -66,14 +66,14 @@ const evolve = (state: Contributions, { data: { kind, id, against } }: Recorded<
 export const contributions = { name: 'contributions', initial: [] as Contributions, evolve };
 
 /** Refuses a contribution if its author has reached the limit for that kind. */
-function excess(state: Contributions, { kind, against }: Contribution): Rejection | undefined {
+function checkContributionLimit(state: Contributions, { kind, against }: Contribution): Rejection | undefined {
   const number = state.filter((one) => one.kind === kind && one.against === against).length;
   if (kind === 'comment')
     return number < MOST_COMMENTS ? undefined : contributionRejections.TooManyComments({ most: MOST_COMMENTS });
   return number < MOST_AMENDMENTS ? undefined : contributionRejections.TooManyAmendments({ most: MOST_AMENDMENTS });
 }
 
-export const entering = decider<ContributionEvent, Contributions>()({
+export const contributionDecider = decider<ContributionEvent, Contributions>()({
   ...contributions,
   decide: {
     EnterContribution(
@@ -84,22 +84,22 @@ export const entering = decider<ContributionEvent, Contributions>()({
       if (actor !== SYSTEM_ACTOR || state.some((one) => one.id === id))
         return refuse(proposalRejections.NothingToCarryOut());
       const one: Contribution = { kind, id, ...(against === undefined ? {} : { against }) };
-      const fault = excess(state, one);
+      const fault = checkContributionLimit(state, one);
       return fault ? refuse(fault) : accept({ type: 'ContributionEntered', data: { proposal, person, ...one } });
     },
   },
 });
 
 /** Accepts `event`, after first recording the contribution against its author's limit. */
-export function entered<E extends Event>(
+export function acceptWithinLimit<E extends Event>(
   state: Contributions,
   one: Contribution & { readonly proposal: string; readonly person: string },
   event: E,
 ): Decision<E> {
   if (state.some(({ id }) => id === one.id)) return accept(event);
-  const fault = excess(state, one);
+  const fault = checkContributionLimit(state, one);
   if (fault) return refuse(fault);
   const orElse =
     one.kind === 'comment' ? contributionRejections.TooManyComments() : contributionRejections.TooManyAmendments();
-  return acceptAfter({ command: owes<EnterContribution>('EnterContribution', one), orElse }, event);
+  return acceptAfter({ command: commandToRun<EnterContribution>('EnterContribution', one), orElse }, event);
 }

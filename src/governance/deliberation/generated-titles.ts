@@ -76,10 +76,10 @@ export type NameOf = (person: string) => string | undefined;
  * Regenerates a text's title, or its options' titles. Titles written by a person are left alone.
  * @param language defaults to the language that the title was generated in
  */
-export function retitled<T extends Titled>(text: T, nameOf: NameOf, language?: NoticeLanguage): T {
+export function regenerateTitles<T extends Titled>(text: T, nameOf: NameOf, language?: NoticeLanguage): T {
   const measure = text.measure as Measure;
   if (isElection(measure)) {
-    const options = measure.options.map((option) => retitled(option, nameOf, language));
+    const options = measure.options.map((option) => regenerateTitles(option, nameOf, language));
     return { ...text, measure: { ...measure, options } };
   }
   if (!('person' in measure)) return text;
@@ -89,4 +89,4 @@ export function retitled<T extends Titled>(text: T, nameOf: NameOf, language?: N
 }
 
 /** Removes names from generated titles, so that anyone may read the text. */
-export const withoutNames = <T extends Titled>(text: T): T => retitled(text, () => undefined);
+export const withoutNames = <T extends Titled>(text: T): T => regenerateTitles(text, () => undefined);

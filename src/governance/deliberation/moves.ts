@@ -20,7 +20,7 @@ const TYPES = new Map(
 );
 
 /** Lists a proposal's phase changes up to a position, oldest first. */
-export const movesOf = (log: Pick<LogReader, 'readStream'>, proposal: string, upTo: number): Move[] =>
+export const readProposalTimeline = (log: Pick<LogReader, 'readStream'>, proposal: string, upTo: number): Move[] =>
   log.readStream(proposalStream(proposal), { upTo }).flatMap((event) => {
     const type = event.void ? undefined : TYPES.get(event.type);
     const { reason } = event.data as { readonly reason?: string };

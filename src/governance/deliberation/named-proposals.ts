@@ -1,11 +1,15 @@
 // Wraps the governance tables for one reader, so that queries return generated titles with the names filled in.
-import { eachShown, type NoticeLanguage } from '#community';
+import { mapPage, type NoticeLanguage } from '#community';
 import type { GovernanceTables, ProposalRow } from '../proposals/queries.ts';
-import { retitled, type NameOf } from './generated-titles.ts';
+import { regenerateTitles, type NameOf } from './generated-titles.ts';
 
-export function withNames(tables: GovernanceTables, nameOf: NameOf, language?: NoticeLanguage): GovernanceTables {
+export function withNamesInTitles(
+  tables: GovernanceTables,
+  nameOf: NameOf,
+  language?: NoticeLanguage,
+): GovernanceTables {
   const { proposal } = tables;
-  const named = (row: ProposalRow): ProposalRow => retitled(row, nameOf, language);
+  const named = (row: ProposalRow): ProposalRow => regenerateTitles(row, nameOf, language);
   return {
     ...tables,
     proposal: {
@@ -13,8 +17,8 @@ export function withNames(tables: GovernanceTables, nameOf: NameOf, language?: N
         const row = proposal.get(key);
         return row && named(row);
       },
-      list: (options) => eachShown(proposal.list(options), named),
-      find: (options) => eachShown(proposal.find(options), named),
+      list: (options) => mapPage(proposal.list(options), named),
+      find: (options) => mapPage(proposal.find(options), named),
       first: (...asked) => proposal.first(...asked).map(named),
       count: (where) => proposal.count(where),
       *scan(where, after) {

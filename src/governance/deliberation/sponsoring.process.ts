@@ -1,15 +1,15 @@
 // The process that admits a proposal once it has enough sponsors.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { AdmitSponsored } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { SponsorEvent } from './sponsoring.ts';
 import { proposalIdOf } from '../proposals/proposal-id.ts';
 
-export const admittingSponsored = process<SponsorEvent | ProposalEvent>()({
+export const sponsoredAdmissionProcess = process<SponsorEvent | ProposalEvent>()({
   name: 'admitting-sponsored',
   version: 1,
   opens: { SponsorsReached: (event) => ({ key: proposalIdOf(event) }) },
   // A revised text has to be sponsored again.
   discharges: { ProposalAdmitted: proposalIdOf, ProposalWithdrawn: proposalIdOf, ProposalRevised: proposalIdOf },
-  run: ({ key }) => owes<AdmitSponsored>('AdmitSponsored', { proposal: key }),
+  run: ({ key }) => commandToRun<AdmitSponsored>('AdmitSponsored', { proposal: key }),
 });

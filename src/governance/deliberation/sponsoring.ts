@@ -11,9 +11,9 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { communityRejections, isInForce, isMember, sponsorsAsked, type Charter, type Membership } from '#community';
+import { communityRejections, isInForce, isMember, requiredSponsors, type Charter, type Membership } from '#community';
 import type { SponsorProposal, WithdrawSponsorship } from '../proposals/proposal.commands.ts';
-import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { ProposalState } from '../proposals/machine.ts';
 
@@ -85,9 +85,9 @@ export interface SponsoringContext {
 type Context = SponsoringContext & Act;
 
 /** Runs `decide` if the proposal can be sponsored and the actor is a member other than its proposer. */
-function sponsorable(
+function withSponsorableProposal(
   { proposal, membership, actor }: Context,
-  decide: (present: PresentProposal) => Decision<SponsorEvent>,
+  decide: (present: ExistingProposal) => Decision<SponsorEvent>,
 ): Decision<SponsorEvent> {
   if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
@@ -97,7 +97,7 @@ function sponsorable(
   return decide(proposal);
 }
 
-export const sponsoring = decider<SponsorEvent, Sponsors>()({
+export const sponsorshipDecider = decider<SponsorEvent, Sponsors>()({
   ...sponsors,
   decide: {
     SponsorProposal(
@@ -105,7 +105,7 @@ export const sponsoring = decider<SponsorEvent, Sponsors>()({
       state,
       context: Context,
     ): Decision<SponsorEvent> {
-      return sponsorable(context, ({ textRevision }) => {
+      return withSponsorableProposal(context, ({ textRevision }) => {
         const { charter, actor } = context;
         if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
         if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
@@ -116,7 +116,7 @@ export const sponsoring = decider<SponsorEvent, Sponsors>()({
           data: { proposal: id, sponsor: actor, textRevision },
         };
         const count = persons.length + 1;
-        if (count < sponsorsAsked(charter.rules) || reached !== undefined) return accept(sponsored);
+        if (count < requiredSponsors(charter.rules) || reached !== undefined) return accept(sponsored);
         return accept<SponsorEvent>(sponsored, {
           type: 'SponsorsReached',
           data: { proposal: id, textRevision, sponsors: count },
@@ -125,7 +125,7 @@ export const sponsoring = decider<SponsorEvent, Sponsors>()({
     },
 
     WithdrawSponsorship({ proposal: id }: WithdrawSponsorship, state, context: Context): Decision<SponsorEvent> {
-      return sponsorable(context, ({ textRevision }) => {
+      return withSponsorableProposal(context, ({ textRevision }) => {
         const { actor } = context;
         if (!sponsorsOf(state, textRevision).persons.includes(actor))
           return refuse(sponsorRejections.NoSponsorship({ textRevision }));

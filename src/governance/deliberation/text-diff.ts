@@ -29,7 +29,7 @@ export type TextDiff = Difference & { readonly from: number; readonly to: number
  * The most changed lines for which a minimal diff is computed, as the cost is quadratic. Beyond that, the diff replaces
  * the whole text.
  */
-const MOST_EDITS = 2_000;
+const MAX_LINE_EDITS = 2_000;
 
 const linesOf = ({ title, topic, requires = [], privacy, prose, does }: Comparable): string[] =>
   [
@@ -43,31 +43,35 @@ const linesOf = ({ title, topic, requires = [], privacy, prose, does }: Comparab
     JSON.stringify(JSON.parse(canonicalJson(does)), undefined, 2),
   ].flatMap((part) => part.split(/\r\n|\n|\r/));
 
-function replacing(from: readonly string[], to: readonly string[], names: readonly [string, string]): StructuredPatch {
+function wholeTextPatch(
+  from: readonly string[],
+  to: readonly string[],
+  names: readonly [string, string],
+): StructuredPatch {
   const lines = [...from.map((line) => `-${line}`), ...to.map((line) => `+${line}`)];
   const hunk = { oldStart: 1, oldLines: from.length, newStart: 1, newLines: to.length, lines };
   return { oldFileName: names[0], newFileName: names[1], oldHeader: undefined, newHeader: undefined, hunks: [hunk] };
 }
 
 /** Computes the line diff between two texts. */
-export function difference(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
+export function diffTexts(from: Comparable, to: Comparable, names: readonly [string, string]): Difference {
   const [before, after] = [linesOf(from), linesOf(to)];
   const [a, b] = [before, after].map((lines) => `${lines.join('\n')}\n`) as [string, string];
   const patch =
-    structuredPatch(names[0], names[1], a, b, undefined, undefined, { context: 3, maxEditLength: MOST_EDITS }) ??
-    replacing(before, after, names);
+    structuredPatch(names[0], names[1], a, b, undefined, undefined, { context: 3, maxEditLength: MAX_LINE_EDITS }) ??
+    wholeTextPatch(before, after, names);
   const starting = (sign: string): number =>
     patch.hunks.flatMap(({ lines }) => lines).filter((line) => line.startsWith(sign)).length;
   return { added: starting('+'), removed: starting('-'), diff: patch.hunks.length === 0 ? '' : formatPatch(patch) };
 }
 
-export const textDiff = (
+export const diffNumberedTexts = (
   from: Comparable & { readonly revision: number },
   to: Comparable & { readonly revision: number },
 ): TextDiff => ({
   from: from.revision,
   to: to.revision,
-  ...difference(from, to, [`revision ${from.revision}`, `revision ${to.revision}`]),
+  ...diffTexts(from, to, [`revision ${from.revision}`, `revision ${to.revision}`]),
 });
 
 /** A run of words that was kept, removed or added. */
@@ -77,10 +81,10 @@ export interface Passage {
 }
 
 /** The limit for word diffs. It is lower because pages compute them while other requests wait. */
-const MOST_WORDS = 400;
+const MAX_WORD_EDITS = 400;
 
 /** Compares two texts word by word. Adjacent changes are merged into one removal followed by one addition. */
-export function passages(from: string, to: string): readonly Passage[] {
+export function diffPassages(from: string, to: string): readonly Passage[] {
   const found: Passage[] = [];
   let [lost, gained] = ['', ''];
   const settle = (): void => {
@@ -88,7 +92,7 @@ export function passages(from: string, to: string): readonly Passage[] {
     if (gained !== '') found.push({ text: gained, how: gained.trim() === '' ? 'kept' : 'gained' });
     [lost, gained] = ['', ''];
   };
-  const parts = diffWordsWithSpace(from, to, { maxEditLength: MOST_WORDS }) ?? [
+  const parts = diffWordsWithSpace(from, to, { maxEditLength: MAX_WORD_EDITS }) ?? [
     { value: from, removed: true, added: false },
     { value: to, removed: false, added: true },
   ];

@@ -25,7 +25,7 @@ import {
   rowOf,
 } from '#http';
 import { CLAUSES } from '../proposals/clause.commands.ts';
-import { TEXT_FAULTS } from '../proposals/text-faults.ts';
+import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
 import { SINGLE_MEASURES } from '../proposals/measure.commands.ts';
 import { ChooseOne, ReviseProposal } from '../proposals/proposal.commands.ts';
 import type { TextDiff } from './text-diff.ts';
@@ -155,7 +155,7 @@ export class RevisionController {
     'NeedsRebase',
     'AnotherMatter',
     'TextUnchanged',
-    ...TEXT_FAULTS,
+    ...TEXT_REJECTIONS,
   )
   revise(@Command(ReviseProposal) command: ReviseProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);

@@ -1,8 +1,8 @@
 // Queries for proposal revisions, protocol history, and diffs of both.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { maySee, type Audience, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
-import { textDiff, type Comparable, type TextDiff } from './text-diff.ts';
+import { diffNumberedTexts, type Comparable, type TextDiff } from './text-diff.ts';
 import { protocolTextKey, textKey, textsView } from './texts.view.ts';
 
 type T = typeof textsView.tables;
@@ -10,16 +10,16 @@ export type TextTables = ReaderOf<T>;
 export type RevisionRow = Read<T['revision']['columns']>;
 export type ProtocolTextRow = Read<T['protocolText']['columns']>;
 
-const ofRevision = ({ shown }: RevisionRow): readonly Audience[] => [shown as 'community' | 'public'];
+const audienceOf = ({ shown }: RevisionRow): readonly Audience[] => [shown as 'community' | 'public'];
 
 /** Lists the revisions that a viewer may read, oldest first. Those replaced before admission are for members only. */
 export const revisionsFor = (
   { revision }: TextTables,
   viewer: Viewer,
   proposal: string,
-  page: PageOf,
+  page: RequestedPage,
 ): Page<RevisionRow> =>
-  visiblePage(viewer, ofRevision, (later) => revision.list({ where: { proposal }, ...paging(page, later) }));
+  visiblePage(viewer, audienceOf, (later) => revision.list({ where: { proposal }, ...toPageOptions(page, later) }));
 
 export function revisionFor(
   { revision }: TextTables,
@@ -28,13 +28,16 @@ export function revisionFor(
   number: number,
 ): RevisionRow | undefined {
   const row = revision.get(textKey(proposal, number));
-  return row && maySee(viewer, ofRevision(row)) ? row : undefined;
+  return row && maySee(viewer, audienceOf(row)) ? row : undefined;
 }
 
-export const protocolHistory = ({ protocolText }: TextTables, protocol: string, page: PageOf): Page<ProtocolTextRow> =>
-  protocolText.list({ where: { protocol }, ...paging(page) });
+export const protocolHistory = (
+  { protocolText }: TextTables,
+  protocol: string,
+  page: RequestedPage,
+): Page<ProtocolTextRow> => protocolText.list({ where: { protocol }, ...toPageOptions(page) });
 
-export const comparable = ({
+export const toComparableRevision = ({
   title,
   prose,
   measure,
@@ -53,7 +56,7 @@ export const comparable = ({
 });
 
 export const revisionDiff = (from: RevisionRow, to: RevisionRow): TextDiff =>
-  textDiff(comparable(from), comparable(to));
+  diffNumberedTexts(toComparableRevision(from), toComparableRevision(to));
 
 /** Compares two versions of a protocol. Returns undefined if either does not exist. */
 export function protocolDiff(
@@ -63,11 +66,11 @@ export function protocolDiff(
   to: number,
 ): TextDiff | undefined {
   const [before, after] = [from, to].map((number) => protocolText.get(protocolTextKey(protocol, number)));
-  const told = ({ title, prose, clauses, until, revision }: ProtocolTextRow) => ({
+  const toComparable = ({ title, prose, clauses, until, revision }: ProtocolTextRow) => ({
     title,
     prose,
     does: until === null ? { clauses } : { clauses, until },
     revision,
   });
-  return before && after ? textDiff(told(before), told(after)) : undefined;
+  return before && after ? diffNumberedTexts(toComparable(before), toComparable(after)) : undefined;
 }

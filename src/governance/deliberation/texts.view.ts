@@ -2,7 +2,7 @@
 import { contentHash, instantOf } from '#kernel';
 import type { CharterEvent } from '#community';
 import { temporal, view, type RowsOf } from '#runtime';
-import { textIn, type ProposedText } from '../proposals/measure.ts';
+import { pickTextFields, type ProposedText } from '../proposals/measure.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { withoutNames } from './generated-titles.ts';
 
@@ -84,7 +84,7 @@ interface Written extends ProposedText {
   readonly writtenAgainst: number;
 }
 
-function write(
+function addRevision(
   rows: Rows,
   { proposal, writtenAgainst, amendment, ...text }: Written,
   time: number,
@@ -95,7 +95,7 @@ function write(
   if (present) rows.present.change(proposal, { revision });
   else rows.present.open(proposal, { revision });
   const { title, prose, measure, topic = null, requires = [], privacy = null } = withoutNames(text);
-  const textHash = contentHash(textIn(text));
+  const textHash = contentHash(pickTextFields(text));
   rows.revision.open(textKey(proposal, revision), {
     proposal,
     revision,
@@ -114,10 +114,10 @@ function write(
   });
 }
 
-const presentKey = (rows: Rows, proposal: string): string =>
+const currentRevisionKey = (rows: Rows, proposal: string): string =>
   textKey(proposal, rows.present.current(proposal)?.revision ?? 0);
 
-function end(
+function endProtocolVersion(
   rows: Rows,
   protocol: string,
   ending: Ending,
@@ -140,16 +140,17 @@ export const textsView = view<CharterEvent | ProposalEvent>()({
   version: 6,
   tables,
   project: {
-    ProposalDrafted: ({ data, time }, rows) => write(rows, data, time, 'community'),
-    ProposalRevised: ({ data, time }, rows) => write(rows, data, time, data.admitted ? 'public' : 'community'),
-    ProposalRebased: ({ data, time }, rows) => write(rows, data, time, 'public'),
-    ProposalAdmitted: ({ data }, rows) => rows.revision.change(presentKey(rows, data.proposal), { shown: 'public' }),
+    ProposalDrafted: ({ data, time }, rows) => addRevision(rows, data, time, 'community'),
+    ProposalRevised: ({ data, time }, rows) => addRevision(rows, data, time, data.admitted ? 'public' : 'community'),
+    ProposalRebased: ({ data, time }, rows) => addRevision(rows, data, time, 'public'),
+    ProposalAdmitted: ({ data }, rows) =>
+      rows.revision.change(currentRevisionKey(rows, data.proposal), { shown: 'public' }),
     ProposalFrozen: ({ data, time }, rows) =>
-      rows.revision.change(presentKey(rows, data.proposal), { frozenAt: instantOf(time) }),
+      rows.revision.change(currentRevisionKey(rows, data.proposal), { frozenAt: instantOf(time) }),
 
     ProtocolEnacted(event, rows) {
       const { protocol, title, prose, clauses, origin = null, until = null, proposal, charterRevision } = event.data;
-      end(rows, protocol, 'replaced', event, proposal);
+      endProtocolVersion(rows, protocol, 'replaced', event, proposal);
       const texts = rows.protocolTexts.current(protocol);
       const revision = (texts?.count ?? 0) + 1;
       if (texts) rows.protocolTexts.change(protocol, { count: revision, inForce: true });
@@ -177,7 +178,8 @@ export const textsView = view<CharterEvent | ProposalEvent>()({
       const { protocol, until } = stands;
       rows.protocolText.change(protocolTextKey(protocol, rows.protocolTexts.current(protocol)?.count ?? 0), { until });
     },
-    ProtocolRepealed: (event, rows) => end(rows, event.data.protocol, 'repealed', event, event.data.proposal),
-    ProtocolEnded: (event, rows) => end(rows, event.data.protocol, 'ended', event, null),
+    ProtocolRepealed: (event, rows) =>
+      endProtocolVersion(rows, event.data.protocol, 'repealed', event, event.data.proposal),
+    ProtocolEnded: (event, rows) => endProtocolVersion(rows, event.data.protocol, 'ended', event, null),
   },
 });

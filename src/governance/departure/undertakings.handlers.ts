@@ -4,24 +4,24 @@ import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
 import { delegationStream } from '../delegation/delegation.ts';
 import { delegationsView } from '../delegation/delegation.view.ts';
 import { proposalStream } from '../proposals/proposal.ts';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import {
-  abandoning,
+  withdrawAbandonedDecider,
   delegationsLeftBy,
-  endingDelegation,
-  hearingsListed,
+  endDelegationDecider,
+  hearingsDecider,
   proposalsLeftBy,
-  undertakings,
+  undertakingsDecider,
   undertakingsStream,
 } from './undertakings.ts';
 
 export const departureBindings: readonly CommandBinding[] = [
-  handles(undertakings, [ListUndertakings], {
+  handles(undertakingsDecider, [ListUndertakings], {
     stream: ({ person }) => undertakingsStream(person),
     context: async (leaving, load) => {
       const { endedAt } = leaving;
-      const found = await load.closedSet(protocolStatus, endedAt, (tables) => proposalsLeftBy(tables, leaving));
+      const found = await load.closedSet(protocolStatusView, endedAt, (tables) => proposalsLeftBy(tables, leaving));
       return {
         found:
           found.next === undefined
@@ -33,12 +33,12 @@ export const departureBindings: readonly CommandBinding[] = [
       };
     },
   }),
-  handles(hearingsListed, [ListHearings], {
+  handles(hearingsDecider, [ListHearings], {
     stream: ({ person }) => undertakingsStream(person),
     context: async ({ person, vacatedAt }, load) => ({
       hearings: await load.closedSet(disputesView, vacatedAt, (tables) => hearingsOf(tables, person)),
     }),
   }),
-  handles(endingDelegation, [EndDelegation], { stream: ({ person }) => delegationStream(person) }),
-  handles(abandoning, [WithdrawAbandoned], { stream: ({ proposal }) => proposalStream(proposal) }),
+  handles(endDelegationDecider, [EndDelegation], { stream: ({ person }) => delegationStream(person) }),
+  handles(withdrawAbandonedDecider, [WithdrawAbandoned], { stream: ({ proposal }) => proposalStream(proposal) }),
 ];

@@ -15,7 +15,7 @@ import {
 } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import {
-  delegation,
+  delegationDecider,
   delegationRejections,
   type DelegationEvent,
   type Delegations,
@@ -23,7 +23,7 @@ import {
 } from '../delegation/delegation.ts';
 import type { delegationsView } from '../delegation/delegation.view.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { undertakingSettled } from '../proposals/undertaking.events.ts';
@@ -72,7 +72,7 @@ export const undertakingsRejections = defineRejections({
 });
 
 /** The batch size: one event lists at most this many proposals, and this many delegations. */
-const MOST_LISTED = 2_000;
+const BATCH_SIZE = 2_000;
 
 /** The states in which a former member's proposal is withdrawn. An admitted proposal stays, and can be taken over. */
 const ABANDONED: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible'];
@@ -91,7 +91,7 @@ export function proposalsLeftBy(
   if (after !== undefined && !table.get(after)) return { proposals };
   for (const { key, state } of table.scan({ proposer: person }, after)) {
     if (!ABANDONED.includes(state as ProposalState)) continue;
-    if (proposals.length === MOST_LISTED) return { proposals, next: proposals.at(-1) as string };
+    if (proposals.length === BATCH_SIZE) return { proposals, next: proposals.at(-1) as string };
     proposals.push(key);
   }
   return { proposals };
@@ -120,7 +120,7 @@ export function delegationsLeftBy(
   const delegations: Undertakings['delegations'][number][] = [];
   let next = '';
   for (const { key, person, scope, to } of delegationsAfter(tables, leaving)) {
-    if (delegations.length === MOST_LISTED) return { delegations, next };
+    if (delegations.length === BATCH_SIZE) return { delegations, next };
     delegations.push({ person, scope, to, keeps: person !== leaving.person || !leaving.left });
     next = key;
   }
@@ -128,24 +128,24 @@ export function delegationsLeftBy(
 }
 
 /** The latest departure that was listed, and how far the listing got. */
-type Listed = { readonly endedAt: number; readonly upTo?: string };
+type ListingProgress = { readonly endedAt: number; readonly upTo?: string };
 
-const listed: Fold<UndertakingsEvent, Listed> = {
+const listingProgressFold: Fold<UndertakingsEvent, ListingProgress> = {
   name: 'undertakings',
   initial: { endedAt: 0 },
-  evolve(state: Listed, { type, data }: Recorded<UndertakingsEvent>): Listed {
+  evolve(state: ListingProgress, { type, data }: Recorded<UndertakingsEvent>): ListingProgress {
     if (type !== 'UndertakingsListed' || data.endedAt < state.endedAt) return state;
     const { endedAt, next } = data;
     return next === undefined ? { endedAt } : { endedAt, upTo: next };
   },
 };
 
-export const undertakings = decider<UndertakingsEvent, Listed>()({
-  ...listed,
+export const undertakingsDecider = decider<UndertakingsEvent, ListingProgress>()({
+  ...listingProgressFold,
   decide: {
     ListUndertakings(
       { person, endedAt, left, after }: ListUndertakings,
-      state: Listed,
+      state: ListingProgress,
       { actor, found }: { readonly found: Undertakings } & Act,
     ): Decision<UndertakingsEvent> {
       // The person has since rejoined and left again. The newer list covers the rest of this one.
@@ -161,23 +161,23 @@ export const undertakings = decider<UndertakingsEvent, Listed>()({
   },
 });
 
-export const hearingsListed = decider<UndertakingsEvent, Listed>()({
-  ...listed,
+export const hearingsDecider = decider<UndertakingsEvent, ListingProgress>()({
+  ...listingProgressFold,
   name: 'hearings',
   decide: {
     ListHearings: (
       { person, vacatedAt }: ListHearings,
-      _: Listed,
+      _: ListingProgress,
       { hearings }: Hearings & Act,
     ): Decision<UndertakingsEvent> => accept({ type: 'HearingsListed', data: { person, vacatedAt, hearings } }),
   },
 });
 
-export const delegationOwed = ({ person, scope }: Pick<EndDelegation, 'person' | 'scope'>): string =>
+export const delegationTaskKey = ({ person, scope }: Pick<EndDelegation, 'person' | 'scope'>): string =>
   `${person} ${scope}`;
 
-export const endingDelegation = decider<DelegationEvent, Delegations>()({
-  ...delegation,
+export const endDelegationDecider = decider<DelegationEvent, Delegations>()({
+  ...delegationDecider,
   decide: {
     /** Leaves the delegation alone if its giver has chosen another delegate in the meantime. */
     EndDelegation(
@@ -190,7 +190,7 @@ export const endingDelegation = decider<DelegationEvent, Delegations>()({
       if (before?.to !== to)
         return refuse(
           delegationRejections.NoDelegation({ scope }),
-          undertakingSettled(delegationOwed({ person, scope })),
+          undertakingSettled(delegationTaskKey({ person, scope })),
         );
       return accept({
         type: 'DelegationRevoked',
@@ -206,8 +206,8 @@ export const endingDelegation = decider<DelegationEvent, Delegations>()({
   },
 });
 
-export const abandoning = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const withdrawAbandonedDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     WithdrawAbandoned(_: WithdrawAbandoned, state: Proposal, { actor }: Act): Decision<ProposalEvent> {
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());

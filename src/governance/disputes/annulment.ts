@@ -2,21 +2,25 @@
 // rerun at once, because the veto still applies.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import type { AnnulVote } from './dispute.commands.ts';
-import { overrideVote } from '../enactment/contest.ts';
+import { openOverrideVote } from '../enactment/contest.ts';
 import { disputeRejections, type Disputes } from './dispute.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { inPhase } from '../proposals/rejections.ts';
-import type { Frozen } from '../voting/certificate.ts';
+import type { FrozenTerms } from '../voting/certificate.ts';
 
-export const annulment = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const annulmentDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   name: 'annulment',
   decide: {
     AnnulVote(
       { dispute: id }: AnnulVote,
       state,
-      { disputes, sealedFor, now }: { readonly disputes: Disputes; readonly sealedFor?: () => Frozen['sealing'] } & Act,
+      {
+        disputes,
+        sealedFor,
+        now,
+      }: { readonly disputes: Disputes; readonly sealedFor?: () => FrozenTerms['sealing'] } & Act,
     ): Decision<ProposalEvent> {
       return inPhase(state, ['contestable', 'failed', 'veto-upheld', 'enacted'], (present) => {
         const { proposal: of, round, rollRound } = present;
@@ -34,7 +38,7 @@ export const annulment = decider<ProposalEvent, Proposal>()({
         };
         return accept(
           annulled,
-          ...(rollRound === undefined ? [] : overrideVote(present, now, present.frozen?.sealing && sealedFor?.())),
+          ...(rollRound === undefined ? [] : openOverrideVote(present, now, present.frozen?.sealing && sealedFor?.())),
         );
       });
     },

@@ -1,6 +1,6 @@
 // Routes for disputes about votes.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { listing } from '#community';
+import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -24,10 +24,10 @@ import {
 } from '#http';
 import { CorrectDispute, GiveOpinion, OpenDispute } from './dispute.commands.ts';
 import { BENCHES, FINDINGS, IRREGULARITIES, REMEDIES, type Bench, type RecountOnRecord } from './dispute.events.ts';
-import { DISPUTE_STATES, disputeShown, disputesOn, disputesView, type Opinion } from './dispute.view.ts';
+import { DISPUTE_STATES, findDispute, listDisputes, disputesView, type Opinion } from './dispute.view.ts';
 import { recountedVote } from '../voting/checking.controller.ts';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { membersOnly, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 
 const person = { type: 'string', format: 'uuid' };
 const persons = { type: 'array', items: person };
@@ -158,9 +158,9 @@ export class DisputeController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    await this.present(proposal, at, viewer);
+    await this.assertProposalVisible(proposal, at, viewer);
     const { position, tables } = await this.views.read(disputesView, at);
-    return answer(position, disputesOn(tables, this.secrets, proposal, listing(paging)));
+    return answer(position, listDisputes(tables, this.secrets, proposal, toListOptions(paging)));
   }
 
   @Get(':dispute')
@@ -174,14 +174,14 @@ export class DisputeController {
     @Reading() at: Reading,
     @Viewing() viewer: Viewer,
   ) {
-    await this.present(proposal, at, viewer);
+    await this.assertProposalVisible(proposal, at, viewer);
     const { position, tables } = await this.views.read(disputesView, at);
-    return answer(position, disputeShown(tables, this.secrets, proposal, dispute) ?? notFound('dispute', dispute));
+    return answer(position, findDispute(tables, this.secrets, proposal, dispute) ?? notFound('dispute', dispute));
   }
 
-  private async present(proposal: string, at: Reading, viewer: Viewer): Promise<void> {
-    membersOnly(viewer);
-    const { tables } = await this.views.read(protocolStatus, at);
-    if (!proposalFor(tables, viewer, proposal)) notFound('proposal', proposal);
+  private async assertProposalVisible(proposal: string, at: Reading, viewer: Viewer): Promise<void> {
+    assertMembersOnly(viewer);
+    const { tables } = await this.views.read(protocolStatusView, at);
+    if (!findVisibleProposal(tables, viewer, proposal)) notFound('proposal', proposal);
   }
 }

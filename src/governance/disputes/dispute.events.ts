@@ -1,7 +1,7 @@
 // The events of a dispute about a vote.
 import { describeEvents, type Event, type Instant } from '#kernel';
 import type { Office } from '#community';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { RecountedVote } from '../voting/recount.ts';
 
 export const disputesStream = (proposal: string): string => `disputes-${proposal}`;
@@ -20,7 +20,7 @@ export const FINDINGS = ['upheld', 'rejected'] as const;
 export type Finding = (typeof FINDINGS)[number];
 
 /** `resumes` is when the contest period ends. It is set only if no other dispute still delays enactment. */
-interface Settling {
+interface Settlement {
   readonly proposal: string;
   readonly dispute: string;
   readonly resumes?: Instant;
@@ -37,7 +37,7 @@ interface Claim {
   readonly by: string;
   /** How many voters' ballots are said to be affected. */
   readonly affected: number;
-  readonly reasons: Sealed;
+  readonly reasons: Encrypted;
 }
 
 export type DisputeEvent =
@@ -97,7 +97,12 @@ export type DisputeEvent =
     >
   | Event<
       'DisputeRuled',
-      Settling & { readonly finding: Finding; readonly remedy: Remedy; readonly for: number; readonly against: number }
+      Settlement & {
+        readonly finding: Finding;
+        readonly remedy: Remedy;
+        readonly for: number;
+        readonly against: number;
+      }
     >
   /** The deadline passed during an outage, so the arbiters get the full period again. */
   | Event<
@@ -105,9 +110,9 @@ export type DisputeEvent =
       { readonly proposal: string; readonly dispute: string; readonly reason: 'Outage'; readonly until: Instant }
     >
   /** There was no ruling, so the vote's result remains valid. */
-  | Event<'DisputeLapsed', Settling & { readonly reason: 'NoRuling' | 'NoArbiters' }>
+  | Event<'DisputeLapsed', Settlement & { readonly reason: 'NoRuling' | 'NoArbiters' }>
   /** `annuls` is true if the recount leads to a different decision. */
-  | Event<'VoteRecounted', Settling & RecountOnRecord & { readonly annuls: boolean }>;
+  | Event<'VoteRecounted', Settlement & RecountOnRecord & { readonly annuls: boolean }>;
 
 export const disputeEvents = describeEvents<DisputeEvent>({
   DisputeOpened: { wire: 'governance.dispute-opened.v1', visibility: 'community' },

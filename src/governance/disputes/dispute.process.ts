@@ -1,57 +1,65 @@
 // Processes that draw a dispute's arbiters, enforce its deadline and apply the remedy if it is upheld.
 import type { Instant } from '#kernel';
-import { owes, process, type Process } from '#runtime';
+import { commandToRun, process, type Process } from '#runtime';
 import type { AnnulVote, DrawArbiters, LapseDispute, RecountVote } from './dispute.commands.ts';
 import type { DisputeEvent } from './dispute.events.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 
 type OfDispute = { readonly data: { readonly proposal: string; readonly dispute: string } };
-const its = ({ data }: OfDispute): string => data.dispute;
-const owed = ({ data: { proposal, dispute } }: OfDispute) => ({ key: dispute, data: { proposal, dispute } });
-const untilThen = (event: OfDispute & { readonly data: { readonly until: Instant } }) => ({
-  ...owed(event),
+const disputeIdOf = ({ data }: OfDispute): string => data.dispute;
+const toDisputeTask = ({ data: { proposal, dispute } }: OfDispute) => ({ key: dispute, data: { proposal, dispute } });
+const toDeadlineTask = (event: OfDispute & { readonly data: { readonly until: Instant } }) => ({
+  ...toDisputeTask(event),
   due: event.data.until,
 });
 /** Keyed by proposal, so that a vote is annulled only once even if several disputes are upheld. */
-const once = ({ data: { proposal, dispute } }: OfDispute) => ({ key: proposal, data: { proposal, dispute } });
+const toAnnulmentTask = ({ data: { proposal, dispute } }: OfDispute) => ({
+  key: proposal,
+  data: { proposal, dispute },
+});
 
-export const arbitersDrawing = process<DisputeEvent>()({
+export const arbiterDrawProcess = process<DisputeEvent>()({
   name: 'arbiters-drawing',
   version: 1,
-  opens: { DisputeOpened: owed },
-  discharges: { ArbitersDrawn: its },
-  run: ({ data }) => owes<DrawArbiters>('DrawArbiters', data as DrawArbiters),
+  opens: { DisputeOpened: toDisputeTask },
+  discharges: { ArbitersDrawn: disputeIdOf },
+  run: ({ data }) => commandToRun<DrawArbiters>('DrawArbiters', data as DrawArbiters),
 });
 
-export const rulingDeadline = process<DisputeEvent>()({
+export const rulingDeadlineProcess = process<DisputeEvent>()({
   name: 'ruling-deadline',
   version: 3,
-  opens: { DisputeOpened: untilThen, DisputeJoined: untilThen, RulingExtended: untilThen },
-  discharges: { DisputeRuled: its, DisputeLapsed: its },
-  run: ({ data }) => owes<LapseDispute>('LapseDispute', data as LapseDispute),
+  opens: { DisputeOpened: toDeadlineTask, DisputeJoined: toDeadlineTask, RulingExtended: toDeadlineTask },
+  discharges: { DisputeRuled: disputeIdOf, DisputeLapsed: disputeIdOf },
+  run: ({ data }) => commandToRun<LapseDispute>('LapseDispute', data as LapseDispute),
 });
 
-export const recounting = process<DisputeEvent>()({
+export const recountProcess = process<DisputeEvent>()({
   name: 'recounting',
   version: 1,
   opens: {
     DisputeRuled: (event) =>
-      event.data.finding === 'upheld' && event.data.remedy === 'recount' ? owed(event) : undefined,
+      event.data.finding === 'upheld' && event.data.remedy === 'recount' ? toDisputeTask(event) : undefined,
   },
-  discharges: { VoteRecounted: its },
-  run: ({ data }) => owes<RecountVote>('RecountVote', data as RecountVote),
+  discharges: { VoteRecounted: disputeIdOf },
+  run: ({ data }) => commandToRun<RecountVote>('RecountVote', data as RecountVote),
 });
 
-export const annulling = process<DisputeEvent | ProposalEvent>()({
+export const annulmentProcess = process<DisputeEvent | ProposalEvent>()({
   name: 'annulling',
   version: 1,
   opens: {
     DisputeRuled: (event) =>
-      event.data.finding === 'upheld' && event.data.remedy === 'annul' ? once(event) : undefined,
-    VoteRecounted: (event) => (event.data.annuls ? once(event) : undefined),
+      event.data.finding === 'upheld' && event.data.remedy === 'annul' ? toAnnulmentTask(event) : undefined,
+    VoteRecounted: (event) => (event.data.annuls ? toAnnulmentTask(event) : undefined),
   },
   discharges: { ProposalAnnulled: ({ data }) => data.proposal },
-  run: ({ data }) => owes<AnnulVote>('AnnulVote', data as AnnulVote),
+  run: ({ data }) => commandToRun<AnnulVote>('AnnulVote', data as AnnulVote),
 });
 
-export const disputeProcesses: readonly Process[] = [arbitersDrawing, rulingDeadline, recounting, annulling];
+export const disputeProcesses: readonly Process[] = [
+  arbiterDrawProcess,
+  rulingDeadlineProcess,
+  recountProcess,
+  annulmentProcess,
+];

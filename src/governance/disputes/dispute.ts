@@ -15,13 +15,18 @@ import {
 import type { Membership } from '#community';
 import { hasVote } from '../voting/on-roll.ts';
 import type { CorrectDispute, OpenDispute, RecountVote } from './dispute.commands.ts';
-import { doneBy } from '../voting/election.ts';
+import { effectOfResult } from '../voting/election.ts';
 import type { Bench, DisputeEvent, Finding, Irregularity, RecountOnRecord, Remedy } from './dispute.events.ts';
-import { MOST_ON_A_VOTE } from './draw-secrets.ts';
-import { couldChange, leastAffected } from './margin.ts';
+import { MAX_DISPUTES_PER_VOTE } from './draw-secrets.ts';
+import { couldChangeOutcome, fewestBallotsToChangeOutcome } from './margin.ts';
 import type { Provisional } from '../polling/provisional.ts';
 import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
-import { certifiedVote, isConcerned, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import {
+  lastCertifiedVote,
+  hasConflictOfInterest,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { Certificate } from '../voting/certificate.ts';
 
@@ -121,7 +126,7 @@ export const isDisputedBy = ({ by }: Pick<Dispute, 'by'>, person: string): boole
   bucketOf(by, person).includes(person);
 
 /** Whether arbiters can still rule on a dispute. They cannot once the vote has been annulled or rerun. */
-export const isHeard = ({ status, until, round }: Dispute, vote: PresentProposal, now: Instant): boolean =>
+export const isAwaitingRuling = ({ status, until, round }: Dispute, vote: ExistingProposal, now: Instant): boolean =>
   status === 'open' && now < until && vote.status !== 'annulled' && vote.round === round;
 
 /** The person who made a claim; undefined if the claim is not part of this dispute. */
@@ -197,11 +202,11 @@ export const disputes = { name: 'disputes', initial: [] as Disputes, evolve };
 /**
  * The disputes that delay enactment in a round: those waiting for a ruling or a remedy. Earlier rounds do not count.
  */
-export const staying = (state: Disputes, present: number): readonly Dispute[] =>
-  state.filter(({ round, status }) => round === present && status !== 'settled');
+export const blockingDisputes = (state: Disputes, currentRound: number): readonly Dispute[] =>
+  state.filter(({ round, status }) => round === currentRound && status !== 'settled');
 
 /** Whether a proposal's vote can be disputed at `now`. */
-const isContestable = ({ status, contestableUntil }: PresentProposal, now: Instant): boolean =>
+const isContestable = ({ status, contestableUntil }: ExistingProposal, now: Instant): boolean =>
   ['contestable', 'failed', 'veto-upheld', 'enacted'].includes(status) &&
   contestableUntil !== undefined &&
   now < contestableUntil;
@@ -220,24 +225,24 @@ interface Context {
  * When the contest period ends once this dispute is settled. Empty if another dispute is unsettled or no enactment is
  * waiting.
  */
-export function resuming(
-  { status, round, contestableUntil }: PresentProposal,
+export function contestResumptionOf(
+  { status, round, contestableUntil }: ExistingProposal,
   state: Disputes,
   settled: string,
 ): { readonly resumes?: Instant } {
   const isLast =
-    staying(state, round).every(({ dispute }) => dispute === settled) &&
+    blockingDisputes(state, round).every(({ dispute }) => dispute === settled) &&
     state.some((one) => one.dispute === settled && one.round === round);
   return status === 'contestable' && isLast && contestableUntil !== undefined ? { resumes: contestableUntil } : {};
 }
 
 /** Refuses an annulment if too few ballots are affected to change the outcome. */
-const faultOf = (remedy: Remedy, affected: number, certificate: Certificate | undefined): Rejection | undefined =>
-  remedy === 'annul' && certificate && !couldChange(certificate, affected)
-    ? disputeRejections.CouldNotChangeOutcome({ least: leastAffected(certificate) ?? null })
+const checkRemedy = (remedy: Remedy, affected: number, certificate: Certificate | undefined): Rejection | undefined =>
+  remedy === 'annul' && certificate && !couldChangeOutcome(certificate, affected)
+    ? disputeRejections.CouldNotChangeOutcome({ least: fewestBallotsToChangeOutcome(certificate) ?? null })
     : undefined;
 
-export const disputing = decider<DisputeEvent, Disputes>()({
+export const disputeDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'disputing',
   decide: {
@@ -261,7 +266,7 @@ export const disputing = decider<DisputeEvent, Disputes>()({
       const onRoll = hasVote(frozen, actor, membership);
       const hasClaimed = provisional?.round === round;
       const wasStruck = frozen.corrections?.struck.includes(actor) === true;
-      if (!onRoll && !hasClaimed && !wasStruck && !isConcerned(proposal, actor, representatives))
+      if (!onRoll && !hasClaimed && !wasStruck && !hasConflictOfInterest(proposal, actor, representatives))
         return refuse(disputeRejections.NoStanding());
       const onVote = state.filter((one) => one.round === round);
       if (onVote.some((one) => isDisputedBy(one, actor))) return refuse(disputeRejections.DisputedAlready());
@@ -271,7 +276,7 @@ export const disputing = decider<DisputeEvent, Disputes>()({
         onVote.some((one) => one.remedy === 'recount' && (one.recounted || one.status === 'upheld'))
       )
         return refuse(disputeRejections.RecountedAlready());
-      const fault = faultOf(remedy, affected, certificate);
+      const fault = checkRemedy(remedy, affected, certificate);
       if (fault) return refuse(fault);
       const until = after(now, rule.ruling);
       // Identical claims join one dispute, so they cannot use up the limit and crowd others out. A different claim, or
@@ -297,7 +302,7 @@ export const disputing = decider<DisputeEvent, Disputes>()({
             until,
           },
         });
-      if (onVote.length >= MOST_ON_A_VOTE) return refuse(disputeRejections.TooManyDisputes());
+      if (onVote.length >= MAX_DISPUTES_PER_VOTE) return refuse(disputeRejections.TooManyDisputes());
       return accept({
         type: 'DisputeOpened',
         data: {
@@ -323,11 +328,12 @@ export const disputing = decider<DisputeEvent, Disputes>()({
       const dispute = state.find((one) => claimantOf(one, claim) !== undefined);
       if (!dispute || proposal.status === 'absent') return refuse(disputeRejections.NoSuchDispute());
       if (claimantOf(dispute, claim) !== actor) return refuse(disputeRejections.NotTheDisputant());
-      if (!isHeard(dispute, proposal, now)) return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+      if (!isAwaitingRuling(dispute, proposal, now))
+        return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
       // Any opinion blocks a correction, even one given before this claim joined. The text an arbiter judged must not
       // change.
       if (dispute.opinions.length > 0) return refuse(disputeRejections.HeardAlready());
-      const fault = faultOf(dispute.remedy, affected, proposal.certificate);
+      const fault = checkRemedy(dispute.remedy, affected, proposal.certificate);
       if (fault) return refuse(fault);
       return accept({
         type: 'DisputeCorrected',
@@ -337,13 +343,13 @@ export const disputing = decider<DisputeEvent, Disputes>()({
 
     RecountVote({ dispute: id }: RecountVote, state, { proposal, recount }: Context & Act): Decision<DisputeEvent> {
       const dispute = state.find((one) => one.dispute === id);
-      const vote = proposal.status === 'absent' ? undefined : certifiedVote(proposal);
+      const vote = proposal.status === 'absent' ? undefined : lastCertifiedVote(proposal);
       if (!dispute || proposal.status === 'absent' || !vote || !recount)
         return refuse(disputeRejections.NoSuchDispute());
       if (dispute.status !== 'upheld' || dispute.remedy !== 'recount')
         return refuse(disputeRejections.DisputeSettled());
       const stands = proposal.status !== 'annulled' && proposal.round === dispute.round;
-      const annuls = stands && doneBy(vote.certificate) !== doneBy(recount.recounted);
+      const annuls = stands && effectOfResult(vote.certificate) !== effectOfResult(recount.recounted);
       return accept({
         type: 'VoteRecounted',
         data: {
@@ -352,7 +358,7 @@ export const disputing = decider<DisputeEvent, Disputes>()({
           recounted: recount.recounted,
           agrees: recount.agrees,
           annuls,
-          ...(annuls ? {} : resuming(proposal, state, id)),
+          ...(annuls ? {} : contestResumptionOf(proposal, state, id)),
         },
       });
     },

@@ -1,5 +1,5 @@
 // The view of disputes about votes: their claims, arbiters, opinions and outcomes.
-import { eachShown } from '#community';
+import { mapPage } from '#community';
 import { instantOf } from '#kernel';
 import { facts, temporal, view, type Page, type Read, type ReaderOf, type Secrets, type TableReader } from '#runtime';
 import type { GovernanceTables } from '../proposals/queries.ts';
@@ -148,49 +148,49 @@ export const claimantsOf = ({ dispute }: DisputeTables, id: string): string[] =>
  * When the last claim joined a dispute, and the arbiters' deadline. Both are read from the claims: a whole town can
  * join, and rewriting the dispute's large row each time would be costly.
  */
-interface Heard {
+interface HearingTimes {
   readonly joinedAt: string | null;
   readonly until: string;
 }
 
-function heard({ dispute }: DisputeTables, { key, until }: Pick<DisputeRow, 'key' | 'until'>): Heard {
+function hearingTimesOf({ dispute }: DisputeTables, { key, until }: Pick<DisputeRow, 'key' | 'until'>): HearingTimes {
   const last = dispute.list({ where: { heardIn: key }, order: 'newest', limit: 1 }).rows[0];
   return { joinedAt: last?.openedAt ?? null, until: last && last.until > until ? last.until : until };
 }
 
 /** A dispute with its reasons decrypted. They are null if their key was destroyed. */
-export type DisputeShown = Omit<DisputeRow, 'reasons'> & Heard & { readonly reasons: string | null };
+export type DisputeShown = Omit<DisputeRow, 'reasons'> & HearingTimes & { readonly reasons: string | null };
 
-const opened = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
+const decryptDispute = (row: DisputeRow, tables: DisputeTables, secrets: Pick<Secrets, 'open'>): DisputeShown => ({
   ...row,
-  ...heard(tables, row),
+  ...hearingTimesOf(tables, row),
   reasons: secrets.open(row.reasons) ?? null,
 });
 
 /** Lists the disputes about a proposal's votes, newest first. */
-export function disputesOn(
+export function listDisputes(
   tables: DisputeTables,
   secrets: Pick<Secrets, 'open'>,
   proposal: string,
   page: { readonly after?: string; readonly limit?: number },
 ): Page<DisputeShown> {
-  return eachShown(tables.dispute.list({ where: { proposal }, order: 'newest', ...page }), (row) =>
-    opened(row, tables, secrets),
+  return mapPage(tables.dispute.list({ where: { proposal }, order: 'newest', ...page }), (row) =>
+    decryptDispute(row, tables, secrets),
   );
 }
 
-export function disputeShown(
+export function findDispute(
   tables: DisputeTables,
   secrets: Pick<Secrets, 'open'>,
   proposal: string,
   id: string,
 ): DisputeShown | undefined {
   const row = tables.dispute.get(id);
-  return row?.proposal === proposal ? opened(row, tables, secrets) : undefined;
+  return row?.proposal === proposal ? decryptDispute(row, tables, secrets) : undefined;
 }
 
 /** Whether the person is an arbiter of this dispute and has given no opinion yet, or none after `since`. */
-const awaits = (
+const awaitsOpinionFrom = (
   { lot, opinions }: Pick<DisputeRow, 'lot' | 'opinions'>,
   person: string,
   since: string | null = null,
@@ -204,7 +204,7 @@ export const hearingsOf = (
   person: string,
 ): { readonly proposal: string; readonly dispute: string }[] =>
   [...dispute.scan({ state: 'open' })]
-    .filter((row) => awaits(row, person))
+    .filter((row) => awaitsOpinionFrom(row, person))
     .map(({ key, proposal }) => ({ proposal, dispute: key }));
 
 /** A dispute that an arbiter was drawn for, and has not ruled on. */
@@ -227,8 +227,9 @@ export function disputesAwaiting(
   return tables.dispute.list({ where: { state: 'open' }, limit: most }).rows.flatMap((row) => {
     const { key, proposal, round } = row;
     const vote = proposals.get(proposal);
-    const { joinedAt, until } = heard(tables, row);
-    if (!awaits(row, person, joinedAt) || !vote || vote.round !== round || vote.state === 'annulled') return [];
+    const { joinedAt, until } = hearingTimesOf(tables, row);
+    if (!awaitsOpinionFrom(row, person, joinedAt) || !vote || vote.round !== round || vote.state === 'annulled')
+      return [];
     return [{ proposal, dispute: key, title: vote.title, until }];
   });
 }

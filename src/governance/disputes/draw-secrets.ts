@@ -5,21 +5,21 @@ import { createHmac, hash } from 'node:crypto';
 const sha256 = (text: string): string => hash('sha256', text, 'hex');
 
 /** The maximum number of disputes about one vote. The vote has one secret for each. */
-export const MOST_ON_A_VOTE = 100;
+export const MAX_DISPUTES_PER_VOTE = 100;
 
 /**
  * The service's contribution to a vote's draws: a hash chain, in which each secret is the SHA-256 of the next one to be
  * revealed (L. Lamport, 1981). The `n`th dispute reveals the `n`th secret. Secret 0 is the commitment, published before
  * anyone can open a dispute.
  */
-export function secretOf(key: Uint8Array, vote: string, n: number): string {
+export function drawSecretOf(key: Uint8Array, vote: string, n: number): string {
   let secret = createHmac('sha256', key).update(vote).digest('hex');
-  for (let left = MOST_ON_A_VOTE - n; left > 0; left -= 1) secret = sha256(secret);
+  for (let left = MAX_DISPUTES_PER_VOTE - n; left > 0; left -= 1) secret = sha256(secret);
   return secret;
 }
 
 /** Whether the `n`th secret is the one that was committed to. */
-export function isCommitted(commitment: string, secret: string, n: number): boolean {
+export function matchesCommitment(commitment: string, secret: string, n: number): boolean {
   let held = secret;
   for (let step = 0; step < n; step += 1) held = sha256(held);
   return held === commitment;

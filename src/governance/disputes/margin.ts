@@ -1,5 +1,5 @@
 // Works out a vote's margin: whether changing a given number of ballots could have changed the outcome.
-import { approvalBy, hasQuorum, outcomeOf, type Counts } from '#community';
+import { decideApproval, hasQuorum, decideVoteOutcome, type Counts } from '#community';
 import { STATUS_QUO } from '../voting/choice.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { Certified, Counted, ElectionCounts } from '../voting/certificate.ts';
@@ -8,7 +8,7 @@ import type { Certified, Counted, ElectionCounts } from '../voting/certificate.t
 export type Judgement = Pick<Certified, 'roll' | 'rule' | 'outcome' | 'delegation'> & Counted;
 
 /** How many voters switch to yes: from no, from abstaining and from not voting. */
-interface Turned {
+interface SwitchedToYes {
   readonly fromNo: number;
   readonly fromAbstain: number;
   readonly fromNone: number;
@@ -18,15 +18,15 @@ interface Turned {
  * Whether changing, adding or removing the ballots of `affected` voters could flip the vote between passing and
  * failing. All ways of failing count as one. For an election, returns true unless the same option provably still wins.
  */
-export function couldChange(judgement: Judgement, affected: number): boolean {
+export function couldChangeOutcome(judgement: Judgement, affected: number): boolean {
   // The ballots were never opened, so a different outcome cannot be ruled out.
   if ('unopened' in judgement) return true;
-  const votes = votesOf(judgement, affected);
-  return 'election' in judgement ? couldElectAnother(judgement, votes) : couldTurn(judgement, votes);
+  const votes = maxVotesOf(judgement, affected);
+  return 'election' in judgement ? couldElectAnother(judgement, votes) : couldFlipYesNoVote(judgement, votes);
 }
 
 /** The most votes that this many voters can hold, assuming they are the delegates who carried the most. */
-const votesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, persons: number): number =>
+const maxVotesOf = ({ roll, delegation }: Pick<Judgement, 'roll' | 'delegation'>, persons: number): number =>
   delegation
     ? Math.max(persons, Math.min(roll, persons + Math.min(delegation.carried, persons * delegation.largest)))
     : persons;
@@ -41,7 +41,7 @@ function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: 
   if (outcome !== 'passed' || elected === undefined) return true;
   if (!hasQuorum(rule, { decisive: ballots - affected, any: ballots + abstain - affected, roll })) return true;
   const fails = (yes: number, no: number): boolean =>
-    yes <= affected || approvalBy(rule, { yes: yes - affected, no: no + affected, roll }) !== 'passed';
+    yes <= affected || decideApproval(rule, { yes: yes - affected, no: no + affected, roll }) !== 'passed';
   const first = election.options.indexOf(elected);
   const others = [...election.options.keys()].filter((option) => option !== first);
   if (election.method === 'approval') {
@@ -60,11 +60,11 @@ function couldElectAnother({ ballots, abstain, election, roll, rule, outcome }: 
   );
 }
 
-function couldTurn(
+function couldFlipYesNoVote(
   { yes, no, abstain, roll, rule, outcome }: Pick<Certified, 'rule' | 'outcome'> & Counts,
   affected: number,
 ): boolean {
-  const passes = (counts: Omit<Counts, 'roll'>): boolean => outcomeOf(rule, { ...counts, roll }) === 'passed';
+  const passes = (counts: Omit<Counts, 'roll'>): boolean => decideVoteOutcome(rule, { ...counts, roll }) === 'passed';
   if (outcome === 'passed') {
     // Try to make it fail: switch yes votes to no, or remove ballots (yes first) until it misses the quorum.
     const turned = Math.min(affected, yes);
@@ -78,7 +78,7 @@ function couldTurn(
   // Try to make it pass. Switching a no helps the threshold most; adding a non-voter helps quorum and turnout. Add only
   // as many non-voters as those two need.
   const none = roll - yes - no - abstain;
-  const after = ({ fromNo, fromAbstain, fromNone }: Turned) => ({
+  const after = ({ fromNo, fromAbstain, fromNone }: SwitchedToYes) => ({
     yes: yes + fromNo + fromAbstain + fromNone,
     no: no - fromNo,
     abstain: abstain - fromAbstain,
@@ -101,7 +101,7 @@ function couldTurn(
  * Counts the votes that rest on two officials' word: paper ballots, shows of hands, provisional ballots and roll
  * corrections.
  */
-function inOthersHands(
+function countAttestedVotes(
   { paper, hands, provisional }: Pick<Certified, 'paper' | 'hands' | 'provisional'>,
   { added, struck }: RollCorrections,
 ): number {
@@ -114,18 +114,19 @@ function inOthersHands(
  * Whether the result could be flipped by 5% of the roll (at least one ballot) plus every vote that rests on officials'
  * word. Including those votes stops anyone from faking a margin too wide to dispute.
  */
-export const isClose = (
+export const isCloseResult = (
   counted: Judgement & Pick<Certified, 'paper' | 'hands' | 'provisional'>,
   corrections: RollCorrections = { added: [], struck: [] },
-): boolean => couldChange(counted, Math.max(1, Math.floor(counted.roll / 20)) + inOthersHands(counted, corrections));
+): boolean =>
+  couldChangeOutcome(counted, Math.max(1, Math.floor(counted.roll / 20)) + countAttestedVotes(counted, corrections));
 
 /** The fewest affected ballots that could change the outcome; undefined if not even all of them could. */
-export function leastAffected(counted: Judgement): number | undefined {
+export function fewestBallotsToChangeOutcome(counted: Judgement): number | undefined {
   let [low, high] = [1, counted.roll];
-  if (!couldChange(counted, high)) return undefined;
+  if (!couldChangeOutcome(counted, high)) return undefined;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (couldChange(counted, middle)) high = middle;
+    if (couldChangeOutcome(counted, middle)) high = middle;
     else low = middle + 1;
   }
   return low;

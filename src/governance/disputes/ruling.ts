@@ -1,8 +1,8 @@
 // Rules for deciding a dispute: drawing the arbiters, their majority ruling, and what happens if they miss the
 // deadline.
 import { accept, after, decider, refuse, type Act, type Decision, type Instant } from '#kernel';
-import { holdsRole, lotOf, type Membership } from '#community';
-import { isConcerned, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { holdsRole, drawOf, type Membership } from '#community';
+import { hasConflictOfInterest, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { undertakingSettled } from '../proposals/undertaking.events.ts';
 import type { DrawArbiters, GiveOpinion, LapseDispute, ReplaceArbiter } from './dispute.commands.ts';
@@ -11,15 +11,15 @@ import {
   disputeRejections,
   disputes,
   isDisputedBy,
-  isHeard,
-  resuming,
+  isAwaitingRuling,
+  contestResumptionOf,
   withOpinion,
   type Dispute,
   type Disputes,
 } from './dispute.ts';
 import { BENCHES, type Bench, type DisputeEvent, type Finding } from './dispute.events.ts';
 import { seedOf } from './draw-secrets.ts';
-import { comesAnew } from '../voting/vote.ts';
+import { restartsAfterOutage } from '../voting/extensions.ts';
 
 interface Context {
   readonly proposal: Proposal;
@@ -37,7 +37,7 @@ interface Context {
 }
 
 /** The key of the scheduled task that replaces a dispute's arbiter who has left office. */
-export const replacementOf = ({ dispute, arbiter }: Pick<ReplaceArbiter, 'dispute' | 'arbiter'>): string =>
+export const arbiterReplacementKey = ({ dispute, arbiter }: Pick<ReplaceArbiter, 'dispute' | 'arbiter'>): string =>
   `${dispute} ${arbiter}`;
 
 /**
@@ -53,18 +53,18 @@ function successorOf(arbiter: string, dispute: Dispute, holds: Context['holds'],
     opinions.every((one) => one.arbiter !== arbiter) &&
     !isArbiter(arbiter);
   return isMissing && lot
-    ? lotOf(lot.seed, lot.candidates, lot.candidates.length).find(
+    ? drawOf(lot.seed, lot.candidates, lot.candidates.length).find(
         (one) => !arbiters.includes(one) && !isDisputedBy(dispute, one) && isArbiter(one),
       )
     : undefined;
 }
 
 /** Runs `decide` if the dispute exists and is still open; otherwise refuses. */
-function onOpen(
+function withOpenDispute(
   state: Disputes,
   of: Proposal,
   id: string,
-  decide: (dispute: Dispute, present: PresentProposal) => Decision<DisputeEvent>,
+  decide: (dispute: Dispute, present: ExistingProposal) => Decision<DisputeEvent>,
 ): Decision<DisputeEvent> {
   const dispute = state.find((one) => one.dispute === id);
   if (!dispute || of.status === 'absent') {
@@ -79,7 +79,7 @@ function onOpen(
  * Counts the opinions. The dispute is upheld by a majority of the panel, and rejected once that majority is out of
  * reach.
  */
-function findingOf({ arbiters = [], opinions }: Dispute): {
+function tallyOpinions({ arbiters = [], opinions }: Dispute): {
   readonly finding?: Finding;
   readonly for: number;
   readonly against: number;
@@ -94,10 +94,10 @@ function findingOf({ arbiters = [], opinions }: Dispute): {
  * How many arbiters to draw. With too few candidates, draws an odd number, so that upholding and rejecting need the
  * same majority.
  */
-export const placesFor = (panel: number, candidates: number): number =>
+export const panelSizeFor = (panel: number, candidates: number): number =>
   candidates < panel && candidates % 2 === 0 ? Math.max(0, candidates - 1) : panel;
 
-export const ruling = decider<DisputeEvent, Disputes>()({
+export const rulingDecider = decider<DisputeEvent, Disputes>()({
   ...disputes,
   name: 'ruling',
   decide: {
@@ -106,11 +106,11 @@ export const ruling = decider<DisputeEvent, Disputes>()({
       state,
       { proposal, representatives, candidates, hands, secret }: Context & Act,
     ): Decision<DisputeEvent> {
-      return onOpen(state, proposal, id, (dispute, present) => {
+      return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (dispute.arbiters) return refuse(disputeRejections.DisputeSettled());
         const seed = seedOf((present.roll as NonNullable<typeof present.roll>).root, secret, id);
         const isImpartial = (person: string): boolean =>
-          !isDisputedBy(dispute, person) && !isConcerned(present, person, representatives);
+          !isDisputedBy(dispute, person) && !hasConflictOfInterest(present, person, representatives);
         const benchWithout = (others: readonly string[]) =>
           BENCHES.map((office) => ({
             office,
@@ -119,7 +119,7 @@ export const ruling = decider<DisputeEvent, Disputes>()({
         // Prefer people who did not help run the vote. If everyone helped, draw from them all. Otherwise two stewards
         // could name everyone else as an officer and so judge their own case.
         const { office, impartial } = benchWithout(hands) ?? benchWithout([]) ?? { office: 'arbiter', impartial: [] };
-        const arbiters = lotOf(seed, impartial, placesFor(dispute.panel, impartial.length));
+        const arbiters = drawOf(seed, impartial, panelSizeFor(dispute.panel, impartial.length));
         const drawn: DisputeEvent = {
           type: 'ArbitersDrawn',
           data: {
@@ -135,7 +135,12 @@ export const ruling = decider<DisputeEvent, Disputes>()({
         if (arbiters.length > 0) return accept(drawn);
         return accept<DisputeEvent>(drawn, {
           type: 'DisputeLapsed',
-          data: { proposal: present.proposal, dispute: id, reason: 'NoArbiters', ...resuming(present, state, id) },
+          data: {
+            proposal: present.proposal,
+            dispute: id,
+            reason: 'NoArbiters',
+            ...contestResumptionOf(present, state, id),
+          },
         });
       });
     },
@@ -149,7 +154,10 @@ export const ruling = decider<DisputeEvent, Disputes>()({
       const dispute = state.find((one) => one.dispute === id);
       const successor = dispute && successorOf(arbiter, dispute, holds, now);
       if (successor === undefined)
-        return refuse(disputeRejections.DisputeSettled(), undertakingSettled(replacementOf({ dispute: id, arbiter })));
+        return refuse(
+          disputeRejections.DisputeSettled(),
+          undertakingSettled(arbiterReplacementKey({ dispute: id, arbiter })),
+        );
       return accept({
         type: 'ArbiterReplaced',
         data: { proposal: of, dispute: id, before: arbiter, arbiter: successor },
@@ -161,22 +169,23 @@ export const ruling = decider<DisputeEvent, Disputes>()({
       state,
       { proposal, membership, actor, now }: Context & Act,
     ): Decision<DisputeEvent> {
-      return onOpen(state, proposal, id, (dispute, present) => {
+      return withOpenDispute(state, proposal, id, (dispute, present) => {
         if (!dispute.arbiters?.includes(actor) || !holdsRole(membership, dispute.lot?.office ?? 'arbiter'))
           return refuse(disputeRejections.NotAnArbiter());
-        if (!isHeard(dispute, present, now)) return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
+        if (!isAwaitingRuling(dispute, present, now))
+          return refuse(disputeRejections.DisputeSettled({ until: dispute.until }));
         if (dispute.opinions.some((one) => one.arbiter === actor && one.finding === finding && !one.earlier))
           return refuse(disputeRejections.OpinionGivenAlready());
         const given: DisputeEvent = {
           type: 'OpinionGiven',
           data: { proposal: present.proposal, dispute: id, arbiter: actor, finding, reasons },
         };
-        const { finding: ruling, ...voices } = findingOf({
+        const { finding: ruling, ...voices } = tallyOpinions({
           ...dispute,
           opinions: withOpinion(dispute.opinions, { arbiter: actor, finding }),
         });
         if (!ruling) return accept(given);
-        const resumes = ruling === 'rejected' ? resuming(present, state, id) : {};
+        const resumes = ruling === 'rejected' ? contestResumptionOf(present, state, id) : {};
         return accept<DisputeEvent>(given, {
           type: 'DisputeRuled',
           data: {
@@ -192,10 +201,10 @@ export const ruling = decider<DisputeEvent, Disputes>()({
     },
 
     LapseDispute({ dispute: id }: LapseDispute, state, { proposal, now }: Context & Act): Decision<DisputeEvent> {
-      return onOpen(state, proposal, id, ({ until, again = false }, present) => {
+      return withOpenDispute(state, proposal, id, ({ until, again = false }, present) => {
         if (now < until) return refuse(proposalRejections.NotYetDue({ due: until }));
         const { ruling } = present.frozen?.aftermath?.disputes ?? {};
-        if (ruling && comesAnew({ ...present, again }, until, now)) {
+        if (ruling && restartsAfterOutage({ ...present, again }, until, now)) {
           return accept({
             type: 'RulingExtended',
             data: { proposal: present.proposal, dispute: id, reason: 'Outage', until: after(now, ruling) },
@@ -203,7 +212,12 @@ export const ruling = decider<DisputeEvent, Disputes>()({
         }
         return accept({
           type: 'DisputeLapsed',
-          data: { proposal: present.proposal, dispute: id, reason: 'NoRuling', ...resuming(present, state, id) },
+          data: {
+            proposal: present.proposal,
+            dispute: id,
+            reason: 'NoRuling',
+            ...contestResumptionOf(present, state, id),
+          },
         });
       });
     },

@@ -13,15 +13,21 @@ import {
 } from '#kernel';
 import { holdsRole, type DecisionClass, type Membership, type Rules } from '#community';
 import type { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
-import { staying, type Disputes } from '../disputes/dispute.ts';
-import { isClose } from '../disputes/margin.ts';
-import { decidedIn, saidFor, type Measure, type SingleMeasure } from '../proposals/measure.ts';
+import { blockingDisputes, type Disputes } from '../disputes/dispute.ts';
+import { isCloseResult } from '../disputes/margin.ts';
+import { decidedTextOf, applicableSettings, type Measure, type SingleMeasure } from '../proposals/measure.ts';
 import type { ProposalEvent, TimelockReason } from '../proposals/proposal.events.ts';
-import { electedIn, isConcerned, proposal, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import {
+  electedOptionOf,
+  hasConflictOfInterest,
+  proposalFold,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import { undertakingSettled } from '../proposals/undertaking.events.ts';
-import type { Certificate, Frozen, Aftermath } from '../voting/certificate.ts';
-import { comesAnew, watchedAs } from '../voting/vote.ts';
+import type { Certificate, FrozenTerms, EnactmentDelays } from '../voting/certificate.ts';
+import { restartsAfterOutage, outageWatchFlag } from '../voting/extensions.ts';
 
 export const vetoRejections = defineRejections({
   NoVeto: [
@@ -34,31 +40,31 @@ export const vetoRejections = defineRejections({
   VetoWindowOver: [409, 'the deadline for a veto has passed', 'You can propose reversing the decision instead.'],
 });
 
-const longer = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
+const longerDuration = (a: Duration = {}, b: Duration = {}): Duration => (msOfDuration(b) > msOfDuration(a) ? b : a);
 
 /**
  * The contest period for a close result. It applies only if voting lasts at least as long, so that a community that
  * votes within hours does not wait for days.
  */
-export const closeWaitIn = ({ contest, voting }: Rules): Duration | undefined =>
+export const closeResultWaitOf = ({ contest, voting }: Rules): Duration | undefined =>
   msOfDuration(voting) >= msOfDuration(contest?.close ?? {}) ? contest?.close : undefined;
 
 /**
  * The waiting periods and veto rules that apply before a measure is enacted. If several periods apply, the longest
  * wins.
  */
-export function aftermathFor(measure: Measure, rules: Rules): Aftermath | undefined {
+export function enactmentDelaysFor(measure: Measure, rules: Rules): EnactmentDelays | undefined {
   const longest = (
     said: (rules: Rules, of: DecisionClass) => Duration | undefined,
     least: Duration = {},
   ): Duration | undefined => {
-    const time = saidFor(measure, rules, said).reduce<Duration>(longer, least);
+    const time = applicableSettings(measure, rules, said).reduce<Duration>(longerDuration, least);
     return msOfDuration(time) > msOfDuration(least) ? time : undefined;
   };
   const [contest, timelock] = [longest((one, of) => one.contest?.[of]), longest((one, of) => one.timelock?.[of])];
   // A close result waits so that people can dispute it. Without arbiters they cannot, so it does not wait.
   const hasArbiters = rules.disputes !== undefined && rules.disputes.arbiters > 0;
-  const close = hasArbiters ? longest(closeWaitIn, contest) : undefined;
+  const close = hasArbiters ? longest(closeResultWaitOf, contest) : undefined;
   const veto = rules.veto && rules.veto.guardians > 0 ? { ...rules.veto, voting: rules.voting } : undefined;
   const disputes = (contest || close) && rules.disputes && hasArbiters ? { disputes: rules.disputes } : {};
   return contest || close || timelock || veto
@@ -73,28 +79,30 @@ export function aftermathFor(measure: Measure, rules: Rules): Aftermath | undefi
 }
 
 /** The earliest time at which a proposal certified at `certified` can be enacted. */
-export const earliestEnactment = (certified: Instant, { contest, close, timelock, veto }: Aftermath = {}): Instant =>
-  after(after(certified, longer(contest, close)), longer(timelock, veto?.window));
+export const earliestEnactment = (
+  certified: Instant,
+  { contest, close, timelock, veto }: EnactmentDelays = {},
+): Instant => after(after(certified, longerDuration(contest, close)), longerDuration(timelock, veto?.window));
 
 /** How long enactment waits for disputes. The period is longer if the result was close. */
-function contestOf({ frozen }: PresentProposal, certificate: Certificate): Duration {
+function contestPeriodOf({ frozen }: ExistingProposal, certificate: Certificate): Duration {
   const { contest = {}, close } = frozen?.aftermath ?? {};
-  return close && isClose(certificate, frozen?.corrections) ? close : contest;
+  return close && isCloseResult(certificate, frozen?.corrections) ? close : contest;
 }
 
 /**
  * Builds the event that starts the timelock, if one applies. Guardians can veto during it, unless a vote has already
  * overridden them.
  */
-function waiting(
-  { proposal: id, frozen }: PresentProposal,
+function startTimelock(
+  { proposal: id, frozen }: ExistingProposal,
   reason: TimelockReason,
   now: Instant,
 ): ProposalEvent | undefined {
   const { timelock = {}, veto } = frozen?.aftermath ?? {};
   const vetoed = reason === 'VetoOverridden' ? undefined : veto;
   if (msOfDuration(timelock) === 0 && !vetoed && reason !== 'VetoOverridden') return undefined;
-  const until = after(now, longer(timelock, vetoed?.window));
+  const until = after(now, longerDuration(timelock, vetoed?.window));
   return {
     type: 'ProposalTimelocked',
     data: { proposal: id, reason, until, ...(vetoed ? { vetoUntil: after(now, vetoed.window) } : {}) },
@@ -105,15 +113,15 @@ function waiting(
  * The events recorded together with a certificate; none if the charter sets no step before enactment. `lot` is the
  * service's commitment to its secrets for drawing arbiters.
  */
-export function afterCertified(
-  present: PresentProposal,
+export function eventsAfterCertification(
+  present: ExistingProposal,
   certificate: Certificate,
   { now, lot }: { readonly now: Instant; readonly lot?: string | undefined },
 ): ProposalEvent[] {
   const { proposal: id, frozen, rollRound } = present;
   const { outcome } = certificate;
   const { disputes } = frozen?.aftermath ?? {};
-  const contest = contestOf(present, certificate);
+  const contest = contestPeriodOf(present, certificate);
   // An emergency decision takes effect at once. Ordinary voters can dispute it for as long as it lasts unratified.
   if (frozen?.emergency)
     return disputes
@@ -143,7 +151,7 @@ export function afterCertified(
       },
     ];
   return outcome === 'passed'
-    ? [waiting(present, rollRound === undefined ? 'Certified' : 'VetoOverridden', now) ?? []].flat()
+    ? [startTimelock(present, rollRound === undefined ? 'Certified' : 'VetoOverridden', now) ?? []].flat()
     : upheld;
 }
 
@@ -151,7 +159,11 @@ export function afterCertified(
  * Opens a vote on overriding the guardians' veto, using the previous vote's roll. `sealing` is set if ballots are
  * sealed.
  */
-export const overrideVote = (present: PresentProposal, now: Instant, sealing: Frozen['sealing']): ProposalEvent[] => {
+export const openOverrideVote = (
+  present: ExistingProposal,
+  now: Instant,
+  sealing: FrozenTerms['sealing'],
+): ProposalEvent[] => {
   const { proposal: id, round, frozen } = present;
   const { veto } = frozen?.aftermath ?? {};
   return veto
@@ -163,7 +175,7 @@ export const overrideVote = (present: PresentProposal, now: Instant, sealing: Fr
             round: round + 1,
             rule: veto.override,
             closesAt: after(now, veto.voting),
-            ...watchedAs(present),
+            ...outageWatchFlag(present),
             ...(sealing ? { sealing } : {}),
           },
         },
@@ -175,7 +187,7 @@ export const overrideVote = (present: PresentProposal, now: Instant, sealing: Fr
  * Whether a measure removes a guardian or changes only the veto rules. Bundling in other rules does not shield them
  * from a veto.
  */
-function isOnGuardians(measure: SingleMeasure, membershipOf: (person: string) => Membership): boolean {
+function targetsGuardians(measure: SingleMeasure, membershipOf: (person: string) => Membership): boolean {
   switch (measure.kind) {
     case 'recall-role':
       return measure.role === 'guardian';
@@ -188,20 +200,20 @@ function isOnGuardians(measure: SingleMeasure, membershipOf: (person: string) =>
   }
 }
 
-interface Vetoing {
+interface VetoContext {
   readonly membership: Membership;
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
   readonly membershipOf: (person: string) => Membership;
   /** Returns the sealing settings for the next round, if this round's ballots were sealed. */
-  readonly sealedFor?: () => Frozen['sealing'];
+  readonly sealedFor?: () => FrozenTerms['sealing'];
 }
 
 /** The key of the scheduled task that ends a proposal's contest period. */
-export const contestOwed = (proposal: string): string => `contest ${proposal}`;
+export const contestEndKey = (proposal: string): string => `contest ${proposal}`;
 
-export const aftermath = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const preEnactmentDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     EndContest(
       _: EndContest,
@@ -211,16 +223,16 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
       return inPhase(state, ['contestable', 'failed', 'veto-upheld'], (present) => {
         const { status, certificate, contestableUntil: until } = present;
         if (until === undefined || now < until) return refuse(proposalRejections.NotYetDue({ due: until ?? null }));
-        if (staying(disputes, present.round).length > 0)
+        if (blockingDisputes(disputes, present.round).length > 0)
           return refuse(proposalRejections.NotYetDue({ due: 'the end of its disputes' }));
         // Restart the period after an outage, unless the vote was disputed: a dispute also delays the end.
-        if (disputes.every(({ round }) => round !== present.round) && comesAnew(present, until, now)) {
+        if (disputes.every(({ round }) => round !== present.round) && restartsAfterOutage(present, until, now)) {
           const counted = certificate as Certificate;
           return accept({
             type: 'ProposalContestable',
             data: {
               proposal: present.proposal,
-              until: after(now, contestOf(present, counted)),
+              until: after(now, contestPeriodOf(present, counted)),
               outcome: counted.outcome,
               again: true,
             },
@@ -230,10 +242,10 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         if (status !== 'contestable')
           return refuse(
             proposalRejections.WrongPhase({ phase: status }),
-            undertakingSettled(contestOwed(present.proposal)),
+            undertakingSettled(contestEndKey(present.proposal)),
           );
         return accept(
-          waiting(present, present.rollRound === undefined ? 'ContestOver' : 'VetoOverridden', now) ?? {
+          startTimelock(present, present.rollRound === undefined ? 'ContestOver' : 'VetoOverridden', now) ?? {
             type: 'ProposalReleased',
             data: { proposal: present.proposal, reason: 'ContestOver' },
           },
@@ -246,7 +258,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         const { reason, until: due, vetoUntil } = present.timelock as NonNullable<typeof present.timelock>;
         if (now < due) return refuse(proposalRejections.NotYetDue({ due }));
         const { window } = present.frozen?.aftermath?.veto ?? {};
-        if (vetoUntil !== undefined && window && comesAnew(present, due, now)) {
+        if (vetoUntil !== undefined && window && restartsAfterOutage(present, due, now)) {
           const until = after(now, window);
           return accept({
             type: 'ProposalTimelocked',
@@ -260,7 +272,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
     VetoProposal(
       { ground, reasons }: VetoProposal,
       state,
-      { membership, representatives, membershipOf, sealedFor, actor, now }: Vetoing & Act,
+      { membership, representatives, membershipOf, sealedFor, actor, now }: VetoContext & Act,
     ): Decision<ProposalEvent> {
       return inPhase(state, 'timelocked', (present) => {
         const { proposal: id, text, frozen, timelock, vetoes = [] } = present;
@@ -271,11 +283,11 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         if (
           !veto ||
           vetoUntil === undefined ||
-          isOnGuardians(decidedIn(text, electedIn(present)).measure, membershipOf)
+          targetsGuardians(decidedTextOf(text, electedOptionOf(present)).measure, membershipOf)
         )
           return refuse(vetoRejections.NoVeto());
         if (now >= vetoUntil) return refuse(vetoRejections.VetoWindowOver({ vetoUntil }));
-        if (isConcerned(present, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (hasConflictOfInterest(present, actor, representatives)) return refuse(proposalRejections.OwnCase());
         if (!veto.grounds.includes(ground)) return refuse(vetoRejections.GroundNotListed({ grounds: veto.grounds }));
         if (vetoes.some(({ guardian }) => guardian === actor)) return refuse(vetoRejections.VetoedAlready());
         const cast: ProposalEvent = { type: 'VetoCast', data: { proposal: id, guardian: actor, ground, reasons } };
@@ -285,7 +297,7 @@ export const aftermath = decider<ProposalEvent, Proposal>()({
         return accept<ProposalEvent>(
           cast,
           { type: 'ProposalVetoed', data: { proposal: id, guardians } },
-          ...overrideVote(present, now, sealing),
+          ...openOverrideVote(present, now, sealing),
         );
       });
     },

@@ -1,14 +1,14 @@
 // Command handlers for what follows a vote: contest, veto, enactment and suspension.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, membership, memberStream, partyStream, representedBy } from '#community';
+import { charter, CHARTER_STREAM, membership, memberStream, partyStream, loadRepresentedParties } from '#community';
 import { DeciderHandler } from '#http';
 import { handles, type CommandBinding, type Load } from '#runtime';
 import { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
-import { aftermath } from './contest.ts';
-import { cameOf, concernedBy, concernedIn, onParty, onPerson } from './carrying-out.ts';
+import { preEnactmentDecider } from './contest.ts';
+import { orderOutcomeOf, loadOrderTarget, findOrderTarget, partyOrderDecider, personOrderDecider } from './orders.ts';
 import { disputes } from '../disputes/dispute.ts';
 import { disputesStream } from '../disputes/dispute.events.ts';
-import { conclusion, enactment, foundIn } from './enactment.ts';
+import { enactmentConclusionDecider, enactMeasureDecider, enactmentResultOf } from './enact-measure.ts';
 import {
   AnnounceSunset,
   CarryOutOnParty,
@@ -18,78 +18,78 @@ import {
   EnactMeasure,
   UndoDecision,
 } from '../proposals/proposal.commands.ts';
-import { proposal, proposalStream } from '../proposals/proposal.ts';
-import { representativesIn } from '../proposals/representatives.ts';
-import { sealedAgain } from '../privacy/privacy.handlers.ts';
-import { sunset } from '../proposals/renewal.ts';
-import { requiredBy } from '../proposals/requirements.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { loadRepresentatives } from '../proposals/representatives.ts';
+import { overrideVoteSealing } from '../privacy/privacy.handlers.ts';
+import { sunsetDecider } from '../proposals/renewal.ts';
+import { loadDirectRequirements } from '../proposals/requirements.ts';
 import { EndSuspension, SuspendClause } from '../suspensions/suspension.commands.ts';
-import { suspension } from '../suspensions/suspension.ts';
-import { undoing } from '../disputes/undoing.ts';
+import { suspensionDecider } from '../suspensions/suspension.ts';
+import { undoEmergencyDecider } from '../disputes/undo-emergency.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
-const ordered = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
-  concerned: concernedIn(id, load),
-  proposal: load(proposal, proposalStream(id)),
+const loadOrderContext = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
+  concerned: findOrderTarget(id, load),
+  proposal: load(proposalFold, proposalStream(id)),
 });
 
 @CommandHandler(VetoProposal)
-export class VetoProposalHandler extends DeciderHandler(aftermath, VetoProposal, {
+export class VetoProposalHandler extends DeciderHandler(preEnactmentDecider, VetoProposal, {
   stream: (command) => proposalStream(command.proposal),
   context: (_, load, { actor, now }, state) => ({
-    sealedFor: () => sealedAgain(state, load),
+    sealedFor: () => overrideVoteSealing(state, load),
     membership: load(membership, memberStream(actor)),
-    representatives: representativesIn(state, load, now),
+    representatives: loadRepresentatives(state, load, now),
     membershipOf: (person) => load(membership, memberStream(person)),
     // The decider's other commands need these; a veto does not.
     disputes: disputes.initial,
   }),
 }) {}
 
-export const aftermathBindings: readonly CommandBinding[] = [
-  handles(aftermath, [EndContest, EndTimelock], {
+export const enactmentBindings: readonly CommandBinding[] = [
+  handles(preEnactmentDecider, [EndContest, EndTimelock], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, _, state) => ({
-      sealedFor: () => sealedAgain(state, load),
+      sealedFor: () => overrideVoteSealing(state, load),
       membership: membership.initial,
       representatives: [],
       membershipOf: (person) => load(membership, memberStream(person)),
       disputes: command instanceof EndContest ? load(disputes, disputesStream(command.proposal)) : disputes.initial,
     }),
   }),
-  handles(enactment, [EnactMeasure], {
+  handles(enactMeasureDecider, [EnactMeasure], {
     stream: () => CHARTER_STREAM,
     context: (command, load) => {
-      const of = load(proposal, proposalStream(command.proposal));
-      return { proposal: of, required: of.status === 'absent' ? {} : requiredBy(of.text, load) };
+      const of = load(proposalFold, proposalStream(command.proposal));
+      return { proposal: of, required: of.status === 'absent' ? {} : loadDirectRequirements(of.text, load) };
     },
   }),
-  handles(undoing, [UndoDecision], { stream: () => CHARTER_STREAM }),
-  handles(suspension, [SuspendClause, EndSuspension], {
+  handles(undoEmergencyDecider, [UndoDecision], { stream: () => CHARTER_STREAM }),
+  handles(suspensionDecider, [SuspendClause, EndSuspension], {
     stream: () => CHARTER_STREAM,
     context: (command, load, { actor, now }) => ({
       membership: load(membership, memberStream(actor)),
-      represented: command instanceof SuspendClause ? representedBy(actor, load, now) : [],
+      represented: command instanceof SuspendClause ? loadRepresentedParties(actor, load, now) : [],
     }),
   }),
-  handles(sunset, [AnnounceSunset, EndProtocol], { stream: () => CHARTER_STREAM }),
-  handles(conclusion, [ConcludeEnactment], {
+  handles(sunsetDecider, [AnnounceSunset, EndProtocol], { stream: () => CHARTER_STREAM }),
+  handles(enactmentConclusionDecider, [ConcludeEnactment], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, { now }, state) => ({
       found:
         state.status === 'absent'
           ? {}
-          : foundIn(load(charter, CHARTER_STREAM), command.proposal, (order) =>
-              cameOf(concernedBy(order, load), command.proposal, { now, since: state.passedAt ?? now }),
+          : enactmentResultOf(load(charter, CHARTER_STREAM), command.proposal, (order) =>
+              orderOutcomeOf(loadOrderTarget(order, load), command.proposal, { now, since: state.passedAt ?? now }),
             ),
     }),
   }),
-  handles(onPerson, [CarryOutOnPerson], {
+  handles(personOrderDecider, [CarryOutOnPerson], {
     stream: (command) => memberStream(command.person),
-    context: ordered,
+    context: loadOrderContext,
   }),
-  handles(onParty, [CarryOutOnParty], {
+  handles(partyOrderDecider, [CarryOutOnParty], {
     stream: (command) => partyStream(command.party),
-    context: ordered,
+    context: loadOrderContext,
   }),
 ];

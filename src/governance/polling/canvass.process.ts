@@ -1,9 +1,9 @@
 // The process that ends a canvass (the count of paper ballots) at its deadline.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 
-export const canvassEnding = process<ProposalEvent>()({
+export const canvassEndProcess = process<ProposalEvent>()({
   name: 'canvass-ending',
   version: 2,
   opens: {
@@ -12,5 +12,5 @@ export const canvassEnding = process<ProposalEvent>()({
     CanvassExtended: ({ data: { proposal, canvassUntil } }) => ({ key: proposal, due: canvassUntil }),
   },
   discharges: { CanvassClosed: ({ data }) => data.proposal },
-  run: ({ key }) => owes<CloseCanvass>('CloseCanvass', { proposal: key }),
+  run: ({ key }) => commandToRun<CloseCanvass>('CloseCanvass', { proposal: key }),
 });

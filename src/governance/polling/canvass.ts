@@ -2,13 +2,13 @@
 import { accept, after, decider, defineRejections, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { holdsRole, type Membership } from '#community';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { isConcerned, proposal, type Proposal } from '../proposals/proposal.ts';
+import { hasConflictOfInterest, proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { CloseCanvass } from './polling.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
-import { isOfficer, pendingCorrections, type Polling } from './polling.ts';
+import { isOfficer, countPendingCorrections, type Polling } from './polling.ts';
 import type { PaperDifference } from '../voting/certificate.ts';
-import { comesAnew } from '../voting/vote.ts';
+import { restartsAfterOutage } from '../voting/extensions.ts';
 
 export const canvassRejections = defineRejections({
   CanvassIncomplete: [
@@ -30,8 +30,8 @@ interface Context {
   readonly membership: Membership;
 }
 
-export const canvassing = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const canvassDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     CloseCanvass(
       _: CloseCanvass,
@@ -40,9 +40,9 @@ export const canvassing = decider<ProposalEvent, Proposal>()({
     ): Decision<ProposalEvent> {
       return inPhase(state, 'canvass', (present) => {
         const { proposal: id, round, canvassUntil = now, frozen } = present;
-        const corrections = pendingCorrections(polling, round);
+        const corrections = countPendingCorrections(polling, round);
         const isOpen = differences.length > 0 || undecided > 0 || corrections > 0;
-        if (isOpen && frozen?.canvass && comesAnew(present, canvassUntil, now)) {
+        if (isOpen && frozen?.canvass && restartsAfterOutage(present, canvassUntil, now)) {
           return accept({
             type: 'CanvassExtended',
             data: { proposal: id, reason: 'Outage', canvassUntil: after(now, frozen.canvass) },
@@ -53,7 +53,7 @@ export const canvassing = decider<ProposalEvent, Proposal>()({
         if (actor === SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue({ due: canvassUntil }));
         if (!isOfficer(polling, round, actor, membership) && !holdsRole(membership, 'steward'))
           return refuse(pollingRejections.NotAnOfficer());
-        if (isConcerned(present, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (hasConflictOfInterest(present, actor, representatives)) return refuse(proposalRejections.OwnCase());
         return isOpen
           ? refuse(canvassRejections.CanvassIncomplete({ differences, undecided, corrections }))
           : accept({ type: 'CanvassClosed', data: { proposal: id, reason: 'Complete' } });

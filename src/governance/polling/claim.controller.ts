@@ -1,6 +1,6 @@
 // Routes for provisional ballots, and for the claims to a place on the roll that go with them.
 import { Controller, Get, Post, Put } from '@nestjs/common';
-import { communityRejections, eachShown, listing, type Somebody } from '#community';
+import { communityRejections, mapPage, toListOptions, type Somebody } from '#community';
 import {
   Acting,
   answer,
@@ -22,9 +22,9 @@ import {
   Views,
 } from '#http';
 import { Disclosures } from '#community/services';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { presentVote, proposalFor, type ProposalRow } from '../proposals/queries.ts';
-import { ballotKey } from '../proposals/ballots-on-record.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
+import { ballotKey } from '../proposals/ballots.rows.ts';
 import { CastProvisionalBallot, FindOnClaim } from './claim.commands.ts';
 import { CLAIM_FINDINGS } from './claim.ts';
 import { claimStateIn } from './polling.queries.ts';
@@ -88,7 +88,7 @@ export class ClaimController {
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
     const { position, vote, voted, tables } = await this.claims(proposal, at, viewer);
     const row = tables.claim.get(ballotKey(vote, viewer.person)) ?? notFound('provisional ballot', viewer.person);
-    return answer(position, this.opened(row, voted));
+    return answer(position, this.decryptClaim(row, voted));
   }
 
   @Get('claims')
@@ -107,7 +107,7 @@ export class ClaimController {
   ) {
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
     const { position, vote, voted, tables } = await this.claims(proposal, at, viewer);
-    const page = tables.claim.list({ where: { vote }, ...listing(paging) });
+    const page = tables.claim.list({ where: { vote }, ...toListOptions(paging) });
     await this.disclosures.record(
       viewer,
       'claim',
@@ -115,7 +115,7 @@ export class ClaimController {
     );
     return answer(
       position,
-      eachShown(page, (row) => this.opened(row, voted)),
+      mapPage(page, (row) => this.decryptClaim(row, voted)),
     );
   }
 
@@ -131,18 +131,18 @@ export class ClaimController {
   }
 
   private async claims(proposal: string, at: Reading, viewer: Somebody) {
-    const status = await this.views.read(protocolStatus, at);
-    const voted = proposalFor(status.tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const status = await this.views.read(protocolStatusView, at);
+    const voted = findVisibleProposal(status.tables, viewer, proposal) ?? notFound('proposal', proposal);
     const { position } = status;
     return {
       position,
-      vote: presentVote(voted),
+      vote: currentVoteKey(voted),
       voted,
       tables: (await this.views.read(pollingView, { asOf: position, waitFor: position })).tables,
     };
   }
 
-  private opened(row: ClaimRow, voted: ProposalRow) {
+  private decryptClaim(row: ClaimRow, voted: ProposalRow) {
     const clear = (sealed: string) => this.secrets.open(sealed) ?? null;
     return {
       ...row,

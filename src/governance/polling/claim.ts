@@ -11,9 +11,9 @@ import {
   type Recorded,
 } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import { emptyBuckets, bucketOf, withBucket, type PersonBuckets } from '../proposals/person-buckets.ts';
-import { isConcerned, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { hasConflictOfInterest, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { FindOnClaim } from './claim.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
@@ -34,7 +34,7 @@ interface OfClaim {
 }
 
 export type ClaimEvent =
-  | Event<'ClaimJudged', OfClaim & { readonly steward: string; readonly reason: Sealed }>
+  | Event<'ClaimJudged', OfClaim & { readonly steward: string; readonly reason: Encrypted }>
   /**
    * If the claim is upheld, `choice` holds the ballot in this vote's usual form. It then counts like any other ballot.
    */
@@ -71,12 +71,15 @@ export interface Claims {
 }
 
 /** The findings on a voter's claim in a round; undefined if there are none. */
-const judgedIn = ({ round, findings }: Claims, present: number, voter: string): Judged | ClaimFinding | undefined =>
-  round === present ? bucketOf(findings, voter)[voter] : undefined;
+const findingsOnClaim = (
+  { round, findings }: Claims,
+  currentRound: number,
+  voter: string,
+): Judged | ClaimFinding | undefined => (round === currentRound ? bucketOf(findings, voter)[voter] : undefined);
 
 /** The final finding on a voter's claim in a round; undefined while it is undecided. */
-export function findingOn(state: Claims, present: number, voter: string): ClaimFinding | undefined {
-  const judged = judgedIn(state, present, voter);
+export function claimOutcomeOf(state: Claims, currentRound: number, voter: string): ClaimFinding | undefined {
+  const judged = findingsOnClaim(state, currentRound, voter);
   return typeof judged === 'string' ? judged : undefined;
 }
 
@@ -88,7 +91,7 @@ function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
   const isSettled = event.type === 'ClaimSettled';
   const judged = isSettled
     ? event.data.finding
-    : { ...(judgedIn(state, round, voter) as Judged | undefined), [event.data.steward]: event.data.finding };
+    : { ...(findingsOnClaim(state, round, voter) as Judged | undefined), [event.data.steward]: event.data.finding };
   const judges =
     isSettled || state.judges.includes(event.data.steward) ? state.judges : [...state.judges, event.data.steward];
   return {
@@ -102,16 +105,21 @@ function evolve(before: Claims, event: Recorded<ClaimEvent>): Claims {
 export const claims = { name: 'claims', initial: NONE, evolve };
 
 /** The stewards who have given a finding on any claim in a round. */
-export const judgesIn = ({ round, judges }: Claims, present: number): readonly string[] =>
-  round === present ? judges : [];
+export const claimJudgesIn = ({ round, judges }: Claims, currentRound: number): readonly string[] =>
+  round === currentRound ? judges : [];
 
-export const settledIn = ({ round, settled }: Claims, present: number): number => (round === present ? settled : 0);
+export const countSettledClaims = ({ round, settled }: Claims, currentRound: number): number =>
+  round === currentRound ? settled : 0;
 
 /**
  * The states in which claims can be decided. They include voting, because by the canvass everyone knows how close the
  * result is.
  */
-export const JUDGED_IN: readonly string[] = ['canvass', 'polls-closed', ...VOTING_STATES] satisfies ProposalState[];
+export const CLAIM_RULING_STATES: readonly string[] = [
+  'canvass',
+  'polls-closed',
+  ...VOTING_STATES,
+] satisfies ProposalState[];
 
 interface Context {
   readonly proposal: Proposal;
@@ -124,7 +132,7 @@ interface Context {
   readonly reveal: (choice: string) => string;
 }
 
-export const judgingClaims = decider<ClaimEvent, Claims>()({
+export const claimDecider = decider<ClaimEvent, Claims>()({
   ...claims,
   decide: {
     FindOnClaim(
@@ -135,11 +143,12 @@ export const judgingClaims = decider<ClaimEvent, Claims>()({
       if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
       const { round, canvassUntil } = proposal;
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
-      if (actor === voter || isConcerned(proposal, actor, representatives)) return refuse(proposalRejections.OwnCase());
-      if (!JUDGED_IN.includes(proposal.status) || (canvassUntil !== undefined && now >= canvassUntil))
+      if (actor === voter || hasConflictOfInterest(proposal, actor, representatives))
+        return refuse(proposalRejections.OwnCase());
+      if (!CLAIM_RULING_STATES.includes(proposal.status) || (canvassUntil !== undefined && now >= canvassUntil))
         return refuse(pollingRejections.CanvassOver({ phase: proposal.status }));
       if (provisional?.round !== round) return refuse(claimRejections.NoSuchClaim());
-      const judged = judgedIn(state, round, voter);
+      const judged = findingsOnClaim(state, round, voter);
       if (typeof judged === 'string' || judged?.[actor] === finding) return refuse(claimRejections.ClaimIsSettled());
       const of = { proposal: proposal.proposal, round, voter, finding };
       const found: ClaimEvent = { type: 'ClaimJudged', data: { ...of, steward: actor, reason } };

@@ -13,11 +13,17 @@ import {
   type Recorded,
 } from '#kernel';
 import type { Membership } from '#community';
-import { ballotRejections, notInVote, withdrawalOf, type Ballot, type BallotEvent } from '../voting/ballot.ts';
-import { VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import {
+  ballotRejections,
+  votingNotOpenRejection,
+  ballotWithdrawalEvents,
+  type Ballot,
+  type BallotEvent,
+} from '../voting/ballot.ts';
+import { VOTING_STATES, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
 import type { MarkVoter, StrikeMark } from './polling.commands.ts';
 import { pollingRejections } from './polling.rejections.ts';
-import { officerAt, type Polling } from './polling.ts';
+import { whyCannotOfficiate, type Polling } from './polling.ts';
 
 interface OfMark {
   readonly proposal: string;
@@ -97,10 +103,10 @@ function evolve(state: Mark, event: Recorded<OfVoter>): Mark {
 }
 
 /** Folds the marks on a voter's ballot stream. */
-export const mark: Fold<OfVoter, Mark> = { name: 'paper-mark', initial: {}, evolve };
+export const paperMarkFold: Fold<OfVoter, Mark> = { name: 'paper-mark', initial: {}, evolve };
 
 /** The polling station at which the person voted on paper in a round, if any. */
-export const markedIn = ({ marked }: Mark, round: number): string | undefined =>
+export const stationMarkedAt = ({ marked }: Mark, round: number): string | undefined =>
   marked?.round === round ? marked.station : undefined;
 
 interface Context {
@@ -120,38 +126,38 @@ interface Context {
 function asOfficer(
   { station, voter }: MarkVoter,
   { proposal, polling, officer, actor, now }: Context & Act,
-  decide: (present: PresentProposal) => Decision<OfVoter>,
+  decide: (present: ExistingProposal) => Decision<OfVoter>,
 ) {
   if (proposal.status === 'absent' || !VOTING_STATES.includes(proposal.status) || !proposal.frozen)
-    return refuse(notInVote(proposal));
+    return refuse(votingNotOpenRejection(proposal));
   if (now >= proposal.frozen.closesAt)
     return refuse(ballotRejections.VotingNotOpen({ closesAt: proposal.frozen.closesAt }));
-  const fault = officerAt(polling, { round: proposal.round, station }, actor, officer);
+  const fault = whyCannotOfficiate(polling, { round: proposal.round, station }, actor, officer);
   if (fault) return refuse(fault);
   return actor === voter ? refuse(markRejections.OwnMark()) : decide(proposal);
 }
 
 /** The officer who has already made the same statement at this station, if any. */
-const firstToSay = ({ stated }: Mark, says: MarkSays, round: number, station: string): string | undefined =>
+const firstOfficerStating = ({ stated }: Mark, says: MarkSays, round: number, station: string): string | undefined =>
   stated?.says === says && stated.round === round && stated.station === station ? stated.officer : undefined;
 
-export const marking = decider<OfVoter, Mark>()({
-  ...mark,
+export const paperMarkDecider = decider<OfVoter, Mark>()({
+  ...paperMarkFold,
   decide: {
     MarkVoter(command: MarkVoter, state, context: Context & Act): Decision<OfVoter> {
       return asOfficer(command, context, ({ proposal, round }) => {
         const { voter, station, assisted } = command;
         const { actor, isOnRoll, isLinked, ballot } = context;
         if (!isOnRoll) return refuse(ballotRejections.NotOnRoll());
-        const at = markedIn(state, round);
+        const at = stationMarkedAt(state, round);
         if (at !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: at }));
         const of = { proposal, round, voter, station };
-        const first = firstToSay(state, 'marked', round, station);
+        const first = firstOfficerStating(state, 'marked', round, station);
         const helped = assisted ? { assisted: true as const } : {};
         if (first === undefined)
           return accept({ type: 'MarkStated', data: { ...of, officer: actor, says: 'marked', ...helped } });
         if (first === actor) return refuse(pollingRejections.SecondOfficerNeeded());
-        const withdrawal = withdrawalOf(ballot, { proposal, round, voter });
+        const withdrawal = ballotWithdrawalEvents(ballot, { proposal, round, voter });
         // One officer reporting assistance is enough, as only one may have seen it.
         const more = {
           ...(state.stated?.assisted ? { assisted: true as const } : helped),
@@ -172,9 +178,9 @@ export const marking = decider<OfVoter, Mark>()({
       return asOfficer(command, context, ({ proposal, round }) => {
         const { voter, station } = command;
         const { actor } = context;
-        if (markedIn(state, round) !== station) return refuse(markRejections.NotMarked());
+        if (stationMarkedAt(state, round) !== station) return refuse(markRejections.NotMarked());
         const of = { proposal, round, voter, station };
-        const first = firstToSay(state, 'struck', round, station);
+        const first = firstOfficerStating(state, 'struck', round, station);
         if (first === undefined) return accept({ type: 'MarkStated', data: { ...of, officer: actor, says: 'struck' } });
         return first === actor
           ? refuse(pollingRejections.SecondOfficerNeeded())

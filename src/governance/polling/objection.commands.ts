@@ -3,7 +3,7 @@ import { IsIn, IsUUID } from 'class-validator';
 import { Personal } from '#runtime';
 import { Doc, IsText } from '#validation';
 import { OnProposal } from '../proposals/proposal.commands.ts';
-import { OBJECTION_FINDINGS, OBJECTIONS, type ObjectionFinding, type Objects } from './objections.ts';
+import { OBJECTION_FINDINGS, OBJECTIONS, type ObjectionFinding, type ObjectionKind } from './objections.ts';
 
 export class LayOpenRoll extends OnProposal {}
 
@@ -14,7 +14,7 @@ export class ObjectToRoll extends OnProposal {
 
   @Doc('`missing` if the person should be on the roll, `not-entitled` if they should not.')
   @IsIn(OBJECTIONS)
-  readonly says!: Objects;
+  readonly says!: ObjectionKind;
 
   @Doc('Why you object. Stored encrypted.')
   @Personal()

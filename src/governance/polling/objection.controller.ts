@@ -1,6 +1,6 @@
 // Routes for inspecting a roll before it is fixed, and for objections to it.
 import { Controller, Get, Post } from '@nestjs/common';
-import { communityShown, communityView, eachShown, listing, nameOf, type Admission } from '#community';
+import { readCommunity, communityView, mapPage, toListOptions, readPersonName, type Admission } from '#community';
 import {
   Acting,
   Answers,
@@ -22,8 +22,8 @@ import {
   rowOf,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { membersOnly, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 import { hasVote } from '../voting/on-roll.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
 import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objections.ts';
@@ -100,10 +100,10 @@ export class ObjectionController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.present(proposal, at, viewer);
+    const { position, tables } = await this.readProposalAndPolling(proposal, at, viewer);
     const laid = tables.openRoll.get(proposal);
     const community = (await this.views.read(communityView, { asOf: position, waitFor: position })).tables;
-    const charter = communityShown(community);
+    const charter = readCommunity(community);
     if (!laid || !charter) throw objectionRejections.RollNotLaidOpen();
     // Show the roll as it would be at the earliest possible freeze.
     const roll = {
@@ -112,9 +112,9 @@ export class ObjectionController {
     };
     return answer(
       position,
-      eachShown(community.member.list(listing(paging)), ({ key, admissions }) => ({
+      mapPage(community.member.list(toListOptions(paging)), ({ key, admissions }) => ({
         person: key,
-        name: nameOf(community, key, viewer, (sealed) => this.secrets.open(sealed)),
+        name: readPersonName(community, key, viewer, (sealed) => this.secrets.open(sealed)),
         onRoll: hasVote(roll, key, { admissions: admissions as readonly Admission[] }),
       })),
     );
@@ -161,11 +161,11 @@ export class ObjectionController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables, row: present } = await this.present(proposal, at, viewer);
+    const { position, tables, row: present } = await this.readProposalAndPolling(proposal, at, viewer);
     const clear = (sealed: string) => this.secrets.open(sealed) ?? null;
     return answer(
       position,
-      eachShown(tables.objection.list({ where: { proposal }, ...listing(paging) }), (row) => ({
+      mapPage(tables.objection.list({ where: { proposal }, ...toListOptions(paging) }), (row) => ({
         ...row,
         state: objectionStateIn(tables, present, row),
         grounds: clear(row.grounds),
@@ -178,10 +178,10 @@ export class ObjectionController {
     );
   }
 
-  private async present(proposal: string, at: Reading, viewer: Viewer) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+  private async readProposalAndPolling(proposal: string, at: Reading, viewer: Viewer) {
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     return {
       position,
       row,

@@ -8,14 +8,14 @@ import {
   memberStream,
   person,
   personStream,
-  register,
+  registerFold,
   REGISTER_STREAM,
 } from '#community';
 import { handles, type CommandBinding, type Load } from '#runtime';
-import { proposal, proposalStream } from '../proposals/proposal.ts';
-import { representativesIn } from '../proposals/representatives.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { loadRepresentatives } from '../proposals/representatives.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
-import { objecting, objectionsStream } from './objections.ts';
+import { objectionDecider, objectionsStream } from './objections.ts';
 
 /**
  * Whether a person has any way to vote: online, or on paper because they were imported from the register (even if
@@ -23,20 +23,20 @@ import { objecting, objectionsStream } from './objections.ts';
  */
 async function couldVote(id: string, load: Load): Promise<boolean> {
   if (isLinked(load(person, personStream(id)))) return true;
-  const { enteredAt } = load(register, REGISTER_STREAM);
+  const { enteredAt } = load(registerFold, REGISTER_STREAM);
   return (
     enteredAt !== undefined && load.closedSet(communityView, enteredAt, ({ member }) => member.get(id) !== undefined)
   );
 }
 
 export const objectionBindings: readonly CommandBinding[] = [
-  handles(objecting, [LayOpenRoll, ObjectToRoll, FindOnObjection], {
+  handles(objectionDecider, [LayOpenRoll, ObjectToRoll, FindOnObjection], {
     stream: (command) => objectionsStream(command.proposal),
     context: async (command, load, { actor, now }) => {
-      const of = load(proposal, proposalStream(command.proposal));
+      const of = load(proposalFold, proposalStream(command.proposal));
       return {
         proposal: of,
-        representatives: command instanceof FindOnObjection ? representativesIn(of, load, now) : [],
+        representatives: command instanceof FindOnObjection ? loadRepresentatives(of, load, now) : [],
         charter: load(charter, CHARTER_STREAM),
         membership: load(membership, memberStream(actor)),
         isKnown:

@@ -17,8 +17,13 @@ import {
   type Rejection,
 } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember, type Charter, type Membership } from '#community';
-import type { Sealed } from '#runtime';
-import { isConcerned, isOnesToFreeze, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import type { Encrypted } from '#runtime';
+import {
+  hasConflictOfInterest,
+  mayProposerFreeze,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import { otherWhoAgrees } from './second-opinion.ts';
@@ -28,7 +33,7 @@ export const objectionsStream = (proposal: string): string => `objections-${prop
 
 /** `missing`: the person should be on the roll. `not-entitled`: they should not be. */
 export const OBJECTIONS = ['missing', 'not-entitled'] as const;
-export type Objects = (typeof OBJECTIONS)[number];
+export type ObjectionKind = (typeof OBJECTIONS)[number];
 
 export const OBJECTION_FINDINGS = ['upheld', 'rejected'] as const;
 export type ObjectionFinding = (typeof OBJECTION_FINDINGS)[number];
@@ -55,7 +60,12 @@ export type ObjectionEvent =
     >
   | Event<
       'ObjectionMade',
-      OfObjection & { readonly by: string; readonly person: string; readonly says: Objects; readonly grounds: Sealed }
+      OfObjection & {
+        readonly by: string;
+        readonly person: string;
+        readonly says: ObjectionKind;
+        readonly grounds: Encrypted;
+      }
     >
   /** Older events have an unencrypted `reason` instead of `reasons`. */
   | Event<
@@ -63,7 +73,7 @@ export type ObjectionEvent =
       OfObjection & {
         readonly steward: string;
         readonly finding: ObjectionFinding;
-        readonly reasons?: Sealed;
+        readonly reasons?: Encrypted;
         readonly reason?: string;
       }
     >
@@ -71,7 +81,7 @@ export type ObjectionEvent =
       'ObjectionSettled',
       OfObjection & {
         readonly person: string;
-        readonly says: Objects;
+        readonly says: ObjectionKind;
         readonly finding: ObjectionFinding;
         readonly stewards: readonly [string, string];
       }
@@ -127,14 +137,14 @@ export const objectionRejections = defineRejections({
  * The limits in total and per member. They stop one person from using up all objections, or from striking off many
  * voters with two stewards' help.
  */
-const MOST = 5_000;
-const MOST_BY_ONE = 20;
+const MAX_OBJECTIONS = 5_000;
+const MAX_OBJECTIONS_PER_MEMBER = 20;
 
 export interface Objection {
   readonly objection: string;
   readonly by: string;
   readonly person: string;
-  readonly says: Objects;
+  readonly says: ObjectionKind;
   readonly findings: Readonly<Record<string, ObjectionFinding>>;
   readonly settled?: ObjectionFinding;
 }
@@ -168,7 +178,7 @@ function evolve(state: Objections, event: Recorded<ObjectionEvent>): Objections 
 export const objections = { name: 'objections', initial: { made: [] } as Objections, evolve };
 
 /** Why the roll cannot be fixed at `now`; undefined if it can. */
-export function objectionsBarring({ laid, made }: Objections, now: Instant): Rejection | undefined {
+export function whyCannotFixRoll({ laid, made }: Objections, now: Instant): Rejection | undefined {
   if (!laid || now >= laid.holds) return objectionRejections.RollNotLaidOpen();
   if (now < laid.until) return objectionRejections.ObjectionsOpen({ until: laid.until });
   const undecided = made.filter(({ settled }) => settled === undefined).length;
@@ -181,13 +191,13 @@ export function objectionsBarring({ laid, made }: Objections, now: Instant): Rej
  * How long the roll has been open, rounded up, plus one second. Used to exclude members admitted since, whom nobody
  * could object to.
  */
-export const lainOpen = ({ laid }: Objections, now: Instant): Duration => ({
+export const timeSinceRollOpened = ({ laid }: Objections, now: Instant): Duration => ({
   seconds: laid ? Math.ceil((msOf(now) - laid.time) / 1_000) + 1 : 0,
 });
 
 /** The people whom upheld objections add to or strike from the roll; undefined if there are none. */
-export function correctionsIn({ made }: Objections): RollCorrections | undefined {
-  const upheld = (kind: Objects) =>
+export function rollCorrectionsOf({ made }: Objections): RollCorrections | undefined {
+  const upheld = (kind: ObjectionKind) =>
     made.flatMap(({ person, says, settled }) => (settled === 'upheld' && says === kind ? [person] : []));
   const [added, struck] = [upheld('missing'), upheld('not-entitled')];
   return added.length + struck.length > 0 ? { added, struck } : undefined;
@@ -203,9 +213,9 @@ interface Context {
   readonly isKnown: boolean;
 }
 
-function beforeFreeze(
+function withProposalInDeliberation(
   of: Proposal,
-  decide: (present: PresentProposal) => Decision<ObjectionEvent>,
+  decide: (present: ExistingProposal) => Decision<ObjectionEvent>,
 ): Decision<ObjectionEvent> {
   if (of.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   return of.status === 'deliberation'
@@ -213,7 +223,7 @@ function beforeFreeze(
     : refuse(proposalRejections.WrongPhase({ phase: of.status, needed: 'deliberation' }));
 }
 
-export const objecting = decider<ObjectionEvent, Objections>()({
+export const objectionDecider = decider<ObjectionEvent, Objections>()({
   ...objections,
   decide: {
     LayOpenRoll(
@@ -221,9 +231,9 @@ export const objecting = decider<ObjectionEvent, Objections>()({
       { laid },
       { proposal, charter, membership, actor, now }: Context & Act,
     ): Decision<ObjectionEvent> {
-      return beforeFreeze(proposal, (present) => {
+      return withProposalInDeliberation(proposal, (present) => {
         const { proposal: id } = present;
-        if (!holdsRole(membership, 'steward') && !(isMember(membership) && isOnesToFreeze(present, actor, now)))
+        if (!holdsRole(membership, 'steward') && !(isMember(membership) && mayProposerFreeze(present, actor, now)))
           return refuse(communityRejections.StewardRequired());
         const time = isInForce(charter) ? charter.rules.objections : undefined;
         if (!time || after(now, time) === now) return refuse(objectionRejections.NoObjections());
@@ -243,7 +253,7 @@ export const objecting = decider<ObjectionEvent, Objections>()({
       { laid, made },
       { proposal, membership, isKnown, actor, now, newId }: Context & Act,
     ): Decision<ObjectionEvent> {
-      return beforeFreeze(proposal, ({ proposal: id }) => {
+      return withProposalInDeliberation(proposal, ({ proposal: id }) => {
         if (!isMember(membership) && actor !== person) return refuse(proposalRejections.MembersOnly());
         if (!laid || now >= laid.until) return refuse(objectionRejections.RollNotLaidOpen());
         if (!isKnown) return refuse(communityRejections.PersonNotLinked());
@@ -254,9 +264,11 @@ export const objecting = decider<ObjectionEvent, Objections>()({
           )
         )
           return refuse(objectionRejections.ObjectedAlready());
-        if (made.length >= MOST) return refuse(objectionRejections.TooManyObjections({ most: MOST }));
+        if (made.length >= MAX_OBJECTIONS)
+          return refuse(objectionRejections.TooManyObjections({ most: MAX_OBJECTIONS }));
         const own = made.filter((one) => one.by === actor).length;
-        if (own >= MOST_BY_ONE) return refuse(objectionRejections.TooManyObjections({ most: MOST_BY_ONE }));
+        if (own >= MAX_OBJECTIONS_PER_MEMBER)
+          return refuse(objectionRejections.TooManyObjections({ most: MAX_OBJECTIONS_PER_MEMBER }));
         return accept({
           type: 'ObjectionMade',
           data: { proposal: id, objection: newId(), by: actor, person, says, grounds },
@@ -269,11 +281,11 @@ export const objecting = decider<ObjectionEvent, Objections>()({
       { made },
       { proposal, representatives, membership, actor }: Context & Act,
     ): Decision<ObjectionEvent> {
-      return beforeFreeze(proposal, (present) => {
+      return withProposalInDeliberation(proposal, (present) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         const one = made.find(({ objection }) => objection === id);
         if (!one) return refuse(objectionRejections.NoSuchObjection());
-        if ([one.by, one.person].includes(actor) || isConcerned(present, actor, representatives))
+        if ([one.by, one.person].includes(actor) || hasConflictOfInterest(present, actor, representatives))
           return refuse(proposalRejections.OwnCase());
         if (one.settled !== undefined || one.findings[actor] === finding)
           return refuse(objectionRejections.ObjectionIsSettled());

@@ -1,7 +1,7 @@
 // Adds up a vote's paper ballots from the log, and reconciles them with the voters marked as having voted on paper.
 import { contentHash } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { papersIn } from './polling.ts';
+import { totalPapersIn } from './polling.ts';
 import type { Batch, PollingEvent } from './polling.events.ts';
 import type { PaperVotes } from '../voting/certificate.ts';
 
@@ -11,13 +11,14 @@ export interface Papers {
   readonly choices: readonly (readonly [choice: string, times: number])[];
 }
 
-interface Found {
+interface StationCounts {
   readonly marked: number;
   readonly papers: number;
   readonly drawn: number;
 }
 
-export const differs = ({ marked, papers, drawn }: Found): boolean => marked !== papers || drawn > 0;
+export const hasPaperDiscrepancy = ({ marked, papers, drawn }: StationCounts): boolean =>
+  marked !== papers || drawn > 0;
 
 interface Canvassed {
   readonly proposal: string;
@@ -30,9 +31,12 @@ interface Canvassed {
 }
 
 /** Counts a vote's paper ballots. Returns undefined if the vote had no polling station. */
-export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log: WholeLog): Papers | undefined {
-  const stations = new Map<string, Found>();
-  const add = (station: string, more: Partial<Found>): void => {
+export function countPaperBallots(
+  { proposal, round, from, upTo, marks }: Canvassed,
+  log: WholeLog,
+): Papers | undefined {
+  const stations = new Map<string, StationCounts>();
+  const add = (station: string, more: Partial<StationCounts>): void => {
     const { marked, papers, drawn } = stations.get(station) ?? { marked: 0, papers: 0, drawn: 0 };
     stations.set(station, {
       marked: marked + (more.marked ?? 0),
@@ -52,7 +56,7 @@ export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log:
     else if (type === 'BatchAgreed' || type === 'BatchCorrected') last.set(`${data.station}/${data.batch}`, data);
   }
   const batches = [...last.values()];
-  for (const batch of batches) add(batch.station, { papers: papersIn(batch), drawn: batch.drawn });
+  for (const batch of batches) add(batch.station, { papers: totalPapersIn(batch), drawn: batch.drawn });
   if (stations.size === 0) return undefined;
   for (const station of marks.values()) add(station, { marked: 1 });
   const byStation = [...stations].toSorted(([a], [b]) => (a < b ? -1 : 1));
@@ -63,7 +67,7 @@ export function papersOf({ proposal, round, from, upTo, marks }: Canvassed, log:
       marked: marks.size,
       papers: byStation.reduce((sum, [, { papers }]) => sum + papers, 0) - invalid,
       invalid,
-      differences: byStation.flatMap(([station, one]) => (differs(one) ? [{ station, ...one }] : [])),
+      differences: byStation.flatMap(([station, one]) => (hasPaperDiscrepancy(one) ? [{ station, ...one }] : [])),
       // In a secret vote, leave the counts out of the hash. A small batch has so few possible counts that they could be
       // guessed from it.
       hash: contentHash(

@@ -13,7 +13,7 @@ import {
   Min,
 } from 'class-validator';
 import { Doc, IsText, ListOf, Optional } from '#validation';
-import { LONGEST_CHOICE } from '../voting/ballot.commands.ts';
+import { MAX_CHOICE_LENGTH } from '../voting/ballot.commands.ts';
 import { CODE } from '../proposals/clause.commands.ts';
 import { OnProposal } from '../proposals/proposal.commands.ts';
 
@@ -53,7 +53,7 @@ export class StrikeMark extends OnVoter {}
 /** Validates a choice as it is written on a ballot. */
 export function IsChoice(): PropertyDecorator {
   return (target, property) => {
-    MaxLength(LONGEST_CHOICE)(target, property);
+    MaxLength(MAX_CHOICE_LENGTH)(target, property);
     Matches(/^[a-z0-9-]+(?:[,>=][a-z0-9-]+)*$/, { message: 'choice must be as on a ballot' })(target, property);
   };
 }

@@ -1,6 +1,6 @@
 // Routes for paper votes: polling stations, the voters marked there, and the papers counted.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '#community';
+import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -22,10 +22,10 @@ import {
   objectOf,
   rowOf,
 } from '#http';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { membersOnly, presentVote, proposalFor, type ProposalRow } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertMembersOnly, currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
 import { CloseCanvass, CorrectBatch, EnterBatch, MarkVoter, OpenStation, StrikeMark } from './polling.commands.ts';
-import type { PapersSaying } from './polling.events.ts';
+import type { PaperCount } from './polling.events.ts';
 import { pollingView, type CorrectionShown } from './polling.view.ts';
 
 const officers = {
@@ -48,7 +48,7 @@ const batchRow = rowOf(pollingView.tables.batch, {
   officers,
   counted: {
     type: 'array',
-    items: objectOf<PapersSaying>({
+    items: objectOf<PaperCount>({
       choice: { type: 'string', description: 'The choice, written as for an online ballot in this vote.' },
       papers: { type: 'integer', minimum: 1, description: 'The number of papers with this choice.' },
     }),
@@ -78,7 +78,7 @@ const batchRow = rowOf(pollingView.tables.batch, {
   },
   key: 'A unique key made of the vote, station and batch.',
 });
-const markRow = rowOf(protocolStatus.tables.onPaper, {
+const markRow = rowOf(protocolStatusView.tables.onPaper, {
   voter: { format: 'uuid' },
   assisted: 'Whether someone chosen by the voter helped fill in the ballot paper.',
   markedAt: 'When the voter was marked as having voted.',
@@ -214,9 +214,9 @@ export class PollingController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, row } = await this.present(proposal, at, viewer);
+    const { position, row } = await this.readProposal(proposal, at, viewer);
     const { tables } = await this.views.read(pollingView, { asOf: position, waitFor: position });
-    return answer(position, tables.station.list({ where: { vote: presentVote(row) }, ...listing(paging) }));
+    return answer(position, tables.station.list({ where: { vote: currentVoteKey(row) }, ...toListOptions(paging) }));
   }
 
   @Get('batches')
@@ -229,9 +229,9 @@ export class PollingController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, row } = await this.present(proposal, at, viewer);
+    const { position, row } = await this.readProposal(proposal, at, viewer);
     const { tables } = await this.views.read(pollingView, { asOf: position, waitFor: position });
-    return answer(position, tables.batch.list({ where: { vote: presentVote(row) }, ...listing(paging) }));
+    return answer(position, tables.batch.list({ where: { vote: currentVoteKey(row) }, ...toListOptions(paging) }));
   }
 
   @Get('voters-on-paper')
@@ -245,14 +245,14 @@ export class PollingController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    membersOnly(viewer);
-    const { position, row, tables } = await this.present(proposal, at, viewer);
-    return answer(position, tables.onPaper.list({ where: { vote: presentVote(row) }, ...listing(paging) }));
+    assertMembersOnly(viewer);
+    const { position, row, tables } = await this.readProposal(proposal, at, viewer);
+    return answer(position, tables.onPaper.list({ where: { vote: currentVoteKey(row) }, ...toListOptions(paging) }));
   }
 
-  private async present(proposal: string, at: Reading, viewer: Viewer) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row: ProposalRow = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+  private async readProposal(proposal: string, at: Reading, viewer: Viewer) {
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row: ProposalRow = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     return { position, tables, row };
   }
 }

@@ -4,7 +4,7 @@ import { describeEvents, type Event } from '#kernel';
 export const pollingStream = (proposal: string): string => `polling-${proposal}`;
 
 /** The number of papers with one choice. `choice` is written as on a ballot. */
-export interface PapersSaying {
+export interface PaperCount {
   readonly choice: string;
   readonly papers: number;
 }
@@ -14,7 +14,7 @@ export interface Batch {
   readonly station: string;
   /** The batch's code, unique within the station. */
   readonly batch: string;
-  readonly counted: readonly PapersSaying[];
+  readonly counted: readonly PaperCount[];
   /** The number of spoiled papers. */
   readonly invalid: number;
   /** Surplus papers beyond the number of marked voters. They are removed at random, unread, and not counted. */
@@ -33,7 +33,7 @@ export interface OfVote {
   readonly round: number;
 }
 
-export interface Named {
+export interface StationStaff {
   readonly station: string;
   readonly name: string;
   readonly officers: readonly string[];
@@ -41,9 +41,9 @@ export interface Named {
 
 export type PollingEvent =
   /** One steward's nomination. It has no effect until a second steward agrees. */
-  | Event<'StationProposed', OfVote & Named & { readonly steward: string }>
+  | Event<'StationProposed', OfVote & StationStaff & { readonly steward: string }>
   /** A second steward named the same officers. Also recorded when a station's officers change. */
-  | Event<'StationOpened', OfVote & Named>
+  | Event<'StationOpened', OfVote & StationStaff>
   /** One officer's count. It is hidden from the others, so that they cannot copy it. */
   | Event<'BatchEntered', OfVote & Batch & { readonly officer: string }>
   /**

@@ -1,9 +1,9 @@
 // Queries for pending polling work: findings that stewards must give, and counts that officers must enter.
 import type { Somebody } from '#community';
-import { presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
-import { isPartyTo } from '../proposals/awaiting.queries.ts';
-import { JUDGED_IN } from './claim.ts';
-import { STATIONED } from './polling.ts';
+import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { isInvolvedInProposal } from '../proposals/awaiting.queries.ts';
+import { CLAIM_RULING_STATES } from './claim.ts';
+import { STATION_OPENING_STATES } from './polling.ts';
 import {
   stationKey,
   type ClaimRow,
@@ -45,7 +45,7 @@ export interface AwaitedBatch {
 
 /** A claim's state. An open claim counts as `undecided` once it is too late to rule on it. */
 export const claimStateIn = (vote: ProposalRow, { state }: ClaimRow): ClaimState =>
-  state === 'open' && !JUDGED_IN.includes(vote.state) ? 'undecided' : (state as ClaimState);
+  state === 'open' && !CLAIM_RULING_STATES.includes(vote.state) ? 'undecided' : (state as ClaimState);
 
 /** An objection's state. An open one counts as `undecided` once the roll is fixed or reopened. */
 export const objectionStateIn = (
@@ -55,11 +55,11 @@ export const objectionStateIn = (
 ): string =>
   state === 'open' && (phase !== 'deliberation' || madeAt < (openRoll.get(key)?.laidAt ?? '')) ? 'undecided' : state;
 
-const hasFound = (findings: unknown, person: string): boolean =>
+const hasGivenFinding = (findings: unknown, person: string): boolean =>
   (findings as readonly FindingShown[]).some(({ steward }) => steward === person);
 
 /** Collects the items that `found` yields for each proposal, stopping at `limit`. */
-function upTo<T>(limit: number, rows: Iterable<ProposalRow>, found: (row: ProposalRow) => Iterable<T>): T[] {
+function collectUpTo<T>(limit: number, rows: Iterable<ProposalRow>, found: (row: ProposalRow) => Iterable<T>): T[] {
   const all: T[] = [];
   for (const row of rows) for (const one of found(row)) if (all.push(one) === limit) return all;
   return all;
@@ -73,13 +73,13 @@ export function stationsAwaiting(
   limit: number,
 ): AwaitedStation[] {
   if (!roles.includes('steward')) return [];
-  return upTo(
+  return collectUpTo(
     limit,
-    [...STATIONED, 'canvass'].flatMap((state) => [...votes.proposal.scan({ state })]),
+    [...STATION_OPENING_STATES, 'canvass'].flatMap((state) => [...votes.proposal.scan({ state })]),
     function* stations(row) {
       // Tellers are named on the session's pages.
       if (row.meeting !== null) return;
-      for (const { key, station, proposals } of proposedStation.scan({ vote: presentVote(row) })) {
+      for (const { key, station, proposals } of proposedStation.scan({ vote: currentVoteKey(row) })) {
         // New stations cannot be opened during the canvass.
         if (row.state === 'canvass' && !opened.get(key)) continue;
         for (const { steward, name, officers } of proposals as readonly StationProposal[])
@@ -93,12 +93,12 @@ export function stationsAwaiting(
  * Whether the viewer can rule on a claim: a steward who has not yet done so, is not the claimant and is not involved in
  * the vote.
  */
-export const mayFindOn = (votes: GovernanceTables, row: ProposalRow, claim: ClaimRow, viewer: Somebody): boolean =>
+export const mayRuleOnClaim = (votes: GovernanceTables, row: ProposalRow, claim: ClaimRow, viewer: Somebody): boolean =>
   viewer.roles.includes('steward') &&
   viewer.person !== claim.voter &&
   claimStateIn(row, claim) === 'open' &&
-  !isPartyTo(votes, row.key, viewer) &&
-  !hasFound(claim.findings, viewer.person);
+  !isInvolvedInProposal(votes, row.key, viewer) &&
+  !hasGivenFinding(claim.findings, viewer.person);
 
 /** The claims that a steward has yet to rule on, except in votes that involve them. */
 export function claimsAwaiting(
@@ -108,12 +108,12 @@ export function claimsAwaiting(
   limit: number,
 ): AwaitedClaim[] {
   if (!viewer.roles.includes('steward')) return [];
-  return upTo(
+  return collectUpTo(
     limit,
-    JUDGED_IN.flatMap((state) => [...votes.proposal.scan({ state })]),
+    CLAIM_RULING_STATES.flatMap((state) => [...votes.proposal.scan({ state })]),
     function* claims(row) {
-      for (const one of claim.scan({ vote: presentVote(row), state: 'open' }))
-        if (mayFindOn(votes, row, one, viewer)) yield { proposal: row.key, voter: one.voter };
+      for (const one of claim.scan({ vote: currentVoteKey(row), state: 'open' }))
+        if (mayRuleOnClaim(votes, row, one, viewer)) yield { proposal: row.key, voter: one.voter };
     },
   );
 }
@@ -127,15 +127,15 @@ export function objectionsAwaiting(
 ): AwaitedObjection[] {
   const { person, roles } = viewer;
   if (!roles.includes('steward')) return [];
-  return upTo(limit, votes.proposal.scan({ state: 'deliberation' }), function* objections(row) {
+  return collectUpTo(limit, votes.proposal.scan({ state: 'deliberation' }), function* objections(row) {
     const proposal = row.key;
-    if (!tables.openRoll.get(proposal) || isPartyTo(votes, proposal, viewer)) return;
+    if (!tables.openRoll.get(proposal) || isInvolvedInProposal(votes, proposal, viewer)) return;
     for (const made of tables.objection.scan({ proposal })) {
       const { key, by, person: about, findings } = made;
       if (
         objectionStateIn(tables, row, made) === 'open' &&
         ![by, about].includes(person) &&
-        !hasFound(findings, person)
+        !hasGivenFinding(findings, person)
       )
         yield { proposal, objection: key };
     }
@@ -149,8 +149,8 @@ export function batchesAwaiting(
   { person }: Somebody,
   limit: number,
 ): AwaitedBatch[] {
-  return upTo(limit, votes.proposal.scan({ state: 'canvass' }), function* batches(row) {
-    const vote = presentVote(row);
+  return collectUpTo(limit, votes.proposal.scan({ state: 'canvass' }), function* batches(row) {
+    const vote = currentVoteKey(row);
     for (const { station, batch, officers, corrects } of counting.scan({ vote })) {
       const enteredBy = officers as readonly string[];
       const isOfficer =

@@ -1,5 +1,5 @@
 // The events, views and processes that polling adds to the registry.
-import { canvassEnding } from './canvass.process.ts';
+import { canvassEndProcess } from './canvass.process.ts';
 import { claimEvents } from './claim.ts';
 import { markEvents } from './marking.ts';
 import { objectionEvents } from './objections.ts';
@@ -15,4 +15,4 @@ export const votingOnPaperEvents = [
   objectionEvents,
 ] as const;
 export const pollingViews = [pollingView] as const;
-export const pollingProcesses = [canvassEnding] as const;
+export const pollingProcesses = [canvassEndProcess] as const;

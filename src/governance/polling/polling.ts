@@ -11,12 +11,25 @@ import {
   type Recorded,
   type Rejection,
 } from '#kernel';
-import { belongs, communityRejections, evidenceRejections, holdsRole, isMember, type Membership } from '#community';
+import {
+  isMemberOrSuspended,
+  communityRejections,
+  evidenceRejections,
+  holdsRole,
+  isMember,
+  type Membership,
+} from '#community';
 import { canonicalChoice } from '../voting/choice.ts';
-import { electionIn, isConcerned, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import {
+  currentElectionOf,
+  hasConflictOfInterest,
+  VOTING_STATES,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { CorrectBatch, EnterBatch, OpenStation } from './polling.commands.ts';
-import type { Agreement, Batch, Named, OfVote, PollingEvent } from './polling.events.ts';
+import type { Agreement, Batch, StationStaff, OfVote, PollingEvent } from './polling.events.ts';
 import { pollingRejections } from './polling.rejections.ts';
 import { otherWhoAgrees } from './second-opinion.ts';
 import type { ProposalState } from '../proposals/machine.ts';
@@ -57,13 +70,13 @@ export interface Polling {
   readonly proposed: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }
 
-const namingOf = ({ name, officers }: Omit<Named, 'station'>): string =>
+const hashNomination = ({ name, officers }: Omit<StationStaff, 'station'>): string =>
   contentHash({ name, officers: officers.toSorted() });
 
-const figuresOf = ({ counted, invalid, drawn, scan }: Omit<Batch, 'station' | 'batch'>): string =>
+const hashFigures = ({ counted, invalid, drawn, scan }: Omit<Batch, 'station' | 'batch'>): string =>
   contentHash({ counted, invalid, drawn, scan });
 
-export const papersIn = ({ counted, invalid }: Pick<Batch, 'counted' | 'invalid'>): number =>
+export const totalPapersIn = ({ counted, invalid }: Pick<Batch, 'counted' | 'invalid'>): number =>
   counted.reduce((sum, { papers }) => sum + papers, invalid);
 
 function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
@@ -74,14 +87,17 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
       round,
       stations,
       scans,
-      proposed: { ...proposed, [station]: { ...own(proposed, station), [event.data.steward]: namingOf(event.data) } },
+      proposed: {
+        ...proposed,
+        [station]: { ...getOwn(proposed, station), [event.data.steward]: hashNomination(event.data) },
+      },
     };
   }
   if (event.type === 'StationOpened') {
     const { name, officers } = event.data;
-    const named = namingOf(event.data);
-    const before = own(stations, station) ?? { papers: 0, drawn: 0, batches: {}, namedBy: [] };
-    const first = Object.entries(own(proposed, station) ?? {}).flatMap(([steward, proposes]) =>
+    const named = hashNomination(event.data);
+    const before = getOwn(stations, station) ?? { papers: 0, drawn: 0, batches: {}, namedBy: [] };
+    const first = Object.entries(getOwn(proposed, station) ?? {}).flatMap(([steward, proposes]) =>
       proposes === named ? [steward] : [],
     );
     return {
@@ -94,11 +110,11 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
       },
     };
   }
-  const at = own(stations, station);
+  const at = getOwn(stations, station);
   if (!at) return state;
   const { data } = event;
-  const before = own(at.batches, data.batch);
-  const figures = figuresOf(data);
+  const before = getOwn(at.batches, data.batch);
+  const figures = hashFigures(data);
   const withBatch = (batch: BatchOnRecord, more: Partial<Station> = {}) => ({
     ...stations,
     [station]: { ...at, ...more, batches: { ...at.batches, [data.batch]: batch } },
@@ -113,7 +129,7 @@ function evolve(state: Polling, event: Recorded<PollingEvent>): Polling {
     };
   }
   const { papers = 0, drawn = 0, scan } = before?.agreed ?? {};
-  const agreed = { figures, papers: papersIn(data), drawn: data.drawn, scan: data.scan };
+  const agreed = { figures, papers: totalPapersIn(data), drawn: data.drawn, scan: data.scan };
   // If a batch is corrected to zero papers, its scan can be used for another batch.
   const filed = agreed.papers + agreed.drawn > 0 ? [agreed.scan] : [];
   return {
@@ -134,21 +150,21 @@ export const polling: Fold<PollingEvent, Polling> = {
 };
 
 /** Looks up a user-chosen code, ignoring inherited properties such as `constructor`. */
-const own = <V>(record: Readonly<Record<string, V>>, code: string): V | undefined =>
+const getOwn = <V>(record: Readonly<Record<string, V>>, code: string): V | undefined =>
   Object.hasOwn(record, code) ? record[code] : undefined;
 
 export const stationAt = (state: Polling, round: number, station: string): Station | undefined =>
-  state.round === round ? own(state.stations, station) : undefined;
+  state.round === round ? getOwn(state.stations, station) : undefined;
 
 /** The PersonIds of a station's officers in the latest round that had stations. */
 export const officersOf = ({ stations }: Polling, station: string): readonly string[] =>
-  own(stations, station)?.officers ?? [];
+  getOwn(stations, station)?.officers ?? [];
 
 /**
  * Why a person may not act for a polling station; undefined if they may. A suspended officer may still act, or two
  * stewards could block the count by suspending the officers.
  */
-export function officerAt(
+export function whyCannotOfficiate(
   state: Polling,
   { round, station }: { readonly round: number; readonly station: string },
   person: string,
@@ -156,7 +172,7 @@ export function officerAt(
 ): Rejection | undefined {
   const at = stationAt(state, round, station);
   if (!at) return pollingRejections.NoSuchStation();
-  return at.officers.includes(person) && belongs(standing) ? undefined : pollingRejections.NotAnOfficer();
+  return at.officers.includes(person) && isMemberOrSuspended(standing) ? undefined : pollingRejections.NotAnOfficer();
 }
 
 export const stationsIn = ({ round, stations }: Polling, of: number): readonly Station[] =>
@@ -164,15 +180,15 @@ export const stationsIn = ({ round, stations }: Polling, of: number): readonly S
 
 /** Whether a person is an officer of any station of a round. */
 export const isOfficer = (state: Polling, round: number, person: string, standing: Membership): boolean =>
-  belongs(standing) && stationsIn(state, round).some(({ officers }) => officers.includes(person));
+  isMemberOrSuspended(standing) && stationsIn(state, round).some(({ officers }) => officers.includes(person));
 
 /** The number of agreed batches with a correction that is waiting for a second officer. */
-export const pendingCorrections = (state: Polling, of: number): number =>
+export const countPendingCorrections = (state: Polling, of: number): number =>
   stationsIn(state, of)
     .flatMap(({ batches }) => Object.values(batches))
     .filter(({ agreed, entered }) => agreed && Object.keys(entered).length > 0).length;
 
-export interface Staffing {
+export interface StaffingContext {
   readonly proposal: Proposal;
   /** The representatives of the parties that the measure is about. */
   readonly representatives: readonly string[];
@@ -184,22 +200,22 @@ export interface Staffing {
   readonly stewards: number;
 }
 
-interface Context extends Staffing {
+interface Context extends StaffingContext {
   /** The number of voters marked at the station by the close of the polls. */
   readonly marked: number;
   readonly isScanFiled: boolean;
 }
 
 /** The proposal states in which a polling station can be opened. */
-export const STATIONED: readonly ProposalState[] = ['frozen', ...VOTING_STATES];
+export const STATION_OPENING_STATES: readonly ProposalState[] = ['frozen', ...VOTING_STATES];
 
 /** Puts an officer's figures into canonical form. Returns undefined if a choice is invalid or listed twice. */
-function figuresFor(
-  voted: PresentProposal,
+function normaliseFigures(
+  voted: ExistingProposal,
   { papers, invalid = 0, drawn = 0, scan }: EnterBatch,
 ): Omit<Batch, 'station' | 'batch'> | undefined {
   const counted = papers.flatMap(({ choice: said, papers: many }) => {
-    const choice = canonicalChoice(electionIn(voted), said);
+    const choice = canonicalChoice(currentElectionOf(voted), said);
     return choice === undefined ? [] : [{ choice, papers: many }];
   });
   if (counted.length < papers.length || new Set(counted.map(({ choice }) => choice)).size < counted.length)
@@ -207,7 +223,7 @@ function figuresFor(
   return { counted: counted.toSorted((a, b) => (a.choice < b.choice ? -1 : 1)), invalid, drawn, scan };
 }
 
-interface Counted {
+interface CheckedCount {
   readonly found: Omit<Batch, 'station' | 'batch'>;
   readonly before: BatchOnRecord | undefined;
   /** Another officer who entered the same figures. */
@@ -217,41 +233,41 @@ interface Counted {
 }
 
 /** The officers who have entered the same figures for a batch. */
-export function enteredAlike({ batches, officers }: Station, found: Batch) {
-  const figures = figuresOf(found);
-  return Object.entries(own(batches, found.batch)?.entered ?? {}).flatMap(([officer, entered]) =>
+export function officersWithSameCount({ batches, officers }: Station, found: Batch) {
+  const figures = hashFigures(found);
+  return Object.entries(getOwn(batches, found.batch)?.entered ?? {}).flatMap(([officer, entered]) =>
     entered.figures === figures && officers.includes(officer) ? [{ officer, ...entered }] : [],
   );
 }
 
 /** Checks the figures that a station's officer entered during the canvass, then runs `decide`. */
-function counts(
+function withCheckedCount(
   command: EnterBatch,
   state: Polling,
   { proposal, membership, marked, isScanFiled, actor, now, rehearsed }: Context & Act,
-  decide: (counted: Counted) => Decision<PollingEvent>,
+  decide: (counted: CheckedCount) => Decision<PollingEvent>,
 ): Decision<PollingEvent> {
   if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   const { round, canvassUntil } = proposal;
   if (proposal.status !== 'canvass' || canvassUntil === undefined || now >= canvassUntil)
     return refuse(pollingRejections.CanvassOver({ phase: proposal.status }));
   const { station, batch } = command;
-  const fault = officerAt(state, { round, station }, actor, membership);
+  const fault = whyCannotOfficiate(state, { round, station }, actor, membership);
   if (fault) return refuse(fault);
-  const found = figuresFor(proposal, command);
+  const found = normaliseFigures(proposal, command);
   if (!found) return refuse(pollingRejections.InvalidFigures());
   // A secret vote's scans are not filed: all members can read evidence, and a paper in a small batch could identify its
   // voter.
   if (!isScanFiled && proposal.frozen?.privacy !== 'secret')
     return refuse(evidenceRejections.EvidenceNotFiled({ missing: [found.scan] }));
   const at = stationAt(state, round, station) as Station;
-  const before = own(at.batches, batch);
+  const before = getOwn(at.batches, batch);
   if (found.scan !== before?.agreed?.scan && state.scans.includes(found.scan))
     return refuse(pollingRejections.BatchSettled());
   const others = at.papers - (before?.agreed?.papers ?? 0);
-  if (others + papersIn(found) > marked)
+  if (others + totalPapersIn(found) > marked)
     return refuse(pollingRejections.MorePapersThanMarks({ marked, papers: others }));
-  const same = enteredAlike(at, { station, batch, ...found });
+  const same = officersWithSameCount(at, { station, batch, ...found });
   if (same.some(({ officer }) => officer === actor)) return refuse(pollingRejections.SecondOfficerNeeded());
   // A dry run must not reveal a match, or an officer could guess the other's figures instead of counting.
   return decide({
@@ -262,7 +278,7 @@ function counts(
   });
 }
 
-const agreement = (first: string, { proposal, actor }: Context & Act): Agreement => ({
+const toAgreement = (first: string, { proposal, actor }: Context & Act): Agreement => ({
   officers: [first, actor],
   ...(proposal.status !== 'absent' && proposal.frozen?.privacy === 'secret' ? { secret: true as const } : {}),
 });
@@ -272,30 +288,30 @@ const agreement = (first: string, { proposal, actor }: Context & Act): Agreement
  * become arbiters.
  */
 export function unfitOfficers(
-  voted: PresentProposal,
+  voted: ExistingProposal,
   named: readonly string[],
   remaining: readonly string[],
-  context: Staffing & Act,
+  context: StaffingContext & Act,
 ): string[] {
   const { representatives, officers, actor } = context;
   const isEligible = (standing: Membership): boolean => isMember(standing) && !holdsRole(standing, 'arbiter');
   return named.filter(
     (one) =>
       one === actor ||
-      isConcerned(voted, one, representatives) ||
+      hasConflictOfInterest(voted, one, representatives) ||
       !(remaining.includes(one) || isEligible(officers[one] as Membership)),
   );
 }
 
 /** Records a steward's nomination of officers. It takes effect once two stewards have named the same ones. */
-export function naming(
+export function nominateOfficers(
   state: Polling,
-  of: OfVote & Named,
-  { stewards, actor }: Staffing & Act,
+  of: OfVote & StationStaff,
+  { stewards, actor }: StaffingContext & Act,
 ): Decision<PollingEvent> {
-  const [before, named] = [stationAt(state, of.round, of.station), namingOf(of)];
-  if (before && namingOf(before) === named) return accept();
-  const proposed = state.round === of.round ? (own(state.proposed, of.station) ?? {}) : {};
+  const [before, named] = [stationAt(state, of.round, of.station), hashNomination(of)];
+  if (before && hashNomination(before) === named) return accept();
+  const proposed = state.round === of.round ? (getOwn(state.proposed, of.station) ?? {}) : {};
   // A sole steward can act alone. Otherwise members who vote only on paper could not even elect a second steward.
   if (otherWhoAgrees(proposed, named, actor) !== undefined || stewards < 2)
     return accept({ type: 'StationOpened', data: of });
@@ -304,7 +320,7 @@ export function naming(
     : accept({ type: 'StationProposed', data: { ...of, steward: actor } });
 }
 
-export const pollingOnPaper = decider<PollingEvent, Polling>()({
+export const pollingDecider = decider<PollingEvent, Polling>()({
   ...polling,
   decide: {
     OpenStation(
@@ -317,9 +333,9 @@ export const pollingOnPaper = decider<PollingEvent, Polling>()({
       if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
       const { round, status } = proposal;
       const before = stationAt(state, round, station);
-      const remaining = before?.officers.filter((one) => belongs(officers[one] as Membership)) ?? [];
-      if (!STATIONED.includes(status) && !(status === 'canvass' && before))
-        return refuse(proposalRejections.WrongPhase({ phase: status, needed: STATIONED }));
+      const remaining = before?.officers.filter((one) => isMemberOrSuspended(officers[one] as Membership)) ?? [];
+      if (!STATION_OPENING_STATES.includes(status) && !(status === 'canvass' && before))
+        return refuse(proposalRejections.WrongPhase({ phase: status, needed: STATION_OPENING_STATES }));
       if (!proposal.frozen?.canvass) return refuse(pollingRejections.NoPaperVote());
       // Officers cannot be swapped once voting opens. Two newcomers could agree on made-up figures and end the canvass
       // before the real count.
@@ -328,30 +344,30 @@ export const pollingOnPaper = decider<PollingEvent, Polling>()({
         return refuse(pollingRejections.OfficersStay({ officers: remaining }));
       const unfit = unfitOfficers(proposal, named, remaining, context);
       if (unfit.length > 0) return refuse(pollingRejections.OfficerIsParty({ officers: unfit }));
-      return naming(state, { proposal: proposal.proposal, round, station, name, officers: named }, context);
+      return nominateOfficers(state, { proposal: proposal.proposal, round, station, name, officers: named }, context);
     },
 
     EnterBatch(command: EnterBatch, state, context: Context & Act): Decision<PollingEvent> {
-      return counts(command, state, context, ({ found, before, first, of }) => {
+      return withCheckedCount(command, state, context, ({ found, before, first, of }) => {
         if (before?.agreed) return refuse(pollingRejections.BatchSettled());
-        if (papersIn(found) + found.drawn === 0) return refuse(pollingRejections.InvalidFigures());
+        if (totalPapersIn(found) + found.drawn === 0) return refuse(pollingRejections.InvalidFigures());
         return first === undefined
           ? accept({ type: 'BatchEntered', data: { ...of, officer: context.actor } })
-          : accept({ type: 'BatchAgreed', data: { ...of, ...agreement(first.officer, context) } });
+          : accept({ type: 'BatchAgreed', data: { ...of, ...toAgreement(first.officer, context) } });
       });
     },
 
     /** A batch can be corrected to zero papers, if it was counted twice or belongs elsewhere. */
     CorrectBatch(command: CorrectBatch, state, context: Context & Act): Decision<PollingEvent> {
       const { reason } = command;
-      return counts(command, state, context, ({ found, before, first, of }) => {
+      return withCheckedCount(command, state, context, ({ found, before, first, of }) => {
         if (!before?.agreed) return refuse(pollingRejections.BatchNotAgreed());
-        if (before.agreed.figures === figuresOf(found)) return accept();
+        if (before.agreed.figures === hashFigures(found)) return accept();
         if (first === undefined)
           return accept({ type: 'CorrectionEntered', data: { ...of, officer: context.actor, reason } });
         return accept({
           type: 'BatchCorrected',
-          data: { ...of, ...agreement(first.officer, context), reasons: [first.reason ?? reason, reason] },
+          data: { ...of, ...toAgreement(first.officer, context), reasons: [first.reason ?? reason, reason] },
         });
       });
     },

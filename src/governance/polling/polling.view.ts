@@ -1,12 +1,12 @@
 // The view of polling stations, paper counts, provisional ballots and objections to the roll.
 import { instantOf, type Instant } from '#kernel';
 import { temporal, view, type Read, type ReaderOf, type RowsOf, type TableReader } from '#runtime';
-import { ballotKey, voteKey } from '../proposals/ballots-on-record.ts';
+import { ballotKey, voteKey } from '../proposals/ballots.rows.ts';
 import { CLAIM_FINDINGS, type ClaimEvent, type ClaimFinding } from './claim.ts';
 import type { MarkEvent } from './marking.ts';
 import type { ObjectionEvent } from './objections.ts';
 import type { ProvisionalEvent } from './provisional.ts';
-import { papersIn } from './polling.ts';
+import { totalPapersIn } from './polling.ts';
 import type { PollingEvent } from './polling.events.ts';
 
 const tables = {
@@ -119,7 +119,7 @@ export interface CorrectionShown {
 const batchKey = ({ proposal, round, station, batch }: Of<'BatchEntered' | 'BatchAgreed'>): string =>
   `${stationKey(voteKey(proposal, round), station)}/${batch}`;
 
-function entered(data: Of<'BatchEntered' | 'CorrectionEntered'>, { counting }: Rows): void {
+function recordPendingCount(data: Of<'BatchEntered' | 'CorrectionEntered'>, { counting }: Rows): void {
   const key = batchKey(data);
   const { proposal, round, station, batch, officer, scan } = data;
   const before = (counting.current(key)?.officers ?? []) as readonly string[];
@@ -135,11 +135,11 @@ function closeStatedMark({ proposal, round, voter }: MarkEvent['data'], { stated
 }
 
 /** Updates the station's totals with newly agreed figures, replacing any earlier ones, and returns the batch's row. */
-function agreed({ data }: { readonly data: Of<'BatchAgreed' | 'BatchCorrected'> }, rows: Rows) {
+function applyAgreedCount({ data }: { readonly data: Of<'BatchAgreed' | 'BatchCorrected'> }, rows: Rows) {
   const key = batchKey(data);
   const { proposal, round, station, batch, officers, invalid, drawn, scan, secret } = data;
   const vote = voteKey(proposal, round);
-  const papers = papersIn(data);
+  const papers = totalPapersIn(data);
   const at = rows.station.current(stationKey(vote, station));
   const before = rows.batch.current(key);
   rows.station.change(stationKey(vote, station), {
@@ -181,14 +181,14 @@ export const pollingView = view<PollingEvent | MarkEvent | ProvisionalEvent | Cl
     },
     VoterMarked: ({ data }, rows) => closeStatedMark(data, rows),
     VoterMarkStruck: ({ data }, rows) => closeStatedMark(data, rows),
-    BatchEntered: ({ data }, rows) => entered(data, rows),
-    CorrectionEntered: ({ data }, rows) => entered(data, rows),
+    BatchEntered: ({ data }, rows) => recordPendingCount(data, rows),
+    CorrectionEntered: ({ data }, rows) => recordPendingCount(data, rows),
     BatchAgreed(event, rows) {
-      const { row, key } = agreed(event, rows);
+      const { row, key } = applyAgreedCount(event, rows);
       rows.batch.open(key, { ...row, corrections: [] });
     },
     BatchCorrected(event, rows) {
-      const { row, key } = agreed(event, rows);
+      const { row, key } = applyAgreedCount(event, rows);
       const { officers, reasons, secret } = event.data;
       const before = (rows.batch.current(key)?.corrections ?? []) as readonly CorrectionShown[];
       rows.batch.change(key, {

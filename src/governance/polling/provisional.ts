@@ -12,11 +12,11 @@ import {
   type Fold,
   type Recorded,
 } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import { isConcealed } from '../privacy/secrecy.ts';
-import { ballotRejections, hasBallotIn, notInVote, type Ballot } from '../voting/ballot.ts';
-import { canonicalChoice, sayable } from '../voting/choice.ts';
-import { electionIn, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { ballotRejections, hasBallotIn, votingNotOpenRejection, type Ballot } from '../voting/ballot.ts';
+import { canonicalChoice, allowedChoicesFor } from '../voting/choice.ts';
+import { currentElectionOf, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import type { CastProvisionalBallot } from './claim.commands.ts';
 import { claimRejections, type ClaimFinding } from './claim.ts';
 
@@ -31,7 +31,7 @@ export type ProvisionalEvent = Event<
     readonly round: number;
     readonly voter: string;
     readonly choice: string;
-    readonly grounds: Sealed;
+    readonly grounds: Encrypted;
   }
 >;
 
@@ -58,7 +58,7 @@ export const provisionalRejections = defineRejections({
 /** A person's latest provisional ballot. */
 export type Provisional = { readonly round: number; readonly choice: string } | undefined;
 
-export const provisional: Fold<ProvisionalEvent, Provisional> = {
+export const provisionalBallotFold: Fold<ProvisionalEvent, Provisional> = {
   name: 'provisional-ballot',
   initial: undefined,
   evolve: (state: Provisional, event: Recorded<ProvisionalEvent>): Provisional =>
@@ -81,8 +81,8 @@ interface Context {
   readonly conceal: (choice: string) => string;
 }
 
-export const claiming = decider<ProvisionalEvent, Provisional>()({
-  ...provisional,
+export const provisionalBallotDecider = decider<ProvisionalEvent, Provisional>()({
+  ...provisionalBallotFold,
   decide: {
     /** Replaces any earlier provisional ballot. */
     CastProvisionalBallot(
@@ -92,7 +92,7 @@ export const claiming = decider<ProvisionalEvent, Provisional>()({
     ): Decision<ProvisionalEvent> {
       if (onBehalfOf !== undefined) return refuse(ballotRejections.VotesInOwnName());
       if (proposal.status === 'absent' || !VOTING_STATES.includes(proposal.status) || !proposal.frozen)
-        return refuse(notInVote(proposal));
+        return refuse(votingNotOpenRejection(proposal));
       const { frozen, round } = proposal;
       if (now >= frozen.closesAt) return refuse(ballotRejections.VotingNotOpen({ closesAt: frozen.closesAt }));
       if (!frozen.canvass || frozen.sealing) return refuse(provisionalRejections.NoProvisionalBallots());
@@ -101,10 +101,10 @@ export const claiming = decider<ProvisionalEvent, Provisional>()({
       if (votedAt !== undefined) return refuse(ballotRejections.HasVotedOnPaper({ station: votedAt }));
       if (isOnRoll || hasBallotIn(ballot, round)) return refuse(provisionalRejections.OnRollAlready());
       if (finding === 'rejected') return refuse(claimRejections.ClaimIsSettled());
-      const election = electionIn(proposal);
+      const election = currentElectionOf(proposal);
       const choice = canonicalChoice(election, command.choice);
       if (choice === undefined)
-        return refuse(ballotRejections.InvalidChoice({ choice: command.choice, ...sayable(election) }));
+        return refuse(ballotRejections.InvalidChoice({ choice: command.choice, ...allowedChoicesFor(election) }));
       return accept({
         type: 'ProvisionalBallotCast',
         data: { proposal: proposal.proposal, round, voter: actor, choice: conceal(choice), grounds: command.grounds },

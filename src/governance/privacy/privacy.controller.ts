@@ -18,8 +18,8 @@ import {
   notFound,
   objectOf,
 } from '#http';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { presentVote, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
 import { count, duration } from '../voting/result.schemas.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
 import type { Sealing, Trustee } from './sealing.ts';
@@ -84,9 +84,9 @@ export class PrivacyController {
   )
   @Answers(sealingShown)
   async sealing(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
-    const vote = presentVote(row);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const vote = currentVoteKey(row);
     const brought = await this.views.read(trusteesView, { asOf: position, waitFor: position });
     const keys = brought.tables.trusteeKey
       .list({ where: { vote }, limit: 500 })

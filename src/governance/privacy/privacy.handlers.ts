@@ -1,15 +1,15 @@
 // Handlers for commands on sealed votes.
 import { membership, memberStream } from '#community';
 import { handles, type CommandBinding, type Load } from '#runtime';
-import { proposal, proposalStream, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
-import { voteKey } from '../proposals/ballots-on-record.ts';
+import { proposalFold, proposalStream, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
 import { privacyRejections } from './privacy.ts';
-import { publicKeyOf, servicePrivateKey, SERVICE } from './sealing.ts';
-import { BALLOTS_KEY, longestChoice } from './secrecy.ts';
-import { trusteeKey, trusteeKeyStream } from './trustee.ts';
-import { unseal, unsealing, unsealingStream } from './unsealing.ts';
-import type { Frozen } from '../voting/certificate.ts';
+import { publicKeyOf, servicePrivateKey, SERVICE_TRUSTEE } from './sealing.ts';
+import { BALLOTS_KEY, maxChoiceLength } from './secrecy.ts';
+import { trusteeKeyDecider, trusteeKeyStream } from './trustee.ts';
+import { unsealInquiry, unsealingDecider, unsealingStream } from './unsealing.ts';
+import type { FrozenTerms } from '../voting/certificate.ts';
 
 /** The service's public key for a vote. */
 export const serviceKeyFor = (id: string, round: number, load: Load): string =>
@@ -19,7 +19,7 @@ export const serviceKeyFor = (id: string, round: number, load: Load): string =>
  * The sealing settings for an override vote. The service seals it alone, because trustees' keys are single-use and this
  * vote opens at once.
  */
-export function sealedAgain(state: Proposal, load: Load): Frozen['sealing'] {
+export function overrideVoteSealing(state: Proposal, load: Load): FrozenTerms['sealing'] {
   if (state.status === 'absent' || !state.frozen?.sealing) return undefined;
   const {
     proposal: id,
@@ -29,9 +29,9 @@ export function sealedAgain(state: Proposal, load: Load): Frozen['sealing'] {
     },
   } = state;
   return {
-    length: longestChoice(undefined),
+    length: maxChoiceLength(undefined),
     threshold: 1,
-    trustees: [{ trustee: SERVICE, key: serviceKeyFor(id, round + 1, load) }],
+    trustees: [{ trustee: SERVICE_TRUSTEE, key: serviceKeyFor(id, round + 1, load) }],
     release,
   };
 }
@@ -41,53 +41,53 @@ export function sealedAgain(state: Proposal, load: Load): Frozen['sealing'] {
  * trustee.
  * @throws Rejection BallotsKeyNeeded if the service's key has changed, since every ballot would then look spoiled
  */
-export function keysFor(
-  { proposal: id, round, frozen }: PresentProposal,
+export function loadReleasedKeys(
+  { proposal: id, round, frozen }: ExistingProposal,
   load: Load,
 ): (readonly [place: number, privateKey: string])[] {
   return (frozen?.sealing?.trustees ?? []).flatMap(({ trustee, key }, place) => {
-    if (trustee === SERVICE) {
+    if (trustee === SERVICE_TRUSTEE) {
       const own = servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round));
       if (publicKeyOf(own) !== key)
         throw privacyRejections.BallotsKeyNeeded({ why: 'the ballots are sealed for another key' });
       return [[place, own] as const];
     }
-    const held = load(trusteeKey, trusteeKeyStream(key));
+    const held = load(trusteeKeyDecider, trusteeKeyStream(key));
     return held.status === 'released' && held.privateKey !== undefined ? [[place, held.privateKey] as const] : [];
   });
 }
 
 /** Whether enough keys have been released to open the ballots. */
-export const areKeysComplete = (state: PresentProposal, load: Load): boolean =>
-  keysFor(state, load).length >= (state.frozen?.sealing?.threshold ?? Infinity);
+export const hasEnoughKeys = (state: ExistingProposal, load: Load): boolean =>
+  loadReleasedKeys(state, load).length >= (state.frozen?.sealing?.threshold ?? Infinity);
 
 export const privacyBindings: readonly CommandBinding[] = [
-  handles(trusteeKey, [BringTrusteeKey, ReleaseTrusteeKey], {
+  handles(trusteeKeyDecider, [BringTrusteeKey, ReleaseTrusteeKey], {
     stream: (command) => trusteeKeyStream('key' in command ? command.key : publicKeyOf(command.privateKey)),
     context: (command, load, { actor }) => {
-      const of = load(proposal, proposalStream(command.proposal));
+      const of = load(proposalFold, proposalStream(command.proposal));
       const isRelease = command instanceof ReleaseTrusteeKey && of.status === 'unsealing';
       return {
         proposal: of,
         membership: load(membership, memberStream(actor)),
-        released: isRelease ? keysFor(of, load).length : 0,
+        released: isRelease ? loadReleasedKeys(of, load).length : 0,
       };
     },
   }),
-  handles(unsealing, [UnsealBallots], {
+  handles(unsealingDecider, [UnsealBallots], {
     stream: ({ proposal: id }) => unsealingStream(id),
     context: async ({ proposal: id }, load, _, state) => {
-      const of = load(proposal, proposalStream(id));
-      if (of.status !== 'unsealing' || !areKeysComplete(of, load)) return { proposal: of, unsealed: undefined };
+      const of = load(proposalFold, proposalStream(id));
+      if (of.status !== 'unsealing' || !hasEnoughKeys(of, load)) return { proposal: of, unsealed: undefined };
       const { through, round } = state;
       const after = round === of.round ? through : 0;
-      const keys = keysFor(of, load);
-      const unsealed = await load.inquire(unseal, { proposal: id, after, keys }, of.pollsClosedAt as number);
+      const keys = loadReleasedKeys(of, load);
+      const unsealed = await load.inquire(unsealInquiry, { proposal: id, after, keys }, of.pollsClosedAt as number);
       const [first] = of.frozen?.sealing?.trustees ?? [];
       return {
         proposal: of,
         unsealed,
-        own: first?.trustee === SERVICE && keys[0] ? { ...first, privateKey: keys[0][1] } : undefined,
+        own: first?.trustee === SERVICE_TRUSTEE && keys[0] ? { ...first, privateKey: keys[0][1] } : undefined,
       };
     },
   }),

@@ -1,11 +1,11 @@
 // The process that opens a sealed vote's ballots in batches, once enough keys are available.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import type { TrusteeEvent } from './trustee.ts';
 import type { UnsealingEvent } from './unsealing.ts';
 
-export const ballotsUnsealing = process<ProposalEvent | TrusteeEvent | UnsealingEvent>()({
+export const unsealBallotsProcess = process<ProposalEvent | TrusteeEvent | UnsealingEvent>()({
   name: 'ballots-unsealing',
   version: 1,
   opens: {
@@ -14,5 +14,5 @@ export const ballotsUnsealing = process<ProposalEvent | TrusteeEvent | Unsealing
     BallotsUnsealed: ({ data }) => (data.complete ? undefined : { key: data.proposal }),
   },
   discharges: { BallotsUnsealed: ({ data }) => data.proposal },
-  run: ({ key }) => owes<UnsealBallots>('UnsealBallots', { proposal: key }),
+  run: ({ key }) => commandToRun<UnsealBallots>('UnsealBallots', { proposal: key }),
 });

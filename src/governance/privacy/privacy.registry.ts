@@ -1,10 +1,10 @@
 // The events, views, processes and inquiries that sealed votes add to the registry.
-import { ballotsUnsealing } from './privacy.process.ts';
+import { unsealBallotsProcess } from './privacy.process.ts';
 import { trusteeEvents } from './trustee.ts';
 import { trusteesView } from './trustees.view.ts';
-import { unseal, unsealingEvents } from './unsealing.ts';
+import { unsealInquiry, unsealingEvents } from './unsealing.ts';
 
 export const sealingEvents = [trusteeEvents, unsealingEvents] as const;
 export const sealingViews = [trusteesView] as const;
-export const sealingProcesses = [ballotsUnsealing] as const;
-export const sealingInquiries = [unseal] as const;
+export const sealingProcesses = [unsealBallotsProcess] as const;
+export const sealingInquiries = [unsealInquiry] as const;

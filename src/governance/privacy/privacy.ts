@@ -28,7 +28,7 @@ export type ClosedPrivacy = Exclude<Privacy, 'open'>;
  * The default and permitted privacy levels for a text. A vote about people can never be less private than the charter's
  * default for such votes.
  */
-function allowedFor(
+function privacyOptionsFor(
   { measure }: ProposedText,
   { privacy: { usual, persons, allowed } = USUAL_PRIVACY }: Pick<Rules, 'privacy'>,
 ): { readonly given: Privacy; readonly allowed: readonly Privacy[] } {
@@ -39,9 +39,9 @@ function allowedFor(
 /** The privacy level of a vote on this text; undefined if the charter does not allow the requested level. */
 export function privacyOf(text: ProposedText, rules: Pick<Rules, 'privacy'>): Privacy | undefined {
   const { privacy: asked } = text;
-  const { given, allowed } = allowedFor(text, rules);
+  const { given, allowed } = privacyOptionsFor(text, rules);
   return asked === undefined || asked === given || allowed.includes(asked) ? (asked ?? given) : undefined;
 }
 
-export const notAllowed = (text: ProposedText, rules: Pick<Rules, 'privacy'>): Rejection =>
-  privacyRejections.PrivacyNotAllowed({ privacy: text.privacy, allowed: allowedFor(text, rules).allowed });
+export const privacyNotAllowed = (text: ProposedText, rules: Pick<Rules, 'privacy'>): Rejection =>
+  privacyRejections.PrivacyNotAllowed({ privacy: text.privacy, allowed: privacyOptionsFor(text, rules).allowed });

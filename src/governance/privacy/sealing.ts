@@ -29,7 +29,7 @@ export interface Trustee {
 }
 
 /** Binds a sealed ballot to one voter and one vote, so that it cannot be reused. */
-export interface Whose {
+export interface BallotOwner {
   /** The vote's key, as returned by `GET /proposals/{proposal}/sealing`. */
   readonly vote: string;
   /** PersonId. */
@@ -37,48 +37,48 @@ export interface Whose {
 }
 
 /** An opened ballot's choice, with the content key that lets anyone verify it. */
-export interface Opened {
+export interface OpenedBallot {
   readonly contentKey: string;
   readonly choice: string;
 }
 
 const PREFIX = 'sealed.';
-const WHAT = 'biolithic sealed ballot 1';
+const DOMAIN_LABEL = 'biolithic sealed ballot 1';
 const [KEY_BYTES, TAG_BYTES, COMMITMENT_BYTES] = [32, 16, 32];
 const NONCE = Buffer.alloc(12);
 
 const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfSha256(), aead: new Aes256Gcm() });
 
-const bytesOf = (text: string): Buffer<ArrayBuffer> => Buffer.from(text, 'base64url');
-const textOf = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
+const fromBase64Url = (text: string): Buffer<ArrayBuffer> => Buffer.from(text, 'base64url');
+const toBase64Url = (bytes: Uint8Array): string => Buffer.from(bytes).toString('base64url');
 
 /** The size of one trustee's share of the content key. A Shamir share has one extra byte for its index. */
 const shareBytes = ({ threshold }: Sealing): number => KEY_BYTES + (threshold === 1 ? 0 : 1);
 const partBytes = (sealing: Sealing): number => KEY_BYTES + shareBytes(sealing) + TAG_BYTES;
-const infoOf = ({ vote, voter }: Whose, place: number): Buffer<ArrayBuffer> =>
-  Buffer.from(`${WHAT} ${vote} ${voter} ${place}`);
+const hpkeInfoFor = ({ vote, voter }: BallotOwner, place: number): Buffer<ArrayBuffer> =>
+  Buffer.from(`${DOMAIN_LABEL} ${vote} ${voter} ${place}`);
 const commitmentTo = (contentKey: Uint8Array): Buffer =>
-  hash('sha256', Buffer.concat([Buffer.from(WHAT), contentKey]), 'buffer');
+  hash('sha256', Buffer.concat([Buffer.from(DOMAIN_LABEL), contentKey]), 'buffer');
 
 /**
  * Whether a text has the length and encoding of this vote's sealed ballots. Nothing more can be checked before the
  * close.
  */
-export function isSealedFor(sealing: Sealing, text: string): boolean {
+export function isWellFormedSealedBallot(sealing: Sealing, text: string): boolean {
   const bytes = COMMITMENT_BYTES + sealing.length + TAG_BYTES + sealing.trustees.length * partBytes(sealing);
   return (
     text.length === PREFIX.length + Math.ceil((bytes * 4) / 3) &&
     text.startsWith(PREFIX) &&
-    textOf(bytesOf(text.slice(PREFIX.length))) === text.slice(PREFIX.length)
+    toBase64Url(fromBase64Url(text.slice(PREFIX.length))) === text.slice(PREFIX.length)
   );
 }
 
 /** Derives bytes for one purpose from a ballot's content key. */
-const derived = (contentKey: Uint8Array, purpose: string, bytes: number): Uint8Array<ArrayBuffer> =>
-  new Uint8Array(hkdfSync('sha256', contentKey, '', `${WHAT} ${purpose}`, bytes));
+const deriveBytes = (contentKey: Uint8Array, purpose: string, bytes: number): Uint8Array<ArrayBuffer> =>
+  new Uint8Array(hkdfSync('sha256', contentKey, '', `${DOMAIN_LABEL} ${purpose}`, bytes));
 
 /** Constant-time multiplication in GF(2⁸), modulo x⁸ + x⁴ + x³ + x + 1. */
-function times(a: number, b: number): number {
+function gfMultiply(a: number, b: number): number {
   let product = 0;
   for (let bit = 0, factor = a; bit < 8; bit += 1) {
     product ^= -((b >> bit) & 1) & factor;
@@ -91,16 +91,16 @@ function times(a: number, b: number): number {
  * Splits a key into shares at x = 1, 2, 3…, any `threshold` of which recover it (A. Shamir, 1979). The coefficients are
  * derived from the key, so anyone who has the key can check every trustee's share.
  */
-export function sharesOf(contentKey: Uint8Array, { threshold, trustees }: Sealing): Uint8Array[] {
+export function splitIntoShares(contentKey: Uint8Array, { threshold, trustees }: Sealing): Uint8Array[] {
   if (threshold === 1) return trustees.map(() => contentKey);
-  const coefficients = derived(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
+  const coefficients = deriveBytes(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
   return trustees.map((_, place) => {
     const x = place + 1;
     const values = contentKey.map((secret, byte) => {
       let value = 0;
       for (let power = threshold - 1; power > 0; power -= 1)
-        value = times(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
-      return times(value, x) ^ secret;
+        value = gfMultiply(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
+      return gfMultiply(value, x) ^ secret;
     });
     return Uint8Array.of(...values, x);
   });
@@ -113,39 +113,39 @@ export function sharesOf(contentKey: Uint8Array, { threshold, trustees }: Sealin
  */
 export async function sealBallot(
   sealing: Sealing,
-  whose: Whose,
+  whose: BallotOwner,
   choice: string,
   contentKey = crypto.getRandomValues(new Uint8Array(KEY_BYTES)),
 ): Promise<string> {
   const { length, trustees } = sealing;
   if (choice.length > length) throw new RangeError(`no choice in this vote has more than ${length} characters`);
   const cipher = createCipheriv('aes-256-gcm', contentKey, NONCE).setAAD(Buffer.from(`${whose.vote} ${whose.voter}`));
-  const said = Buffer.concat([cipher.update(choice.padEnd(length), 'utf8'), cipher.final(), cipher.getAuthTag()]);
-  const shares = sharesOf(contentKey, sealing);
+  const ciphertext = Buffer.concat([cipher.update(choice.padEnd(length), 'utf8'), cipher.final(), cipher.getAuthTag()]);
+  const shares = splitIntoShares(contentKey, sealing);
   const parts = await Promise.all(
     trustees.map(async ({ key }, place) => {
-      const recipientPublicKey = await suite.kem.deserializePublicKey(bytesOf(key));
+      const recipientPublicKey = await suite.kem.deserializePublicKey(fromBase64Url(key));
       // As random as the content key and used only once, as RFC 9180 requires of an ephemeral key.
-      const ekm = derived(contentKey, `ephemeral ${place}`, KEY_BYTES);
+      const ekm = deriveBytes(contentKey, `ephemeral ${place}`, KEY_BYTES);
       const { enc, ct } = await suite.seal(
-        { recipientPublicKey, info: infoOf(whose, place), ekm },
+        { recipientPublicKey, info: hpkeInfoFor(whose, place), ekm },
         Uint8Array.from(shares[place] ?? []),
       );
       return Buffer.concat([new Uint8Array(enc), new Uint8Array(ct)]);
     }),
   );
-  return PREFIX + textOf(Buffer.concat([commitmentTo(contentKey), said, ...parts]));
+  return PREFIX + toBase64Url(Buffer.concat([commitmentTo(contentKey), ciphertext, ...parts]));
 }
 
 /** Decrypts a ballot with its content key. Returns undefined if the key, vote or voter is wrong. */
 export function readSealed(
   { length }: Sealing,
-  { vote, voter }: Whose,
+  { vote, voter }: BallotOwner,
   text: string,
   contentKey: string,
 ): string | undefined {
-  const bytes = bytesOf(text.slice(PREFIX.length));
-  const key = bytesOf(contentKey);
+  const bytes = fromBase64Url(text.slice(PREFIX.length));
+  const key = fromBase64Url(contentKey);
   const [end, tagged] = [COMMITMENT_BYTES + length, COMMITMENT_BYTES + length + TAG_BYTES];
   if (key.length !== KEY_BYTES || !commitmentTo(key).equals(bytes.subarray(0, COMMITMENT_BYTES))) return undefined;
   try {
@@ -162,7 +162,7 @@ export function readSealed(
 }
 
 /** Enough trustees' private keys to open a ballot, by trustee index. */
-export type Keys = ReadonlyMap<number, string>;
+export type ReleasedKeys = ReadonlyMap<number, string>;
 
 /**
  * Opens a ballot, or returns undefined if it is spoiled. A ballot is valid only if every trustee got the right share,
@@ -170,32 +170,32 @@ export type Keys = ReadonlyMap<number, string>;
  */
 export async function openSealed(
   sealing: Sealing,
-  whose: Whose,
+  whose: BallotOwner,
   text: string,
-  keys: Keys,
-): Promise<Opened | undefined> {
-  const bytes = bytesOf(text.slice(PREFIX.length));
+  keys: ReleasedKeys,
+): Promise<OpenedBallot | undefined> {
+  const bytes = fromBase64Url(text.slice(PREFIX.length));
   const begin = COMMITMENT_BYTES + sealing.length + TAG_BYTES;
   const size = partBytes(sealing);
   try {
     const shares = await Promise.all(
       [...keys].slice(0, sealing.threshold).map(async ([place, privateKey]) => {
         const part = bytes.subarray(begin + place * size, begin + (place + 1) * size);
-        const recipientKey = await recipientOf(privateKey);
+        const recipientKey = await importRecipientKey(privateKey);
         return new Uint8Array(
           await suite.open(
-            { recipientKey, enc: part.subarray(0, KEY_BYTES), info: infoOf(whose, place) },
+            { recipientKey, enc: part.subarray(0, KEY_BYTES), info: hpkeInfoFor(whose, place) },
             part.subarray(KEY_BYTES),
           ),
         );
       }),
     );
-    const contentKey = textOf(sealing.threshold === 1 ? (shares[0] ?? new Uint8Array()) : await combine(shares));
+    const contentKey = toBase64Url(sealing.threshold === 1 ? (shares[0] ?? new Uint8Array()) : await combine(shares));
     const choice = readSealed(sealing, whose, text, contentKey);
     if (choice === undefined) return undefined;
     const isWhole =
       sealing.threshold === sealing.trustees.length ||
-      (await sealBallot(sealing, whose, choice, Uint8Array.from(bytesOf(contentKey)))) === text;
+      (await sealBallot(sealing, whose, choice, Uint8Array.from(fromBase64Url(contentKey)))) === text;
     return isWhole ? { contentKey, choice } : undefined;
   } catch {
     return undefined;
@@ -206,8 +206,8 @@ type Recipient = ReturnType<typeof suite.kem.deserializePrivateKey>;
 const recipients = new Map<string, Recipient>();
 
 /** Imports a private key and caches it, since the same few keys open every ballot of a vote. */
-function recipientOf(privateKey: string): Recipient {
-  const known = recipients.get(privateKey) ?? suite.kem.deserializePrivateKey(bytesOf(privateKey));
+function importRecipientKey(privateKey: string): Recipient {
+  const known = recipients.get(privateKey) ?? suite.kem.deserializePrivateKey(fromBase64Url(privateKey));
   recipients.set(privateKey, known);
   return known;
 }
@@ -215,7 +215,7 @@ function recipientOf(privateKey: string): Recipient {
 /** The PKCS #8 header that precedes the 32 bytes of an X25519 private key (RFC 8410). */
 const PKCS8 = Buffer.from('302e020100300506032b656e04220420', 'hex');
 const privateKeyOf = (privateKey: string) =>
-  createPrivateKey({ key: Buffer.concat([PKCS8, bytesOf(privateKey)]), format: 'der', type: 'pkcs8' });
+  createPrivateKey({ key: Buffer.concat([PKCS8, fromBase64Url(privateKey)]), format: 'der', type: 'pkcs8' });
 
 /**
  * Derives the public key from a private key, both in base64url.
@@ -225,22 +225,22 @@ export const publicKeyOf = (privateKey: string): string =>
   String(createPublicKey(privateKeyOf(privateKey)).export({ format: 'jwk' }).x);
 
 /** Generates a trustee's private key. Use it for one vote only, because it is released after the close. */
-export const newPrivateKey = (): string => textOf(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
+export const newPrivateKey = (): string => toBase64Url(crypto.getRandomValues(new Uint8Array(KEY_BYTES)));
 
 /** The service's own private key for one vote. */
 export const servicePrivateKey = (service: Uint8Array, vote: string): string =>
-  textOf(new Uint8Array(hkdfSync('sha256', service, '', `sealed ballots ${vote}`, KEY_BYTES)));
+  toBase64Url(new Uint8Array(hkdfSync('sha256', service, '', `sealed ballots ${vote}`, KEY_BYTES)));
 
 /**
  * Whether a public key is safe for sealing: canonically encoded, and not a low-order point (which gives an all-zero
  * shared secret).
  */
 export function isUsableKey(key: string): boolean {
-  const bytes = bytesOf(key);
-  if (bytes.length !== KEY_BYTES || textOf(bytes) !== key || (bytes.at(-1) ?? 0) > 0x7f) return false;
+  const bytes = fromBase64Url(key);
+  if (bytes.length !== KEY_BYTES || toBase64Url(bytes) !== key || (bytes.at(-1) ?? 0) > 0x7f) return false;
   try {
     const publicKey = createPublicKey({ key: { kty: 'OKP', crv: 'X25519', x: key }, format: 'jwk' });
-    return diffieHellman({ privateKey: privateKeyOf(textOf(new Uint8Array(KEY_BYTES).fill(1))), publicKey }).some(
+    return diffieHellman({ privateKey: privateKeyOf(toBase64Url(new Uint8Array(KEY_BYTES).fill(1))), publicKey }).some(
       (byte) => byte !== 0,
     );
   } catch {
@@ -249,8 +249,8 @@ export function isUsableKey(key: string): boolean {
 }
 
 /** The trustee name used when the service opens the ballots alone. It could then, technically, open them early. */
-export const SERVICE = 'service';
+export const SERVICE_TRUSTEE = 'service';
 
 /** Whether people, rather than the service, hold the keys to the ballots. */
-export const isForTrustees = ({ trustees }: Pick<Sealing, 'trustees'>): boolean =>
-  trustees.some(({ trustee }) => trustee !== SERVICE);
+export const hasHumanTrustees = ({ trustees }: Pick<Sealing, 'trustees'>): boolean =>
+  trustees.some(({ trustee }) => trustee !== SERVICE_TRUSTEE);

@@ -13,7 +13,7 @@ const TAG_BYTES = 16;
 export const BALLOTS_KEY = 'ballots';
 
 /** The length of the longest possible choice in a vote: a ranking of all options, or "abstain". */
-export function longestChoice(election: ChooseOne | undefined): number {
+export function maxChoiceLength(election: ChooseOne | undefined): number {
   const codes = election ? [...election.options.map(({ option }) => option), STATUS_QUO] : [];
   return Math.max(
     ABSTAIN.length,
@@ -24,20 +24,20 @@ export function longestChoice(election: ChooseOne | undefined): number {
 /** Whether a stored choice is encrypted, as a secret or sealed ballot. */
 export const isConcealed = (choice: string): boolean => choice.startsWith(PREFIX) || choice.startsWith('sealed.');
 
-const keyOf = (service: Uint8Array, vote: string): Uint8Array =>
+const deriveVoteKey = (service: Uint8Array, vote: string): Uint8Array =>
   new Uint8Array(hkdfSync('sha256', service, '', `secret ballots ${vote}`, 32));
 
 /**
  * Encrypts a choice, padded to `length` characters. The nonce is derived from the key, the choice and `once` (the
  * command's id). So different commands never give the same ciphertext, but a retried command does.
  */
-export function conceal(
+export function concealChoice(
   service: Uint8Array,
   vote: string,
   choice: string,
   { length, once }: { readonly length: number; readonly once: string },
 ): string {
-  const key = keyOf(service, vote);
+  const key = deriveVoteKey(service, vote);
   const nonce = createHmac('sha256', key).update(`${once} ${choice}`).digest().subarray(0, NONCE_BYTES);
   const cipher = createCipheriv('aes-256-gcm', key, nonce);
   return (
@@ -52,8 +52,8 @@ export function conceal(
  * Returns a function that decrypts one vote's concealed choices.
  * @throws Rejection BallotsKeyNeeded if a choice was altered, or encrypted with another key
  */
-export function revealing(service: Uint8Array, vote: string): (concealed: string) => string {
-  const key = keyOf(service, vote);
+export function choiceRevealerFor(service: Uint8Array, vote: string): (concealed: string) => string {
+  const key = deriveVoteKey(service, vote);
   return (concealed) => {
     const bytes = Buffer.from(concealed.slice(PREFIX.length), 'base64url');
     const decipher = createDecipheriv('aes-256-gcm', key, bytes.subarray(0, NONCE_BYTES)).setAuthTag(

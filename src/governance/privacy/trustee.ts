@@ -73,7 +73,7 @@ interface Context {
   readonly released: number;
 }
 
-export const trusteeKey = decider<TrusteeEvent, TrusteeKey>()({
+export const trusteeKeyDecider = decider<TrusteeEvent, TrusteeKey>()({
   name: 'trustee-key',
   initial: { status: 'absent' },
   decide: {

@@ -3,12 +3,12 @@
 import { MOST_OPENING, USUAL_PRIVACY, type Rules } from '#community';
 import { defineRejections, Rejection } from '#kernel';
 import type { FreezeProposal } from '../proposals/proposal.commands.ts';
-import type { PresentProposal } from '../proposals/proposal.ts';
+import type { ExistingProposal } from '../proposals/proposal.ts';
 import { isElection } from '../proposals/measure.ts';
-import { longestChoice } from './secrecy.ts';
+import { maxChoiceLength } from './secrecy.ts';
 import type { TrusteeKey } from './trustee.ts';
-import type { Frozen } from '../voting/certificate.ts';
-import { SERVICE } from './sealing.ts';
+import type { FrozenTerms } from '../voting/certificate.ts';
+import { SERVICE_TRUSTEE } from './sealing.ts';
 
 export const trusteesRejections = defineRejections({
   InvalidTrustees: [
@@ -27,7 +27,7 @@ export interface Sealers {
 }
 
 type Asked = Pick<FreezeProposal, 'trusteeKeys' | 'threshold'>;
-type Fixed = Pick<PresentProposal, 'proposal' | 'round' | 'text'>;
+type Fixed = Pick<ExistingProposal, 'proposal' | 'round' | 'text'>;
 
 /** The sealing settings to record at the freeze, or a rejection if the named trustees are not acceptable. */
 export function sealingFor(
@@ -35,12 +35,12 @@ export function sealingFor(
   { trusteeKeys, threshold: asked }: Asked,
   { privacy = USUAL_PRIVACY }: Rules,
   sealers: Sealers,
-): NonNullable<Frozen['sealing']> | Rejection {
+): NonNullable<FrozenTerms['sealing']> | Rejection {
   const { trustees: ruled, release } = privacy;
   // Rule changes are exempt from the minimum. Otherwise a charter that demands more trustees than can be found could
   // never be changed.
   const least = text.measure.kind === 'change-rules' ? 0 : Math.min(ruled, MOST_OPENING);
-  const length = longestChoice(isElection(text.measure) ? text.measure : undefined);
+  const length = maxChoiceLength(isElection(text.measure) ? text.measure : undefined);
   const unfit = (fault: string): Rejection => trusteesRejections.InvalidTrustees({ fault });
   // Require an explicit list. Otherwise forgetting it would irreversibly make the service the only trustee.
   if (!trusteeKeys)
@@ -48,7 +48,7 @@ export function sealingFor(
       `say who opens it: the keys of ${Math.max(least, 2) + 1} trustees or more${least > 0 ? '' : ', or none ([]) for the service alone'}`,
     );
   if (trusteeKeys.length === 0 && least === 0 && asked === undefined)
-    return { length, threshold: 1, trustees: [{ trustee: SERVICE, key: sealers.serviceKey() }], release };
+    return { length, threshold: 1, trustees: [{ trustee: SERVICE_TRUSTEE, key: sealers.serviceKey() }], release };
   const threshold = asked ?? Math.max(least, 2, Math.floor(trusteeKeys.length / 2) + 1);
   if (threshold < least) return unfit(`the charter asks for ${least} trustees or more to open a sealed vote`);
   // Require a spare trustee. Otherwise one trustee could see who voted and then block the result by withholding their
@@ -70,7 +70,7 @@ export function sealingFor(
 }
 
 /** Refuses trustee settings on a vote that is not sealed. */
-export const trusteesOf = ({ trusteeKeys, threshold }: Asked): Rejection | undefined =>
+export const checkNoTrustees = ({ trusteeKeys, threshold }: Asked): Rejection | undefined =>
   trusteeKeys?.length || threshold !== undefined
     ? trusteesRejections.InvalidTrustees({ fault: 'only a sealed vote has trustees' })
     : undefined;

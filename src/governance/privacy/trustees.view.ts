@@ -1,7 +1,7 @@
 // The view of the keys that trustees have submitted and released for sealed votes.
 import { instantOf } from '#kernel';
 import { temporal, view, type Read, type ReaderOf, type TableReader } from '#runtime';
-import { voteKey } from '../proposals/ballots-on-record.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import type { Sealing } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
@@ -44,7 +44,7 @@ export interface AwaitedKey {
 }
 
 /** The votes for which this trustee still has to release a key. */
-export function keysAwaited(
+export function votesAwaitingKey(
   { trusteeKey }: TrusteeTables,
   { proposal }: Pick<GovernanceTables, 'proposal'>,
   person: string,

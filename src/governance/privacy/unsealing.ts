@@ -2,17 +2,17 @@
 // content key.
 import { accept, decider, describeEvents, refuse, type Act, type Decision, type Event, type Recorded } from '#kernel';
 import type { Inquiry, WholeLog } from '#runtime';
-import { ballot, ballotStream, type BallotEvent } from '../voting/ballot.ts';
+import { ballotDecider, ballotStream, type BallotEvent } from '../voting/ballot.ts';
 import { canonicalChoice } from '../voting/choice.ts';
 import {
-  electionIn,
-  proposal as proposalFold,
+  currentElectionOf,
+  proposalFold,
   proposalStream,
   type CertifiedVote,
   type Proposal,
 } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { voteKey } from '../proposals/ballots-on-record.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
 import type { UnsealBallots } from './privacy.commands.ts';
 import { openSealed } from './sealing.ts';
 import type { TrusteeEvent } from './trustee.ts';
@@ -57,7 +57,8 @@ export interface Unsealing {
   readonly at: number;
 }
 
-export const isComplete = (state: Unsealing, round: number): boolean => state.round === round && state.complete;
+export const isUnsealingComplete = (state: Unsealing, round: number): boolean =>
+  state.round === round && state.complete;
 
 interface Context {
   readonly proposal: Proposal;
@@ -67,7 +68,7 @@ interface Context {
 }
 
 /** If the service opens the ballots alone, it releases its key on this stream too. */
-export const unsealing = decider<UnsealingEvent | KeyReleased, Unsealing>()({
+export const unsealingDecider = decider<UnsealingEvent | KeyReleased, Unsealing>()({
   name: 'unsealing',
   initial: { round: 0, through: 0, complete: false, at: 0 },
   decide: {
@@ -76,7 +77,7 @@ export const unsealing = decider<UnsealingEvent | KeyReleased, Unsealing>()({
       state,
       { proposal, unsealed, own }: Context & Act,
     ): Decision<UnsealingEvent | KeyReleased> {
-      if (proposal.status !== 'unsealing' || isComplete(state, proposal.round))
+      if (proposal.status !== 'unsealing' || isUnsealingComplete(state, proposal.round))
         return refuse(proposalRejections.WrongPhase({ phase: proposal.status }));
       if (!unsealed) return refuse(proposalRejections.NotYetDue({ due: 'the keys of its trustees' }));
       const of = { proposal: proposal.proposal, round: proposal.round };
@@ -96,7 +97,7 @@ export const unsealing = decider<UnsealingEvent | KeyReleased, Unsealing>()({
   },
 });
 
-export interface UnsealAsked {
+export interface UnsealQuery {
   readonly proposal: string;
   /** Ballots up to this log position have already been opened. */
   readonly after: number;
@@ -108,10 +109,10 @@ export interface UnsealAsked {
  * Limits per batch, on trustee shares and on total characters of choices. They keep each event small and each batch
  * quick.
  */
-const [MOST_PARTS, MOST_SAID] = [750, 200_000];
+const [MAX_SHARES_PER_BATCH, MAX_CHARACTERS_PER_BATCH] = [750, 200_000];
 
 /** Opens the next batch of ballots that count. Run it as of the close of the polls. */
-export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
+export const unsealInquiry: Inquiry<UnsealQuery, Promise<Unsealed>> = {
   name: 'unseal',
   async answer(log, { proposal, after, keys }) {
     const voted = log.fold(proposalFold, proposalStream(proposal));
@@ -122,11 +123,11 @@ export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
     } = voted;
     const vote = voteKey(proposal, round);
     const ballots: UnsealedBallot[] = [];
-    let said = 0;
+    let characters = 0;
     /** The revision of each voter's final ballot. Replaced and withdrawn ballots are never opened. */
     const counted = new Map<string, number | undefined>();
     const lastOf = (voter: string): number | undefined => {
-      const last = log.fold(ballot, ballotStream(proposal, voter));
+      const last = log.fold(ballotDecider, ballotStream(proposal, voter));
       return last.status === 'cast' ? last.revision : undefined;
     };
     for (const { data, revision, position } of log.events<Extract<BallotEvent, { type: 'BallotCast' }>>(
@@ -139,10 +140,10 @@ export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
       if (!counted.has(voter)) counted.set(voter, lastOf(voter));
       if (counted.get(voter) !== revision) continue;
       const opened = await openSealed(sealing, { vote, voter }, data.choice, new Map(keys));
-      const choice = opened && canonicalChoice(electionIn(voted), opened.choice);
+      const choice = opened && canonicalChoice(currentElectionOf(voted), opened.choice);
       ballots.push(opened && choice !== undefined ? { voter, choice, contentKey: opened.contentKey } : { voter });
-      said += choice?.length ?? 0;
-      if (ballots.length * sealing.trustees.length >= MOST_PARTS || said > MOST_SAID)
+      characters += choice?.length ?? 0;
+      if (ballots.length * sealing.trustees.length >= MAX_SHARES_PER_BATCH || characters > MAX_CHARACTERS_PER_BATCH)
         return { ballots, through: position, complete: false };
     }
     return { ballots, through: at.position, complete: true };
@@ -150,7 +151,7 @@ export const unseal: Inquiry<UnsealAsked, Promise<Unsealed>> = {
 };
 
 /** Reads a round's opened ballots from the log, by voter. */
-export function unsealedIn(
+export function readUnsealedBallots(
   proposal: string,
   { round, after }: { readonly round: number; readonly after: number },
   log: WholeLog,
@@ -169,14 +170,14 @@ type OnKeys = KeyReleased | UnsealingEvent;
  * Tries the released keys on ballots that were recorded as spoiled, and returns any valid choices by voter. The result
  * is empty unless the record was falsified. `spoiled` maps voters to their sealed ballots.
  */
-export async function openedAfterAll(
-  closed: ReadonlyMap<string, string>,
+export async function recheckSpoiledBallots(
+  spoiled: ReadonlyMap<string, string>,
   { round, frozen: { sealing, at }, election }: CertifiedVote,
   proposal: string,
   log: WholeLog,
 ): Promise<ReadonlyMap<string, string>> {
   const found = new Map<string, string>();
-  if (!sealing || closed.size === 0) return found;
+  if (!sealing || spoiled.size === 0) return found;
   const keys = new Map<number, string>();
   for (const { type, data } of log.events<OnKeys>(['BallotsUnsealed', 'TrusteeKeyReleased'], at.position, Infinity)) {
     if (data.proposal !== proposal || data.round !== round) continue;
@@ -187,7 +188,7 @@ export async function openedAfterAll(
       );
     else if (type === 'BallotsUnsealed' && data.serviceKey !== undefined) keys.set(0, data.serviceKey);
   }
-  for (const [voter, text] of closed) {
+  for (const [voter, text] of spoiled) {
     const opened = await openSealed(sealing, { vote: voteKey(proposal, round), voter }, text, keys);
     const choice = opened && canonicalChoice(election, opened.choice);
     if (choice !== undefined) found.set(voter, choice);

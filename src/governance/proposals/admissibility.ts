@@ -2,9 +2,9 @@
 import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, type Membership } from '#community';
 import type { AdmitSponsored, FindInadmissible } from './proposal.commands.ts';
-import { concerns } from './measure.ts';
+import { measureConcerns } from './measure.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { proposal, type Proposal } from './proposal.ts';
+import { proposalFold, type Proposal } from './proposal.ts';
 import { inPhase, proposalRejections } from './rejections.ts';
 import { SPONSORABLE, sponsorsOf, type Sponsors } from '../deliberation/sponsoring.ts';
 
@@ -14,8 +14,8 @@ interface Context {
   readonly representatives: readonly string[];
 }
 
-export const admissibility = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const inadmissibilityDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     FindInadmissible(
       { reason, textRevision: read }: FindInadmissible,
@@ -25,7 +25,7 @@ export const admissibility = decider<ProposalEvent, Proposal>()({
       return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        if (concerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
         if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
         return accept({ type: 'ProposalFoundInadmissible', data: { proposal: id, by: actor, reason } });
       });
@@ -34,8 +34,8 @@ export const admissibility = decider<ProposalEvent, Proposal>()({
 });
 
 /** Admits a proposal that has enough sponsors, even if a steward has ruled it inadmissible. */
-export const sponsoredAdmission = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const sponsoredAdmissionDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     AdmitSponsored(
       _: AdmitSponsored,

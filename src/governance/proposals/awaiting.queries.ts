@@ -1,18 +1,18 @@
 // Queries for the proposals, votes and protocols that need a person's attention.
 import type { Admission, Somebody } from '#community';
-import { votesOnScreen } from '../voting/on-roll.ts';
-import { concerns, partiesConcernedBy, type Measure } from './measure.ts';
+import { mayVoteOnline } from '../voting/on-roll.ts';
+import { measureConcerns, partiesConcernedBy, type Measure } from './measure.ts';
 import { isOvertaken } from './charter-changes.rows.ts';
 import {
   ballotOf,
   hasVotedOnPaper,
-  isOnItsRoll,
-  wasPresent,
+  isOnProposalRoll,
+  meetsPresenceRule,
   type ProposalRow,
   type GovernanceTables,
 } from './queries.ts';
-import { queued } from './queue.ts';
-import { ownFreezeFrom, TENDED, VOTING_STATES } from './proposal.ts';
+import { listAdmissionQueue } from './queue.ts';
+import { proposerMayFreezeFrom, TAKEOVER_STATES, VOTING_STATES } from './proposal.ts';
 
 export interface EndingProtocol {
   readonly protocol: string;
@@ -21,7 +21,7 @@ export interface EndingProtocol {
 }
 
 /** Protocols whose expiry has been announced, oldest first. */
-export function endingSoon(tables: GovernanceTables, limit: number): EndingProtocol[] {
+export function protocolsEndingSoon(tables: GovernanceTables, limit: number): EndingProtocol[] {
   const ending: EndingProtocol[] = [];
   for (const { key: protocol, title, until, announcedAt } of tables.protocol.scan()) {
     if (until !== null && announcedAt !== null && ending.push({ protocol, title, until }) === limit) break;
@@ -30,7 +30,7 @@ export function endingSoon(tables: GovernanceTables, limit: number): EndingProto
 }
 
 /** A proposer's proposals that must be rewritten because another vote changed the same part of the charter. */
-export function awaitingRebase(tables: GovernanceTables, proposer: string, limit: number): ProposalRow[] {
+export function proposalsAwaitingRebase(tables: GovernanceTables, proposer: string, limit: number): ProposalRow[] {
   const waiting: ProposalRow[] = [];
   for (const row of tables.proposal.scan({ proposer })) {
     if (
@@ -43,11 +43,11 @@ export function awaitingRebase(tables: GovernanceTables, proposer: string, limit
 }
 
 /** The viewer, and the parties that they represent. */
-type Asking = Pick<Somebody, 'person' | 'parties'>;
+type PersonWithParties = Pick<Somebody, 'person' | 'parties'>;
 
 /** Whether a proposal is about the viewer, or about a party that they represent. */
-export const isAbout = ({ measure }: ProposalRow, { person, parties }: Asking): boolean =>
-  concerns(measure as Measure, person, []) ||
+export const isAboutViewer = ({ measure }: ProposalRow, { person, parties }: PersonWithParties): boolean =>
+  measureConcerns(measure as Measure, person, []) ||
   partiesConcernedBy(measure as Measure).some((one) => parties.includes(one));
 
 /** A proposal that is waiting to be frozen. Its proposer may freeze it from the time in `from`. */
@@ -61,9 +61,9 @@ export interface OwnFreeze {
  * The viewer's own proposals that are waiting for a steward to freeze them. If the viewer is a steward, lists only
  * those that are about them.
  */
-export function ownFreezes(
+export function ownProposalsAwaitingFreeze(
   tables: GovernanceTables,
-  viewer: Asking & Pick<Somebody, 'roles'>,
+  viewer: PersonWithParties & Pick<Somebody, 'roles'>,
   limit: number,
 ): OwnFreeze[] {
   const waiting: OwnFreeze[] = [];
@@ -71,10 +71,11 @@ export function ownFreezes(
     if (
       row.state !== 'deliberation' ||
       isOvertaken(tables, row) ||
-      (viewer.roles.includes('steward') && !isAbout(row, viewer))
+      (viewer.roles.includes('steward') && !isAboutViewer(row, viewer))
     )
       continue;
-    if (waiting.push({ proposal: row.key, title: row.title, from: ownFreezeFrom(row.standsSince) }) === limit) break;
+    if (waiting.push({ proposal: row.key, title: row.title, from: proposerMayFreezeFrom(row.standsSince) }) === limit)
+      break;
   }
   return waiting;
 }
@@ -83,19 +84,19 @@ export function ownFreezes(
  * How many of the newest proposals, per state, to search for a missing proposer. Old ones can stay in deliberation for
  * years.
  */
-const LOOKED_THROUGH = 500;
+const SEARCH_LIMIT = 500;
 
 /** Admitted proposals that can be taken over because their proposers are no longer members. */
-export function awaitingProposer(
+export function proposalsAwaitingTakeover(
   tables: GovernanceTables,
-  viewer: Asking,
-  isThere: (proposer: string) => boolean,
+  viewer: PersonWithParties,
+  isStillMember: (proposer: string) => boolean,
   limit: number,
 ): ProposalRow[] {
   const waiting: ProposalRow[] = [];
-  for (const state of TENDED) {
-    for (const row of tables.proposal.list({ where: { state }, order: 'newest', limit: LOOKED_THROUGH }).rows) {
-      if (!isThere(row.proposer) && !isAbout(row, viewer) && waiting.push(row) === limit) return waiting;
+  for (const state of TAKEOVER_STATES) {
+    for (const row of tables.proposal.list({ where: { state }, order: 'newest', limit: SEARCH_LIMIT }).rows) {
+      if (!isStillMember(row.proposer) && !isAboutViewer(row, viewer) && waiting.push(row) === limit) return waiting;
     }
   }
   return waiting;
@@ -104,20 +105,24 @@ export function awaitingProposer(
 /**
  * Submitted proposals that do not involve the viewer, newest first. Each proposer's latest few come before the rest.
  */
-export function awaitingAdmission(tables: GovernanceTables, viewer: Asking, limit: number): ProposalRow[] {
-  const first = new Set(queued(tables, limit));
+export function proposalsAwaitingAdmission(
+  tables: GovernanceTables,
+  viewer: PersonWithParties,
+  limit: number,
+): ProposalRow[] {
+  const first = new Set(listAdmissionQueue(tables, limit));
   const rest = tables.proposal
     .list({ where: { state: 'submitted' }, order: 'newest', limit })
     .rows.filter(({ key }) => !first.has(key));
   return [...[...first].flatMap((key) => tables.proposal.get(key) ?? []), ...rest]
-    .filter((row) => row.proposer !== viewer.person && !isAbout(row, viewer))
+    .filter((row) => row.proposer !== viewer.person && !isAboutViewer(row, viewer))
     .slice(0, limit);
 }
 
 /** Whether the viewer made the proposal, or it is about them or a party that they represent. */
-export function isPartyTo(tables: GovernanceTables, proposal: string, viewer: Asking): boolean {
+export function isInvolvedInProposal(tables: GovernanceTables, proposal: string, viewer: PersonWithParties): boolean {
   const row = tables.proposal.get(proposal);
-  return row !== undefined && (row.proposer === viewer.person || isAbout(row, viewer));
+  return row !== undefined && (row.proposer === viewer.person || isAboutViewer(row, viewer));
 }
 
 /** An open vote in which a voter has not yet cast a ballot. */
@@ -131,7 +136,7 @@ export interface AwaitedBallot {
  * The open votes in which this voter can still cast a first ballot: ordinary votes, then override votes. Checks the
  * oldest 500 of each.
  */
-export function ballotsAwaited(
+export function votesAwaitingBallot(
   tables: GovernanceTables,
   voter: string,
   admissions: readonly Admission[],
@@ -151,8 +156,8 @@ export const awaitsBallot = (
   voter: string,
   admissions: readonly Admission[],
 ): boolean =>
-  isOnItsRoll(row, voter, admissions) &&
-  votesOnScreen(row.frozenAt ?? 0, admissions) &&
-  wasPresent(tables, row, voter) &&
+  isOnProposalRoll(row, voter, admissions) &&
+  mayVoteOnline(row.frozenAt ?? 0, admissions) &&
+  meetsPresenceRule(tables, row, voter) &&
   !ballotOf(tables, row, voter) &&
   !hasVotedOnPaper(tables, row, voter);

@@ -1,5 +1,5 @@
 // Queries for the protocols and barriers that currently apply to a material.
-import { appliesTo, keepsIn, type BarrierScope, type Clause } from '#community';
+import { coversMaterialOrInputs, barrierCoversMaterial, type BarrierScope, type Clause } from '#community';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
 import type { mandatesView } from '../sessions/mandates.view.ts';
@@ -20,7 +20,7 @@ export interface BindingProtocol {
   readonly suspended: readonly Clause[];
 }
 
-export function bindingOn(
+export function protocolsCovering(
   { protocol }: Pick<GovernanceTables, 'protocol'>,
   material: string,
   now: Instant,
@@ -28,14 +28,16 @@ export function bindingOn(
 ): BindingProtocol[] {
   return [...protocol.scan()].flatMap(
     ({ key, title, proposal, enactedAt, until, clauses, suspended }): BindingProtocol[] => {
-      const about = (clauses as readonly Clause[]).filter((clause) => appliesTo(clause, { material, madeOf }));
-      const resting = new Set(
+      const about = (clauses as readonly Clause[]).filter((clause) =>
+        coversMaterialOrInputs(clause, { material, madeOf }),
+      );
+      const suspendedIds = new Set(
         (suspended as readonly SuspendedClause[]).flatMap((one) => (now < one.until ? one.clause : [])),
       );
       if (about.length === 0) return [];
       const bound = {
-        clauses: about.filter(({ id }) => !resting.has(id)),
-        suspended: about.filter(({ id }) => resting.has(id)),
+        clauses: about.filter(({ id }) => !suspendedIds.has(id)),
+        suspended: about.filter(({ id }) => suspendedIds.has(id)),
       };
       return [{ protocol: key, title, proposal, enactedAt, until, ...bound }];
     },
@@ -54,13 +56,13 @@ export interface StandingBarrier {
 
 type MandateTables = ReaderOf<(typeof mandatesView)['tables']>;
 
-export function barriersOn(
+export function barriersCovering(
   { barrier }: Pick<MandateTables, 'barrier'>,
   material: string,
   now: Instant,
   madeOf: readonly string[] = [],
 ): StandingBarrier[] {
-  const covers = (scope: BarrierScope) => [material, ...madeOf].some((one) => keepsIn({ scope }, one));
+  const covers = (scope: BarrierScope) => [material, ...madeOf].some((one) => barrierCoversMaterial({ scope }, one));
   return [...barrier.scan({ state: 'raised' })].flatMap(({ key, title, scope, raisedAt, until, orderedBy }) =>
     now < until && covers(scope as BarrierScope)
       ? [{ barrier: key, title, scope: scope as BarrierScope, raisedAt, until, isOrdered: orderedBy !== null }]

@@ -1,12 +1,12 @@
 // The council's public calendar of deadlines, which anyone can subscribe to.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView, localeOf } from '#community';
+import { readCommunity, communityView, noticeLocaleOf } from '#community';
 import type { Viewer } from '#kernel';
 import {
   answer,
   Answers,
   CALENDAR,
-  calendarOf,
+  renderCalendar,
   Describes,
   LogReader,
   notFound,
@@ -22,7 +22,7 @@ import { councilDeadlines } from '../sessions/session.deadlines.ts';
 import { sessionsView } from '../sessions/sessions.view.ts';
 import { calendarEntries } from './deadline.words.ts';
 import { deadlinesFor } from './deadlines.ts';
-import { protocolStatus } from './protocol-status.view.ts';
+import { protocolStatusView } from './protocol-status.view.ts';
 
 @Controller('calendar')
 export class CalendarController {
@@ -42,10 +42,10 @@ export class CalendarController {
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/calendar' })
   async calendar(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position: asOf, tables } = await this.views.read(communityView, at);
-    const community = communityShown(tables) ?? notFound('community', 'self');
+    const community = readCommunity(tables) ?? notFound('community', 'self');
     const same = { asOf, waitFor: asOf };
     const [governance, sessions, mandates] = await Promise.all([
-      this.views.read(protocolStatus, same),
+      this.views.read(protocolStatusView, same),
       this.views.read(sessionsView, same),
       this.views.read(mandatesView, same),
     ]);
@@ -56,7 +56,12 @@ export class CalendarController {
     );
     return answer(
       asOf,
-      calendarOf({ ...community, language: localeOf(community.language), entries, timeOf: timeOfPosition(this.log) }),
+      renderCalendar({
+        ...community,
+        language: noticeLocaleOf(community.language),
+        entries,
+        timeOf: timeOfPosition(this.log),
+      }),
       CALENDAR,
     );
   }

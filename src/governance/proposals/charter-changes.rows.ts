@@ -1,18 +1,18 @@
 // Records the revision at which each part of the charter last changed, so that proposers can be warned when their text
 // is out of date.
-import type { Touched } from '#community';
+import type { CharterPart } from '#community';
 import { temporal, type ReaderOf, type RowsOf } from '#runtime';
-import { touchedBy, waysOf, type Measure } from './measure.ts';
+import { charterPartOf, singleMeasuresOf, type Measure } from './measure.ts';
 
-export const movedTables = {
-  /** Keyed by the part's `Touched` name. `by` is the proposal that changed it, or null if it expired. */
+export const charterChangeTables = {
+  /** Keyed by the part's `CharterPart` name. `by` is the proposal that changed it, or null if it expired. */
   movedPart: temporal({ movedTo: 'integer', by: 'text?' }),
 };
 
-type Rows = RowsOf<typeof movedTables>;
+type Rows = RowsOf<typeof charterChangeTables>;
 
 /** Records that a part of the charter has changed. */
-export function partMoved(rows: Rows, touched: Touched, movedTo: number, by: string | null): void {
+export function recordCharterChange(rows: Rows, touched: CharterPart, movedTo: number, by: string | null): void {
   if (rows.movedPart.current(touched)) rows.movedPart.change(touched, { movedTo, by });
   else rows.movedPart.open(touched, { movedTo, by });
 }
@@ -21,8 +21,8 @@ export function partMoved(rows: Rows, touched: Touched, movedTo: number, by: str
  * Records that what a proposal enacted has expired. Unratified emergency decisions are ignored, since their start was
  * not recorded either.
  */
-export function partEnded(rows: Rows, touched: Touched, movedTo: number, proposal: string): void {
-  if (rows.movedPart.current(touched)?.by === proposal) partMoved(rows, touched, movedTo, null);
+export function recordCharterExpiry(rows: Rows, touched: CharterPart, movedTo: number, proposal: string): void {
+  if (rows.movedPart.current(touched)?.by === proposal) recordCharterChange(rows, touched, movedTo, null);
 }
 
 /**
@@ -30,11 +30,11 @@ export function partEnded(rows: Rows, touched: Touched, movedTo: number, proposa
  * `charterChangeSince`.
  */
 export const isOvertaken = (
-  tables: ReaderOf<typeof movedTables>,
+  tables: ReaderOf<typeof charterChangeTables>,
   { measure, writtenAgainst }: { readonly measure: unknown; readonly writtenAgainst: number },
 ): boolean =>
-  waysOf(measure as Measure).some((way) => {
-    const touched = touchedBy(way);
+  singleMeasuresOf(measure as Measure).some((way) => {
+    const touched = charterPartOf(way);
     const moved = touched === undefined ? undefined : tables.movedPart.get(touched);
     return (
       moved !== undefined && moved.movedTo > writtenAgainst && !(way.kind === 'adopt-protocol' && moved.by === null)

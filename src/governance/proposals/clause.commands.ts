@@ -33,7 +33,7 @@ import { AMOUNT, isUuid, msOfDuration, ROLES, type Duration, type Quantity, type
 import { Doc, IsText, ListOf, Nested, Optional } from '#validation';
 
 export const CODE = /^[a-z0-9][a-z0-9-]{0,63}$/;
-const MOST_LISTED = 500;
+const MAX_LIST_LENGTH = 500;
 
 /** Accepts either the keyword in `all` or a list of 1 to 500 distinct entries. */
 export function IsAllOrListOf(
@@ -41,7 +41,7 @@ export function IsAllOrListOf(
   each: { readonly is: (text: unknown) => boolean; readonly schema: object; readonly words: string },
 ) {
   return (target: object, property: string): void => {
-    const items = { type: 'array', minItems: 1, maxItems: MOST_LISTED, uniqueItems: true, items: each.schema };
+    const items = { type: 'array', minItems: 1, maxItems: MAX_LIST_LENGTH, uniqueItems: true, items: each.schema };
     JSONSchema({ oneOf: [{ type: 'string', enum: [all] }, items] } as never)(target, property);
     registerDecorator({
       name: 'isAllOrListOf',
@@ -52,11 +52,11 @@ export function IsAllOrListOf(
           value === all ||
           (Array.isArray(value) &&
             value.length > 0 &&
-            value.length <= MOST_LISTED &&
+            value.length <= MAX_LIST_LENGTH &&
             new Set(value).size === value.length &&
             value.every(each.is)),
         defaultMessage: () =>
-          `${property} must be "${all}" or a list of ${each.words}, 1 to ${MOST_LISTED} of them, none twice`,
+          `${property} must be "${all}" or a list of ${each.words}, 1 to ${MAX_LIST_LENGTH} of them, none twice`,
       },
     });
   };
@@ -73,7 +73,7 @@ const ID = { message: 'id must be lower-case letters, digits and hyphens, at mos
 
 /** Accepts a list of distinct PartyIds. */
 export const IsParties = (): PropertyDecorator => (target, property) => {
-  for (const decorator of [IsArray(), ArrayMaxSize(MOST_LISTED), ArrayUnique(), IsUUID(undefined, { each: true })])
+  for (const decorator of [IsArray(), ArrayMaxSize(MAX_LIST_LENGTH), ArrayUnique(), IsUUID(undefined, { each: true })])
     decorator(target, property);
 };
 
@@ -118,7 +118,7 @@ export class StatedMass implements Quantity {
 }
 
 /** Accepts a duration from one minute to 366 days. */
-const IsLasting = (): PropertyDecorator => {
+const IsClauseDuration = (): PropertyDecorator => {
   const isLasting = (value: unknown): boolean => {
     const ms = msOfDuration((value ?? {}) as Duration);
     return ms >= 60_000 && ms <= msOfDuration({ days: 366 });
@@ -143,7 +143,7 @@ export class StatedQuota implements Quota {
   readonly quantity!: StatedMass;
 
   @Doc('The length of the rolling window.')
-  @IsLasting()
+  @IsClauseDuration()
   readonly window!: StatedDuration;
 }
 
@@ -211,7 +211,7 @@ export class DwellClause extends OnMaterials implements Dwell {
   readonly kind!: 'dwell';
 
   @Doc('The longest stay allowed: 1 minute to 366 days.')
-  @IsLasting()
+  @IsClauseDuration()
   readonly longest!: StatedDuration;
 
   @Doc('Ids of the parties that are exempt.')
@@ -230,7 +230,7 @@ export class ReportingClause extends OnMaterials implements Reporting {
   readonly report!: string;
 
   @Doc('How often a report is due.')
-  @IsLasting()
+  @IsClauseDuration()
   readonly every!: StatedDuration;
 
   @Doc('Whether a party with an overdue report is barred from receiving more until it reports.')
@@ -280,15 +280,15 @@ export class StatedClosure {
   readonly attempts!: number;
 
   @Doc('The period in which those requests are counted.')
-  @IsLasting()
+  @IsClauseDuration()
   readonly within!: StatedDuration;
 
   @Doc('How long the party is barred.')
-  @IsLasting()
+  @IsClauseDuration()
   readonly lasting!: StatedDuration;
 }
 
-const SaysSomething = (): PropertyDecorator =>
+const HasClosesOrHands = (): PropertyDecorator =>
   ValidateBy({
     name: 'saysSomething',
     validator: {
@@ -301,7 +301,7 @@ const SaysSomething = (): PropertyDecorator =>
 export class BarrierResponseClause extends Restriction implements BarrierResponse {
   @Doc('Tightens access when someone tries to get the materials out. Give `closes`, `hands` or both.')
   @Equals('barrier-response')
-  @SaysSomething()
+  @HasClosesOrHands()
   readonly kind!: 'barrier-response';
 
   @Doc('Bars a party from the materials after repeated refused requests.')

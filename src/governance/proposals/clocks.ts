@@ -8,7 +8,7 @@ import type { ProposalState } from './machine.ts';
 
 type MandateTables = ReaderOf<typeof mandatesView.tables>;
 
-export const RUNS_OUT = [
+export const CLOCK_KINDS = [
   'vote-opens',
   'vote-closes',
   'canvass-ends',
@@ -20,10 +20,10 @@ export const RUNS_OUT = [
   'barrier-ends',
   'rally-ends',
 ] as const;
-export type RunsOut = (typeof RUNS_OUT)[number];
+export type ClockKind = (typeof CLOCK_KINDS)[number];
 
 export interface Clock {
-  readonly what: RunsOut;
+  readonly what: ClockKind;
   readonly at: Instant;
   /** The proposal's id, the protocol's code, or the id of the barrier or rally. */
   readonly about: string;
@@ -44,7 +44,7 @@ type Dated =
   | 'timelockedUntil';
 
 /** The deadlines that apply in each state. The first one still in the future is shown. */
-const WAITS: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, RunsOut])[]>>> = {
+const DEADLINES_BY_STATE: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, ClockKind])[]>>> = {
   frozen: [['opensAt', 'vote-opens']],
   voting: [['closesAt', 'vote-closes']],
   'override-voting': [['closesAt', 'vote-closes']],
@@ -58,37 +58,37 @@ const WAITS: Readonly<Partial<Record<ProposalState, readonly (readonly [Dated, R
 };
 
 /** How many rows of each kind to read: the newest proposals in each state, and the protocols that expire soonest. */
-const MOST = 50;
+const MAX_ROWS = 50;
 
 /**
  * The proposals between freeze and enactment that the viewer may see. The list stays short however many have been
  * decided.
  */
-export function underWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
+export function proposalsUnderWay(tables: GovernanceTables, viewer: Viewer): readonly ProposalRow[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
-  return Object.keys(WAITS).flatMap(
-    (state) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MOST }).rows,
+  return Object.keys(DEADLINES_BY_STATE).flatMap(
+    (state) => tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_ROWS }).rows,
   );
 }
 
 /** A proposal's next deadline, if it has one. */
-export function clockOf(row: ProposalRow, now: Instant): Clock | undefined {
-  const waits = WAITS[row.state as ProposalState] ?? [['contestableUntil', 'contest-ends'] as const];
+export function nextDeadlineOf(row: ProposalRow, now: Instant): Clock | undefined {
+  const waits = DEADLINES_BY_STATE[row.state as ProposalState] ?? [['contestableUntil', 'contest-ends'] as const];
   const next = waits.find(([column]) => (row[column] ?? '') > now);
   return next && { what: next[1], at: row[next[0]] as Instant, about: row.key, title: row.title };
 }
 
 /** The upcoming expiry times of protocols, barriers and rallies. */
-export function endings(
+export function upcomingExpiries(
   { protocol }: GovernanceTables,
   { barrier, rally, decision }: MandateTables,
   now: Instant,
 ): readonly Clock[] {
   const unratified = new Set(
-    decision.list({ where: { ratified: false }, order: 'newest', limit: MOST }).rows.map(({ key }) => key),
+    decision.list({ where: { ratified: false }, order: 'newest', limit: MAX_ROWS }).rows.map(({ key }) => key),
   );
   const ends = (
-    what: RunsOut,
+    what: ClockKind,
     about: string,
     by: string,
     { title, until }: { readonly title: string; readonly until: Instant | null },
@@ -97,16 +97,18 @@ export function endings(
       ? []
       : [{ what, at: until, about, title, ...(unratified.has(by) ? { unratified: by } : {}) }];
   return [
-    ...protocol.first('until', undefined, MOST).flatMap((row) => ends('protocol-ends', row.key, row.proposal, row)),
+    ...protocol.first('until', undefined, MAX_ROWS).flatMap((row) => ends('protocol-ends', row.key, row.proposal, row)),
     ...barrier
-      .list({ where: { state: 'raised' }, order: 'newest', limit: MOST })
+      .list({ where: { state: 'raised' }, order: 'newest', limit: MAX_ROWS })
       .rows.flatMap((row) => ends('barrier-ends', row.key, row.key, row)),
-    ...rally.list({ order: 'newest', limit: MOST }).rows.flatMap((row) => ends('rally-ends', row.key, row.key, row)),
+    ...rally
+      .list({ order: 'newest', limit: MAX_ROWS })
+      .rows.flatMap((row) => ends('rally-ends', row.key, row.key, row)),
   ];
 }
 
 /** The emergency decision that a proposal would ratify, if any. */
-export function ratifiedBy({ measure }: ProposalRow): string | undefined {
+export function decisionToRatifyIn({ measure }: ProposalRow): string | undefined {
   const asked = measure as Measure;
   return asked.kind === 'ratify-emergency' ? asked.decision : undefined;
 }

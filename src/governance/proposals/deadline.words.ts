@@ -1,5 +1,5 @@
 // The calendar's wording for deadlines, in each language.
-import { languageOf, type NoticeLanguage, type Outcome } from '#community';
+import { pickNoticeLanguage, type NoticeLanguage, type Outcome } from '#community';
 import type { Instant } from '#kernel';
 import { PAPER_WORDS } from '../sessions/record.words.ts';
 
@@ -165,7 +165,7 @@ export function calendarEntries(
   { community, language }: { readonly community: string; readonly language: string },
   site: string,
 ) {
-  const written = languageOf(language);
+  const written = pickNoticeLanguage(language);
   return deadlines.map(({ id, at, what, title, fact, path, since, isCalledOff = false }) => {
     const [summary, description] = DUE[written][what](
       what === 'closes' && fact !== undefined ? PAPER_WORDS[written].outcome[fact as Outcome] : fact,

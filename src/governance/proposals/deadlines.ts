@@ -3,14 +3,14 @@ import type { Admission } from '#community';
 import { instantOf, maySee, msOf, type Instant, type Viewer } from '#kernel';
 import type { Deadline } from './deadline.words.ts';
 import { VOTING_STATES } from './proposal.ts';
-import { presentVote, type GovernanceTables, type ProposalRow } from './queries.ts';
-import { ballotsAwaited } from './awaiting.queries.ts';
+import { currentVoteKey, type GovernanceTables, type ProposalRow } from './queries.ts';
+import { votesAwaitingBallot } from './awaiting.queries.ts';
 import type { Extended } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
-import { wasExtended } from '../voting/vote.ts';
+import { wasExtended } from '../voting/extensions.ts';
 
 /** How many of the newest protocols, and of the newest proposals per state, to include. */
-const MOST = 200;
+const MAX_ROWS = 200;
 
 /**
  * States that have no deadlines. They are skipped, so that any number of such proposals cannot crowd votes out of the
@@ -56,7 +56,7 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
   } = row;
   // A proposal superseded before its vote is never put to the vote.
   if (opensAt === null || closesAt === null || (state === 'superseded' && outcome === null)) return [];
-  const vote = presentVote(row);
+  const vote = currentVoteKey(row);
   const deadline = (what: Deadline['what'], at: Instant | null, fact?: string | null): Deadline[] =>
     at === null
       ? []
@@ -77,9 +77,9 @@ function deadlinesOf(row: ProposalRow): Deadline[] {
 export function deadlinesFor(tables: GovernanceTables, viewer: Viewer): Deadline[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const proposals = DATED.flatMap((state) =>
-    tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MOST }).rows.toReversed(),
+    tables.proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_ROWS }).rows.toReversed(),
   );
-  const protocols = tables.protocol.list({ order: 'newest', limit: MOST }).rows.toReversed();
+  const protocols = tables.protocol.list({ order: 'newest', limit: MAX_ROWS }).rows.toReversed();
   return [
     ...proposals.flatMap(deadlinesOf),
     ...protocols.flatMap(({ key, proposal, title, until, since }): Deadline[] =>
@@ -102,12 +102,12 @@ export function deadlinesFor(tables: GovernanceTables, viewer: Viewer): Deadline
 
 /** The closing times of the votes in which this voter has yet to vote. */
 export function ballotDeadlines(tables: GovernanceTables, voter: string, admissions: readonly Admission[]): Deadline[] {
-  return ballotsAwaited(tables, voter, admissions).flatMap(({ proposal, title, closesAt }): Deadline[] => {
+  return votesAwaitingBallot(tables, voter, admissions).flatMap(({ proposal, title, closesAt }): Deadline[] => {
     const row = tables.proposal.get(proposal);
     return row
       ? [
           {
-            id: `${presentVote(row)}.ballot`,
+            id: `${currentVoteKey(row)}.ballot`,
             at: closesAt,
             what: 'ballot',
             title,

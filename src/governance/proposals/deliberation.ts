@@ -1,9 +1,15 @@
 // Decides a proposal's steps from draft to freeze: drafting, rebasing, submitting, admitting, withdrawing and freezing.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, holdsRole, isInForce, isMember } from '#community';
-import { faultInBasis, faultInSilence } from './basis.ts';
-import { ballotTerms, canonical, freeze, type FreezeContext } from './freezing.ts';
-import { concerns, matterOf, movedSince, type ProposedText, type SingleMeasure } from './measure.ts';
+import { checkBaseRevision, checkBaseRevisionStated } from './basis.ts';
+import { ballotTermsFor, canonicalInstant, decideFreeze, type FreezeContext } from './freezing.ts';
+import {
+  measureConcerns,
+  measureSubjectOf,
+  charterChangeSince,
+  type ProposedText,
+  type SingleMeasure,
+} from './measure.ts';
 import type {
   AdmitProposal,
   DraftProposal,
@@ -15,58 +21,63 @@ import type {
   WithdrawProposal,
 } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { proposal, type Proposal } from './proposal.ts';
+import { proposalFold, type Proposal } from './proposal.ts';
 import { inPhase, proposalRejections } from './rejections.ts';
 import type { ProposalState } from './machine.ts';
-import { faultIn, type NamedInText } from './text-faults.ts';
+import { checkProposedText, type TextReferences } from './text-checks.ts';
 
 const WITHDRAWABLE: readonly ProposalState[] = ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'];
 
-export interface DeliberationContext extends NamedInText, FreezeContext {}
+export interface DeliberationContext extends TextReferences, FreezeContext {}
 
 type Context = DeliberationContext & Act;
 
 /** Converts a command's text into plain, canonical data. */
-export function textOf({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
+export function toProposedText({ title, prose, measure, topic, requires = [], privacy }: StatedText): ProposedText {
   const about = {
     ...(topic === undefined ? {} : { topic }),
     ...(requires.length === 0 ? {} : { requires: requires.toSorted() }),
     ...(privacy === undefined ? {} : { privacy }),
   };
-  if (measure.kind !== 'choose-one') return { ...singleTextOf({ title, prose, measure }), ...about };
+  if (measure.kind !== 'choose-one') return { ...toSingleMeasureText({ title, prose, measure }), ...about };
   const { kind, method, tie, options } = measure;
   return {
     title,
     prose,
     ...about,
-    measure: { kind, method, tie, options: options.map(({ option, ...text }) => ({ option, ...singleTextOf(text) })) },
+    measure: {
+      kind,
+      method,
+      tie,
+      options: options.map(({ option, ...text }) => ({ option, ...toSingleMeasureText(text) })),
+    },
   };
 }
 
-function singleTextOf({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
+function toSingleMeasureText({ title, prose, measure }: Omit<StatedOption, 'option'>): ProposedText<SingleMeasure> {
   // The JSON round trip drops undefined fields.
-  const said = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
+  const plain = JSON.parse(JSON.stringify(measure)) as SingleMeasure;
   return {
     title,
     prose,
-    measure: 'until' in said && said.until !== undefined ? { ...said, until: canonical(said.until) } : said,
+    measure: 'until' in plain && plain.until !== undefined ? { ...plain, until: canonicalInstant(plain.until) } : plain,
   };
 }
 
-export const deliberation = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const deliberationDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     DraftProposal(command: DraftProposal, state, context: Context): Decision<ProposalEvent> {
       const { charter, membership, actor, newId } = context;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
       if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
       if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
-      const text = textOf(command);
+      const text = toProposedText(command);
       const { writtenAgainst } = command;
       const fault =
-        faultInBasis(text, writtenAgainst, charter) ??
-        faultIn(text, charter, context) ??
-        faultInSilence(text, writtenAgainst, charter);
+        checkBaseRevision(text, writtenAgainst, charter) ??
+        checkProposedText(text, charter, context) ??
+        checkBaseRevisionStated(text, writtenAgainst, charter);
       if (fault) return refuse(fault);
       return accept({
         type: 'ProposalDrafted',
@@ -83,16 +94,16 @@ export const deliberation = decider<ProposalEvent, Proposal>()({
       const { status, proposal: id, text: before } = state;
       if (status !== 'needs-rebase' && status !== 'deliberation')
         return refuse(proposalRejections.WrongPhase({ phase: status, needed: 'needs-rebase' }));
-      if (status === 'deliberation' && !movedSince(charter, before.measure, state.writtenAgainst))
+      if (status === 'deliberation' && !charterChangeSince(charter, before.measure, state.writtenAgainst))
         return refuse(proposalRejections.NoRebaseNeeded());
-      const text = textOf(command);
-      if (matterOf(text.measure) !== matterOf(before.measure))
-        return refuse(proposalRejections.AnotherMatter({ proposed: matterOf(before.measure) }));
+      const text = toProposedText(command);
+      if (measureSubjectOf(text.measure) !== measureSubjectOf(before.measure))
+        return refuse(proposalRejections.AnotherMatter({ proposed: measureSubjectOf(before.measure) }));
       const { writtenAgainst } = command;
       const fault =
-        faultInBasis(text, writtenAgainst, charter) ??
-        faultIn(text, charter, context, id) ??
-        faultInSilence(text, writtenAgainst, charter);
+        checkBaseRevision(text, writtenAgainst, charter) ??
+        checkProposedText(text, charter, context, id) ??
+        checkBaseRevisionStated(text, writtenAgainst, charter);
       if (fault) return refuse(fault);
       return accept({
         type: 'ProposalRebased',
@@ -109,15 +120,15 @@ export const deliberation = decider<ProposalEvent, Proposal>()({
     },
 
     AdmitProposal(
-      { textRevision: read }: AdmitProposal,
+      { textRevision: revisionRead }: AdmitProposal,
       state,
       { membership, representatives = [], actor }: Context,
     ): Decision<ProposalEvent> {
       return inPhase(state, 'submitted', ({ proposal: id, proposer, text, textRevision }) => {
         if (!holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
         if (proposer === actor) return refuse(proposalRejections.OwnProposal());
-        if (concerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
-        if (read !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
+        if (measureConcerns(text.measure, actor, representatives)) return refuse(proposalRejections.OwnCase());
+        if (revisionRead !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
         return accept({ type: 'ProposalAdmitted', data: { proposal: id, by: actor } });
       });
     },
@@ -133,7 +144,7 @@ export const deliberation = decider<ProposalEvent, Proposal>()({
     },
 
     FreezeProposal(command: FreezeProposal, state, context: Context): Decision<ProposalEvent> {
-      return freeze(command, state, context, (asked) => ballotTerms(command, asked, context));
+      return decideFreeze(command, state, context, (asked) => ballotTermsFor(command, asked, context));
     },
   },
 });

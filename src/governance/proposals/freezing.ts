@@ -29,28 +29,28 @@ import {
   type Register,
   type Rules,
 } from '#community';
-import { aftermathFor, earliestEnactment } from '../enactment/contest.ts';
-import { correctionsIn, lainOpen, objectionsBarring, type Objections } from '../polling/objections.ts';
-import { notAllowed, privacyOf } from '../privacy/privacy.ts';
-import { isForTrustees } from '../privacy/sealing.ts';
-import { sealingFor, trusteesOf, type Sealers } from '../privacy/trustees.ts';
-import type { Frozen, FrozenDelegation } from '../voting/certificate.ts';
-import { earlyCloseIn } from '../voting/early-close.ts';
+import { enactmentDelaysFor, earliestEnactment } from '../enactment/contest.ts';
+import { rollCorrectionsOf, timeSinceRollOpened, whyCannotFixRoll, type Objections } from '../polling/objections.ts';
+import { privacyNotAllowed, privacyOf } from '../privacy/privacy.ts';
+import { hasHumanTrustees } from '../privacy/sealing.ts';
+import { sealingFor, checkNoTrustees, type Sealers } from '../privacy/trustees.ts';
+import type { FrozenTerms, FrozenDelegation } from '../voting/certificate.ts';
+import { earlyCloseTermsFor } from '../voting/early-close.ts';
 import {
-  concerns,
+  measureConcerns,
   decisionClassOf,
   isElection,
-  movedSince,
-  ruleFor,
+  charterChangeSince,
+  decisionRuleFor,
   type Measure,
   type ProposedText,
 } from './measure.ts';
 import type { FreezeProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { isOnesToFreeze, type PresentProposal, type Proposal } from './proposal.ts';
+import { mayProposerFreeze, type ExistingProposal, type Proposal } from './proposal.ts';
 import { inPhase, proposalRejections } from './rejections.ts';
-import { faultInRequirements, type Required } from './requirements.ts';
-import { endsBy } from './text-faults.ts';
+import { checkRequirements, type RequiredProposals } from './requirements.ts';
+import { expiresBy } from './text-checks.ts';
 
 /**
  * How far reading and voting may each exceed the charter's minimum. The limit stops anyone from burying a proposal by
@@ -59,13 +59,13 @@ import { endsBy } from './text-faults.ts';
 const LEEWAY = { days: 30 };
 
 /** Normalises an RFC 3339 timestamp to the form that sorts chronologically. */
-export const canonical = (instant: string): Instant => instantOf(msOf(instant));
+export const canonicalInstant = (instant: string): Instant => instantOf(msOf(instant));
 
 export interface FreezeContext {
   readonly charter: Charter;
   readonly membership: Membership;
   /** The proposals that the text requires. */
-  readonly required?: Required;
+  readonly required?: RequiredProposals;
   /** The keys available for a sealed vote. */
   readonly sealers?: Sealers;
   /** Shows whether an import of members from a register is under way. */
@@ -78,7 +78,7 @@ export interface FreezeContext {
 
 /** When and how votes are cast. */
 export type VotingTerms = Pick<
-  Frozen,
+  FrozenTerms,
   | 'opensAt'
   | 'closesAt'
   | 'lateSwing'
@@ -91,8 +91,8 @@ export type VotingTerms = Pick<
   | 'meeting'
 >;
 
-export interface TermsAsked {
-  readonly present: PresentProposal;
+export interface TermsInput {
+  readonly present: ExistingProposal;
   readonly rules: Rules;
   readonly privacy: Privacy;
   /** How far the person freezing the proposal may exceed the charter's reading and voting times. */
@@ -100,7 +100,7 @@ export interface TermsAsked {
 }
 
 /** The late-swing window. If the outcome changes after `from`, the vote is extended to `until`. */
-export function lateSwingOf({ n, d }: Fraction, opens: Instant, closes: Instant): Frozen['lateSwing'] {
+export function lateSwingOf({ n, d }: Fraction, opens: Instant, closes: Instant): FrozenTerms['lateSwing'] {
   const window = Math.floor(((msOf(closes) - msOf(opens)) * n) / d);
   return window === 0 ? undefined : { from: instantOf(msOf(closes) - window), until: instantOf(msOf(closes) + window) };
 }
@@ -113,14 +113,14 @@ function delegationFor({ topic }: ProposedText, { delegation }: Rules): FrozenDe
 }
 
 /** The tie-breaking setting for counting ranked ballots. Only elections have one. */
-export const rankingIn = (measure: Measure): Pick<Frozen, 'equalLinks'> =>
+export const rankingTermsFor = (measure: Measure): Pick<FrozenTerms, 'equalLinks'> =>
   isElection(measure) ? { equalLinks: 'less-opposed' } : {};
 
 /**
  * How long an outage must be to extend the vote: the charter's limit, or half the vote if that is shorter. Empty if the
  * charter sets no limit, or the vote is too short for an outage to be detected.
  */
-export function outageIn({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<Frozen, 'outage'> {
+export function outageTermsFor({ outage }: Rules, opensAt: Instant, closesAt: Instant): Pick<FrozenTerms, 'outage'> {
   const ruled = msOfDuration(outage ?? {});
   const open = msOf(closesAt) - msOf(opensAt);
   if (!outage || ruled === 0 || open <= SHORTEST_OUTAGE) return {};
@@ -132,22 +132,23 @@ export function outageIn({ outage }: Rules, opensAt: Instant, closesAt: Instant)
  * Works out the terms of a vote by ballot, online or on paper. Returns a rejection if the dates or trustees are not
  * allowed.
  */
-export function ballotTerms(
+export function ballotTermsFor(
   command: FreezeProposal,
-  { present, rules, privacy, leeway }: TermsAsked,
+  { present, rules, privacy, leeway }: TermsInput,
   { sealers, now }: FreezeContext & Act,
 ): VotingTerms | Rejection {
-  const readable = after(now, rules.reading);
-  const opensAt = command.opensAt === undefined ? readable : canonical(command.opensAt);
-  if (opensAt < readable) return proposalRejections.ReadingTooShort({ earliest: readable, opensAt });
-  const latest = after(readable, leeway);
-  if (opensAt > latest) return proposalRejections.VotingTooFar({ latest, opensAt });
-  const shortest = after(opensAt, rules.voting);
-  const closesAt = command.closesAt === undefined ? shortest : canonical(command.closesAt);
-  if (closesAt < shortest) return proposalRejections.VotingTooShort({ earliest: shortest, closesAt });
-  const longest = after(shortest, leeway);
-  if (closesAt > longest) return proposalRejections.VotingTooFar({ latest: longest, closesAt });
-  const sealing = privacy === 'sealed' ? sealingFor(present, command, rules, sealers as Sealers) : trusteesOf(command);
+  const earliestOpening = after(now, rules.reading);
+  const opensAt = command.opensAt === undefined ? earliestOpening : canonicalInstant(command.opensAt);
+  if (opensAt < earliestOpening) return proposalRejections.ReadingTooShort({ earliest: earliestOpening, opensAt });
+  const latestOpening = after(earliestOpening, leeway);
+  if (opensAt > latestOpening) return proposalRejections.VotingTooFar({ latest: latestOpening, opensAt });
+  const earliestClose = after(opensAt, rules.voting);
+  const closesAt = command.closesAt === undefined ? earliestClose : canonicalInstant(command.closesAt);
+  if (closesAt < earliestClose) return proposalRejections.VotingTooShort({ earliest: earliestClose, closesAt });
+  const latestClosing = after(earliestClose, leeway);
+  if (closesAt > latestClosing) return proposalRejections.VotingTooFar({ latest: latestClosing, closesAt });
+  const sealing =
+    privacy === 'sealed' ? sealingFor(present, command, rules, sealers as Sealers) : checkNoTrustees(command);
   if (sealing instanceof Rejection) return sealing;
   const lateSwing = privacy === 'open' ? lateSwingOf(rules.lateSwing, opensAt, closesAt) : undefined;
   const delegation = privacy === 'secret' ? undefined : delegationFor(present.text, rules);
@@ -155,8 +156,8 @@ export function ballotTerms(
     opensAt,
     closesAt,
     ...(lateSwing ? { lateSwing } : {}),
-    ...earlyCloseIn(rules, opensAt, closesAt),
-    ...outageIn(rules, opensAt, closesAt),
+    ...earlyCloseTermsFor(rules, opensAt, closesAt),
+    ...outageTermsFor(rules, opensAt, closesAt),
     ...(delegation ? { delegation } : {}),
     ...(rules.canvass && msOfDuration(rules.canvass) > 0 ? { canvass: rules.canvass } : {}),
     ...(privacy === 'open' ? {} : { privacy }),
@@ -165,58 +166,60 @@ export function ballotTerms(
 }
 
 /** The latest time by which the result will be known. */
-const countedBy = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTerms): Instant =>
-  after(after(lateSwing?.until ?? closesAt, canvass), sealing && isForTrustees(sealing) ? sealing.release : {});
+const resultKnownBy = ({ closesAt, lateSwing, canvass = {}, sealing }: VotingTerms): Instant =>
+  after(after(lateSwing?.until ?? closesAt, canvass), sealing && hasHumanTrustees(sealing) ? sealing.release : {});
 
 /**
  * When a measure would be in force if an open vote were called now and passed, allowing for the charter's usual
  * periods.
  */
-export function inForceBy(measure: Measure, rules: Rules, now: Instant): Instant {
+export function expectedEnactmentTime(measure: Measure, rules: Rules, now: Instant): Instant {
   const opensAt = after(now, rules.reading);
   const closesAt = after(opensAt, rules.voting);
   const times = defined({ lateSwing: lateSwingOf(rules.lateSwing, opensAt, closesAt), canvass: rules.canvass });
-  return earliestEnactment(countedBy({ opensAt, closesAt, ...times }), aftermathFor(measure, rules));
+  return earliestEnactment(resultKnownBy({ opensAt, closesAt, ...times }), enactmentDelaysFor(measure, rules));
 }
 
 /** Freezes the revision that the actor read. `termsFor` supplies the terms for the method of voting. */
-export function freeze(
+export function decideFreeze(
   read: { readonly textRevision: number },
   state: Proposal,
   context: FreezeContext & Act,
-  termsFor: (asked: TermsAsked) => VotingTerms | Rejection,
+  termsFor: (asked: TermsInput) => VotingTerms | Rejection,
 ): Decision<ProposalEvent> {
   const { charter, membership, required = {}, register = {}, representatives = [], actor, now } = context;
   const { objections = { made: [] } } = context;
   return inPhase(state, 'deliberation', (present) => {
     const { proposal: id, text, textRevision, writtenAgainst } = present;
-    const isOnes = isMember(membership) && isOnesToFreeze(present, actor, now);
-    if (!isOnes && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
-    const isOwnCase = concerns(text.measure, actor, representatives);
-    if (!isOnes && isOwnCase) return refuse(proposalRejections.OwnCase());
+    const mayFreezeOwn = isMember(membership) && mayProposerFreeze(present, actor, now);
+    if (!mayFreezeOwn && !holdsRole(membership, 'steward')) return refuse(communityRejections.StewardRequired());
+    const isOwnCase = measureConcerns(text.measure, actor, representatives);
+    if (!mayFreezeOwn && isOwnCase) return refuse(proposalRejections.OwnCase());
     if (read.textRevision !== textRevision) return refuse(proposalRejections.TextChanged({ textRevision }));
     if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
     if (isBeingEntered(register, now)) return refuse(registerRejections.RegisterBeingEntered());
     const { rules, revision } = charter;
-    const isObjectedTo = msOfDuration(rules.objections ?? {}) > 0;
-    const objected = isObjectedTo ? objectionsBarring(objections, now) : undefined;
+    const hasObjectionPeriod = msOfDuration(rules.objections ?? {}) > 0;
+    const objected = hasObjectionPeriod ? whyCannotFixRoll(objections, now) : undefined;
     if (objected) return refuse(objected);
-    const corrections = isObjectedTo ? correctionsIn(objections) : undefined;
+    const corrections = hasObjectionPeriod ? rollCorrectionsOf(objections) : undefined;
     // Members admitted since the roll was opened are left off it, because nobody could object to them.
-    const waits = isObjectedTo && msOfDuration(lainOpen(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
+    const excludesNewMembers =
+      hasObjectionPeriod &&
+      msOfDuration(timeSinceRollOpened(objections, now)) > msOfDuration(rules.membershipBeforeFreeze);
     const privacy = privacyOf(text, rules);
-    if (!privacy) return refuse(notAllowed(text, rules));
-    const requirement = faultInRequirements(text, required, now);
+    if (!privacy) return refuse(privacyNotAllowed(text, rules));
+    const requirement = checkRequirements(text, required, now);
     if (requirement) return refuse(requirement);
-    const moved = movedSince(charter, text.measure, writtenAgainst);
+    const moved = charterChangeSince(charter, text.measure, writtenAgainst);
     if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
     // Only an impartial steward may go beyond the charter's times.
     const leeway = holdsRole(membership, 'steward') && !isOwnCase ? LEEWAY : {};
     const terms = termsFor({ present, rules, privacy, leeway });
     if (terms instanceof Rejection) return refuse(terms);
-    const aftermath = aftermathFor(text.measure, rules);
-    const enacted = earliestEnactment(countedBy(terms), aftermath);
-    if (endsBy(text.measure, enacted)) return refuse(proposalRejections.SunsetTooEarly({ earliest: enacted }));
+    const aftermath = enactmentDelaysFor(text.measure, rules);
+    const enacted = earliestEnactment(resultKnownBy(terms), aftermath);
+    if (expiresBy(text.measure, enacted)) return refuse(proposalRejections.SunsetTooEarly({ earliest: enacted }));
     const corrected: readonly ProposalEvent[] = corrections
       ? [{ type: 'RollCorrected', data: { proposal: id, ...corrections } }]
       : [];
@@ -228,10 +231,12 @@ export function freeze(
         textRevision,
         charterRevision: revision,
         decisionClass: decisionClassOf(text.measure),
-        rule: ruleFor(text.measure, rules),
-        membershipBeforeFreeze: waits ? lainOpen(objections, now) : rules.membershipBeforeFreeze,
+        rule: decisionRuleFor(text.measure, rules),
+        membershipBeforeFreeze: excludesNewMembers
+          ? timeSinceRollOpened(objections, now)
+          : rules.membershipBeforeFreeze,
         ...terms,
-        ...rankingIn(text.measure),
+        ...rankingTermsFor(text.measure),
         ...(aftermath ? { aftermath } : {}),
       },
     });

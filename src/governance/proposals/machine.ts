@@ -8,7 +8,7 @@ type Moves = { readonly [Type in ProposalEvent['type']]?: ProposalState | readon
  * An event that is not listed for a state is ignored. Where several states are listed, the event's data picks one. A
  * state with no events is final.
  */
-export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
+export const PROPOSAL_MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
   absent: { ProposalDrafted: 'draft' },
   draft: {
     ProposalRevised: 'draft',
@@ -95,8 +95,8 @@ export const MACHINE: Readonly<Record<'absent' | ProposalState, Moves>> = {
 };
 
 /** The states that an event can lead to from `state`. Empty if the machine has no such transition. */
-export const movesFrom = (state: 'absent' | ProposalState, type: ProposalEvent['type']): readonly ProposalState[] =>
-  [MACHINE[state][type] ?? []].flat();
+export const nextStatesFor = (state: 'absent' | ProposalState, type: ProposalEvent['type']): readonly ProposalState[] =>
+  [PROPOSAL_MACHINE[state][type] ?? []].flat();
 
 export const PROPOSAL_STATES = [
   'draft',

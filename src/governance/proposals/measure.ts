@@ -1,13 +1,13 @@
 // A measure is what a proposal would do. It is structured data, so that the service can enact exactly what was voted
 // on.
 import {
-  changed,
+  applyRulesChange,
   DECISION_CLASSES,
-  lastMoved,
-  lastMoverOf,
-  materialsIn,
-  partiesIn,
-  stricterOf,
+  lastChangedRevision,
+  lastChangingProposal,
+  materialsNamedIn,
+  partiesNamedIn,
+  stricterDecisionRule,
   type BarrierScope,
   type Charter,
   type Clause,
@@ -19,7 +19,7 @@ import {
   type ProtocolOrigin,
   type Rules,
   type RulesChange,
-  type Touched,
+  type CharterPart,
   type Transit,
 } from '#community';
 import type { Instant } from '#kernel';
@@ -118,7 +118,7 @@ export interface ProposedText<M extends Measure = Measure> {
 }
 
 /** Picks just the text's fields out of a larger object. The text's hash covers exactly these. */
-export const textIn = ({ title, prose, measure, topic, requires, privacy }: ProposedText): ProposedText => ({
+export const pickTextFields = ({ title, prose, measure, topic, requires, privacy }: ProposedText): ProposedText => ({
   title,
   prose,
   measure,
@@ -130,14 +130,14 @@ export const textIn = ({ title, prose, measure, topic, requires, privacy }: Prop
 export const isElection = (measure: Measure): measure is ChooseOne => measure.kind === 'choose-one';
 
 /** The single measures that could be enacted: the measure itself, or each option of an election. */
-export const waysOf = (measure: Measure): readonly SingleMeasure[] =>
+export const singleMeasuresOf = (measure: Measure): readonly SingleMeasure[] =>
   isElection(measure) ? measure.options.map((option) => option.measure) : [measure];
 
 /**
  * The text to enact: the proposal's own, or the elected option's.
  * @throws Error if `elected` is not one of the options
  */
-export function decidedIn(
+export function decidedTextOf(
   { title, prose, measure }: ProposedText,
   elected: string | undefined,
 ): ProposedText<SingleMeasure> {
@@ -153,27 +153,37 @@ export function decidedIn(
  * expulsion needs the same majority as a rule change (two thirds: Robert's Rules of Order, section 63).
  */
 export const decisionClassOf = (measure: Measure): DecisionClass =>
-  waysOf(measure).some(({ kind }) => kind === 'change-rules' || kind === 'expel-member') ? 'charter' : 'ordinary';
+  singleMeasuresOf(measure).some(({ kind }) => kind === 'change-rules' || kind === 'expel-member')
+    ? 'charter'
+    : 'ordinary';
 
 /**
  * Collects a per-class setting from every set of rules that applies to a measure. A rule change must meet both the old
  * and the new rules. A charter measure must also meet the ordinary class's settings.
  */
-export function saidFor<T>(measure: Measure, rules: Rules, said: (rules: Rules, of: DecisionClass) => T): readonly T[] {
-  const of = decisionClassOf(measure);
+export function applicableSettings<T>(
+  measure: Measure,
+  rules: Rules,
+  settingOf: (rules: Rules, of: DecisionClass) => T,
+): readonly T[] {
+  const decisionClass = decisionClassOf(measure);
   const all = [
     rules,
-    ...waysOf(measure).flatMap((way) => (way.kind === 'change-rules' ? changed(rules, way.rules) : [])),
+    ...singleMeasuresOf(measure).flatMap((way) =>
+      way.kind === 'change-rules' ? applyRulesChange(rules, way.rules) : [],
+    ),
   ];
-  return all.flatMap((one) => (of === 'charter' ? DECISION_CLASSES : [of]).map((each) => said(one, each)));
+  return all.flatMap((one) =>
+    (decisionClass === 'charter' ? DECISION_CLASSES : [decisionClass]).map((each) => settingOf(one, each)),
+  );
 }
 
 /** The decision rule for a measure: the strictest of those that apply to it. */
-export const ruleFor = (measure: Measure, rules: Rules): DecisionRule =>
-  saidFor(measure, rules, ({ decision }, of) => decision[of]).reduce(stricterOf);
+export const decisionRuleFor = (measure: Measure, rules: Rules): DecisionRule =>
+  applicableSettings(measure, rules, ({ decision }, of) => decision[of]).reduce(stricterDecisionRule);
 
 /** The part of the charter that a measure changes. */
-export function touchedBy(measure: SingleMeasure): Touched | undefined {
+export function charterPartOf(measure: SingleMeasure): CharterPart | undefined {
   if ('protocol' in measure) return `protocol ${measure.protocol}`;
   if ('barrier' in measure) return `barrier ${measure.barrier}`;
   return measure.kind === 'change-rules' ? 'rules' : undefined;
@@ -181,35 +191,35 @@ export function touchedBy(measure: SingleMeasure): Touched | undefined {
 
 /** The people whom a measure is about, without duplicates. */
 export const personsConcernedBy = (measure: Measure): readonly string[] => [
-  ...new Set(waysOf(measure).flatMap((way) => ('person' in way ? way.person : []))),
+  ...new Set(singleMeasuresOf(measure).flatMap((way) => ('person' in way ? way.person : []))),
 ];
 
 /** Registered parties that a measure is about. */
 export const partiesConcernedBy = (measure: Measure): readonly string[] => [
-  ...new Set(waysOf(measure).flatMap((way) => ('party' in way ? way.party : []))),
+  ...new Set(singleMeasuresOf(measure).flatMap((way) => ('party' in way ? way.party : []))),
 ];
 
 /**
  * Whether a measure is about this person or a party that they represent. If so, they may not admit, freeze or veto it.
  */
-export const concerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
+export const measureConcerns = (measure: Measure, person: string, representatives: readonly string[]): boolean =>
   [...personsConcernedBy(measure), ...representatives].includes(person);
 
 /** The PartyIds and material codes named in a measure's clauses or barrier scope. */
-export function namedBy(measure: Measure): {
+export function partiesAndMaterialsIn(measure: Measure): {
   readonly parties: readonly string[];
   readonly materials: readonly string[];
 } {
   const [parties, materials] = [new Set<string>(), new Set<string>()];
-  for (const way of waysOf(measure)) {
+  for (const way of singleMeasuresOf(measure)) {
     const clauses = way.kind === 'adopt-protocol' ? way.clauses : [];
     const scope = way.kind === 'raise-barrier' ? way.scope : undefined;
     for (const party of [
-      ...clauses.flatMap(partiesIn),
+      ...clauses.flatMap(partiesNamedIn),
       ...(scope ? [scope.parties, scope.exceptions].flatMap(listedIn) : []),
     ])
       parties.add(party);
-    for (const material of [...clauses.flatMap(materialsIn), ...(scope ? listedIn(scope.materials) : [])])
+    for (const material of [...clauses.flatMap(materialsNamedIn), ...(scope ? listedIn(scope.materials) : [])])
       materials.add(material);
   }
   return { parties: [...parties], materials: [...materials] };
@@ -222,12 +232,12 @@ const listedIn = (some: readonly string[] | string): readonly string[] => (typeo
  * A string that identifies a measure's subject: its kind, the charter parts and roles it affects, and (except in an
  * election) the people and parties it is about.
  */
-export const matterOf = (measure: Measure): string =>
+export const measureSubjectOf = (measure: Measure): string =>
   [
     measure.kind,
     ...new Set(
-      waysOf(measure).flatMap(
-        (way) => touchedBy(way) ?? ('role' in way ? way.role : 'decision' in way ? way.decision : []),
+      singleMeasuresOf(measure).flatMap(
+        (way) => charterPartOf(way) ?? ('role' in way ? way.role : 'decision' in way ? way.decision : []),
       ),
     ),
     ...(isElection(measure) ? [] : [...personsConcernedBy(measure), ...partiesConcernedBy(measure)]),
@@ -237,16 +247,17 @@ export const matterOf = (measure: Measure): string =>
  * Finds a part of the charter that the measure would change and that has itself changed since `revision`. Returns the
  * most recently changed one.
  */
-export function movedSince(
+export function charterChangeSince(
   charter: Charter,
   measure: Measure,
   revision: number,
-): { readonly touched: Touched; readonly movedTo: number } | undefined {
-  const moved = waysOf(measure).flatMap((way) => {
-    const touched = touchedBy(way);
+): { readonly touched: CharterPart; readonly movedTo: number } | undefined {
+  const moved = singleMeasuresOf(measure).flatMap((way) => {
+    const touched = charterPartOf(way);
     // Adopting a protocol that has since expired overwrites nothing, so it is no conflict.
-    const ended = way.kind === 'adopt-protocol' && touched !== undefined && lastMoverOf(charter, touched) === undefined;
-    const movedTo = touched === undefined || ended ? 0 : lastMoved(charter, touched);
+    const ended =
+      way.kind === 'adopt-protocol' && touched !== undefined && lastChangingProposal(charter, touched) === undefined;
+    const movedTo = touched === undefined || ended ? 0 : lastChangedRevision(charter, touched);
     return touched !== undefined && movedTo > revision ? { touched, movedTo } : [];
   });
   return moved.toSorted((a, b) => b.movedTo - a.movedTo)[0];

@@ -1,24 +1,24 @@
 // Detects when another vote has changed the part of the charter that a frozen text would change, so that nothing is
 // silently overwritten.
 import {
-  changed,
-  clausesMovedSince,
-  inForceAs,
-  isLiftable,
-  lastMoverOf,
-  sameRules,
+  applyRulesChange,
+  clausesChangedSince,
+  findProtocolInForce,
+  isBarrierLiftable,
+  lastChangingProposal,
+  areRulesEquivalent,
   type CharterInForce,
-  type Touched,
+  type CharterPart,
 } from '#community';
 import { contentHash, type Instant } from '#kernel';
-import { movedSince, type ProposedText, type SingleMeasure } from './measure.ts';
-import type { PresentProposal } from './proposal.ts';
+import { charterChangeSince, type ProposedText, type SingleMeasure } from './measure.ts';
+import type { ExistingProposal } from './proposal.ts';
 
 /** Whether a measure has nothing left to do: the charter already says the same, or what it would remove is gone. */
 function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: CharterInForce, now: Instant): boolean {
   switch (measure.kind) {
     case 'adopt-protocol': {
-      const inForce = inForceAs(state, measure.protocol);
+      const inForce = findProtocolInForce(state, measure.protocol);
       const said = [title, contentHash(prose), measure.clauses, measure.until ?? null];
       return (
         inForce !== undefined &&
@@ -26,11 +26,11 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
       );
     }
     case 'repeal-protocol':
-      return !inForceAs(state, measure.protocol);
+      return !findProtocolInForce(state, measure.protocol);
     case 'lift-barrier':
-      return !isLiftable(state, measure.barrier, now);
+      return !isBarrierLiftable(state, measure.barrier, now);
     case 'change-rules':
-      return sameRules(changed(state.rules, measure.rules), state.rules);
+      return areRulesEquivalent(applyRulesChange(state.rules, measure.rules), state.rules);
     default:
       return false;
   }
@@ -38,7 +38,7 @@ function isMoot({ title, prose, measure }: ProposedText<SingleMeasure>, state: C
 
 export interface Overtaken {
   /** The part of the charter that changed after the freeze, and the revision at which it changed. */
-  readonly touched: Touched;
+  readonly touched: CharterPart;
   readonly movedTo: number;
   /** Set if the measure has nothing left to do. `by` is the proposal that superseded it. */
   readonly superseded?: true;
@@ -48,19 +48,19 @@ export interface Overtaken {
 }
 
 /** Describes how the charter changed under a frozen text; undefined if the part that it affects is unchanged. */
-export function overtakenBy(
+export function findCharterConflict(
   state: CharterInForce,
   text: ProposedText<SingleMeasure>,
-  frozen: NonNullable<PresentProposal['frozen']>,
+  frozen: NonNullable<ExistingProposal['frozen']>,
   now: Instant,
 ): Overtaken | undefined {
   const { measure } = text;
-  const moved = movedSince(state, measure, frozen.charterRevision);
+  const moved = charterChangeSince(state, measure, frozen.charterRevision);
   if (!moved) return undefined;
   if (isMoot(text, state, now)) {
-    const by = lastMoverOf(state, moved.touched);
+    const by = lastChangingProposal(state, moved.touched);
     return { ...moved, superseded: true, ...(by === undefined ? {} : { by }) };
   }
-  const clauses = 'protocol' in measure ? clausesMovedSince(state, measure.protocol, frozen.at.time) : [];
+  const clauses = 'protocol' in measure ? clausesChangedSince(state, measure.protocol, frozen.at.time) : [];
   return { ...moved, ...(clauses.length > 0 ? { clauses } : {}) };
 }

@@ -1,21 +1,21 @@
 // The response schema for the actions that the caller may take on a proposal.
 import { objectOf } from '#http';
-import type { PossibleWithProposal } from './possible.ts';
+import type { AllowedProposalActions } from './possible.ts';
 
-const act = (description: string): object => ({ type: 'boolean', description });
+const actionSchema = (description: string): object => ({ type: 'boolean', description });
 
 export const PROPOSAL_MAY = {
-  ...objectOf<Omit<PossibleWithProposal, 'ballot'>>({
-    vote: act('Cast a ballot, or replace it.'),
-    comment: act('Comment on it.'),
-    submit: act('Submit the draft.'),
-    revise: act('Change its text.'),
-    amend: act('Suggest an amendment.'),
-    rebase: act('Rewrite it against the charter as it is now.'),
-    sponsor: act('Sponsor it.'),
-    withdraw: act('Withdraw it.'),
-    admit: act('Admit it.'),
-    freeze: act('Freeze it and set its vote.'),
+  ...objectOf<Omit<AllowedProposalActions, 'ballot'>>({
+    vote: actionSchema('Cast a ballot, or replace it.'),
+    comment: actionSchema('Comment on it.'),
+    submit: actionSchema('Submit the draft.'),
+    revise: actionSchema('Change its text.'),
+    amend: actionSchema('Suggest an amendment.'),
+    rebase: actionSchema('Rewrite it against the charter as it is now.'),
+    sponsor: actionSchema('Sponsor it.'),
+    withdraw: actionSchema('Withdraw it.'),
+    admit: actionSchema('Admit it.'),
+    freeze: actionSchema('Freeze it and set its vote.'),
   }),
   description:
     'What the caller can do with the proposal in this phase. A rule may still refuse: use a dry run to check.',

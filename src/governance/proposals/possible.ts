@@ -2,13 +2,13 @@
 import type { Admission } from '#community';
 import { maySee, msOf, type Instant, type Viewer } from '#kernel';
 import { isOvertaken } from './charter-changes.rows.ts';
-import { isOpen, ownBallot, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
-import { awaitsBallot, isAbout } from './awaiting.queries.ts';
-import { ownFreezeFrom } from './proposal.ts';
+import { isVotingOpen, ownBallotOf, type GovernanceTables, type OwnBallot, type ProposalRow } from './queries.ts';
+import { awaitsBallot, isAboutViewer } from './awaiting.queries.ts';
+import { proposerMayFreezeFrom } from './proposal.ts';
 import { REVISABLE } from './revising.ts';
 import { SPONSORABLE } from '../deliberation/sponsoring.ts';
 
-export interface PossibleWithProposal {
+export interface AllowedProposalActions {
   /** Cast or replace an online ballot. */
   readonly vote: boolean;
   /** The viewer's ballot, or the reason they have none. */
@@ -28,7 +28,7 @@ export interface PossibleWithProposal {
   readonly freeze: boolean;
 }
 
-const NOTHING: PossibleWithProposal = {
+const NO_ACTIONS: AllowedProposalActions = {
   vote: false,
   ballot: undefined,
   comment: false,
@@ -43,37 +43,38 @@ const NOTHING: PossibleWithProposal = {
 };
 
 /** The states in which no comment form is offered. */
-const OVER = ['withdrawn', 'lapsed', 'expired', 'superseded', 'inadmissible'];
+const CLOSED_TO_COMMENTS = ['withdrawn', 'lapsed', 'expired', 'superseded', 'inadmissible'];
 
-export function possibleWithProposal(
+export function proposalActionsFor(
   tables: GovernanceTables,
   viewer: Viewer,
   row: ProposalRow,
   admissions: readonly Admission[],
   now: Instant,
-): PossibleWithProposal {
+): AllowedProposalActions {
   const { person, member, roles, parties } = viewer;
-  if (person === undefined || !maySee(viewer, ['community', { person }])) return NOTHING;
-  const ballot = ownBallot(tables, row, person, admissions);
-  const isOnes = row.proposer === person;
-  const isOwnCase = isAbout(row, { person, parties });
+  if (person === undefined || !maySee(viewer, ['community', { person }])) return NO_ACTIONS;
+  const ballot = ownBallotOf(tables, row, person, admissions);
+  const isProposer = row.proposer === person;
+  const isOwnCase = isAboutViewer(row, { person, parties });
   const isSteward = roles.includes('steward');
-  const isTalkedAbout = row.state === 'deliberation';
-  const isBehind = row.state === 'needs-rebase' || (isTalkedAbout && isOvertaken(tables, row));
+  const isInDeliberation = row.state === 'deliberation';
+  const needsRebase = row.state === 'needs-rebase' || (isInDeliberation && isOvertaken(tables, row));
   return {
-    vote: isOpen(row) && (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null),
+    vote: isVotingOpen(row) && (awaitsBallot(tables, row, person, admissions) || ballot.castAt !== null),
     ballot,
-    comment: member && !OVER.includes(row.state),
-    submit: isOnes && row.state === 'draft',
-    revise: isOnes && member && !isBehind && (REVISABLE as readonly string[]).includes(row.state),
-    amend: !isOnes && member && isTalkedAbout && !isBehind,
-    rebase: isOnes && member && isBehind,
-    sponsor: member && !isOnes && (SPONSORABLE as readonly string[]).includes(row.state),
-    withdraw: isOnes && ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'].includes(row.state),
-    admit: isSteward && !isOnes && !isOwnCase && row.state === 'submitted',
+    comment: member && !CLOSED_TO_COMMENTS.includes(row.state),
+    submit: isProposer && row.state === 'draft',
+    revise: isProposer && member && !needsRebase && (REVISABLE as readonly string[]).includes(row.state),
+    amend: !isProposer && member && isInDeliberation && !needsRebase,
+    rebase: isProposer && member && needsRebase,
+    sponsor: member && !isProposer && (SPONSORABLE as readonly string[]).includes(row.state),
+    withdraw: isProposer && ['draft', 'submitted', 'inadmissible', 'deliberation', 'needs-rebase'].includes(row.state),
+    admit: isSteward && !isProposer && !isOwnCase && row.state === 'submitted',
     freeze:
-      isTalkedAbout &&
-      !isBehind &&
-      ((isSteward && !isOwnCase) || (isOnes && member && msOf(now) >= msOf(ownFreezeFrom(row.standsSince)))),
+      isInDeliberation &&
+      !needsRebase &&
+      ((isSteward && !isOwnCase) ||
+        (isProposer && member && msOf(now) >= msOf(proposerMayFreezeFrom(row.standsSince)))),
   };
 }

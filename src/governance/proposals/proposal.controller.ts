@@ -1,6 +1,6 @@
 // Routes for taking a proposal from draft to freeze, and for reading proposals.
 import { Controller, Get, Post } from '@nestjs/common';
-import { admissionsOf, communityView, listing } from '#community';
+import { admissionsOf, communityView, toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -34,13 +34,13 @@ import {
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { NAMED, ProposalFilter, proposalPage } from './proposal.schemas.ts';
-import { TEXT_FAULTS } from './text-faults.ts';
-import { withNames } from '../deliberation/named-proposals.ts';
-import { protocolStatus } from './protocol-status.view.ts';
+import { PROPOSAL_NAME_FIELDS, ProposalFilter, proposalPage } from './proposal.schemas.ts';
+import { TEXT_REJECTIONS } from './text-checks.ts';
+import { withNamesInTitles } from '../deliberation/named-proposals.ts';
+import { protocolStatusView } from './protocol-status.view.ts';
 import { PROPOSAL_MAY } from './possible.schemas.ts';
-import { possibleWithProposal } from './possible.ts';
-import { proposalCount, proposalFor, proposalsFor, shownTo } from './queries.ts';
+import { proposalActionsFor } from './possible.ts';
+import { countProposals, findVisibleProposal, listProposals, toProposalShown } from './queries.ts';
 
 @Controller('proposals')
 export class ProposalController {
@@ -64,7 +64,7 @@ export class ProposalController {
     'CharterRevisionRequired',
     'NoSuchCharterRevision',
     'NeedsRebase',
-    ...TEXT_FAULTS,
+    ...TEXT_REJECTIONS,
   )
   draft(@Command(DraftProposal) command: DraftProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -141,7 +141,7 @@ export class ProposalController {
     'CharterRevisionRequired',
     'NoSuchCharterRevision',
     'NeedsRebase',
-    ...TEXT_FAULTS,
+    ...TEXT_REJECTIONS,
   )
   rebase(@Command(RebaseProposal) command: RebaseProposal, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
@@ -155,12 +155,12 @@ export class ProposalController {
   )
   @Answers(proposalPage, 'counted page')
   async list(@Reading() at: Reading, @Listing(ProposalFilter) filter: ProposalFilter, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.readFor(viewer, at);
-    const asked = listing(filter);
-    const page = withTotal(proposalsFor(tables, viewer, asked), filter.cursor, () =>
-      proposalCount(tables, viewer, asked),
+    const { position, tables } = await this.readWithNames(viewer, at);
+    const asked = toListOptions(filter);
+    const page = withTotal(listProposals(tables, viewer, asked), filter.cursor, () =>
+      countProposals(tables, viewer, asked),
     );
-    return this.names.answerPage(position, viewer, NAMED, page);
+    return this.names.answerPage(position, viewer, PROPOSAL_NAME_FIELDS, page);
   }
 
   @Get(':proposal')
@@ -168,26 +168,29 @@ export class ProposalController {
   @Describes('One proposal with its counts and, once certified, its certificate')
   @Answers(withProperties(proposalPage, { may: PROPOSAL_MAY }))
   async one(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.readFor(viewer, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { position, tables } = await this.readWithNames(viewer, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const { tables: people } = await this.views.read(communityView, { asOf: position, waitFor: position });
     const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
-    const { ballot: _ballot, ...may } = possibleWithProposal(
+    const { ballot: _ballot, ...may } = proposalActionsFor(
       tables,
       viewer,
       row,
       admissions,
       momentOf(at, this.log, this.clock),
     );
-    const named = await this.names.adding(position, viewer, NAMED);
+    const named = await this.names.createNameAdder(position, viewer, PROPOSAL_NAME_FIELDS);
     // A visitor has no actions, so the response does not depend on the time.
-    return (viewer.person === undefined ? answer : timedAnswer)(position, { ...named(shownTo(viewer, row)), may });
+    return (viewer.person === undefined ? answer : timedAnswer)(position, {
+      ...named(toProposalShown(viewer, row)),
+      may,
+    });
   }
 
   /** Reads the protocol status view, filling in the names in generated titles if the viewer is a member. */
-  private async readFor(viewer: Viewer, at: Reading) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const named = await this.names.adding(position, viewer, ['person']);
-    return { position, tables: withNames(tables, (person) => named({ person }).names.person) };
+  private async readWithNames(viewer: Viewer, at: Reading) {
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const named = await this.names.createNameAdder(position, viewer, ['person']);
+    return { position, tables: withNamesInTitles(tables, (person) => named({ person }).names.person) };
   }
 }

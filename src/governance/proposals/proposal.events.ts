@@ -1,10 +1,10 @@
 // The events of a proposal from draft to enactment. Its stream holds only phase changes, because every ballot guards on
 // it and other events would force retries.
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Clause, DecisionRule, Outcome, Touched, VetoGround } from '#community';
+import type { Clause, DecisionRule, Outcome, CharterPart, VetoGround } from '#community';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { ProposedText } from './measure.ts';
-import type { Frozen, Missed, Extension, Certificate } from '../voting/certificate.ts';
+import type { FrozenTerms, MissedPeriod, Extension, Certificate } from '../voting/certificate.ts';
 
 /** One guardian's veto. */
 export interface Veto {
@@ -56,7 +56,7 @@ export type ProposalEvent =
   | Event<'ProposalTakenOver', { readonly proposal: string; readonly proposer: string; readonly before: string }>
   /** The changes to the roll from upheld objections. Recorded just before the freeze. */
   | Event<'RollCorrected', RollCorrections & { readonly proposal: string }>
-  | Event<'ProposalFrozen', Frozen & { readonly proposal: string }>
+  | Event<'ProposalFrozen', FrozenTerms & { readonly proposal: string }>
   | Event<
       'RollSealed',
       {
@@ -105,7 +105,7 @@ export type ProposalEvent =
       {
         readonly proposal: string;
         readonly reason: Extension;
-        readonly missed?: readonly Missed[];
+        readonly missed?: readonly MissedPeriod[];
         readonly pollsClosedAt: number;
         readonly closesAt: Instant;
         readonly watched?: true;
@@ -177,7 +177,7 @@ export type ProposalEvent =
         readonly round: number;
         readonly rule: DecisionRule;
         readonly closesAt: Instant;
-        readonly sealing?: Frozen['sealing'];
+        readonly sealing?: FrozenTerms['sealing'];
         readonly watched?: true;
       }
     >
@@ -203,7 +203,7 @@ export type ProposalEvent =
       'ProposalNeedsRebase',
       {
         readonly proposal: string;
-        readonly touched: Touched;
+        readonly touched: CharterPart;
         readonly movedTo: number;
         /** The clauses that have changed. */ readonly clauses?: readonly string[];
       }
@@ -211,14 +211,14 @@ export type ProposalEvent =
   /** Another vote has already done what this proposal would do, or has made it impossible. */
   | Event<
       'ProposalSuperseded',
-      { readonly proposal: string; readonly touched: Touched; readonly movedTo: number; readonly by?: string }
+      { readonly proposal: string; readonly touched: CharterPart; readonly movedTo: number; readonly by?: string }
     >
   /** The text was rewritten against the current charter, and the proposal returns to deliberation. */
   | Event<'ProposalRebased', ProposedText & { readonly proposal: string; readonly writtenAgainst: number }>;
 
 export type TimelockReason = 'Certified' | 'ContestOver' | 'VetoOverridden';
 
-type DraftedBefore = {
+type ProposalDraftedV1 = {
   readonly proposal: string;
   readonly kind: 'adopt-protocol';
   readonly proposer: string;
@@ -228,15 +228,15 @@ type DraftedBefore = {
   readonly prose: string;
   readonly clauses: readonly Clause[];
 };
-type FrozenBefore = Omit<Frozen, 'decisionClass'> & { readonly proposal: string };
-type NeedsRebaseBefore = { readonly proposal: string; readonly protocol: string; readonly movedTo: number };
+type ProposalFrozenV1 = Omit<FrozenTerms, 'decisionClass'> & { readonly proposal: string };
+type ProposalNeedsRebaseV1 = { readonly proposal: string; readonly protocol: string; readonly movedTo: number };
 
 export const proposalEvents = describeEvents<ProposalEvent>({
   ProposalDrafted: {
     wire: 'governance.proposal-drafted.v2',
     visibility: 'community',
     upcasters: {
-      'governance.proposal-drafted.v1': ({ kind, protocol, clauses, ...drafted }: DraftedBefore) => ({
+      'governance.proposal-drafted.v1': ({ kind, protocol, clauses, ...drafted }: ProposalDraftedV1) => ({
         ...drafted,
         measure: { kind, protocol, clauses },
       }),
@@ -259,7 +259,10 @@ export const proposalEvents = describeEvents<ProposalEvent>({
     wire: 'governance.proposal-frozen.v2',
     visibility: 'public',
     upcasters: {
-      'governance.proposal-frozen.v1': (frozen: FrozenBefore) => ({ ...frozen, decisionClass: 'ordinary' as const }),
+      'governance.proposal-frozen.v1': (frozen: ProposalFrozenV1) => ({
+        ...frozen,
+        decisionClass: 'ordinary' as const,
+      }),
     },
   },
   RollSealed: { wire: 'governance.roll-sealed.v1', visibility: 'public' },
@@ -293,7 +296,7 @@ export const proposalEvents = describeEvents<ProposalEvent>({
     wire: 'governance.proposal-needs-rebase.v2',
     visibility: 'public',
     upcasters: {
-      'governance.proposal-needs-rebase.v1': ({ protocol, ...needed }: NeedsRebaseBefore) => ({
+      'governance.proposal-needs-rebase.v1': ({ protocol, ...needed }: ProposalNeedsRebaseV1) => ({
         ...needed,
         touched: `protocol ${protocol}` as const,
       }),

@@ -2,7 +2,7 @@
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
 import { objectOf, Paging, rowOf } from '#http';
-import { namesOf } from '#community/services';
+import { namesSchema } from '#community/services';
 import {
   certificate,
   count,
@@ -21,11 +21,11 @@ import { CODE } from './clause.commands.ts';
 import { ChooseOne } from './proposal.commands.ts';
 import { SINGLE_MEASURES } from './measure.commands.ts';
 import { MEASURE_KINDS, type Measure } from './measure.ts';
-import { protocolStatus } from './protocol-status.view.ts';
+import { protocolStatusView } from './protocol-status.view.ts';
 import type { VetoShown } from './protocol-status.tables.ts';
 import { StatedFraction } from '#community/shared-commands';
 import { Doc, IsText, Optional } from '#validation';
-import type { EarlyClose, FrozenDelegation, FrozenEmergency, Aftermath } from '../voting/certificate.ts';
+import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';
 
 export class ProposalFilter extends Paging {
@@ -62,18 +62,18 @@ export class ProposalFilter extends Paging {
   readonly protocol?: string;
 }
 
-const { tables: shapes } = protocolStatus;
+const { tables: shapes } = protocolStatusView;
 
 const ground = { type: 'string', enum: VETO_GROUNDS };
-const aftermathShown = {
-  ...objectOf<Aftermath, keyof Aftermath>(
+const enactmentDelaysSchema = {
+  ...objectOf<EnactmentDelays, keyof EnactmentDelays>(
     {},
     {
       contest: { ...duration, description: 'How long a certified vote can be disputed. Enactment waits until then.' },
       close: { ...duration, description: 'The dispute period after a narrow result.' },
       timelock: { ...duration, description: 'The delay between the end of the dispute period and enactment.' },
       veto: {
-        ...objectOf<NonNullable<Aftermath['veto']>>({
+        ...objectOf<NonNullable<EnactmentDelays['veto']>>({
           guardians: { ...count, description: 'How many guardians it takes to veto the proposal.' },
           grounds: { type: 'array', items: ground, description: 'The permitted grounds for a veto.' },
           window: { ...duration, description: 'How long guardians have to veto. Enactment waits until then.' },
@@ -83,7 +83,7 @@ const aftermathShown = {
         description: 'Rules for the guardians’ veto during the timelock.',
       },
       disputes: {
-        ...objectOf<NonNullable<Aftermath['disputes']>>({
+        ...objectOf<NonNullable<EnactmentDelays['disputes']>>({
           arbiters: { ...count, description: 'How many arbiters are drawn for each dispute.' },
           ruling: { ...duration, description: 'How long the arbiters have to rule. Enactment waits for them.' },
         }),
@@ -99,7 +99,7 @@ const veto = objectOf<VetoShown>({
   reasons: { type: 'string', description: 'The guardian’s reasons, which are public.' },
   at: { type: 'string', format: 'date-time', description: 'When the veto was cast.' },
 });
-export const NAMED = ['proposer'] as const;
+export const PROPOSAL_NAME_FIELDS = ['proposer'] as const;
 export const proposalPage = rowOf(
   shapes.proposal,
   {
@@ -160,7 +160,7 @@ export const proposalPage = rowOf(
     outcome: { ...outcome, description: 'The outcome of the vote; null until there is one.' },
     elected: 'The code of the winning option, if any.',
     certificate: { ...certificate, description: 'The certified result of the vote.' },
-    aftermath: aftermathShown,
+    aftermath: enactmentDelaysSchema,
     sealing: {
       ...sealing,
       description: 'The settings for encrypting ballots; null before the freeze, or if the vote is not sealed.',
@@ -224,7 +224,7 @@ export const proposalPage = rowOf(
     canvassUntil: 'The deadline for counting paper ballots, if any.',
   },
   {
-    names: namesOf(NAMED),
+    names: namesSchema(PROPOSAL_NAME_FIELDS),
     counts: {
       oneOf: [plainCounts, markedCounts, unreadCounts, { type: 'null' }],
       description:

@@ -1,17 +1,17 @@
 // A proposal's state, and the fold that builds it from the proposal's events.
 import { after, instantOf, type Fold, type Instant, type Recorded } from '#kernel';
 import type { FreezePoint } from '#community';
-import { movesFrom, type ProposalState } from './machine.ts';
-import { concerns, isElection, textIn, type ChooseOne, type ProposedText } from './measure.ts';
+import { nextStatesFor, type ProposalState } from './machine.ts';
+import { measureConcerns, isElection, pickTextFields, type ChooseOne, type ProposedText } from './measure.ts';
 import type { RollCorrections } from '../voting/on-roll.ts';
 import type { ProposalEvent, TimelockReason, Veto } from './proposal.events.ts';
-import type { Certificate, Extended, Frozen } from '../voting/certificate.ts';
-import { swingBefore, extendedBy } from '../voting/vote.ts';
+import type { Certificate, Extended, FrozenTerms } from '../voting/certificate.ts';
+import { shiftLateSwing, addExtensionReason } from '../voting/extensions.ts';
 
 export const proposalStream = (proposal: string): string => `proposal-${proposal}`;
 
 /** The states in which an admitted proposal needs a proposer to edit it, and so can be taken over. */
-export const TENDED: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
+export const TAKEOVER_STATES: readonly ProposalState[] = ['deliberation', 'needs-rebase'];
 
 /** The states in which ballots can be cast. */
 export const VOTING_STATES: readonly ProposalState[] = ['voting', 'override-voting'];
@@ -38,7 +38,7 @@ export type Proposal =
       readonly rollRound?: number;
       /** Corrections to the roll, held here until the freeze that follows them. */
       readonly corrections?: RollCorrections;
-      readonly frozen?: Frozen & { readonly at: FreezePoint };
+      readonly frozen?: FrozenTerms & { readonly at: FreezePoint };
       readonly roll?: { readonly size: number; readonly root: string; readonly eligible?: number };
       /** The log position of the last `PollsClosed`. */
       readonly pollsClosedAt?: number;
@@ -68,49 +68,49 @@ export interface CertifiedVote {
   /** The text that was voted on. `election` holds its options, if it had any. */
   readonly text: ProposedText;
   readonly election?: ChooseOne;
-  readonly frozen: Frozen & { readonly at: FreezePoint };
+  readonly frozen: FrozenTerms & { readonly at: FreezePoint };
   readonly certificate: Certificate;
 }
 
-export type PresentProposal = Exclude<Proposal, { status: 'absent' }>;
+export type ExistingProposal = Exclude<Proposal, { status: 'absent' }>;
 
 /**
  * Whether a person is too involved to judge a proposal: they proposed it, it is about them, or they represent a party
  * that it is about.
  */
-export const isConcerned = (
-  { proposer, text }: PresentProposal,
+export const hasConflictOfInterest = (
+  { proposer, text }: ExistingProposal,
   person: string,
   representatives: readonly string[],
-): boolean => proposer === person || concerns(text.measure, person, representatives);
+): boolean => proposer === person || measureConcerns(text.measure, person, representatives);
 
 /** How long an admitted text waits for a steward before its proposer may freeze it. */
-const UNFROZEN = { days: 30 };
+const PROPOSER_FREEZE_DELAY = { days: 30 };
 
 /** When the proposer may freeze a text that has been unchanged since `since`. */
-export const ownFreezeFrom = (since: Instant): Instant => after(since, UNFROZEN);
+export const proposerMayFreezeFrom = (since: Instant): Instant => after(since, PROPOSER_FREEZE_DELAY);
 
 /**
  * Whether a member may freeze their own proposal, or open its roll, because stewards have left it waiting. This holds
  * even if it is about them: if all the stewards and the proposer are candidates, there may be nobody else to do it.
  */
-export const isOnesToFreeze = ({ proposer, pursuedAt }: PresentProposal, member: string, now: Instant): boolean =>
-  proposer === member && now >= ownFreezeFrom(pursuedAt);
+export const mayProposerFreeze = ({ proposer, pursuedAt }: ExistingProposal, member: string, now: Instant): boolean =>
+  proposer === member && now >= proposerMayFreezeFrom(pursuedAt);
 
 /** The proposal's latest certified vote, if any. */
-export const certifiedVote = (state: PresentProposal): CertifiedVote | undefined => {
+export const lastCertifiedVote = (state: ExistingProposal): CertifiedVote | undefined => {
   const { round, text, frozen, certificate, lastVote } = state;
   if (!frozen || !certificate) return lastVote;
-  const election = electionIn(state);
+  const election = currentElectionOf(state);
   return { round, text, frozen, certificate, ...(election ? { election } : {}) };
 };
 
 /** The election in the current vote. Undefined for a yes/no vote, which includes every override vote. */
-export const electionIn = ({ text: { measure }, rollRound }: PresentProposal): ChooseOne | undefined =>
+export const currentElectionOf = ({ text: { measure }, rollRound }: ExistingProposal): ChooseOne | undefined =>
   rollRound === undefined && isElection(measure) ? measure : undefined;
 
 /** The winning option, if there was an election. An override vote keeps the winner of the vote that was vetoed. */
-export function electedIn({ certificate, lastVote }: PresentProposal): string | undefined {
+export function electedOptionOf({ certificate, lastVote }: ExistingProposal): string | undefined {
   const decided = certificate?.override ? lastVote?.certificate : certificate;
   return decided && 'election' in decided ? decided.election.elected : undefined;
 }
@@ -119,16 +119,16 @@ export function electedIn({ certificate, lastVote }: PresentProposal): string | 
 type OverrideVote = Extract<ProposalEvent, { type: 'OverrideVotingOpened' }>['data'];
 
 /** A veto is always overridden by ballot, even if a show of hands decided the proposal. */
-function byBallot(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
+function withoutShowOfHands(frozen: CertifiedVote['frozen']): CertifiedVote['frozen'] {
   const { meeting: _, ...terms } = frozen;
   return terms;
 }
 
-function overriding(
-  state: PresentProposal,
+function applyOverrideVote(
+  state: ExistingProposal,
   { round, rule, closesAt, sealing }: OverrideVote,
   at: Instant,
-): PresentProposal {
+): ExistingProposal {
   const {
     certificate: _,
     pollsClosedAt: __,
@@ -141,7 +141,7 @@ function overriding(
     ...rest
   } = state;
   // Keep the vote that was vetoed, even if the override vote is held more than once.
-  const lastVote = state.rollRound === undefined ? certifiedVote(state) : state.lastVote;
+  const lastVote = state.rollRound === undefined ? lastCertifiedVote(state) : state.lastVote;
   return {
     ...rest,
     round,
@@ -150,10 +150,10 @@ function overriding(
     ...(frozen
       ? {
           frozen: {
-            ...byBallot(frozen),
+            ...withoutShowOfHands(frozen),
             rule,
             closesAt,
-            ...swingBefore(closesAt, frozen),
+            ...shiftLateSwing(closesAt, frozen),
             ...(sealing ? { sealing } : {}),
           },
         }
@@ -163,7 +163,7 @@ function overriding(
 }
 
 /** The events that count as activity, and restart the proposal's inactivity clock. */
-const PURSUED: ReadonlySet<ProposalEvent['type']> = new Set([
+const ACTIVITY_EVENTS: ReadonlySet<ProposalEvent['type']> = new Set([
   'ProposalRevised',
   'ProposalSubmitted',
   'ProposalFoundInadmissible',
@@ -173,7 +173,7 @@ const PURSUED: ReadonlySet<ProposalEvent['type']> = new Set([
 ]);
 
 function evolve(state: Proposal, event: Recorded<ProposalEvent>): Proposal {
-  const moves = movesFrom(state.status, event.type);
+  const nextStates = nextStatesFor(state.status, event.type);
   if (event.type === 'ProposalDrafted') {
     const { proposal, proposer, writtenAgainst, renews: _, ...text } = event.data;
     return state.status === 'absent'
@@ -190,26 +190,26 @@ function evolve(state: Proposal, event: Recorded<ProposalEvent>): Proposal {
         }
       : state;
   }
-  if (state.status === 'absent' || moves[0] === undefined) return state;
+  if (state.status === 'absent' || nextStates[0] === undefined) return state;
   return {
-    ...changedBy(state, event),
-    ...(PURSUED.has(event.type) ? { pursuedAt: instantOf(event.time) } : {}),
-    status: moves.find((one) => one === chosenBy(event, state)) ?? moves[0],
+    ...applyEventData(state, event),
+    ...(ACTIVITY_EVENTS.has(event.type) ? { pursuedAt: instantOf(event.time) } : {}),
+    status: nextStates.find((one) => one === chooseNextState(event, state)) ?? nextStates[0],
   };
 }
 
 /** Picks the next state when the machine allows several. An extended override vote stays an override vote. */
-function chosenBy(event: ProposalEvent, { rollRound }: PresentProposal): ProposalState | undefined {
+function chooseNextState(event: ProposalEvent, { rollRound }: ExistingProposal): ProposalState | undefined {
   if (event.type === 'VotingClosed') return event.data.canvassUntil === undefined ? 'voting-closed' : 'canvass';
   if (event.type === 'ProposalCertified') return event.data.outcome === 'passed' ? 'passed' : 'failed';
   return event.type === 'VotingExtended' && rollRound !== undefined ? 'override-voting' : undefined;
 }
 
 /** Resets a proposal to how it was before the freeze, keeping only its last certified vote. */
-function unfrozen(state: PresentProposal): PresentProposal {
+function unfreeze(state: ExistingProposal): ExistingProposal {
   const { status, proposal, proposer, takenOver, pursuedAt, text, textRevision, writtenAgainst, admitted, round } =
     state;
-  const lastVote = certifiedVote(state);
+  const lastVote = lastCertifiedVote(state);
   return {
     status,
     proposal,
@@ -226,14 +226,14 @@ function unfrozen(state: PresentProposal): PresentProposal {
 }
 
 /** Applies an event to every field except `status`, which the state machine sets. */
-function changedBy(
-  state: PresentProposal,
+function applyEventData(
+  state: ExistingProposal,
   event: Recorded<Exclude<ProposalEvent, { type: 'ProposalDrafted' }>>,
-): PresentProposal {
+): ExistingProposal {
   switch (event.type) {
     case 'ProposalRevised': {
       const { textRevision, writtenAgainst } = event.data;
-      return { ...state, text: textIn(event.data), textRevision, writtenAgainst };
+      return { ...state, text: pickTextFields(event.data), textRevision, writtenAgainst };
     }
     case 'ProposalAdmitted':
       return { ...state, admitted: true };
@@ -266,7 +266,7 @@ function changedBy(
         },
       };
     case 'ProposalReturned':
-      return unfrozen(state);
+      return unfreeze(state);
     case 'VotingOpened': {
       const at = instantOf(event.time);
       return { ...state, opened: { due: state.frozen?.opensAt ?? at, at } };
@@ -278,8 +278,8 @@ function changedBy(
       const { frozen, pollsClosedAt: _, ...rest } = state;
       return {
         ...rest,
-        extended: extendedBy(state.extended, reason),
-        ...(frozen ? { frozen: { ...frozen, closesAt, ...swingBefore(closesAt, frozen) } } : {}),
+        extended: addExtensionReason(state.extended, reason),
+        ...(frozen ? { frozen: { ...frozen, closesAt, ...shiftLateSwing(closesAt, frozen) } } : {}),
       };
     }
     case 'VotingClosed': {
@@ -317,14 +317,14 @@ function changedBy(
       return { ...state, vetoes: [...(state.vetoes ?? []), veto] };
     }
     case 'OverrideVotingOpened':
-      return overriding(state, event.data, instantOf(event.time));
+      return applyOverrideVote(state, event.data, instantOf(event.time));
     case 'ProposalRebased': {
       const { proposal: _, writtenAgainst, ...text } = event.data;
-      return { ...unfrozen(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
+      return { ...unfreeze(state), text, textRevision: state.textRevision + 1, writtenAgainst, admitted: true };
     }
     default:
       return state;
   }
 }
 
-export const proposal: Fold<ProposalEvent, Proposal> = { name: 'proposal', initial: { status: 'absent' }, evolve };
+export const proposalFold: Fold<ProposalEvent, Proposal> = { name: 'proposal', initial: { status: 'absent' }, evolve };

@@ -1,8 +1,8 @@
 // The tables of the protocol status projection.
 import type { SuspensionGround } from '#community';
 import { facts, temporal } from '#runtime';
-import { ballotTables } from './ballots-on-record.ts';
-import { movedTables } from './charter-changes.rows.ts';
+import { ballotTables } from './ballots.rows.ts';
+import { charterChangeTables } from './charter-changes.rows.ts';
 import { queueTables } from './queue.ts';
 import type { Veto } from './proposal.events.ts';
 import { presenceTables } from '../sessions/presence.rows.ts';
@@ -129,7 +129,7 @@ export const tables = {
   /** Decisions in the order they took effect. `about` is a proposal id or a protocol code. */
   milestone: facts({ what: 'text', about: 'text', title: 'text', at: 'instant' }, [['what'], ['about']]),
   ...ballotTables,
-  ...movedTables,
+  ...charterChangeTables,
   ...queueTables,
   ...presenceTables,
 };

@@ -5,26 +5,26 @@ import { view, type RowsOf } from '#runtime';
 import type { MarkEvent } from '../polling/marking.ts';
 import type { BallotEvent } from '../voting/ballot.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
-import { ballotKey, record, voteKey } from './ballots-on-record.ts';
-import { partEnded, partMoved } from './charter-changes.rows.ts';
+import { ballotKey, projectBallot, voteKey } from './ballots.rows.ts';
+import { recordCharterExpiry, recordCharterChange } from './charter-changes.rows.ts';
 import { decisionClassOf, type Measure, type ProposedText } from './measure.ts';
 import { tables, type Milestone, type SuspendedClause, type VetoShown } from './protocol-status.tables.ts';
-import { leavesQueue, queuesUp } from './queue.ts';
+import { removeFromAdmissionQueue, addToAdmissionQueue } from './queue.ts';
 import { withoutNames } from '../deliberation/generated-titles.ts';
 import type { SponsorEvent } from '../deliberation/sponsoring.ts';
 import type { ProposalEvent } from './proposal.events.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
-import { turned } from '../sessions/presence.rows.ts';
-import type { PresenceEvent } from '../sessions/present.ts';
+import { projectPresence } from '../sessions/presence.rows.ts';
+import type { PresenceEvent } from '../sessions/presence.ts';
 import type { AboutProposal } from './proposal-id.ts';
 import type { Extended } from '../voting/certificate.ts';
 import type { ProposalState } from './machine.ts';
-import { extendedBy } from '../voting/vote.ts';
+import { addExtensionReason } from '../voting/extensions.ts';
 
 type Rows = RowsOf<typeof tables>;
 
 /** Empty values for the columns that a freeze fills. */
-const UNFROZEN = {
+const UNFROZEN_COLUMNS = {
   frozenAt: null,
   frozenTime: null,
   equalLinks: null,
@@ -65,7 +65,7 @@ const UNFROZEN = {
 };
 
 /** The columns that are derived from a proposal's text. */
-const worded = ({ title, prose, measure, topic, requires = [], privacy }: ProposedText) => ({
+const textColumnsOf = ({ title, prose, measure, topic, requires = [], privacy }: ProposedText) => ({
   requires,
   topic: topic ?? null,
   privacy: privacy ?? null,
@@ -77,7 +77,7 @@ const worded = ({ title, prose, measure, topic, requires = [], privacy }: Propos
   decisionClass: decisionClassOf(measure),
 });
 
-const milestone = (
+const addMilestone = (
   rows: Rows,
   what: Milestone,
   about: string,
@@ -88,7 +88,7 @@ const milestone = (
 const roundOf = (rows: Rows, proposal: string): number => rows.proposal.current(proposal)?.round ?? 0;
 
 /** Moves the start of the late-swing period along with a new closing time, keeping its length. */
-function swingBefore(closesAt: Instant, rows: Rows, proposal: string): { readonly swingFrom: Instant | null } {
+function shiftSwingStart(closesAt: Instant, rows: Rows, proposal: string): { readonly swingFrom: Instant | null } {
   const { swingFrom = null, closesAt: closed = null } = rows.proposal.current(proposal) ?? {};
   return {
     swingFrom:
@@ -96,35 +96,35 @@ function swingBefore(closesAt: Instant, rows: Rows, proposal: string): { readonl
   };
 }
 
-const suspendedIn = (rows: Rows, protocol: string) =>
+const suspendedClausesOf = (rows: Rows, protocol: string) =>
   (rows.protocol.current(protocol)?.suspended ?? []) as readonly SuspendedClause[];
-const suspendedUntil = (
+const setSuspensionEnd = (
   rows: Rows,
   { protocol, clause, until }: { readonly protocol: string; readonly clause: string; readonly until: Instant },
 ): void =>
   rows.protocol.change(protocol, {
-    suspended: suspendedIn(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)),
+    suspended: suspendedClausesOf(rows, protocol).map((one) => (one.clause === clause ? { ...one, until } : one)),
   });
 
-const moveTo = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
+const setState = (state: ProposalState) => (event: AboutProposal, rows: Rows) =>
   rows.proposal.change(event.data.proposal, { state });
 
 /** Sets a final state, and removes the proposal from the admission queue if it is there. */
-const endsAs = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
-  leavesQueue(rows, event.data.proposal);
-  moveTo(state)(event, rows);
+const setFinalState = (state: ProposalState) => (event: AboutProposal, rows: Rows) => {
+  removeFromAdmissionQueue(rows, event.data.proposal);
+  setState(state)(event, rows);
 };
 
-const sponsored = (rows: Rows, proposal: string, more: 1 | -1) =>
-  rows.proposal.change(proposal, { sponsors: (rows.proposal.current(proposal)?.sponsors ?? 0) + more });
+const adjustSponsorCount = (rows: Rows, proposal: string, delta: 1 | -1) =>
+  rows.proposal.change(proposal, { sponsors: (rows.proposal.current(proposal)?.sponsors ?? 0) + delta });
 
 /** Adjusts the number of disputes that still await a ruling or its remedy. */
-const disputed =
-  (by: number) =>
+const adjustDisputeCount =
+  (delta: number) =>
   ({ data: { proposal } }: AboutProposal, rows: Rows) =>
-    rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.current(proposal)?.disputes ?? 0) + by) });
+    rows.proposal.change(proposal, { disputes: Math.max(0, (rows.proposal.current(proposal)?.disputes ?? 0) + delta) });
 
-export const protocolStatus = view<
+export const protocolStatusView = view<
   CharterEvent | ProposalEvent | SponsorEvent | BallotEvent | MarkEvent | DisputeEvent | UnsealingEvent | PresenceEvent
 >()({
   name: 'protocol-status',
@@ -147,19 +147,19 @@ export const protocolStatus = view<
       };
       if (rows.protocol.current(protocol)) rows.protocol.change(protocol, row);
       else rows.protocol.open(protocol, row);
-      if (ifRatified === undefined) partMoved(rows, `protocol ${protocol}`, charterRevision, proposal);
-      milestone(rows, 'protocol-enacted', protocol, title, event);
+      if (ifRatified === undefined) recordCharterChange(rows, `protocol ${protocol}`, charterRevision, proposal);
+      addMilestone(rows, 'protocol-enacted', protocol, title, event);
     },
-    BarrierRaised: (event, rows) => milestone(rows, 'barrier-raised', event.data.proposal, event.data.title, event),
+    BarrierRaised: (event, rows) => addMilestone(rows, 'barrier-raised', event.data.proposal, event.data.title, event),
     ClauseSuspended: ({ data: { protocol, clause, ground, by, until } }, rows) =>
       rows.protocol.change(protocol, {
         suspended: [
-          ...suspendedIn(rows, protocol).filter((one) => one.clause !== clause),
+          ...suspendedClausesOf(rows, protocol).filter((one) => one.clause !== clause),
           { clause, ground, by, until },
         ],
       }),
-    SuspensionRatified: ({ data }, rows) => suspendedUntil(rows, data),
-    EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && suspendedUntil(rows, suspended),
+    SuspensionRatified: ({ data }, rows) => setSuspensionEnd(rows, data),
+    EmergencyAnnulled: ({ data: { suspended } }, rows) => suspended && setSuspensionEnd(rows, suspended),
     SuspensionEnded({ data: { protocol, clause, charterRevision } }, rows) {
       const text = rows.protocol.current(protocol);
       if (text?.charterRevision !== charterRevision) return;
@@ -170,14 +170,14 @@ export const protocolStatus = view<
     SunsetAnnounced: ({ data, time }, rows) => rows.protocol.change(data.protocol, { announcedAt: instantOf(time) }),
     ProtocolRepealed({ data }, rows) {
       rows.protocol.close(data.protocol);
-      partMoved(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
+      recordCharterChange(rows, `protocol ${data.protocol}`, data.charterRevision, data.proposal);
     },
-    RulesChanged: ({ data }, rows) => partMoved(rows, 'rules', data.charterRevision, data.proposal),
+    RulesChanged: ({ data }, rows) => recordCharterChange(rows, 'rules', data.charterRevision, data.proposal),
     ProtocolEnded(event, rows) {
       const { protocol, charterRevision, proposal } = event.data;
-      milestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);
+      addMilestone(rows, 'protocol-ended', protocol, rows.protocol.current(protocol)?.title ?? protocol, event);
       rows.protocol.close(protocol);
-      partEnded(rows, `protocol ${protocol}`, charterRevision, proposal);
+      recordCharterExpiry(rows, `protocol ${protocol}`, charterRevision, proposal);
     },
     ResolutionAdopted: ({ data: { proposal, title, prose }, time }, rows) =>
       rows.resolution.open(proposal, { title, prose, adoptedAt: instantOf(time) }),
@@ -187,7 +187,7 @@ export const protocolStatus = view<
         state: 'draft',
         shown: 'community',
         proposer,
-        ...worded(withoutNames(data)),
+        ...textColumnsOf(withoutNames(data)),
         textRevision: 1,
         writtenAgainst,
         renews,
@@ -197,11 +197,11 @@ export const protocolStatus = view<
         inadmissible: null,
         round: 0,
       };
-      rows.proposal.open(proposal, { ...row, ...UNFROZEN });
+      rows.proposal.open(proposal, { ...row, ...UNFROZEN_COLUMNS });
     },
     ProposalRevised: ({ data, time }, rows) =>
       rows.proposal.change(data.proposal, {
-        ...worded(withoutNames(data)),
+        ...textColumnsOf(withoutNames(data)),
         textRevision: data.textRevision,
         writtenAgainst: data.writtenAgainst,
         standsSince: instantOf(time),
@@ -211,29 +211,29 @@ export const protocolStatus = view<
       const textRevision = (rows.proposal.current(data.proposal)?.textRevision ?? 0) + 1;
       rows.proposal.change(data.proposal, {
         state: 'deliberation',
-        ...worded(withoutNames(data)),
+        ...textColumnsOf(withoutNames(data)),
         textRevision,
         writtenAgainst: data.writtenAgainst,
         standsSince: instantOf(time),
-        ...UNFROZEN,
+        ...UNFROZEN_COLUMNS,
       });
     },
     ProposalSubmitted(event, rows) {
-      moveTo('submitted')(event, rows);
+      setState('submitted')(event, rows);
       const { proposal } = event.data;
-      queuesUp(rows, proposal, rows.proposal.current(proposal)?.proposer as string);
+      addToAdmissionQueue(rows, proposal, rows.proposal.current(proposal)?.proposer as string);
     },
     ProposalAdmitted({ data: { proposal }, time }, rows) {
-      leavesQueue(rows, proposal);
+      removeFromAdmissionQueue(rows, proposal);
       rows.proposal.change(proposal, { state: 'deliberation', shown: 'public', standsSince: instantOf(time) });
     },
-    ProposalSponsored: ({ data }, rows) => sponsored(rows, data.proposal, 1),
-    SponsorshipWithdrawn: ({ data }, rows) => sponsored(rows, data.proposal, -1),
+    ProposalSponsored: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, 1),
+    SponsorshipWithdrawn: ({ data }, rows) => adjustSponsorCount(rows, data.proposal, -1),
     ProposalFoundInadmissible({ data: { proposal, by, reason } }, rows) {
-      leavesQueue(rows, proposal);
+      removeFromAdmissionQueue(rows, proposal);
       rows.proposal.change(proposal, { state: 'inadmissible', inadmissible: { by, reason } });
     },
-    ProposalWithdrawn: endsAs('withdrawn'),
+    ProposalWithdrawn: setFinalState('withdrawn'),
     ProposalTakenOver: ({ data }, rows) => rows.proposal.change(data.proposal, { proposer: data.proposer }),
     RollCorrected: ({ data: { proposal, added, struck } }, rows) =>
       rows.proposal.change(proposal, { corrections: { added, struck } }),
@@ -252,7 +252,7 @@ export const protocolStatus = view<
     },
     RollSealed: ({ data }, rows) => rows.proposal.change(data.proposal, { rollSize: data.size, rollRoot: data.root }),
     VotingOpened(event, rows) {
-      moveTo('voting')(event, rows);
+      setState('voting')(event, rows);
       const { proposal, closesAt } = event.data;
       rows.tally.open(voteKey(proposal, roundOf(rows, proposal)), {
         yes: 0,
@@ -263,32 +263,39 @@ export const protocolStatus = view<
         stampedLater: {},
       });
     },
-    ProposalLapsed: moveTo('lapsed'),
+    ProposalLapsed: setState('lapsed'),
     ProposalReturned: ({ data: { proposal } }, rows) =>
       rows.proposal.change(proposal, {
         state: 'deliberation',
-        ...UNFROZEN,
+        ...UNFROZEN_COLUMNS,
         decisionClass: decisionClassOf(rows.proposal.current(proposal)?.measure as Measure),
       }),
-    CheckedIn: turned,
-    CheckedOut: turned,
-    MarkedPresent: turned,
-    MarkedAbsent: turned,
+    CheckedIn: projectPresence,
+    CheckedOut: projectPresence,
+    MarkedPresent: projectPresence,
+    MarkedAbsent: projectPresence,
     EmergencyRatified({ data: { decision, stands } }, rows) {
       if (stands?.kind !== 'protocol') return;
       const { protocol, until } = stands;
       rows.protocol.change(protocol, { until });
-      partMoved(rows, `protocol ${protocol}`, rows.protocol.current(protocol)?.charterRevision ?? 0, decision);
+      recordCharterChange(
+        rows,
+        `protocol ${protocol}`,
+        rows.protocol.current(protocol)?.charterRevision ?? 0,
+        decision,
+      );
     },
-    ProposalExpired: endsAs('expired'),
+    ProposalExpired: setFinalState('expired'),
     ProposalSuperseded: ({ data: { proposal, touched, by = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'superseded', touched, supersededBy: by }),
-    BallotCast: ({ data, time, position }, rows) => record(rows, data, { choice: data.choice, time, position }),
-    BallotWithdrawn: ({ data }, rows) => record(rows, data),
+    BallotCast: ({ data, time, position }, rows) => projectBallot(rows, data, { choice: data.choice, time, position }),
+    BallotWithdrawn: ({ data }, rows) => projectBallot(rows, data),
     PollsClosed({ data: { proposal, early }, position, time }, rows) {
       const closesAt = instantOf(time);
       const moved =
-        early || rows.proposal.current(proposal)?.meeting ? { closesAt, ...swingBefore(closesAt, rows, proposal) } : {};
+        early || rows.proposal.current(proposal)?.meeting
+          ? { closesAt, ...shiftSwingStart(closesAt, rows, proposal) }
+          : {};
       rows.proposal.change(proposal, { state: 'polls-closed', pollsClosedAt: position, ...moved });
     },
     VotingExtended({ data: { proposal, closesAt, reason } }, rows) {
@@ -297,8 +304,8 @@ export const protocolStatus = view<
       rows.proposal.change(proposal, {
         state,
         closesAt,
-        extended: extendedBy(before as Extended | null, reason),
-        ...swingBefore(closesAt, rows, proposal),
+        extended: addExtensionReason(before as Extended | null, reason),
+        ...shiftSwingStart(closesAt, rows, proposal),
         pollsClosedAt: null,
       });
       // A swing that was late for the first close is not late for the extended one.
@@ -319,10 +326,10 @@ export const protocolStatus = view<
     VotingClosed: ({ data: { proposal, canvassUntil = null } }, rows) =>
       rows.proposal.change(proposal, { state: canvassUntil === null ? 'voting-closed' : 'canvass', canvassUntil }),
     CanvassExtended: ({ data: { proposal, canvassUntil } }, rows) => rows.proposal.change(proposal, { canvassUntil }),
-    CanvassClosed: moveTo('voting-closed'),
+    CanvassClosed: setState('voting-closed'),
     ProposalCertified(event, rows) {
       const { proposal, ...certificate } = event.data;
-      milestone(rows, 'vote-decided', proposal, rows.proposal.current(proposal)?.title ?? '', event);
+      addMilestone(rows, 'vote-decided', proposal, rows.proposal.current(proposal)?.title ?? '', event);
       const state = certificate.outcome === 'passed' ? 'passed' : 'failed';
       rows.proposal.change(proposal, {
         state,
@@ -341,12 +348,12 @@ export const protocolStatus = view<
       rows.proposal.change(proposal, { contestableUntil: until }),
     ProposalTimelocked: ({ data: { proposal, until, vetoUntil = null } }, rows) =>
       rows.proposal.change(proposal, { state: 'timelocked', timelockedUntil: until, vetoUntil }),
-    ProposalReleased: moveTo('passed'),
+    ProposalReleased: setState('passed'),
     VetoCast({ data: { proposal, ...veto }, time }, rows) {
       const before = (rows.proposal.current(proposal)?.vetoes ?? []) as readonly VetoShown[];
       rows.proposal.change(proposal, { vetoes: [...before, { ...veto, at: instantOf(time) }] });
     },
-    ProposalVetoed: moveTo('vetoed'),
+    ProposalVetoed: setState('vetoed'),
     OverrideVotingOpened({ data: { proposal, round, rule, closesAt, sealing = null }, time }, rows) {
       const { certificate = null, vetoedCertificate = null } = rows.proposal.current(proposal) ?? {};
       rows.proposal.change(proposal, {
@@ -361,7 +368,7 @@ export const protocolStatus = view<
         round,
         rule,
         closesAt,
-        ...swingBefore(closesAt, rows, proposal),
+        ...shiftSwingStart(closesAt, rows, proposal),
         pollsClosedAt: null,
         canvassUntil: null,
         extended: null,
@@ -371,17 +378,17 @@ export const protocolStatus = view<
       });
       rows.tally.open(voteKey(proposal, round), { yes: 0, no: 0, abstain: 0, marked: 0, closesAt, stampedLater: {} });
     },
-    VetoUpheld: moveTo('veto-upheld'),
-    DisputeOpened: disputed(1),
-    DisputeLapsed: disputed(-1),
+    VetoUpheld: setState('veto-upheld'),
+    DisputeOpened: adjustDisputeCount(1),
+    DisputeLapsed: adjustDisputeCount(-1),
     DisputeRuled: (event, rows) => {
-      if (event.data.finding === 'rejected') disputed(-1)(event, rows);
+      if (event.data.finding === 'rejected') adjustDisputeCount(-1)(event, rows);
     },
     VoteRecounted: (event, rows) => {
-      if (!event.data.annuls) disputed(-1)(event, rows);
+      if (!event.data.annuls) adjustDisputeCount(-1)(event, rows);
     },
     ProposalAnnulled: ({ data }, rows) => rows.proposal.change(data.proposal, { state: 'annulled', disputes: 0 }),
-    ProposalEnacted: moveTo('enacted'),
+    ProposalEnacted: setState('enacted'),
     EnactmentFailed: ({ data }, rows) =>
       rows.proposal.change(data.proposal, { state: 'enactment-failed', failure: data.cause }),
     ProposalNeedsRebase: ({ data: { proposal, touched, clauses = null } }, rows) =>

@@ -1,6 +1,6 @@
 // Routes for the results of votes: protocols in force, and resolutions.
 import { Controller, Get, Post } from '@nestjs/common';
-import { listing, SUSPENSION_GROUNDS } from '#community';
+import { toListOptions, SUSPENSION_GROUNDS } from '#community';
 import {
   Acting,
   Answers,
@@ -21,12 +21,12 @@ import {
   rowOf,
 } from '#http';
 import { CLAUSES } from './clause.commands.ts';
-import { TEXT_FAULTS } from './text-faults.ts';
+import { TEXT_REJECTIONS } from './text-checks.ts';
 import { RenewProtocol } from './proposal.commands.ts';
-import { protocolStatus } from './protocol-status.view.ts';
+import { protocolStatusView } from './protocol-status.view.ts';
 import type { SuspendedClause } from './protocol-status.tables.ts';
 
-const { tables: shapes } = protocolStatus;
+const { tables: shapes } = protocolStatusView;
 const clauses = { type: 'array', items: { oneOf: Object.values(CLAUSES) } };
 const suspended = objectOf<SuspendedClause>({
   clause: { type: 'string' },
@@ -72,7 +72,7 @@ export class ProtocolController {
     'Propose renewing a protocol',
     'Creates a draft from the text in force, with a new end date or none. It then goes through the same steps as any proposal.',
   )
-  @Rejects('CommunityNotInForce', 'MembersOnly', ...TEXT_FAULTS)
+  @Rejects('CommunityNotInForce', 'MembersOnly', ...TEXT_REJECTIONS)
   renew(@Command(RenewProtocol) command: RenewProtocol, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -82,8 +82,8 @@ export class ProtocolController {
   @Describes('Protocols in force')
   @Answers(protocolRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    return answer(position, tables.protocol.list(listing(paging)));
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    return answer(position, tables.protocol.list(toListOptions(paging)));
   }
 
   @Get(':protocol')
@@ -91,7 +91,7 @@ export class ProtocolController {
   @Describes('One protocol in force, by its code')
   @Answers(protocolRow)
   async one(@PathId('protocol') protocol: string, @Reading() at: Reading) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
     return answer(position, tables.protocol.get(protocol) ?? notFound('protocol', protocol));
   }
 }
@@ -105,7 +105,7 @@ export class ResolutionController {
   @Describes('Adopted resolutions')
   @Answers(resolutionRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    return answer(position, tables.resolution.list(listing(paging)));
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    return answer(position, tables.resolution.list(toListOptions(paging)));
   }
 }

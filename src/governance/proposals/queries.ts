@@ -1,25 +1,25 @@
 // Queries on the protocol status view: the proposals that a viewer may see, their counts, and the viewer's own ballot.
-import { eachShown, paging, type Admission, type DecisionRule } from '#community';
+import { mapPage, toPageOptions, type Admission, type DecisionRule } from '#community';
 import { hasVote, type RollCorrections } from '../voting/on-roll.ts';
 import { contentHash, maySee, msOf, type Duration, type Viewer } from '#kernel';
 import type { Page, Read, ReaderOf, TableReader } from '#runtime';
 import { isElection, type ChooseOne, type Measure } from './measure.ts';
-import { elect } from '../voting/election.ts';
-import { outlookOf, outstandingOf, type Outlook } from '../voting/outlook.ts';
-import { ballotKey, voteKey } from './ballots-on-record.ts';
-import type { protocolStatus } from './protocol-status.view.ts';
-import { wasThere } from '../sessions/presence.rows.ts';
+import { decideElection } from '../voting/election.ts';
+import { outlookOf, countOutstandingVoters, type Outlook } from '../voting/outlook.ts';
+import { ballotKey, voteKey } from './ballots.rows.ts';
+import type { protocolStatusView } from './protocol-status.view.ts';
+import { wasAtSession } from '../sessions/presence.rows.ts';
 import { VOTING_STATES } from './proposal.ts';
 import type { ClaimState } from '../polling/polling.view.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
 import { proposalRejections } from './rejections.ts';
-import { ruleUnder } from '../voting/rule-asked.ts';
+import { overrideDecisionRule } from '../voting/rule-asked.ts';
 import type { EqualLinks } from '../voting/schulze.ts';
 import type { Certificate, ElectionCounts, FrozenEmergency, PlainCounts } from '../voting/certificate.ts';
 import type { ProposalState } from './machine.ts';
 import type { Count } from '../voting/result.ts';
 
-type Tables = ReaderOf<(typeof protocolStatus)['tables']>;
+type Tables = ReaderOf<(typeof protocolStatusView)['tables']>;
 export type GovernanceTables = Tables;
 type RowIn<K extends keyof Tables> = Tables[K] extends TableReader<infer C> ? Read<C> : never;
 
@@ -47,38 +47,38 @@ export type ProposalPage = ProposalRow & { readonly counts: BallotCounts | null 
 export type ProposalShown = ProposalPage & { readonly certificateHash: string | null };
 
 /** @throws Rejection MembersOnly if the viewer may not read members-only data */
-export function membersOnly(viewer: Viewer): void {
+export function assertMembersOnly(viewer: Viewer): void {
   if (!maySee(viewer, ['community'])) throw proposalRejections.MembersOnly();
 }
 
 const mayRead = (viewer: Viewer, row: ProposalRow): boolean => maySee(viewer, [row.shown as 'community' | 'public']);
 
 /** The key of the proposal's current vote, or of its next one if it is not frozen. */
-export const presentVote = ({ key, round, frozenAt }: ProposalRow): string =>
+export const currentVoteKey = ({ key, round, frozenAt }: ProposalRow): string =>
   voteKey(key, frozenAt === null ? round + 1 : round);
 
 /** Whether the latest vote is an election. An override vote is always yes/no. */
-export const isBetweenOptions = ({ measure, vetoedCertificate }: ProposalRow): boolean =>
+export const isElectionVote = ({ measure, vetoedCertificate }: ProposalRow): boolean =>
   isElection(measure as Measure) && vetoedCertificate === null;
 
 /** Whether the current vote's ballots are secret or sealed. */
-const isClosed = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
+const hasPrivateBallots = ({ privacy, frozenAt }: ProposalRow): boolean => frozenAt !== null && privacy !== 'open';
 
 /** @throws Rejection CountsNotTold if the vote is secret or sealed, so that only its certificate gives counts */
-export function countsTold(row: ProposalRow): void {
-  if (isClosed(row)) throw privacyRejections.CountsNotTold({ privacy: row.privacy });
+export function assertCountsVisible(row: ProposalRow): void {
+  if (hasPrivateBallots(row)) throw privacyRejections.CountsNotTold({ privacy: row.privacy });
 }
 
 /** The counts in a tally row that apply to this kind of vote. The others are omitted rather than shown as zero. */
-export function countsIn(row: ProposalRow, { yes, no, abstain, marked }: RowIn<'tally'>): BallotCounts {
-  if (isClosed(row)) return { cast: marked };
-  return isBetweenOptions(row) ? { marked, abstain } : { yes, no, abstain };
+export function runningCountsOf(row: ProposalRow, { yes, no, abstain, marked }: RowIn<'tally'>): BallotCounts {
+  if (hasPrivateBallots(row)) return { cast: marked };
+  return isElectionVote(row) ? { marked, abstain } : { yes, no, abstain };
 }
 
 /**
  * The counts in a certificate. Unlike the running tally, they include paper ballots, upheld claims and delegated votes.
  */
-export function countsCertified(certificate: Certificate): BallotCounts {
+export function certifiedCountsOf(certificate: Certificate): BallotCounts {
   if ('unopened' in certificate) return { cast: certificate.unopened };
   const { abstain } = certificate;
   return 'election' in certificate
@@ -88,13 +88,13 @@ export function countsCertified(certificate: Certificate): BallotCounts {
 
 /** Adds the counts to a proposal. Only members see running counts; everyone sees certified ones. */
 const withCounts = (tables: Tables, viewer: Viewer, row: ProposalRow): ProposalPage => {
-  if (row.certificate !== null) return { ...row, counts: countsCertified(row.certificate as Certificate) };
-  const tally = maySee(viewer, ['community']) ? tables.tally.get(presentVote(row)) : undefined;
-  return { ...row, counts: tally ? countsIn(row, tally) : null };
+  if (row.certificate !== null) return { ...row, counts: certifiedCountsOf(row.certificate as Certificate) };
+  const tally = maySee(viewer, ['community']) ? tables.tally.get(currentVoteKey(row)) : undefined;
+  return { ...row, counts: tally ? runningCountsOf(row, tally) : null };
 };
 
 /** Whether a person is on the roll that was fixed at the proposal's freeze. */
-export function isOnItsRoll(
+export function isOnProposalRoll(
   { frozenAt, frozenTime, membershipBeforeFreeze, corrections }: ProposalRow,
   person: string,
   admissions: readonly Admission[],
@@ -113,33 +113,33 @@ export function isOnItsRoll(
 }
 
 export const hasVotedOnPaper = (tables: Tables, row: ProposalRow, voter: string): boolean =>
-  tables.onPaper.get(ballotKey(presentVote(row), voter)) !== undefined;
+  tables.onPaper.get(ballotKey(currentVoteKey(row), voter)) !== undefined;
 
 /** In an emergency vote, whether the voter was present at the freeze. Always true for other votes. */
-export function wasPresent(tables: Tables, { emergency, frozenAt }: ProposalRow, voter: string): boolean {
+export function meetsPresenceRule(tables: Tables, { emergency, frozenAt }: ProposalRow, voter: string): boolean {
   return (
     emergency === null ||
-    (frozenAt !== null && wasThere(tables, (emergency as FrozenEmergency).session, voter, frozenAt))
+    (frozenAt !== null && wasAtSession(tables, (emergency as FrozenEmergency).session, voter, frozenAt))
   );
 }
 
 export const ballotOf = (tables: Tables, row: ProposalRow, voter: string): BallotRow | undefined =>
-  tables.ballot.get(ballotKey(presentVote(row), voter));
+  tables.ballot.get(ballotKey(currentVoteKey(row), voter));
 
 /** Prepares a proposal for a response. Only members see who was added to or struck off the roll. */
-export const shownTo = (viewer: Viewer, page: ProposalPage): ProposalShown => ({
+export const toProposalShown = (viewer: Viewer, page: ProposalPage): ProposalShown => ({
   ...page,
   corrections: maySee(viewer, ['community']) ? page.corrections : null,
   certificateHash: page.certificate === null ? null : contentHash(page.certificate),
 });
 
-export function proposalFor(tables: Tables, viewer: Viewer, proposal: string): ProposalPage | undefined {
+export function findVisibleProposal(tables: Tables, viewer: Viewer, proposal: string): ProposalPage | undefined {
   const row = tables.proposal.get(proposal);
   return row && mayRead(viewer, row) ? withCounts(tables, viewer, row) : undefined;
 }
 
 /** Filters for the list of proposals. All of them must match. */
-export interface ProposalsAsked {
+export interface ProposalQuery {
   /** Words to find in the title, prose or protocol code. */
   readonly search?: string;
   readonly state?: string;
@@ -155,27 +155,27 @@ export interface ProposalsAsked {
  * Lists proposals, newest first. Non-members see only admitted ones. The query itself applies that filter, so page
  * sizes and cursors reveal nothing about the rest.
  */
-export function proposalsFor(
+export function listProposals(
   tables: Tables,
   viewer: Viewer,
-  { after, limit, search, ...asked }: ProposalsAsked,
+  { after, limit, search, ...asked }: ProposalQuery,
 ): Page<ProposalShown> {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const where = { ...shown, ...asked };
   const page = tables.proposal.find({
-    ...paging({ after, limit }),
+    ...toPageOptions({ after, limit }),
     order: 'newest',
     where,
     ...(search === undefined ? {} : { text: search }),
   });
-  return eachShown(page, (row) => shownTo(viewer, withCounts(tables, viewer, row)));
+  return mapPage(page, (row) => toProposalShown(viewer, withCounts(tables, viewer, row)));
 }
 
 /**
  * How many proposals the viewer can see, in total or in one state. Undefined with other filters, which would need a
  * full scan.
  */
-export function proposalCount({ proposal }: Tables, viewer: Viewer, asked: ProposalsAsked): number | undefined {
+export function countProposals({ proposal }: Tables, viewer: Viewer, asked: ProposalQuery): number | undefined {
   const { after: _after, limit: _limit, state, ...others } = asked;
   if (Object.values(others).some((value) => value !== undefined)) return undefined;
   return proposal.count({
@@ -194,7 +194,7 @@ export type VoteOutlook = OpenVote & Outlook & PlainCounts;
 /** An election has no `yesNeeded`, because what an option needs depends on the votes for the others. */
 export type ElectionOutlook = OpenVote & Omit<Outlook, 'yesNeeded'> & ElectionCounts;
 
-export const isOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.includes(state as ProposalState);
+export const isVotingOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.includes(state as ProposalState);
 
 /**
  * How an open vote would end if it closed now; undefined if it is not open. `overrides` replaces parts of its decision
@@ -204,14 +204,14 @@ export const isOpen = ({ state }: ProposalRow): boolean => VOTING_STATES.include
 export function outlookFor(
   tables: Tables,
   row: ProposalRow,
-  under: Partial<DecisionRule>,
+  overrides: Partial<DecisionRule>,
   counted?: Count,
 ): VoteOutlook | ElectionOutlook | undefined {
-  const count = counted ?? tables.tally.get(presentVote(row));
+  const count = counted ?? tables.tally.get(currentVoteKey(row));
   const { rollSize: roll, rollRoot, equalLinks, closesAt } = row;
-  if (!isOpen(row) || !count || 'unopened' in count || roll === null || rollRoot === null || closesAt === null)
+  if (!isVotingOpen(row) || !count || 'unopened' in count || roll === null || rollRoot === null || closesAt === null)
     return undefined;
-  const rule = ruleUnder(row.rule as DecisionRule, under);
+  const rule = overrideDecisionRule(row.rule as DecisionRule, overrides);
   const open = { roll, rule, closesAt };
   if ('method' in count) {
     const { ballots, abstain } = count;
@@ -219,8 +219,8 @@ export function outlookFor(
       ...open,
       ballots,
       abstain,
-      outstanding: outstandingOf(roll, ballots + abstain),
-      ...elect(row.measure as ChooseOne, count, {
+      outstanding: countOutstandingVoters(roll, ballots + abstain),
+      ...decideElection(row.measure as ChooseOne, count, {
         rule,
         roll,
         rollRoot,
@@ -240,7 +240,7 @@ export function outlookFor(
  * `provisional`: set aside until the claim to a place on the roll is decided.
  * `claim-undecided`: the claim was not decided by the end of the canvass.
  */
-export const STANDINGS = [
+export const BALLOT_STANDINGS = [
   'counts',
   'spoiled',
   'no-ballot',
@@ -260,11 +260,11 @@ export interface OwnBallot {
   /** Also null while the ballot is sealed, and in a secret vote, so that nobody can press a voter to show it. */
   readonly choice: string | null;
   readonly castAt: string | null;
-  readonly standing: (typeof STANDINGS)[number];
+  readonly standing: (typeof BALLOT_STANDINGS)[number];
 }
 
 /** The status of a provisional ballot for each state of its claim. */
-const BY_CLAIM: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
+const STANDING_BY_CLAIM_STATE: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
   open: 'provisional',
   upheld: 'counts',
   rejected: 'claim-rejected',
@@ -272,7 +272,7 @@ const BY_CLAIM: Readonly<Record<ClaimState, OwnBallot['standing']>> = {
 };
 
 /** Looks up a voter's ballot and its status. Pass `claim` if they cast a provisional ballot. */
-export function ownBallot(
+export function ownBallotOf(
   tables: Tables,
   row: ProposalRow,
   voter: string,
@@ -288,9 +288,9 @@ export function ownBallot(
   const isSpoiled =
     row.privacy === 'sealed' && ballot?.choice === null && row.certificate !== null && row.outcome !== 'Unopened';
   if (ballot) return { choice: ballot.choice, castAt: ballot.castAt, standing: isSpoiled ? 'spoiled' : 'counts' };
-  if (claim) return { choice: null, castAt: claim.castAt, standing: BY_CLAIM[claim.state] };
+  if (claim) return { choice: null, castAt: claim.castAt, standing: STANDING_BY_CLAIM_STATE[claim.state] };
   if ((row.corrections as RollCorrections | null)?.struck.includes(voter)) return { ...none, standing: 'struck-off' };
-  if (!isOnItsRoll(row, voter, admissions))
+  if (!isOnProposalRoll(row, voter, admissions))
     return { ...none, standing: admissions.length === 0 ? 'no-member' : 'too-late-a-member' };
-  return { ...none, standing: wasPresent(tables, row, voter) ? 'no-ballot' : 'not-present' };
+  return { ...none, standing: meetsPresenceRule(tables, row, voter) ? 'no-ballot' : 'not-present' };
 }

@@ -9,7 +9,7 @@ export const queueTables = {
   places: temporal({ proposals: 'json' }),
 };
 
-const MOST_PLACES = 3;
+const MAX_QUEUED_PER_PROPOSER = 3;
 
 type Rows = RowsOf<typeof queueTables>;
 
@@ -17,16 +17,16 @@ const placesOf = (rows: Rows, proposer: string) =>
   (rows.places.current(proposer)?.proposals ?? []) as readonly string[];
 
 /** Queues a submitted proposal. If its proposer is at the limit, their oldest one drops out. */
-export function queuesUp(rows: Rows, proposal: string, proposer: string): void {
+export function addToAdmissionQueue(rows: Rows, proposal: string, proposer: string): void {
   const proposals = [...placesOf(rows, proposer), proposal];
-  if (proposals.length > MOST_PLACES) rows.queue.close(proposals.shift() as string);
+  if (proposals.length > MAX_QUEUED_PER_PROPOSER) rows.queue.close(proposals.shift() as string);
   if (rows.places.current(proposer)) rows.places.change(proposer, { proposals });
   else rows.places.open(proposer, { proposals });
   rows.queue.open(proposal, { proposer });
 }
 
 /** Removes a proposal from the queue, if it is there. */
-export function leavesQueue(rows: Rows, proposal: string): void {
+export function removeFromAdmissionQueue(rows: Rows, proposal: string): void {
   const proposer = rows.queue.current(proposal)?.proposer;
   if (proposer === undefined) return;
   rows.queue.close(proposal);
@@ -34,5 +34,5 @@ export function leavesQueue(rows: Rows, proposal: string): void {
 }
 
 /** The ids of the queued proposals, newest first. */
-export const queued = ({ queue }: ReaderOf<typeof queueTables>, limit: number): string[] =>
+export const listAdmissionQueue = ({ queue }: ReaderOf<typeof queueTables>, limit: number): string[] =>
   queue.list({ order: 'newest', limit }).rows.map(({ key }) => key);

@@ -1,7 +1,7 @@
 // Rejections for commands on proposals.
 import { defineRejections, refuse, type Decision } from '#kernel';
 import type { ProposalEvent } from './proposal.events.ts';
-import type { PresentProposal, Proposal } from './proposal.ts';
+import type { ExistingProposal, Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
 export const proposalRejections = defineRejections({
@@ -106,7 +106,7 @@ export const proposalRejections = defineRejections({
 export function inPhase(
   state: Proposal,
   phase: ProposalState | readonly ProposalState[],
-  decide: (present: PresentProposal) => Decision<ProposalEvent>,
+  decide: (present: ExistingProposal) => Decision<ProposalEvent>,
 ): Decision<ProposalEvent> {
   if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   if (![phase].flat().includes(state.status))

@@ -4,35 +4,35 @@ import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decisio
 import {
   charter,
   communityRejections,
-  inForceAs,
+  findProtocolInForce,
   isInForce,
   isMember,
   type Charter,
   type CharterEvent,
 } from '#community';
-import { owes, process } from '#runtime';
-import { decidedIn } from './measure.ts';
-import { textOf, type DeliberationContext } from './deliberation.ts';
-import { faultIn } from './text-faults.ts';
+import { commandToRun, process } from '#runtime';
+import { decidedTextOf } from './measure.ts';
+import { toProposedText, type DeliberationContext } from './deliberation.ts';
+import { checkProposedText } from './text-checks.ts';
 import type { AnnounceSunset, EndProtocol, RenewProtocol } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { electedIn, proposal, type Proposal } from './proposal.ts';
+import { electedOptionOf, proposalFold, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
 
 /** Announces and records a protocol's expiry. The protocol stops applying at the log position of `ProtocolEnded`. */
-export const sunset = decider<CharterEvent, Charter>()({
+export const sunsetDecider = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'sunset',
   decide: {
     AnnounceSunset({ protocol }: AnnounceSunset, state, { now }: Act): Decision<CharterEvent> {
-      const inForce = inForceAs(state, protocol);
+      const inForce = findProtocolInForce(state, protocol);
       if (inForce?.until === undefined || now >= inForce.until)
         return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
       return accept({ type: 'SunsetAnnounced', data: { protocol, proposal: inForce.proposal, until: inForce.until } });
     },
 
     EndProtocol({ protocol }: EndProtocol, state, { now }: Act): Decision<CharterEvent> {
-      const inForce = inForceAs(state, protocol);
+      const inForce = findProtocolInForce(state, protocol);
       if (!isInForce(state) || inForce?.until === undefined)
         return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
       if (now < inForce.until) return refuse(proposalRejections.NotYetDue({ due: inForce.until }));
@@ -50,65 +50,70 @@ export const sunset = decider<CharterEvent, Charter>()({
  */
 const NOTICE = { days: 30 };
 
-function noticeOf(from: Instant, until: Instant): Instant {
+function announcementTimeOf(from: Instant, until: Instant): Instant {
   const third = instantOf(msOf(until) - Math.floor((msOf(until) - msOf(from)) / 3));
   const usual = instantOf(msOf(until) - (msOf(after(from, NOTICE)) - msOf(from)));
   return third > usual ? third : usual;
 }
 
-const announcing = (protocol: string, from: Instant, until?: Instant) =>
-  until === undefined || until <= from ? undefined : { key: protocol, due: noticeOf(from, until) };
+const scheduleAnnouncement = (protocol: string, from: Instant, until?: Instant) =>
+  until === undefined || until <= from ? undefined : { key: protocol, due: announcementTimeOf(from, until) };
 
 type OfProtocol = { readonly data: { readonly protocol: string } };
-const its = ({ data }: OfProtocol): string => data.protocol;
+const protocolCodeOf = ({ data }: OfProtocol): string => data.protocol;
 
 /** Ends a protocol on its expiry date. Enacting a new text replaces or cancels that date. */
-export const sunsetting = process<CharterEvent>()({
+export const sunsetProcess = process<CharterEvent>()({
   name: 'sunsetting',
   version: 2,
   opens: {
     ProtocolEnacted: (event) =>
-      event.data.until === undefined ? undefined : { key: its(event), due: event.data.until },
+      event.data.until === undefined ? undefined : { key: protocolCodeOf(event), due: event.data.until },
     // Ratifying an emergency protocol extends its term.
     EmergencyRatified: ({ data: { stands } }) =>
       stands?.kind === 'protocol' ? { key: stands.protocol, due: stands.until } : undefined,
   },
-  discharges: { ProtocolEnacted: its, ProtocolRepealed: its, ProtocolEnded: its },
-  run: ({ key }) => owes<EndProtocol>('EndProtocol', { protocol: key }),
+  discharges: { ProtocolEnacted: protocolCodeOf, ProtocolRepealed: protocolCodeOf, ProtocolEnded: protocolCodeOf },
+  run: ({ key }) => commandToRun<EndProtocol>('EndProtocol', { protocol: key }),
 });
 
-export const sunsetAnnouncing = process<CharterEvent>()({
+export const sunsetAnnouncementProcess = process<CharterEvent>()({
   name: 'sunset-announcing',
   version: 1,
   opens: {
-    ProtocolEnacted: ({ data: { protocol, until }, time }) => announcing(protocol, instantOf(time), until),
+    ProtocolEnacted: ({ data: { protocol, until }, time }) => scheduleAnnouncement(protocol, instantOf(time), until),
     EmergencyRatified: ({ data: { stands }, time }) =>
-      stands?.kind === 'protocol' ? announcing(stands.protocol, instantOf(time), stands.until) : undefined,
+      stands?.kind === 'protocol' ? scheduleAnnouncement(stands.protocol, instantOf(time), stands.until) : undefined,
   },
-  discharges: { ProtocolEnacted: its, ProtocolRepealed: its, ProtocolEnded: its, SunsetAnnounced: its },
-  run: ({ key }) => owes<AnnounceSunset>('AnnounceSunset', { protocol: key }),
+  discharges: {
+    ProtocolEnacted: protocolCodeOf,
+    ProtocolRepealed: protocolCodeOf,
+    ProtocolEnded: protocolCodeOf,
+    SunsetAnnounced: protocolCodeOf,
+  },
+  run: ({ key }) => commandToRun<AnnounceSunset>('AnnounceSunset', { protocol: key }),
 });
 
-interface Renewing extends DeliberationContext {
+interface RenewalContext extends DeliberationContext {
   /** The proposal that enacted the current text. */
   readonly before: Proposal;
 }
 
-export const renewing = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const renewalDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
-    RenewProtocol({ protocol, until }: RenewProtocol, state, context: Renewing & Act): Decision<ProposalEvent> {
+    RenewProtocol({ protocol, until }: RenewProtocol, state, context: RenewalContext & Act): Decision<ProposalEvent> {
       const { charter: self, membership, before, actor, newId } = context;
       if (!isInForce(self)) return refuse(communityRejections.CommunityNotInForce());
       if (!isMember(membership)) return refuse(proposalRejections.MembersOnly());
       if (state.status !== 'absent') return refuse(proposalRejections.ProposalExists());
-      const inForce = inForceAs(self, protocol);
+      const inForce = findProtocolInForce(self, protocol);
       if (!inForce || before.status === 'absent') return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
       const { title, clauses, proposal: renews } = inForce;
-      const { prose, measure } = decidedIn(before.text, electedIn(before));
+      const { prose, measure } = decidedTextOf(before.text, electedOptionOf(before));
       const origin = 'origin' in measure ? measure.origin : undefined;
       const { topic } = before.text;
-      const text = textOf({
+      const text = toProposedText({
         title,
         prose,
         ...(topic === undefined ? {} : { topic }),
@@ -120,7 +125,7 @@ export const renewing = decider<ProposalEvent, Proposal>()({
           ...(until === undefined ? {} : { until }),
         },
       });
-      const fault = faultIn(text, self, context);
+      const fault = checkProposedText(text, self, context);
       if (fault) return refuse(fault);
       return accept({
         type: 'ProposalDrafted',

@@ -5,7 +5,7 @@ import type { Load } from '#runtime';
 import { partiesConcernedBy } from './measure.ts';
 import type { Proposal } from './proposal.ts';
 
-export const representativesIn = (of: Proposal, load: Load, now: Instant): readonly string[] =>
+export const loadRepresentatives = (of: Proposal, load: Load, now: Instant): readonly string[] =>
   of.status === 'absent'
     ? []
     : partiesConcernedBy(of.text.measure).flatMap((id) => representativesOf(load(party, partyStream(id)), now));

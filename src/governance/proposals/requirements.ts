@@ -2,10 +2,10 @@
 // for ever.
 import { after, defineRejections, type Instant, type Rejection } from '#kernel';
 import type { Load } from '#runtime';
-import { disputes, staying } from '../disputes/dispute.ts';
+import { disputes, blockingDisputes } from '../disputes/dispute.ts';
 import { disputesStream } from '../disputes/dispute.events.ts';
 import type { ProposedText } from './measure.ts';
-import { proposal, proposalStream, type Proposal } from './proposal.ts';
+import { proposalFold, proposalStream, type Proposal } from './proposal.ts';
 import type { ProposalState } from './machine.ts';
 
 export const requirementRejections = defineRejections({
@@ -20,41 +20,43 @@ export const requirementRejections = defineRejections({
 /**
  * The proposals that a text requires, keyed by ProposalId. `isDisputed` marks a failed one whose vote is under dispute.
  */
-export type Required = Readonly<Record<string, Proposal & { readonly isDisputed?: boolean }>>;
+export type RequiredProposals = Readonly<Record<string, Proposal & { readonly isDisputed?: boolean }>>;
 
 /** Loads a required proposal and, if it has failed, whether its vote is under dispute. */
-function standing(id: string, load: Load): Required[string] {
-  const one = load(proposal, proposalStream(id));
-  if (one.status === 'absent' || !GIVEN_UP.includes(one.status) || !one.frozen?.aftermath?.disputes) return one;
-  return { ...one, isDisputed: staying(load(disputes, disputesStream(id)), one.round).length > 0 };
+function loadRequiredProposal(id: string, load: Load): RequiredProposals[string] {
+  const one = load(proposalFold, proposalStream(id));
+  if (one.status === 'absent' || !FAILED_STATES.includes(one.status) || !one.frozen?.aftermath?.disputes) return one;
+  return { ...one, isDisputed: blockingDisputes(load(disputes, disputesStream(id)), one.round).length > 0 };
 }
 
 /** Loads a text's direct requirements, which alone decide whether it can be enacted. */
-export const requiredBy = ({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): Required =>
-  Object.fromEntries(requires.map((id) => [id, standing(id, load)]));
+export const loadDirectRequirements = (
+  { requires = [] }: Pick<ProposedText, 'requires'>,
+  load: Load,
+): RequiredProposals => Object.fromEntries(requires.map((id) => [id, loadRequiredProposal(id, load)]));
 
 /** The most requirements to follow. A cycle beyond this limit goes undetected, and its proposals eventually expire. */
-const MOST_FOLLOWED = 200;
+const MAX_REQUIREMENTS_FOLLOWED = 200;
 
 /**
  * Loads a text's direct and indirect requirements, nearest first, stopping at those already met. Each stream is
  * guarded, so two concurrent commands cannot create a cycle.
  */
-export function requiredInTurn({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): Required {
-  const found = new Map<string, Required[string]>();
+export function loadAllRequirements({ requires = [] }: Pick<ProposedText, 'requires'>, load: Load): RequiredProposals {
+  const found = new Map<string, RequiredProposals[string]>();
   const ahead = [...requires];
   for (const id of ahead) {
-    if (found.size === MOST_FOLLOWED) break;
+    if (found.size === MAX_REQUIREMENTS_FOLLOWED) break;
     if (found.has(id)) continue;
-    const one = standing(id, load);
+    const one = loadRequiredProposal(id, load);
     found.set(id, one);
-    if (one.status !== 'absent' && !DONE.includes(one.status)) ahead.push(...(one.text.requires ?? []));
+    if (one.status !== 'absent' && !MET_STATES.includes(one.status)) ahead.push(...(one.text.requires ?? []));
   }
   return Object.fromEntries(found);
 }
 
 /** The states in which a proposal will not be enacted. A superseded proposal counts as enacted. */
-const GIVEN_UP: readonly Proposal['status'][] = [
+const FAILED_STATES: readonly Proposal['status'][] = [
   'absent',
   'withdrawn',
   'lapsed',
@@ -64,40 +66,40 @@ const GIVEN_UP: readonly Proposal['status'][] = [
   'annulled',
   'enactment-failed',
 ] satisfies readonly ('absent' | ProposalState)[];
-const DONE: readonly Proposal['status'][] = ['enacted', 'superseded'];
+const MET_STATES: readonly Proposal['status'][] = ['enacted', 'superseded'];
 
 /** Whether a required proposal has failed for good. It has not while a dispute could still change the result. */
-function hasFailed(one: Required[string] | undefined, now: Instant): boolean {
+function hasFailed(one: RequiredProposals[string] | undefined, now: Instant): boolean {
   if (!one || one.status === 'absent') return true;
   const { status, contestableUntil, frozen, isDisputed } = one;
   const isOpen =
     status !== 'annulled' &&
     contestableUntil !== undefined &&
     (isDisputed || now < after(contestableUntil, frozen?.aftermath?.disputes?.ruling ?? {}));
-  return GIVEN_UP.includes(status) && !isOpen;
+  return FAILED_STATES.includes(status) && !isOpen;
 }
 
 /**
  * Refuses requirements that have failed or form a cycle. `ownId` is the id of the text's own proposal, if it exists
  * yet.
  */
-export function faultInRequirements(
+export function checkRequirements(
   { requires = [] }: Pick<ProposedText, 'requires'>,
-  required: Required,
+  required: RequiredProposals,
   now: Instant,
-  own?: string,
+  ownId?: string,
 ): Rejection | undefined {
-  const failed = requires.filter((id) => id !== own && hasFailed(required[id], now));
+  const failed = requires.filter((id) => id !== ownId && hasFailed(required[id], now));
   if (failed.length > 0) return requirementRejections.CannotBeRequired({ proposals: failed });
-  return own !== undefined && own in required ? requirementRejections.RequiredInACircle() : undefined;
+  return ownId !== undefined && ownId in required ? requirementRejections.RequiredInACircle() : undefined;
 }
 
 /** Whether a text's requirements are all met, still pending, or can no longer be met. */
-export function requirementsOf(
+export function requirementStatusOf(
   { requires = [] }: Pick<ProposedText, 'requires'>,
-  required: Required,
+  required: RequiredProposals,
   now: Instant,
 ): 'met' | 'pending' | 'failed' {
   if (requires.some((id) => hasFailed(required[id], now))) return 'failed';
-  return requires.every((id) => DONE.includes(required[id]?.status ?? 'absent')) ? 'met' : 'pending';
+  return requires.every((id) => MET_STATES.includes(required[id]?.status ?? 'absent')) ? 'met' : 'pending';
 }

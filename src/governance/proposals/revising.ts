@@ -1,13 +1,13 @@
 // Revises a proposal's text before the freeze. Once the proposal is admitted, its subject cannot change.
 import { accept, contentHash, decider, refuse, type Act, type Decision } from '#kernel';
 import { communityRejections, isInForce, isMember } from '#community';
-import { faultInBasis, faultInSilence } from './basis.ts';
-import { textOf, type DeliberationContext } from './deliberation.ts';
-import { faultIn } from './text-faults.ts';
-import { matterOf, movedSince, type ProposedText } from './measure.ts';
+import { checkBaseRevision, checkBaseRevisionStated } from './basis.ts';
+import { toProposedText, type DeliberationContext } from './deliberation.ts';
+import { checkProposedText } from './text-checks.ts';
+import { measureSubjectOf, charterChangeSince, type ProposedText } from './measure.ts';
 import type { ReviseProposal } from './proposal.commands.ts';
 import type { ProposalEvent } from './proposal.events.ts';
-import { proposal, type PresentProposal, type Proposal } from './proposal.ts';
+import { proposalFold, type ExistingProposal, type Proposal } from './proposal.ts';
 import { proposalRejections } from './rejections.ts';
 import type { ProposalState } from './machine.ts';
 
@@ -20,8 +20,8 @@ type Context = DeliberationContext & Act;
  * Why `text` cannot replace the current text; undefined if it can. `from` is the charter revision that it claims to be
  * based on.
  */
-export function faultInRevision(
-  present: PresentProposal,
+export function checkRevision(
+  present: ExistingProposal,
   text: ProposedText,
   context: Pick<
     Context,
@@ -32,16 +32,16 @@ export function faultInRevision(
   const { charter } = context;
   if (!isInForce(charter)) return communityRejections.CommunityNotInForce();
   const admitted = present.status === 'deliberation';
-  const moved = movedSince(charter, present.text.measure, present.writtenAgainst);
+  const moved = charterChangeSince(charter, present.text.measure, present.writtenAgainst);
   if (admitted && moved) return proposalRejections.NeedsRebase({ ...moved, writtenAgainst: present.writtenAgainst });
-  const [before, after] = [matterOf(present.text.measure), matterOf(text.measure)];
+  const [before, after] = [measureSubjectOf(present.text.measure), measureSubjectOf(text.measure)];
   if (admitted && before !== after) return proposalRejections.AnotherMatter({ proposed: before });
   if (contentHash(text) === contentHash(present.text)) return proposalRejections.TextUnchanged();
   // A revision that changes the subject must state its charter revision, just like a new draft.
   return (
-    faultInBasis(text, from, charter) ??
-    faultIn(text, charter, context, present.proposal) ??
-    (before === after ? undefined : faultInSilence(text, from, charter))
+    checkBaseRevision(text, from, charter) ??
+    checkProposedText(text, charter, context, present.proposal) ??
+    (before === after ? undefined : checkBaseRevisionStated(text, from, charter))
   );
 }
 
@@ -49,8 +49,8 @@ export function faultInRevision(
  * Builds the next revision. It keeps the previous base charter revision unless the proposer says they have read a newer
  * one.
  */
-export const revisionOf = (
-  { proposal: id, textRevision, writtenAgainst, status }: PresentProposal,
+export const nextRevisionOf = (
+  { proposal: id, textRevision, writtenAgainst, status }: ExistingProposal,
   text: ProposedText,
   from = writtenAgainst,
 ) => ({
@@ -61,8 +61,8 @@ export const revisionOf = (
   ...text,
 });
 
-export const revising = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const revisionDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     ReviseProposal(command: ReviseProposal, state, context: Context): Decision<ProposalEvent> {
       if (state.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
@@ -70,10 +70,10 @@ export const revising = decider<ProposalEvent, Proposal>()({
       if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
       if (!REVISABLE.includes(state.status))
         return refuse(proposalRejections.WrongPhase({ phase: state.status, needed: REVISABLE.join(', ') }));
-      const text = textOf(command);
-      const fault = faultInRevision(state, text, context, command.writtenAgainst);
+      const text = toProposedText(command);
+      const fault = checkRevision(state, text, context, command.writtenAgainst);
       if (fault) return refuse(fault);
-      return accept({ type: 'ProposalRevised', data: revisionOf(state, text, command.writtenAgainst) });
+      return accept({ type: 'ProposalRevised', data: nextRevisionOf(state, text, command.writtenAgainst) });
     },
   },
 });

@@ -3,8 +3,8 @@ import { accept, decider, defineRejections, refuse, type Act, type Decision, typ
 import { communityRejections, hasSuffrage, holdsRole, type Admission, type Membership } from '#community';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { CheckIn, CheckOut, MarkAbsent, MarkPresent } from './session.commands.ts';
-import { isPresent, presence, type Presence, type PresenceEvent } from './present.ts';
-import { sessionIn, type Session, type Sessions } from './session.events.ts';
+import { isPresent, presence, type Presence, type PresenceEvent } from './presence.ts';
+import { findActiveSession, type Session, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
 
 export const presenceRejections = defineRejections({
@@ -24,14 +24,14 @@ export const presenceRejections = defineRejections({
 });
 
 /** The most arrivals and departures kept per person: 100 of each. */
-const MOST_TURNS = 200;
+const MAX_PRESENCE_CHANGES = 200;
 
 interface Context extends Act {
   readonly sessions: Sessions;
   readonly membership: Membership;
 }
 
-export const attendance = decider<PresenceEvent, Presence>()({
+export const checkInDecider = decider<PresenceEvent, Presence>()({
   ...presence,
   name: 'attendance',
   decide: {
@@ -40,26 +40,26 @@ export const attendance = decider<PresenceEvent, Presence>()({
       state,
       { sessions, membership, actor, now, onBehalfOf }: Context,
     ): Decision<PresenceEvent> {
-      const session = sessionIn(sessions, id);
+      const session = findActiveSession(sessions, id);
       // Being present gives a vote, so suspended members may check in: their suspension might be overturned.
       if (!hasSuffrage(membership.admissions) || onBehalfOf !== undefined)
         return refuse(proposalRejections.MembersOnly());
       if (!session || now >= session.endsAt) return refuse(sessionRejections.NoSuchSession());
       if (now < session.beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt: session.beginsAt }));
       if (isPresent(state)) return refuse(presenceRejections.PresentAlready());
-      if (state.length >= MOST_TURNS) return refuse(presenceRejections.CameTooOften());
+      if (state.length >= MAX_PRESENCE_CHANGES) return refuse(presenceRejections.CameTooOften());
       return accept({ type: 'CheckedIn', data: { session: id, person: actor } });
     },
 
     CheckOut({ session: id }: CheckOut, state, { sessions, actor }: Context): Decision<PresenceEvent> {
-      if (!sessionIn(sessions, id)) return refuse(sessionRejections.NoSuchSession());
+      if (!findActiveSession(sessions, id)) return refuse(sessionRejections.NoSuchSession());
       if (!isPresent(state)) return refuse(presenceRejections.NotPresent());
       return accept({ type: 'CheckedOut', data: { session: id, person: actor } });
     },
   },
 });
 
-interface Marking extends Act {
+interface AttendanceContext extends Act {
   readonly session: Session | undefined;
   /** The steward's membership. */
   readonly membership: Membership;
@@ -67,7 +67,7 @@ interface Marking extends Act {
   readonly admissions: readonly Admission[];
 }
 
-function faultInMarking({ session, membership, now }: Marking): Rejection | undefined {
+function whyCannotTakeAttendance({ session, membership, now }: AttendanceContext): Rejection | undefined {
   if (!holdsRole(membership, 'steward')) return communityRejections.StewardRequired();
   if (!session || now >= session.endsAt) return sessionRejections.NoSuchSession();
   if (session.kind !== 'ordinary') return presenceRejections.OwnCheckInOnly();
@@ -77,20 +77,20 @@ function faultInMarking({ session, membership, now }: Marking): Rejection | unde
 /**
  * Marking someone who is already present (or absent) is not an error, since they may just have checked in themselves.
  */
-export const takingAttendance = decider<PresenceEvent, Presence>()({
+export const attendanceDecider = decider<PresenceEvent, Presence>()({
   ...presence,
   decide: {
-    MarkPresent({ session, person }: MarkPresent, state, context: Marking): Decision<PresenceEvent> {
-      const fault = faultInMarking(context);
+    MarkPresent({ session, person }: MarkPresent, state, context: AttendanceContext): Decision<PresenceEvent> {
+      const fault = whyCannotTakeAttendance(context);
       if (fault) return refuse(fault);
       if (!hasSuffrage(context.admissions)) return refuse(presenceRejections.NoVoteHere());
       if (isPresent(state)) return accept();
-      if (state.length >= MOST_TURNS) return refuse(presenceRejections.CameTooOften());
+      if (state.length >= MAX_PRESENCE_CHANGES) return refuse(presenceRejections.CameTooOften());
       return accept({ type: 'MarkedPresent', data: { session, person, by: context.actor } });
     },
 
-    MarkAbsent({ session, person }: MarkAbsent, state, context: Marking): Decision<PresenceEvent> {
-      const fault = faultInMarking(context);
+    MarkAbsent({ session, person }: MarkAbsent, state, context: AttendanceContext): Decision<PresenceEvent> {
+      const fault = whyCannotTakeAttendance(context);
       if (fault) return refuse(fault);
       return isPresent(state)
         ? accept({ type: 'MarkedAbsent', data: { session, person, by: context.actor } })

@@ -3,22 +3,22 @@ import { accept, decider, instantOf, msOf, refuse, type Act, type Decision } fro
 import {
   charter,
   communityRejections,
-  endOf,
+  capByEmergencyLimit,
   holdsRole,
   isInForce,
   matterOfScope,
-  unratifiedOn,
+  findUnratifiedDecision,
   type Charter,
   type CharterEvent,
 } from '#community';
 import type { DeliberationContext } from '../proposals/deliberation.ts';
-import { faultIn } from '../proposals/text-faults.ts';
+import { checkProposedText } from '../proposals/text-checks.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { OrderBarrier } from './mandate.commands.ts';
 import { sessionRejections } from './session.rejections.ts';
 
 /** Just long enough to hold an emergency session. */
-const LONGEST = { hours: 72 };
+const MAX_ORDER_DURATION = { hours: 72 };
 
 interface Context
   extends
@@ -28,7 +28,7 @@ interface Context
   readonly represented: readonly string[];
 }
 
-export const barrierOrder = decider<CharterEvent, Charter>()({
+export const barrierOrderDecider = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'barrier-order',
   decide: {
@@ -42,10 +42,14 @@ export const barrierOrder = decider<CharterEvent, Charter>()({
         return refuse(proposalRejections.GuardianRequired());
       if (!isInForce(state)) return refuse(communityRejections.CommunityNotInForce());
       const barrier = { scope, transit, reasons, until: instantOf(msOf(until)) };
-      const fault = faultIn({ title, prose: reasons, measure: { kind: 'raise-barrier', ...barrier } }, state, context);
+      const fault = checkProposedText(
+        { title, prose: reasons, measure: { kind: 'raise-barrier', ...barrier } },
+        state,
+        context,
+      );
       if (fault) return refuse(fault);
       if (scope.exceptions.some((one) => represented.includes(one))) return refuse(proposalRejections.OwnCase());
-      const before = unratifiedOn(state, [matterOfScope('closes', scope)]);
+      const before = findUnratifiedDecision(state, [matterOfScope('closes', scope)]);
       if (before) return refuse(sessionRejections.AwaitsRatification({ decision: before.proposal }));
       return accept({
         type: 'BarrierRaised',
@@ -54,7 +58,7 @@ export const barrierOrder = decider<CharterEvent, Charter>()({
           by: actor,
           title,
           ...barrier,
-          ...endOf(barrier.until, now, LONGEST),
+          ...capByEmergencyLimit(barrier.until, now, MAX_ORDER_DURATION),
           charterRevision: state.revision + 1,
         },
       });

@@ -2,11 +2,11 @@
 // is written later.
 import { accept, decider, refuse, type Act, type Decision } from '#kernel';
 import { charter, type Charter, type CharterEvent } from '#community';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { UpdateBarrier } from './mandate.commands.ts';
 
-export const barrierEnd = decider<CharterEvent, Charter>()({
+export const barrierEndDecider = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'barrier-end',
   decide: {
@@ -21,29 +21,29 @@ export const barrierEnd = decider<CharterEvent, Charter>()({
   },
 });
 
-const returnOf = (barrier: string): string => `lifted ${barrier}`;
-const wholly = ({ data }: { readonly data: { readonly barrier: string } }): readonly string[] => [
+const restoreTaskKey = (barrier: string): string => `lifted ${barrier}`;
+const allTaskKeysOf = ({ data }: { readonly data: { readonly barrier: string } }): readonly string[] => [
   data.barrier,
-  returnOf(data.barrier),
+  restoreTaskKey(data.barrier),
 ];
 
-export const barriersEnding = process<CharterEvent>()({
+export const barrierEndProcess = process<CharterEvent>()({
   name: 'barriers-ending',
   version: 1,
   opens: {
     BarrierRaised: ({ data: { proposal, until } }) => ({ key: proposal, due: until, data: { barrier: proposal } }),
     BarrierLifted: ({ data: { barrier, until } }) =>
-      until === undefined ? undefined : { key: returnOf(barrier), due: until, data: { barrier } },
+      until === undefined ? undefined : { key: restoreTaskKey(barrier), due: until, data: { barrier } },
     EmergencyRatified: ({ data: { stands } }) =>
       stands?.kind === 'barrier'
         ? { key: stands.barrier, due: stands.until, data: { barrier: stands.barrier } }
         : undefined,
   },
   discharges: {
-    BarrierLifted: (event) => (event.data.until === undefined ? wholly(event) : []),
-    BarrierRestored: ({ data }) => returnOf(data.barrier),
-    BarrierEnded: wholly,
-    EmergencyRatified: ({ data: { stands } }) => (stands?.kind === 'lifting' ? wholly({ data: stands }) : []),
+    BarrierLifted: (event) => (event.data.until === undefined ? allTaskKeysOf(event) : []),
+    BarrierRestored: ({ data }) => restoreTaskKey(data.barrier),
+    BarrierEnded: allTaskKeysOf,
+    EmergencyRatified: ({ data: { stands } }) => (stands?.kind === 'lifting' ? allTaskKeysOf({ data: stands }) : []),
   },
-  run: ({ data }) => owes<UpdateBarrier>('UpdateBarrier', data as UpdateBarrier),
+  run: ({ data }) => commandToRun<UpdateBarrier>('UpdateBarrier', data as UpdateBarrier),
 });

@@ -4,37 +4,37 @@ import {
   isBeingEntered,
   isInForce,
   registerRejections,
-  stricterOf,
+  stricterDecisionRule,
   type Charter,
   type Membership,
   type Register,
 } from '#community';
-import { lateSwingOf, outageIn, rankingIn } from '../proposals/freezing.ts';
-import { endsBy } from '../proposals/text-faults.ts';
-import { movedSince } from '../proposals/measure.ts';
+import { lateSwingOf, outageTermsFor, rankingTermsFor } from '../proposals/freezing.ts';
+import { expiresBy } from '../proposals/text-checks.ts';
+import { charterChangeSince } from '../proposals/measure.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
-import { requirementsOf, type Required } from '../proposals/requirements.ts';
-import { earlyCloseIn } from '../voting/early-close.ts';
-import { faultInEmergency } from './limits.ts';
+import { requirementStatusOf, type RequiredProposals } from '../proposals/requirements.ts';
+import { earlyCloseTermsFor } from '../voting/early-close.ts';
+import { checkEmergencyMeasure } from './limits.ts';
 import type { PutToVote } from './session.commands.ts';
-import { sessionIn, type Sessions } from './session.events.ts';
+import { findActiveSession, type Sessions } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
-import { emergencyIn, leads } from './session.ts';
+import { emergencyRuleOf, mayChair } from './session.ts';
 
 interface Context extends Act {
   readonly charter: Charter;
   readonly membership: Membership;
   readonly sessions: Sessions;
   /** The proposals that the text requires. */
-  readonly required?: Required;
+  readonly required?: RequiredProposals;
   /** Shows whether an import of members from a register is under way. */
   readonly register?: Register;
 }
 
-export const emergencyVote = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const emergencyVoteDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     PutToVote(
       { session: id }: PutToVote,
@@ -42,12 +42,12 @@ export const emergencyVote = decider<ProposalEvent, Proposal>()({
       { charter, membership, sessions, required = {}, register = {}, now, onBehalfOf }: Context,
     ): Decision<ProposalEvent> {
       return inPhase(state, 'deliberation', ({ proposal: of, text, textRevision, writtenAgainst, lastVote }) => {
-        const session = sessionIn(sessions, id);
+        const session = findActiveSession(sessions, id);
         if (!session) return refuse(sessionRejections.NoSuchSession());
-        const limits = isInForce(charter) ? emergencyIn(charter) : undefined;
+        const limits = isInForce(charter) ? emergencyRuleOf(charter) : undefined;
         if (!isInForce(charter) || !limits || session.kind !== 'emergency')
           return refuse(sessionRejections.NoEmergencySessions());
-        if (onBehalfOf !== undefined || !leads('emergency', charter, membership))
+        if (onBehalfOf !== undefined || !mayChair('emergency', charter, membership))
           return refuse(sessionRejections.MayNotConvene());
         if (!session.open || now >= session.endsAt) return refuse(sessionRejections.SessionNotOpen());
         if (
@@ -58,14 +58,14 @@ export const emergencyVote = decider<ProposalEvent, Proposal>()({
           return refuse(sessionRejections.NotOnAgenda({ textRevision }));
         if (lastVote?.frozen.emergency?.session === id) return refuse(sessionRejections.VotedOnHere());
         if (isBeingEntered(register, now)) return refuse(registerRejections.RegisterBeingEntered());
-        const moved = movedSince(charter, text.measure, writtenAgainst);
+        const moved = charterChangeSince(charter, text.measure, writtenAgainst);
         if (moved) return refuse(proposalRejections.NeedsRebase({ ...moved, writtenAgainst }));
         if (text.privacy !== undefined && text.privacy !== 'open')
           return refuse(sessionRejections.NotForEmergency({ why: 'those present vote openly' }));
-        const fault = faultInEmergency(text.measure, charter);
+        const fault = checkEmergencyMeasure(text.measure, charter);
         if (fault) return refuse(fault);
         // An emergency decision is enacted at once, so it cannot wait for other proposals.
-        if (requirementsOf(text, required, now) !== 'met')
+        if (requirementStatusOf(text, required, now) !== 'met')
           return refuse(
             sessionRejections.NotForEmergency({ why: 'what it requires is not enacted yet', requires: text.requires }),
           );
@@ -73,7 +73,7 @@ export const emergencyVote = decider<ProposalEvent, Proposal>()({
         const closesAt = after(now, limits.voting);
         const { disputes } = rules;
         const lateSwing = lateSwingOf(rules.lateSwing, now, closesAt);
-        if (endsBy(text.measure, lateSwing?.until ?? closesAt))
+        if (expiresBy(text.measure, lateSwing?.until ?? closesAt))
           return refuse(proposalRejections.SunsetTooEarly({ earliest: lateSwing?.until ?? closesAt }));
         return accept({
           type: 'ProposalFrozen',
@@ -83,14 +83,14 @@ export const emergencyVote = decider<ProposalEvent, Proposal>()({
             textRevision,
             charterRevision: revision,
             decisionClass: 'emergency',
-            rule: stricterOf(limits.decision, rules.decision.ordinary),
+            rule: stricterDecisionRule(limits.decision, rules.decision.ordinary),
             membershipBeforeFreeze: rules.membershipBeforeFreeze,
             opensAt: now,
             closesAt,
             ...(lateSwing ? { lateSwing } : {}),
-            ...earlyCloseIn(rules, now, closesAt),
-            ...outageIn(rules, now, closesAt),
-            ...rankingIn(text.measure),
+            ...earlyCloseTermsFor(rules, now, closesAt),
+            ...outageTermsFor(rules, now, closesAt),
+            ...rankingTermsFor(text.measure),
             emergency: { session: id, presence: limits.presence, effect: limits.effect },
             ...(disputes && disputes.arbiters > 0 ? { aftermath: { disputes } } : {}),
           },

@@ -1,28 +1,31 @@
 // Limits what an emergency session may decide, based on a measure's effect rather than its title.
 import {
-  inForceAs,
+  findProtocolInForce,
   matterOfClause,
   matterOfScope,
-  RALLYING,
-  unratifiedOn,
+  RALLY_MATTER,
+  findUnratifiedDecision,
   type CharterInForce,
   type Matter,
 } from '#community';
 import type { Rejection } from '#kernel';
-import { waysOf, type Measure, type SingleMeasure } from '../proposals/measure.ts';
+import { singleMeasuresOf, type Measure, type SingleMeasure } from '../proposals/measure.ts';
 import { sessionRejections } from './session.rejections.ts';
 
 /**
  * Whether a protocol with this code would exempt a party from an untouchable clause. Adopting it would undo an ordinary
  * vote's restriction.
  */
-const isMandate = ({ protocols }: CharterInForce, code: string): boolean =>
+const grantsExemption = ({ protocols }: CharterInForce, code: string): boolean =>
   protocols.some(({ clauses }) =>
     clauses.some((clause) => 'mandates' in clause && clause.mandates?.some(({ protocol }) => protocol === code)),
   );
 
 /** The matters that a measure affects, or the reason an emergency session may not decide it. */
-function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Matter[] | { readonly why: string } {
+function emergencyMattersOf(
+  measure: SingleMeasure,
+  charter: CharterInForce,
+): readonly Matter[] | { readonly why: string } {
   switch (measure.kind) {
     case 'raise-barrier':
       return [matterOfScope('closes', measure.scope)];
@@ -33,7 +36,7 @@ function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Ma
       return [matterOfScope('opens', barrier.scope)];
     }
     case 'mandate-rally':
-      return [RALLYING];
+      return [RALLY_MATTER];
     case 'ratify-suspension':
       return charter.suspensions.some(
         ({ protocol, clause, ratified }) => ratified && protocol === measure.protocol && clause === measure.clause,
@@ -43,8 +46,8 @@ function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Ma
     case 'adopt-protocol':
       if (measure.until === undefined) return { why: 'it has no end' };
       if (measure.clauses.length === 0) return { why: 'it has no clause' };
-      if (inForceAs(charter, measure.protocol)) return { why: 'a protocol of this code is in force' };
-      if (isMandate(charter, measure.protocol))
+      if (findProtocolInForce(charter, measure.protocol)) return { why: 'a protocol of this code is in force' };
+      if (grantsExemption(charter, measure.protocol))
         return { why: 'a clause in force frees a party while this protocol is' };
       return measure.clauses.map(matterOfClause);
     default:
@@ -54,20 +57,20 @@ function mattersOf(measure: SingleMeasure, charter: CharterInForce): readonly Ma
 
 /** Whether emergency sessions can decide this kind of measure. The current charter may still rule it out. */
 export const isForEmergency = (measure: Measure): boolean =>
-  waysOf(measure).every(
+  singleMeasuresOf(measure).every(
     (way) =>
       ['raise-barrier', 'lift-barrier', 'mandate-rally', 'ratify-suspension'].includes(way.kind) ||
       (way.kind === 'adopt-protocol' && way.until !== undefined),
   );
 
 /** Why an emergency session cannot decide a measure, or one of its options; undefined if it can. */
-export function faultInEmergency(measure: Measure, charter: CharterInForce): Rejection | undefined {
+export function checkEmergencyMeasure(measure: Measure, charter: CharterInForce): Rejection | undefined {
   // Ignore guardians' orders: an order exists to buy time for a session to decide the same matter.
   const sessions = { emergencies: charter.emergencies.filter(({ by }) => by === undefined) };
-  for (const way of waysOf(measure)) {
-    const matters = mattersOf(way, charter);
+  for (const way of singleMeasuresOf(measure)) {
+    const matters = emergencyMattersOf(way, charter);
     if ('why' in matters) return sessionRejections.NotForEmergency({ kind: way.kind, why: matters.why });
-    const before = unratifiedOn(sessions, matters);
+    const before = findUnratifiedDecision(sessions, matters);
     if (before) return sessionRejections.AwaitsRatification({ decision: before.proposal });
   }
   return undefined;

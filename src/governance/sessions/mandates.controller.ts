@@ -1,7 +1,7 @@
 // Routes for barriers, rallies, emergency decisions and guardians' orders.
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { listing, TRANSITS } from '#community';
+import { toListOptions, TRANSITS } from '#community';
 import {
   Acting,
   Answers,
@@ -22,7 +22,7 @@ import {
 } from '#http';
 import { Doc, Optional } from '#validation';
 import { OrderBarrier, StatedScope } from './mandate.commands.ts';
-import { BARRIER_STATES, EMERGENCY_DEEDS, mandatesView } from './mandates.view.ts';
+import { BARRIER_STATES, EMERGENCY_DECISION_KINDS, mandatesView } from './mandates.view.ts';
 
 class BarrierFilter extends Paging {
   @Doc('Only barriers in this state.')
@@ -90,7 +90,7 @@ export class BarrierController {
     return answer(
       position,
       tables.barrier.list({
-        ...listing(paging),
+        ...toListOptions(paging),
         order: 'newest',
         ...(state === undefined ? {} : { where: { state } }),
       }),
@@ -127,7 +127,7 @@ export class RallyController {
   @Answers(rallyRow, 'page')
   async list(@Reading() at: Reading, @Listing(Paging) paging: Paging) {
     const { position, tables } = await this.views.read(mandatesView, at);
-    return answer(position, tables.rally.list({ ...listing(paging), order: 'newest' }));
+    return answer(position, tables.rally.list({ ...toListOptions(paging), order: 'newest' }));
   }
 }
 
@@ -136,7 +136,7 @@ const decisionRow = rowOf(mandatesView.tables.decision, {
     format: 'uuid',
     description: 'Id of the proposal that an emergency session passed, or of a guardian’s order.',
   },
-  what: { enum: EMERGENCY_DEEDS, description: 'The kind of decision.' },
+  what: { enum: EMERGENCY_DECISION_KINDS, description: 'The kind of decision.' },
   until: 'When it expires, unless an ordinary vote ratifies it first.',
   ratifiedBy: { format: 'uuid', description: 'Id of the proposal that ratified it, if any.' },
   decidedAt: 'When the decision was made.',
@@ -166,7 +166,7 @@ export class EmergencyController {
     return answer(
       position,
       tables.decision.list({
-        ...listing(paging),
+        ...toListOptions(paging),
         order: 'newest',
         ...(ratified === undefined ? {} : { where: { ratified: ratified === 'true' } }),
       }),

@@ -50,12 +50,17 @@ const tables = {
 };
 
 /** The kinds of emergency decision. */
-export const EMERGENCY_DEEDS = ['barrier-raised', 'barrier-lifted', 'rally-mandated', 'protocol-adopted'] as const;
-type EmergencyDeed = (typeof EMERGENCY_DEEDS)[number];
+export const EMERGENCY_DECISION_KINDS = [
+  'barrier-raised',
+  'barrier-lifted',
+  'rally-mandated',
+  'protocol-adopted',
+] as const;
+type EmergencyDecisionKind = (typeof EMERGENCY_DECISION_KINDS)[number];
 
-function decided(
+function recordEmergencyDecision(
   rows: RowsOf<typeof tables>,
-  what: EmergencyDeed,
+  what: EmergencyDecisionKind,
   { data: { proposal }, time }: { readonly data: { readonly proposal: string }; readonly time: number },
   until: string | null | undefined,
 ): void {
@@ -69,13 +74,13 @@ export const mandatesView = view<CharterEvent>()({
   tables,
   project: {
     ProtocolEnacted: (event, rows) =>
-      decided(rows, 'protocol-adopted', event, event.data.ifRatified && event.data.until),
+      recordEmergencyDecision(rows, 'protocol-adopted', event, event.data.ifRatified && event.data.until),
     BarrierRaised(event, rows) {
       const {
         data: { proposal, by = null, title, scope, transit, reasons, until, ifRatified = null },
         time,
       } = event;
-      decided(rows, 'barrier-raised', event, ifRatified && until);
+      recordEmergencyDecision(rows, 'barrier-raised', event, ifRatified && until);
       rows.barrier.open(proposal, {
         orderedBy: by,
         title,
@@ -93,7 +98,8 @@ export const mandatesView = view<CharterEvent>()({
     BarrierLifted(event, rows) {
       const { barrier, proposal, until = null } = event.data;
       // Lifting a barrier that is itself an unratified emergency measure needs no ratification.
-      if (rows.barrier.current(barrier)?.ifRatified === null) decided(rows, 'barrier-lifted', event, until);
+      if (rows.barrier.current(barrier)?.ifRatified === null)
+        recordEmergencyDecision(rows, 'barrier-lifted', event, until);
       rows.barrier.change(barrier, { state: 'lifted', liftedBy: proposal, liftedUntil: until });
     },
     BarrierRestored: ({ data: { barrier } }, rows) =>
@@ -104,7 +110,7 @@ export const mandatesView = view<CharterEvent>()({
         data: { proposal, title, purpose, place, until, ifRatified = null },
         time,
       } = event;
-      decided(rows, 'rally-mandated', event, ifRatified && until);
+      recordEmergencyDecision(rows, 'rally-mandated', event, ifRatified && until);
       rows.rally.open(proposal, { title, purpose, place, calledAt: instantOf(time), until, ifRatified });
     },
     EmergencyAnnulled({ data: { proposal }, time }, rows) {

@@ -8,7 +8,7 @@ const OPENING = /^(\d{0,9})([-+#=.)])/;
 const CLOSING = /(?<=\s)#(?=#*$)/;
 
 /** Escapes a person's text so that it is safe anywhere in a line. */
-export const inLine = (text: string): string =>
+export const escapeMarkdown = (text: string): string =>
   text
     .replaceAll(/\s+/g, ' ')
     .trim()
@@ -17,7 +17,7 @@ export const inLine = (text: string): string =>
     .replace(CLOSING, String.raw`\$&`);
 
 /** Joins a heading and blocks of lines into a document. */
-export const documentOf = (heading: string, blocks: readonly (readonly string[])[]): string =>
+export const markdownDocument = (heading: string, blocks: readonly (readonly string[])[]): string =>
   `${[`# ${heading}`, ...blocks.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'))].join('\n\n')}\n`;
 
 export const MARKDOWN = 'text/markdown; charset=utf-8';

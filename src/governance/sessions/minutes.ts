@@ -5,19 +5,19 @@ import type { Inquiry, WholeLog } from '#runtime';
 import { withoutNames } from '../deliberation/generated-titles.ts';
 import type { PollingEvent } from '../polling/polling.events.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal as proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { presentAt, type PresenceEvent } from './present.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { readAttendeesAt, type PresenceEvent } from './presence.ts';
 import { SESSIONS_STREAM, type AgendaItem, type SessionEvent } from './session.events.ts';
 
 /** One event in the minutes, with its log position and its time in milliseconds. */
 export interface Entry {
   readonly position: number;
   readonly time: number;
-  readonly what: Deed;
+  readonly what: MinutedEvent;
 }
 
 /** The proposal events that appear in the minutes. */
-const HANDLED = [
+const MINUTED_EVENTS = [
   'ProposalAdmitted',
   'ProposalFrozen',
   'ProposalReturned',
@@ -30,7 +30,7 @@ const HANDLED = [
   'ProposalExpired',
 ] as const;
 /** The events that end the minutes' account of a vote. */
-const ENDS: readonly Deed['type'][] = [
+const FINAL_EVENTS: readonly MinutedEvent['type'][] = [
   'ProposalEnacted',
   'EnactmentFailed',
   'ProposalNeedsRebase',
@@ -39,9 +39,9 @@ const ENDS: readonly Deed['type'][] = [
   'ProposalExpired',
 ];
 
-export type Deed = Extract<ProposalEvent, { type: (typeof HANDLED)[number] }>;
+export type MinutedEvent = Extract<ProposalEvent, { type: (typeof MINUTED_EVENTS)[number] }>;
 
-export interface Handled {
+export interface MinutedProposal {
   readonly proposal: string;
   readonly title: string;
   readonly entries: readonly Entry[];
@@ -63,13 +63,13 @@ export interface Minutes {
   readonly present: readonly string[];
   readonly agenda: readonly AgendaItem[];
   readonly notes: readonly Note[];
-  readonly handled: readonly Handled[];
+  readonly handled: readonly MinutedProposal[];
 }
 
-const placeOf = ({ position, time }: Recorded): At => ({ position, time });
+const positionAndTimeOf = ({ position, time }: Recorded): At => ({ position, time });
 
 /** When the session was opened and closed, and what was on its agenda. */
-function courseOf(log: WholeLog, id: string) {
+function readSessionHistory(log: WholeLog, id: string) {
   interface Course {
     readonly agenda: readonly AgendaItem[];
     readonly notes: readonly Note[];
@@ -88,16 +88,16 @@ function courseOf(log: WholeLog, id: string) {
         ...state,
         notes: [
           ...state.notes.filter((one) => contentHash(one.item) !== contentHash(item)),
-          { ...placeOf(event), item, note },
+          { ...positionAndTimeOf(event), item, note },
         ],
       };
     }
-    if (event.type === 'SessionOpened') return { ...state, opened: { ...placeOf(event), by: event.data.by } };
+    if (event.type === 'SessionOpened') return { ...state, opened: { ...positionAndTimeOf(event), by: event.data.by } };
     return event.type === 'SessionClosed'
       ? {
           ...state,
           undecided: event.data.undecided,
-          closed: { ...placeOf(event), ...(event.data.by === undefined ? {} : { by: event.data.by }) },
+          closed: { ...positionAndTimeOf(event), ...(event.data.by === undefined ? {} : { by: event.data.by }) },
         }
       : state;
   };
@@ -108,8 +108,8 @@ function courseOf(log: WholeLog, id: string) {
 }
 
 /** Everyone who was present at the opening or arrived later. */
-function attendance(log: WholeLog, session: string, from: number, upTo: number): string[] {
-  const present = new Set(presentAt(session, from, log));
+function readAttendees(log: WholeLog, session: string, from: number, upTo: number): string[] {
+  const present = new Set(readAttendeesAt(session, from, log));
   for (const { type, data } of log.events<PresenceEvent>(['CheckedIn', 'MarkedPresent', 'MarkedAbsent'], from, upTo)) {
     if (data.session !== session) continue;
     if (type === 'MarkedAbsent') present.delete(data.person);
@@ -119,23 +119,25 @@ function attendance(log: WholeLog, session: string, from: number, upTo: number):
 }
 
 /** The proposals on which a show of hands was counted at the session. */
-const countedAt = (log: WholeLog, session: string, from: number, upTo: number): string[] =>
+const proposalsCountedByHands = (log: WholeLog, session: string, from: number, upTo: number): string[] =>
   [...log.events<PollingEvent>(['BatchAgreed'], from, upTo)].flatMap(({ type, data }) =>
     type === 'BatchAgreed' && data.hands?.session === session ? data.proposal : [],
   );
 
 /** Returns undefined if the session has not been opened. */
-export const minutes: Inquiry<{ readonly session: string }, Minutes | undefined> = {
+export const minutesInquiry: Inquiry<{ readonly session: string }, Minutes | undefined> = {
   name: 'minutes',
   answer(log, { session }) {
-    const { agenda, notes, opened, closed, undecided = [] } = courseOf(log, session);
+    const { agenda, notes, opened, closed, undecided = [] } = readSessionHistory(log, session);
     if (!opened) return undefined;
     const upTo = closed?.position ?? Infinity;
     const [entries, voted] = [
       new Map<string, Entry[]>(),
-      new Set([...undecided, ...countedAt(log, session, opened.position, upTo)]),
+      new Set([...undecided, ...proposalsCountedByHands(log, session, opened.position, upTo)]),
     ];
-    for (const event of log.events<Event & Deed>(HANDLED, opened.position, Infinity) as Iterable<Recorded<Deed>>) {
+    for (const event of log.events<Event & MinutedEvent>(MINUTED_EVENTS, opened.position, Infinity) as Iterable<
+      Recorded<MinutedEvent>
+    >) {
       const { position, time, type, data } = event;
       if (position > upTo && voted.size === 0) break;
       // Skip proposals that expired before admission, as they were never public.
@@ -144,11 +146,14 @@ export const minutes: Inquiry<{ readonly session: string }, Minutes | undefined>
       if (type === 'ProposalFrozen' && position <= upTo && data.emergency?.session === session) voted.add(proposal);
       // A vote that the session started may end after the session has closed.
       if (position > upTo && !voted.has(proposal)) continue;
-      entries.set(proposal, [...(entries.get(proposal) ?? []), { position, time, what: { type, data } as Deed }]);
-      const isOver = type === 'ProposalCertified' ? data.outcome !== 'passed' : ENDS.includes(type);
+      entries.set(proposal, [
+        ...(entries.get(proposal) ?? []),
+        { position, time, what: { type, data } as MinutedEvent },
+      ]);
+      const isOver = type === 'ProposalCertified' ? data.outcome !== 'passed' : FINAL_EVENTS.includes(type);
       if (isOver) voted.delete(proposal);
     }
-    const handled = [...entries].map(([proposal, told]): Handled => {
+    const handled = [...entries].map(([proposal, told]): MinutedProposal => {
       const state = log.fold(proposalFold, proposalStream(proposal));
       return { proposal, title: state.status === 'absent' ? '' : withoutNames(state.text).title, entries: told };
     });
@@ -157,7 +162,7 @@ export const minutes: Inquiry<{ readonly session: string }, Minutes | undefined>
       ...(closed ? { closed } : {}),
       agenda,
       notes,
-      present: attendance(log, session, opened.position, upTo),
+      present: readAttendees(log, session, opened.position, upTo),
       handled,
     };
   },

@@ -3,12 +3,12 @@ import { hasSuffrage, type Admission, type EmergencyRule, type Rules } from '#co
 import { after, type Instant, type Viewer } from '#kernel';
 import type { GovernanceTables } from '../proposals/queries.ts';
 import { presenceKey } from './presence.rows.ts';
-import { isPresent, type Presence } from './present.ts';
+import { isPresent, type Presence } from './presence.ts';
 import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
-import { leadersOf } from './session.ts';
+import { chairRolesFor } from './session.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
 
-export interface PossibleWithSession {
+export interface AllowedSessionActions {
   readonly checkIn: boolean;
   readonly checkOut: boolean;
   /** Tick off who is present. */
@@ -24,11 +24,11 @@ export interface PossibleWithSession {
 }
 
 /** The kinds of session that the viewer may convene. */
-export const callableBy = ({ roles }: Viewer, rules: Rules): readonly SessionKind[] =>
-  SESSION_KINDS.filter((kind) => leadersOf(kind, { rules }).some((role) => roles.includes(role)));
+export const sessionKindsCallableBy = ({ roles }: Viewer, rules: Rules): readonly SessionKind[] =>
+  SESSION_KINDS.filter((kind) => chairRolesFor(kind, { rules }).some((role) => roles.includes(role)));
 
 /** What prevents a person from holding an emergency session. */
-export interface KeptAway {
+export interface EmergencyObstacles {
   /** The id of another emergency session that is open, or that the same person has convened. */
   readonly by?: string;
   /** The earliest start time, given the required gap after the last emergency session. */
@@ -36,15 +36,15 @@ export interface KeptAway {
 }
 
 /** Finds what would prevent this convener's emergency session. `except` is the id of a session to ignore. */
-export function keptAway(
+export function emergencyObstaclesFor(
   { session }: SessionTables,
   convener: string,
   { every }: EmergencyRule,
-  but?: string,
-): KeptAway {
+  except?: string,
+): EmergencyObstacles {
   const rows = session
     .list({ where: { kind: 'emergency' }, order: 'newest', limit: 100 })
-    .rows.filter(({ key }) => key !== but);
+    .rows.filter(({ key }) => key !== except);
   const other = rows.find(
     ({ state, convenedBy }) => state === 'open' || (state === 'convened' && convenedBy === convener),
   );
@@ -74,7 +74,7 @@ export function wasDecidedAt(
 }
 
 /** The agenda's proposals that still await a vote, and whose text is unchanged since the session was convened. */
-const votable = ({ governance }: Asked, row: SessionRow): string[] =>
+const votableProposals = ({ governance }: Asked, row: SessionRow): string[] =>
   (row.agenda as readonly AgendaItem[]).flatMap((item) => {
     const proposal = 'proposal' in item ? governance.proposal.get(item.proposal) : undefined;
     return proposal?.state === 'deliberation' &&
@@ -85,34 +85,34 @@ const votable = ({ governance }: Asked, row: SessionRow): string[] =>
       : [];
   });
 
-const isFree = ({ sessions, rules }: Asked, { key, kind, convenedBy, beginsAt }: SessionRow): boolean => {
+const isClearToOpen = ({ sessions, rules }: Asked, { key, kind, convenedBy, beginsAt }: SessionRow): boolean => {
   if (kind === 'ordinary' || !rules.emergency) return true;
-  const { by, until = beginsAt } = keptAway(sessions, convenedBy, rules.emergency, key);
+  const { by, until = beginsAt } = emergencyObstaclesFor(sessions, convenedBy, rules.emergency, key);
   return by === undefined && until <= beginsAt;
 };
 
-export function possibleWithSession(
+export function sessionActionsFor(
   asked: Asked,
   viewer: Viewer,
   row: SessionRow,
   admissions: readonly Admission[],
   now: Instant,
-): PossibleWithSession {
+): AllowedSessionActions {
   const { person = '' } = viewer;
   const kind = row.kind as SessionKind;
   const [isCalled, isOpen] = [row.state === 'convened', row.state === 'open'];
   const isRunning = (isCalled || isOpen) && now >= row.beginsAt && now < row.endsAt;
   const isThere = isPresent((asked.governance.presence.get(presenceKey(row.key, person))?.turns ?? []) as Presence);
-  const leads = callableBy(viewer, asked.rules).includes(kind);
+  const leads = sessionKindsCallableBy(viewer, asked.rules).includes(kind);
   // Only its convener can end an emergency session, so that opponents cannot shut it down.
   const ends = leads && (kind === 'ordinary' || row.convenedBy === person);
   return {
     checkIn: isRunning && !isThere && hasSuffrage(admissions),
     checkOut: (isCalled || isOpen) && isThere,
     attendance: leads && isRunning && kind === 'ordinary',
-    open: leads && isCalled && isRunning && isFree(asked, row),
+    open: leads && isCalled && isRunning && isClearToOpen(asked, row),
     note: leads && isOpen,
-    vote: leads && isOpen && isRunning && kind === 'emergency' ? votable(asked, row) : [],
+    vote: leads && isOpen && isRunning && kind === 'emergency' ? votableProposals(asked, row) : [],
     revise: leads && (isCalled || isOpen) && kind === 'ordinary',
     callOff: ends && isCalled,
     close: ends && isOpen,

@@ -1,7 +1,7 @@
 // The view table that records who attended a session, and when.
 import type { Recorded } from '#kernel';
 import { temporal, type ReaderOf, type RowsOf } from '#runtime';
-import { presence, wasPresentAt, type Presence, type PresenceEvent } from './present.ts';
+import { presence, wasPresentAt, type Presence, type PresenceEvent } from './presence.ts';
 
 export const presenceTables = {
   /** Keyed by `presenceKey`. `turns` lists the log positions of alternating arrivals and departures. */
@@ -11,7 +11,7 @@ export const presenceTables = {
 export const presenceKey = (session: string, person: string): string => `${session}/${person}`;
 
 /** Records an arrival or a departure. */
-export function turned(event: Recorded<PresenceEvent>, rows: RowsOf<typeof presenceTables>): void {
+export function projectPresence(event: Recorded<PresenceEvent>, rows: RowsOf<typeof presenceTables>): void {
   const { session, person } = event.data;
   const key = presenceKey(session, person);
   const before = rows.presence.current(key);
@@ -22,7 +22,7 @@ export function turned(event: Recorded<PresenceEvent>, rows: RowsOf<typeof prese
 
 export type PresenceTables = ReaderOf<typeof presenceTables>;
 
-export const wasThere = (
+export const wasAtSession = (
   { presence: of }: PresenceTables,
   session: string,
   person: string,
@@ -30,7 +30,7 @@ export const wasThere = (
 ): boolean => wasPresentAt((of.get(presenceKey(session, person))?.turns ?? []) as Presence, position);
 
 /** The people who were at a session just after the event at `position`. */
-export function presentIn({ presence: of }: PresenceTables, session: string, position: number): ReadonlySet<string> {
+export function attendeesAt({ presence: of }: PresenceTables, session: string, position: number): ReadonlySet<string> {
   const present = new Set<string>();
   for (const { person, turns } of of.scan({ session }))
     if (wasPresentAt(turns as Presence, position)) present.add(person);

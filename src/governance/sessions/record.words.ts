@@ -1,8 +1,8 @@
 // The wording of agendas and minutes, in each language.
 import type { NoticeLanguage, Outcome } from '#community';
-import type { Deed } from './minutes.ts';
+import type { MinutedEvent } from './minutes.ts';
 
-type Counted<Type extends Deed['type']> = Extract<Deed, { type: Type }>['data'];
+type Counted<Type extends MinutedEvent['type']> = Extract<MinutedEvent, { type: Type }>['data'];
 
 export interface PaperWords {
   readonly agenda: string;
@@ -40,7 +40,7 @@ export interface PaperWords {
   };
   /** A phrase for each type of event in the minutes. */
   readonly done: {
-    readonly [Type in Exclude<Deed['type'], 'ProposalCertified'>]: (data: Counted<Type>) => string;
+    readonly [Type in Exclude<MinutedEvent['type'], 'ProposalCertified'>]: (data: Counted<Type>) => string;
   } & { readonly ProposalCertified: (outcome: string, counts: string, roll: number) => string };
 }
 

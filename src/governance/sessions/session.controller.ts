@@ -1,13 +1,21 @@
 // Routes for convening and running sessions, for attendance, and for agendas and minutes.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { communityShown, communityView, eachShown, languageOf, listing, localeOf, nameOf } from '#community';
+import {
+  readCommunity,
+  communityView,
+  mapPage,
+  pickNoticeLanguage,
+  toListOptions,
+  noticeLocaleOf,
+  readPersonName,
+} from '#community';
 import {
   Acting,
   Answers,
   answer,
   CALENDAR,
-  calendarOf,
+  renderCalendar,
   Command,
   Commands,
   Describes,
@@ -32,11 +40,11 @@ import {
 import { instantOf, msOf, timeInWords, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { calendarEntries } from '../proposals/deadline.words.ts';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { findVisibleProposal } from '../proposals/queries.ts';
 import { MARKDOWN } from './markdown.ts';
-import { minutes } from './minutes.ts';
-import { agendaPaper, minutesPaper, type Paper } from './record.ts';
+import { minutesInquiry } from './minutes.ts';
+import { renderAgenda, renderMinutes, type SessionDocument } from './record.ts';
 import {
   CallOffSession,
   CheckIn,
@@ -50,7 +58,7 @@ import {
   PutToVote,
   ReviseAgenda,
 } from './session.commands.ts';
-import { beginningOf } from './session.deadlines.ts';
+import { sessionStartDeadline } from './session.deadlines.ts';
 import { SESSION_KINDS, type AgendaItem, type SessionKind } from './session.events.ts';
 import type { SessionTables } from './sessions.queries.ts';
 import { SESSION_STATES, sessionsView, type SessionState } from './sessions.view.ts';
@@ -108,7 +116,7 @@ const sessionRow = rowOf(
 );
 
 /** A session's row, with the number of people present. */
-function withPresent({ session, attendance }: SessionTables, id: string) {
+function findSessionWithAttendance({ session, attendance }: SessionTables, id: string) {
   const row = session.get(id);
   return row && { ...row, present: attendance.get(id)?.present ?? 0 };
 }
@@ -270,13 +278,13 @@ export class SessionController {
     const { position, tables } = await this.views.read(sessionsView, at);
     const where = { ...(state === undefined ? {} : { state }), ...(kind === undefined ? {} : { kind }) };
     const page = tables.session.list({
-      ...listing(paging),
+      ...toListOptions(paging),
       order: 'newest',
       ...(Object.keys(where).length > 0 ? { where } : {}),
     });
     return answer(
       position,
-      eachShown(page, (row) => ({ ...row, present: tables.attendance.get(row.key)?.present ?? 0 })),
+      mapPage(page, (row) => ({ ...row, present: tables.attendance.get(row.key)?.present ?? 0 })),
     );
   }
 
@@ -286,7 +294,7 @@ export class SessionController {
   @Answers(sessionRow)
   async one(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);
-    return answer(position, withPresent(tables, session) ?? notFound('session', session));
+    return answer(position, findSessionWithAttendance(tables, session) ?? notFound('session', session));
   }
 
   @Get(':session/agenda')
@@ -294,9 +302,9 @@ export class SessionController {
   @Describes('A session’s agenda, as Markdown')
   @Answers(text, 'one', { mediaType: 'text/markdown' })
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, row, paper } = await this.paperOf(session, at, viewer);
+    const { position, row, paper } = await this.loadSessionDocument(session, at, viewer);
     const [convened, begins, ends] = [row.convenedAt, row.beginsAt, row.endsAt].map(msOf) as [number, number, number];
-    return answer(position, agendaPaper(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
+    return answer(position, renderAgenda(paper, { convened, begins, ends, convenedBy: row.convenedBy }), MARKDOWN);
   }
 
   @Get(':session/minutes')
@@ -308,11 +316,11 @@ export class SessionController {
   @Answers(text, 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
   async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, paper } = await this.paperOf(session, at, viewer);
+    const { position, paper } = await this.loadSessionDocument(session, at, viewer);
     const found =
-      (await this.inquiries.answer(minutes, { session }, { by: viewer.person ?? NOBODY, asOf: position })) ??
+      (await this.inquiries.answer(minutesInquiry, { session }, { by: viewer.person ?? NOBODY, asOf: position })) ??
       notFound('minutes', session);
-    return answer(position, minutesPaper(paper, found), MARKDOWN);
+    return answer(position, renderMinutes(paper, found), MARKDOWN);
   }
 
   @Get(':session/calendar')
@@ -326,37 +334,43 @@ export class SessionController {
     const { position, tables } = await this.views.read(sessionsView, at);
     const row = tables.session.get(session) ?? notFound('session', session);
     const community =
-      communityShown((await this.views.read(communityView, { asOf: position, waitFor: position })).tables) ??
+      readCommunity((await this.views.read(communityView, { asOf: position, waitFor: position })).tables) ??
       notFound('community', 'self');
-    const entries = calendarEntries(beginningOf(row), community, this.site.url);
+    const entries = calendarEntries(sessionStartDeadline(row), community, this.site.url);
     return answer(
       position,
-      calendarOf({ ...community, language: localeOf(community.language), entries, timeOf: timeOfPosition(this.log) }),
+      renderCalendar({
+        ...community,
+        language: noticeLocaleOf(community.language),
+        entries,
+        timeOf: timeOfPosition(this.log),
+      }),
       CALENDAR,
     );
   }
 
   /** Loads what the agenda and the minutes share, as this viewer may see it, all at one log position. */
-  private async paperOf(session: string, at: Reading, viewer: Viewer) {
+  private async loadSessionDocument(session: string, at: Reading, viewer: Viewer) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const row = tables.session.get(session) ?? notFound('session', session);
     const same = { asOf: position, waitFor: position };
     const [community, governance] = await Promise.all([
       this.views.read(communityView, same),
-      this.views.read(protocolStatus, same),
+      this.views.read(protocolStatusView, same),
     ]);
-    const { name, timeZone, language } = communityShown(community.tables) ?? notFound('community', 'self');
-    const paper: Paper = {
-      language: languageOf(language),
+    const { name, timeZone, language } = readCommunity(community.tables) ?? notFound('community', 'self');
+    const paper: SessionDocument = {
+      language: pickNoticeLanguage(language),
       community: name,
       kind: row.kind,
       title: row.title,
       place: row.place,
       reasons: row.reasons,
       agenda: row.agenda as readonly AgendaItem[],
-      titleOf: (proposal) => proposalFor(governance.tables, viewer, proposal)?.title,
-      nameOf: (person) => nameOf(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
-      when: (time) => timeInWords(instantOf(time), timeZone, localeOf(language)),
+      titleOf: (proposal) => findVisibleProposal(governance.tables, viewer, proposal)?.title,
+      nameOf: (person) =>
+        readPersonName(community.tables, person, viewer, (sealed) => this.secrets.open(sealed)) ?? undefined,
+      when: (time) => timeInWords(instantOf(time), timeZone, noticeLocaleOf(language)),
     };
     return { position, row, paper };
   }

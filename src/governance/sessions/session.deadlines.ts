@@ -5,14 +5,14 @@ import type { mandatesView } from './mandates.view.ts';
 import type { SessionRow, SessionTables } from './sessions.queries.ts';
 
 /** How many of the newest sessions, barriers and rallies to include. */
-const MOST = 100;
-const newest = { order: 'newest', limit: MOST } as const;
+const MAX_ROWS = 100;
+const newest = { order: 'newest', limit: MAX_ROWS } as const;
 
 /**
  * The calendar entry for a session's start. A cancelled session keeps its entry, so that subscribed calendars learn of
  * the cancellation.
  */
-export const beginningOf = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [
+export const sessionStartDeadline = ({ key, state, kind, title, place, beginsAt, since }: SessionRow): Deadline[] => [
   {
     id: `${key}.begins`,
     at: beginsAt,
@@ -50,7 +50,7 @@ export function councilDeadlines(
       ...(ifRatified === null ? {} : { fact: ifRatified }),
     });
   return [
-    ...session.list(newest).rows.flatMap(beginningOf),
+    ...session.list(newest).rows.flatMap(sessionStartDeadline),
     ...barrier
       .list({ ...newest, where: { state: 'raised' } })
       .rows.map(ends('barrier-ends', (key) => `/barriers/${key}`)),

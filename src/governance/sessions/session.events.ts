@@ -106,7 +106,7 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
   }
   if (event.type === 'SessionOpened')
     return { ...state, present: state.present.map((one) => (one.session === id ? { ...one, open: true } : one)) };
-  const over = sessionIn(state, id);
+  const over = findActiveSession(state, id);
   const others = { ...state, present: state.present.filter(({ session }) => session !== id) };
   if (event.type === 'SessionCalledOff' || !over?.open || over.kind === 'ordinary') return others;
   return event.data.idle
@@ -116,5 +116,5 @@ function evolve(state: Sessions, event: Recorded<SessionEvent>): Sessions {
 
 export const sessions: Fold<SessionEvent, Sessions> = { name: 'sessions', initial: { present: [] }, evolve };
 
-export const sessionIn = ({ present }: Sessions, id: string): Session | undefined =>
+export const findActiveSession = ({ present }: Sessions, id: string): Session | undefined =>
   present.find(({ session }) => session === id);

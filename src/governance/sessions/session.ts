@@ -23,10 +23,10 @@ import {
   type Membership,
   type Office,
 } from '#community';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { faultInEmergency } from './limits.ts';
+import { checkEmergencyMeasure } from './limits.ts';
 import type {
   CallOffSession,
   CloseSession,
@@ -37,7 +37,7 @@ import type {
   ReviseAgenda,
 } from './session.commands.ts';
 import {
-  sessionIn,
+  findActiveSession,
   sessions,
   type AgendaItem,
   type Session,
@@ -47,14 +47,14 @@ import {
   type Undecided,
 } from './session.events.ts';
 import { sessionRejections } from './session.rejections.ts';
-import type { Frozen } from '../voting/certificate.ts';
+import type { FrozenTerms } from '../voting/certificate.ts';
 
 /**
  * The limits on a session's length and on how far ahead it can be convened. They stop one emergency session from
  * blocking the next for long.
  */
-const LONGEST = { ordinary: { days: 7 }, emergency: { days: 1 } };
-const FARTHEST = { ordinary: { days: 365 }, emergency: { days: 14 } };
+const MAX_DURATION = { ordinary: { days: 7 }, emergency: { days: 1 } };
+const MAX_LEAD_TIME = { ordinary: { days: 365 }, emergency: { days: 14 } };
 
 type Closed = Extract<SessionEvent, { type: 'SessionClosed' }>['data'];
 
@@ -68,32 +68,32 @@ export interface SessionContext extends Act {
 }
 
 /** The charter's rule for emergency sessions; undefined if it allows none. */
-export const emergencyIn = ({ rules: { emergency } }: Pick<CharterInForce, 'rules'>): EmergencyRule | undefined =>
+export const emergencyRuleOf = ({ rules: { emergency } }: Pick<CharterInForce, 'rules'>): EmergencyRule | undefined =>
   emergency && emergency.conveners.length > 0 ? emergency : undefined;
 
 /** The roles that may convene and chair this kind of session. */
-export const leadersOf = (kind: SessionKind, charter: Pick<CharterInForce, 'rules'>): readonly Office[] =>
-  kind === 'ordinary' ? ['steward'] : (emergencyIn(charter)?.conveners ?? []);
+export const chairRolesFor = (kind: SessionKind, charter: Pick<CharterInForce, 'rules'>): readonly Office[] =>
+  kind === 'ordinary' ? ['steward'] : (emergencyRuleOf(charter)?.conveners ?? []);
 
-export const leads = (kind: SessionKind, charter: CharterInForce, membership: Membership): boolean =>
-  leadersOf(kind, charter).some((role) => holdsRole(membership, role));
+export const mayChair = (kind: SessionKind, charter: CharterInForce, membership: Membership): boolean =>
+  chairRolesFor(kind, charter).some((role) => holdsRole(membership, role));
 
 /** Runs `decide` if the session is upcoming or open and the actor may chair it; otherwise refuses. */
-function leading(
+function withChairedSession(
   state: Sessions,
   id: string,
   { charter, membership, onBehalfOf }: SessionContext,
   decide: (session: Session) => Decision<SessionEvent>,
 ): Decision<SessionEvent> {
-  const session = sessionIn(state, id);
+  const session = findActiveSession(state, id);
   if (!session) return refuse(sessionRejections.NoSuchSession());
-  if (!isInForce(charter) || onBehalfOf !== undefined || !leads(session.kind, charter, membership))
+  if (!isInForce(charter) || onBehalfOf !== undefined || !mayChair(session.kind, charter, membership))
     return refuse(sessionRejections.MayNotConvene());
   return decide(session);
 }
 
 /** Works out a session's start and end, or returns a rejection. `earliest` is the earliest permitted start. */
-function timeOf(
+function sessionTimesFor(
   { kind, beginsAt, endsAt }: ConveneSession,
   earliest: Instant,
   now: Instant,
@@ -101,7 +101,7 @@ function timeOf(
   const begins = beginsAt === undefined ? earliest : instantOf(msOf(beginsAt));
   if (begins < earliest) return sessionRejections.NoticeTooShort({ earliest });
   const ends = endsAt === undefined ? after(begins, { hours: 12 }) : instantOf(msOf(endsAt));
-  if (ends <= begins || ends > after(begins, LONGEST[kind]) || begins > after(now, FARTHEST[kind]))
+  if (ends <= begins || ends > after(begins, MAX_DURATION[kind]) || begins > after(now, MAX_LEAD_TIME[kind]))
     return sessionRejections.InvalidSessionTime({ beginsAt: begins, endsAt: ends });
   return { beginsAt: begins, endsAt: ends };
 }
@@ -110,13 +110,13 @@ function timeOf(
  * Why an emergency session cannot begin at this time; undefined if it can. `blocks` says which other sessions prevent
  * it.
  */
-function tooSoon(
+function checkEmergencyInterval(
   { present, lastEmergency, idle = {} }: Sessions,
   { by, beginsAt }: Pick<Session, 'by' | 'beginsAt'>,
   { every }: EmergencyRule,
-  isBar: (other: Session) => boolean,
+  blocks: (other: Session) => boolean,
 ): Rejection | undefined {
-  const other = present.find((one) => one.kind === 'emergency' && isBar(one));
+  const other = present.find((one) => one.kind === 'emergency' && blocks(one));
   if (other) return sessionRejections.EmergencyTooSoon({ session: other.session });
   const earliest = [lastEmergency, idle[by]]
     .map((last) => (last === undefined ? beginsAt : after(last, every)))
@@ -128,7 +128,7 @@ function tooSoon(
  * Builds the agenda from the proposals' current revisions, or returns a rejection. An emergency agenda needs admitted
  * proposals within the emergency limits.
  */
-function agendaOf(
+function buildAgenda(
   kind: SessionKind,
   { items }: Pick<ConveneSession, 'items'>,
   proposals: readonly Proposal[],
@@ -144,7 +144,7 @@ function agendaOf(
           phase: proposal.status,
           needed: 'deliberation',
         });
-      const fault = faultInEmergency(proposal.text.measure, charter);
+      const fault = checkEmergencyMeasure(proposal.text.measure, charter);
       if (fault) return fault;
     }
     listed.push({ proposal: proposal.proposal, textRevision: proposal.textRevision });
@@ -155,10 +155,10 @@ function agendaOf(
 
 const isRejection = (found: object): found is Rejection => found instanceof Error;
 
-const isVotedOnIn = (session: string, vote: Pick<Frozen, 'emergency'> | undefined): boolean =>
+const isVotedOnIn = (session: string, vote: Pick<FrozenTerms, 'emergency'> | undefined): boolean =>
   vote?.emergency?.session === session;
 
-function undecidedIn(session: string, proposals: readonly Proposal[]): Undecided {
+function proposalsAwaitingHands(session: string, proposals: readonly Proposal[]): Undecided {
   const undecided = proposals.flatMap((one) =>
     one.status === 'frozen' && one.frozen?.meeting === session ? one.proposal : [],
   );
@@ -169,7 +169,7 @@ function undecidedIn(session: string, proposals: readonly Proposal[]): Undecided
  * Closes a session, unless one of its votes is about to open. Whether it held a vote decides whose next emergency
  * session it delays.
  */
-function closing(
+function decideClose(
   { session, kind, open }: Session,
   proposals: readonly Proposal[],
   how: Omit<Closed, 'session' | 'idle'>,
@@ -184,16 +184,16 @@ function closing(
     data: {
       session,
       ...how,
-      ...undecidedIn(session, proposals),
+      ...proposalsAwaitingHands(session, proposals),
       ...(open && kind === 'emergency' && votes.length === 0 ? { idle: true as const } : {}),
     },
   });
 }
 
 /** Only its convener can end an emergency session early, so that opponents cannot shut it down. */
-const isAnothers = ({ kind, by }: Session, actor: string): boolean => kind === 'emergency' && by !== actor;
+const isSomeoneElsesEmergency = ({ kind, by }: Session, actor: string): boolean => kind === 'emergency' && by !== actor;
 
-export const convening = decider<SessionEvent, Sessions>()({
+export const sessionDecider = decider<SessionEvent, Sessions>()({
   ...sessions,
   name: 'convening',
   decide: {
@@ -201,17 +201,18 @@ export const convening = decider<SessionEvent, Sessions>()({
       const { charter, membership, proposals, actor, now, newId, onBehalfOf } = context;
       const { kind, title, place, reasons } = command;
       if (!isInForce(charter)) return refuse(communityRejections.CommunityNotInForce());
-      const limits = kind === 'emergency' ? emergencyIn(charter) : undefined;
+      const limits = kind === 'emergency' ? emergencyRuleOf(charter) : undefined;
       if (kind === 'emergency' && !limits) return refuse(sessionRejections.NoEmergencySessions());
-      if (onBehalfOf !== undefined || !leads(kind, charter, membership))
+      if (onBehalfOf !== undefined || !mayChair(kind, charter, membership))
         return refuse(sessionRejections.MayNotConvene());
-      const time = timeOf(command, limits ? after(now, limits.notice) : now, now);
+      const time = sessionTimesFor(command, limits ? after(now, limits.notice) : now, now);
       if (isRejection(time)) return refuse(time);
       // An unopened session blocks only its own convener. Otherwise someone could block others by convening one and
       // then cancelling it.
-      const another = limits && tooSoon(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
+      const another =
+        limits && checkEmergencyInterval(state, { by: actor, ...time }, limits, ({ open, by }) => open || by === actor);
       if (another) return refuse(another);
-      const agenda = agendaOf(kind, command, proposals, charter);
+      const agenda = buildAgenda(kind, command, proposals, charter);
       if (isRejection(agenda)) return refuse(agenda);
       return accept({
         type: 'SessionConvened',
@@ -232,11 +233,11 @@ export const convening = decider<SessionEvent, Sessions>()({
     ReviseAgenda(command: ReviseAgenda, state, context: SessionContext): Decision<SessionEvent> {
       const { session: id } = command;
       const { charter, proposals, dropped = [], actor } = context;
-      return leading(state, id, context, ({ kind, agenda: before }) => {
+      return withChairedSession(state, id, context, ({ kind, agenda: before }) => {
         if (kind === 'emergency') return refuse(sessionRejections.AgendaIsCalled());
-        const { undecided } = undecidedIn(id, dropped);
+        const { undecided } = proposalsAwaitingHands(id, dropped);
         if (undecided) return refuse(sessionRejections.AwaitsShowOfHands({ proposals: undecided }));
-        const agenda = agendaOf(kind, command, proposals, charter as CharterInForce);
+        const agenda = buildAgenda(kind, command, proposals, charter as CharterInForce);
         if (isRejection(agenda)) return refuse(agenda);
         if (contentHash(agenda) === contentHash(before)) return refuse(sessionRejections.AgendaUnchanged());
         return accept({ type: 'AgendaRevised', data: { session: id, by: actor, agenda } });
@@ -245,26 +246,34 @@ export const convening = decider<SessionEvent, Sessions>()({
 
     CallOffSession({ session: id, reason }: CallOffSession, state, context: SessionContext): Decision<SessionEvent> {
       const { actor, proposals } = context;
-      return leading(state, id, context, (session) => {
+      return withChairedSession(state, id, context, (session) => {
         const { open, title, beginsAt, endsAt } = session;
-        if (isAnothers(session, actor)) return refuse(sessionRejections.NotTheConvener());
+        if (isSomeoneElsesEmergency(session, actor)) return refuse(sessionRejections.NotTheConvener());
         return open
           ? refuse(sessionRejections.SessionIsOpen())
           : accept({
               type: 'SessionCalledOff',
-              data: { session: id, by: actor, reason, title, beginsAt, endsAt, ...undecidedIn(id, proposals) },
+              data: {
+                session: id,
+                by: actor,
+                reason,
+                title,
+                beginsAt,
+                endsAt,
+                ...proposalsAwaitingHands(id, proposals),
+              },
             });
       });
     },
 
     OpenSession({ session: id }: OpenSession, state, context: SessionContext): Decision<SessionEvent> {
-      return leading(state, id, context, (session) => {
+      return withChairedSession(state, id, context, (session) => {
         const { kind, open, beginsAt, endsAt } = session;
         if (open) return refuse(sessionRejections.SessionIsOpen());
         if (context.now < beginsAt) return refuse(sessionRejections.SessionNotBegun({ beginsAt }));
         if (context.now >= endsAt) return refuse(sessionRejections.NoSuchSession({ endsAt }));
-        const limits = kind === 'emergency' ? emergencyIn(context.charter as CharterInForce) : undefined;
-        const another = limits && tooSoon(state, session, limits, (one) => one.open);
+        const limits = kind === 'emergency' ? emergencyRuleOf(context.charter as CharterInForce) : undefined;
+        const another = limits && checkEmergencyInterval(state, session, limits, (one) => one.open);
         if (another) return refuse(another);
         return accept({ type: 'SessionOpened', data: { session: id, by: context.actor } });
       });
@@ -272,7 +281,7 @@ export const convening = decider<SessionEvent, Sessions>()({
 
     /** Votes reach the minutes automatically. For an item that was only discussed, this note is the only record. */
     NoteItem({ session: id, item: number, note }: NoteItem, state, context: SessionContext): Decision<SessionEvent> {
-      return leading(state, id, context, ({ open, agenda }) => {
+      return withChairedSession(state, id, context, ({ open, agenda }) => {
         if (!open) return refuse(sessionRejections.SessionNotOpen());
         const item = agenda[number - 1];
         return item
@@ -283,28 +292,28 @@ export const convening = decider<SessionEvent, Sessions>()({
 
     CloseSession({ session: id }: CloseSession, state, context: SessionContext): Decision<SessionEvent> {
       const { actor, proposals } = context;
-      return leading(state, id, context, (session) => {
-        if (isAnothers(session, actor)) return refuse(sessionRejections.NotTheConvener());
+      return withChairedSession(state, id, context, (session) => {
+        if (isSomeoneElsesEmergency(session, actor)) return refuse(sessionRejections.NotTheConvener());
         return session.open
-          ? closing(session, proposals, { reason: 'Closed', by: actor })
+          ? decideClose(session, proposals, { reason: 'Closed', by: actor })
           : refuse(sessionRejections.SessionNotOpen());
       });
     },
 
     EndSession({ session: id }: EndSession, state, { proposals, actor, now }: SessionContext): Decision<SessionEvent> {
-      const session = sessionIn(state, id);
+      const session = findActiveSession(state, id);
       if (!session) return refuse(sessionRejections.NoSuchSession());
       if (actor !== SYSTEM_ACTOR || now < session.endsAt)
         return refuse(proposalRejections.NotYetDue({ due: session.endsAt }));
-      return closing(session, proposals, { reason: session.open ? 'TimeOver' : 'NeverOpened' });
+      return decideClose(session, proposals, { reason: session.open ? 'TimeOver' : 'NeverOpened' });
     },
   },
 });
 
-export const sessionsEnding = process<SessionEvent>()({
+export const sessionEndProcess = process<SessionEvent>()({
   name: 'sessions-ending',
   version: 1,
   opens: { SessionConvened: ({ data: { session, endsAt } }) => ({ key: session, due: endsAt }) },
   discharges: { SessionCalledOff: ({ data }) => data.session, SessionClosed: ({ data }) => data.session },
-  run: ({ key }) => owes<EndSession>('EndSession', { session: key }),
+  run: ({ key }) => commandToRun<EndSession>('EndSession', { session: key }),
 });

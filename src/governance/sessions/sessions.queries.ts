@@ -2,7 +2,7 @@
 import type { Instant } from '#kernel';
 import type { Page, Read, ReaderOf } from '#runtime';
 import { presenceKey, type PresenceTables } from './presence.rows.ts';
-import { isPresent, type Presence } from './present.ts';
+import { isPresent, type Presence } from './presence.ts';
 import type { SessionKind } from './session.events.ts';
 import type { sessionsView, SessionState } from './sessions.view.ts';
 
@@ -23,19 +23,19 @@ const AHEAD: readonly SessionState[] = ['open', 'convened'];
 const isAhead = ({ state }: SessionRow): boolean => (AHEAD as readonly string[]).includes(state);
 
 /** Open and upcoming sessions, soonest first. */
-export const sessionsAhead = ({ session }: SessionTables): readonly SessionRow[] =>
+export const upcomingSessions = ({ session }: SessionTables): readonly SessionRow[] =>
   AHEAD.flatMap((state) => session.list({ where: { state }, limit: 100 }).rows).toSorted((a, b) =>
     a.beginsAt < b.beginsAt ? -1 : 1,
   );
 
 /** A page of finished and cancelled sessions, most recently convened first. */
-export function sessionsOver({ session }: SessionTables, after?: string): Page<SessionRow> {
+export function pastSessions({ session }: SessionTables, after?: string): Page<SessionRow> {
   const { rows, ...next } = session.list({ order: 'newest', limit: 30, ...(after === undefined ? {} : { after }) });
   return { rows: rows.filter((row) => !isAhead(row)), ...next };
 }
 
 /** The open and upcoming sessions that a person has not checked in to, up to `limit` of each. */
-export const sessionsAwaiting = (
+export const sessionsToAttend = (
   { session }: SessionTables,
   { presence }: PresenceTables,
   person: string,

@@ -1,7 +1,7 @@
 // The view of council sessions: time, place, agenda, notes and attendance.
 import { contentHash, instantOf } from '#kernel';
 import { temporal, view, type RowsOf } from '#runtime';
-import type { PresenceEvent } from './present.ts';
+import type { PresenceEvent } from './presence.ts';
 import type { AgendaItem, SessionEvent } from './session.events.ts';
 
 export const SESSION_STATES = ['convened', 'open', 'closed', 'called-off', 'never-opened'] as const;
@@ -39,7 +39,7 @@ const tables = {
 
 export const noteKey = (session: string, item: AgendaItem): string => `${session}/${contentHash(item)}`;
 
-const come =
+const adjustAttendance =
   (by: 1 | -1) =>
   ({ data: { session } }: PresenceEvent, { attendance }: RowsOf<typeof tables>) =>
     attendance.change(session, { present: (attendance.current(session)?.present ?? 0) + by });
@@ -78,9 +78,9 @@ export const sessionsView = view<SessionEvent | PresenceEvent>()({
         session,
         reason === 'NeverOpened' ? { state: 'never-opened' } : { state: 'closed', closedAt: instantOf(time), idle },
       ),
-    CheckedIn: come(1),
-    CheckedOut: come(-1),
-    MarkedPresent: come(1),
-    MarkedAbsent: come(-1),
+    CheckedIn: adjustAttendance(1),
+    CheckedOut: adjustAttendance(-1),
+    MarkedPresent: adjustAttendance(1),
+    MarkedAbsent: adjustAttendance(-1),
   },
 });

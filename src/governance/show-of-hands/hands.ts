@@ -3,13 +3,18 @@ import type { WholeLog } from '#runtime';
 import type { OfVote, PollingEvent } from '../polling/polling.events.ts';
 import type { ShowOfHands } from '../voting/certificate.ts';
 
-export interface Hands {
+export interface HandCount {
   readonly shown: ShowOfHands;
   readonly choices: readonly (readonly [choice: string, times: number])[];
 }
 
 /** The count that the tellers agreed between the two log positions, or undefined if there is none. */
-export function handsOf({ proposal, round }: OfVote, from: number, upTo: number, log: WholeLog): Hands | undefined {
+export function readHandCount(
+  { proposal, round }: OfVote,
+  from: number,
+  upTo: number,
+  log: WholeLog,
+): HandCount | undefined {
   for (const { type, data } of log.events<PollingEvent>(['BatchAgreed'], from, upTo)) {
     if (type !== 'BatchAgreed' || !data.hands || data.proposal !== proposal || data.round !== round) continue;
     return {

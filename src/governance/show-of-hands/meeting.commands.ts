@@ -4,7 +4,7 @@ import { Doc } from '#validation';
 import { OnProposal, OnText } from '../proposals/proposal.commands.ts';
 
 /** The most hands that tellers could realistically count. */
-const MOST_HANDS = 1_000;
+const MAX_HANDS = 1_000;
 
 export class CallShowOfHands extends OnText {
   @Doc('Id of an ordinary session that has the proposal on its agenda, and begins at least three days from now.')
@@ -25,7 +25,7 @@ export class NameTellers extends OnProposal {
 export class CountHands extends OnProposal {
   @Doc('Ids of the people whom you see at the session. Each must be on the roll and recorded as present.')
   @IsArray()
-  @ArrayMaxSize(MOST_HANDS)
+  @ArrayMaxSize(MAX_HANDS)
   @ArrayUnique()
   @IsUUID(undefined, { each: true })
   readonly present!: readonly string[];
@@ -33,19 +33,19 @@ export class CountHands extends OnProposal {
   @Doc('Hands in favour.')
   @IsInt()
   @Min(0)
-  @Max(MOST_HANDS)
+  @Max(MAX_HANDS)
   readonly yes!: number;
 
   @Doc('Hands against.')
   @IsInt()
   @Min(0)
-  @Max(MOST_HANDS)
+  @Max(MAX_HANDS)
   readonly no!: number;
 
   @Doc('Abstentions.')
   @IsInt()
   @Min(0)
-  @Max(MOST_HANDS)
+  @Max(MAX_HANDS)
   readonly abstain!: number;
 }
 

@@ -2,20 +2,20 @@
 import type { Rules } from '#community';
 import { stationKey, type PollingTables, type StationProposal } from '../polling/polling.view.ts';
 import type { ProposedText } from '../proposals/measure.ts';
-import { presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import { isForShowOfHands } from './show-of-hands.ts';
 import { TELLERS } from './tellers.ts';
 
 /** Whether a proposal could still be frozen for a show of hands. */
-export const isOpenToHands = ({ state, title, prose, measure, privacy }: ProposalRow, rules: Rules): boolean =>
+export const canCallShowOfHands = ({ state, title, prose, measure, privacy }: ProposalRow, rules: Rules): boolean =>
   rules.showOfHands === true &&
   state === 'deliberation' &&
   isForShowOfHands({ title, prose, measure, ...(privacy === null ? {} : { privacy }) } as ProposedText, rules);
 
-export const awaitsHands = ({ state, meeting }: ProposalRow): boolean => state === 'frozen' && meeting !== null;
+export const awaitsShowOfHands = ({ state, meeting }: ProposalRow): boolean => state === 'frozen' && meeting !== null;
 
-export const showsOfHandsAhead = ({ proposal }: GovernanceTables): ProposalRow[] =>
-  [...proposal.scan({ state: 'frozen' })].filter(awaitsHands);
+export const upcomingShowsOfHands = ({ proposal }: GovernanceTables): ProposalRow[] =>
+  [...proposal.scan({ state: 'frozen' })].filter(awaitsShowOfHands);
 
 export interface Tellers {
   /** Empty until they have been named. */
@@ -27,7 +27,7 @@ export interface Tellers {
 }
 
 export function tellersOf({ station, proposedStation, counting }: PollingTables, row: ProposalRow): Tellers {
-  const key = stationKey(presentVote(row), TELLERS.station);
+  const key = stationKey(currentVoteKey(row), TELLERS.station);
   const tellers = (station.get(key)?.officers ?? []) as readonly string[];
   const entered = (counting.get(`${key}/${TELLERS.batch}`)?.officers ?? []) as readonly string[];
   return {

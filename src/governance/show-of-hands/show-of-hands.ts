@@ -2,16 +2,16 @@
 // its tellers agree, and goes back to deliberation if the session ends first.
 import { accept, after, decider, defineRejections, refuse, type Act, type Decision, type Instant } from '#kernel';
 import type { Rules } from '#community';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { PollingEvent } from '../polling/polling.events.ts';
 import { privacyOf } from '../privacy/privacy.ts';
-import { freeze, type FreezeContext } from '../proposals/freezing.ts';
+import { decideFreeze, type FreezeContext } from '../proposals/freezing.ts';
 import { decisionClassOf, isElection, type ProposedText } from '../proposals/measure.ts';
 import { proposalIdOf } from '../proposals/proposal-id.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal, type Proposal } from '../proposals/proposal.ts';
+import { proposalFold, type Proposal } from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
-import { sessionIn, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
+import { findActiveSession, type SessionEvent, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/session.rejections.ts';
 import type { CallShowOfHands, ConcludeShowOfHands } from './meeting.commands.ts';
 
@@ -72,15 +72,15 @@ interface Context extends Act {
   readonly sessions: Sessions;
 }
 
-export const showOfHands = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const showOfHandsDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     CallShowOfHands(command: CallShowOfHands, state, context: Context & FreezeContext): Decision<ProposalEvent> {
       const { sessions, now } = context;
-      return freeze(command, state, context, ({ present, rules, leeway }) => {
+      return decideFreeze(command, state, context, ({ present, rules, leeway }) => {
         if (!rules.showOfHands) return meetingRejections.NoShowOfHands();
         if (!isForShowOfHands(present.text, rules)) return meetingRejections.NotForShowOfHands();
-        const session = sessionIn(sessions, command.session);
+        const session = findActiveSession(sessions, command.session);
         if (!session) return sessionRejections.NoSuchSession();
         const { kind, agenda, beginsAt: opensAt, endsAt: closesAt } = session;
         const isListed = agenda.some((item) => 'proposal' in item && item.proposal === present.proposal);
@@ -95,8 +95,8 @@ export const showOfHands = decider<ProposalEvent, Proposal>()({
   },
 });
 
-export const concludingHands = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const concludeShowOfHandsDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     ConcludeShowOfHands(
       _: ConcludeShowOfHands,
@@ -107,7 +107,7 @@ export const concludingHands = decider<ProposalEvent, Proposal>()({
         if (frozen?.meeting === undefined) return refuse(meetingRejections.NoHandsAwaited());
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (isCounted) return accept({ type: 'PollsClosed', data: { proposal: id } });
-        return sessionIn(sessions, frozen.meeting)
+        return findActiveSession(sessions, frozen.meeting)
           ? refuse(proposalRejections.NotYetDue({ due: frozen.closesAt }))
           : accept({ type: 'ProposalReturned', data: { proposal: id, reason: 'NotCounted' } });
       });
@@ -115,17 +115,17 @@ export const concludingHands = decider<ProposalEvent, Proposal>()({
   },
 });
 
-const undecidedIn = ({ data }: { readonly data: { readonly undecided?: readonly string[] } }) =>
+const undecidedProposalTasks = ({ data }: { readonly data: { readonly undecided?: readonly string[] } }) =>
   data.undecided?.map((key) => ({ key }));
 
-export const concludingShowsOfHands = process<PollingEvent | ProposalEvent | SessionEvent>()({
+export const concludeShowOfHandsProcess = process<PollingEvent | ProposalEvent | SessionEvent>()({
   name: 'concluding-shows-of-hands',
   version: 1,
   opens: {
     BatchAgreed: ({ data }) => data.hands && { key: data.proposal },
-    SessionClosed: undecidedIn,
-    SessionCalledOff: undecidedIn,
+    SessionClosed: undecidedProposalTasks,
+    SessionCalledOff: undecidedProposalTasks,
   },
   discharges: { PollsClosed: proposalIdOf, ProposalReturned: proposalIdOf },
-  run: ({ key }) => owes<ConcludeShowOfHands>('ConcludeShowOfHands', { proposal: key }),
+  run: ({ key }) => commandToRun<ConcludeShowOfHands>('ConcludeShowOfHands', { proposal: key }),
 });

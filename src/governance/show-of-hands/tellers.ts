@@ -4,19 +4,19 @@ import { communityRejections, holdsRole } from '#community';
 import type { PollingEvent } from '../polling/polling.events.ts';
 import { pollingRejections } from '../polling/polling.rejections.ts';
 import {
-  enteredAlike,
-  naming,
-  officerAt,
+  officersWithSameCount,
+  nominateOfficers,
+  whyCannotOfficiate,
   polling,
   stationAt,
   unfitOfficers,
   type Polling,
-  type Staffing,
+  type StaffingContext,
   type Station,
 } from '../polling/polling.ts';
-import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { sessionIn, type Sessions } from '../sessions/session.events.ts';
+import { findActiveSession, type Sessions } from '../sessions/session.events.ts';
 import { sessionRejections } from '../sessions/session.rejections.ts';
 import type { CountHands, NameTellers } from './meeting.commands.ts';
 import { meetingRejections } from './show-of-hands.ts';
@@ -27,10 +27,10 @@ export const TELLERS = { station: 'meeting', batch: 'hands' } as const;
 export const areHandsCounted = (state: Polling, round: number): boolean =>
   stationAt(state, round, TELLERS.station)?.batches[TELLERS.batch]?.agreed !== undefined;
 
-function awaitingHands(
+function withPendingShowOfHands(
   state: Polling,
   proposal: Proposal,
-  decide: (present: PresentProposal, session: string) => Decision<PollingEvent>,
+  decide: (present: ExistingProposal, session: string) => Decision<PollingEvent>,
 ): Decision<PollingEvent> {
   if (proposal.status === 'absent') return refuse(proposalRejections.NoSuchProposal());
   const session = proposal.frozen?.meeting;
@@ -39,11 +39,11 @@ function awaitingHands(
   return decide(proposal, session);
 }
 
-export const namingTellers = decider<PollingEvent, Polling>()({
+export const nameTellersDecider = decider<PollingEvent, Polling>()({
   ...polling,
   decide: {
-    NameTellers({ tellers }: NameTellers, state, context: Staffing & Act): Decision<PollingEvent> {
-      return awaitingHands(state, context.proposal, (present) => {
+    NameTellers({ tellers }: NameTellers, state, context: StaffingContext & Act): Decision<PollingEvent> {
+      return withPendingShowOfHands(state, context.proposal, (present) => {
         if (!holdsRole(context.membership, 'steward')) return refuse(communityRejections.StewardRequired());
         const unfit = unfitOfficers(present, tellers, [], context);
         if (unfit.length > 0) return refuse(meetingRejections.TellerIsParty({ tellers: unfit }));
@@ -53,27 +53,27 @@ export const namingTellers = decider<PollingEvent, Polling>()({
           context.stewards - Object.values(context.officers).filter((one) => holdsRole(one, 'steward')).length;
         const { proposal, round } = present;
         const named = { proposal, round, station: TELLERS.station, name: 'Show of hands', officers: tellers };
-        return naming(state, named, { ...context, stewards });
+        return nominateOfficers(state, named, { ...context, stewards });
       });
     },
   },
 });
 
-interface Counting extends Pick<Staffing, 'proposal' | 'membership'>, Act {
+interface HandCountContext extends Pick<StaffingContext, 'proposal' | 'membership'>, Act {
   readonly sessions: Sessions;
   /** For each person listed, the log position of their arrival. Undefined if they are absent, or not on the roll. */
   readonly arrivals: readonly (number | undefined)[];
 }
 
-export const countingHands = decider<PollingEvent, Polling>()({
+export const countHandsDecider = decider<PollingEvent, Polling>()({
   ...polling,
   decide: {
-    CountHands({ yes, no, abstain }: CountHands, state, context: Counting): Decision<PollingEvent> {
+    CountHands({ yes, no, abstain }: CountHands, state, context: HandCountContext): Decision<PollingEvent> {
       const { sessions, membership, actor, now, rehearsed } = context;
-      return awaitingHands(state, context.proposal, ({ proposal, round }, session) => {
-        if (officerAt(state, { round, station: TELLERS.station }, actor, membership))
+      return withPendingShowOfHands(state, context.proposal, ({ proposal, round }, session) => {
+        if (whyCannotOfficiate(state, { round, station: TELLERS.station }, actor, membership))
           return refuse(meetingRejections.NotATeller());
-        const held = sessionIn(sessions, session);
+        const held = findActiveSession(sessions, session);
         if (!held?.open || now >= held.endsAt) return refuse(sessionRejections.SessionNotOpen());
         const arrivals = context.arrivals.filter((one) => one !== undefined).toSorted((a, b) => a - b);
         if (arrivals.length < context.arrivals.length) return refuse(meetingRejections.NotAllPresent());
@@ -86,7 +86,7 @@ export const countingHands = decider<PollingEvent, Polling>()({
         // The attendance list is hashed in place of a scan, so the tellers agree only if they list the same people.
         const hands = { session, arrivals };
         const batch = { proposal, round, ...TELLERS, counted, invalid: 0, drawn: 0, scan: contentHash(hands), hands };
-        const same = enteredAlike(stationAt(state, round, TELLERS.station) as Station, batch);
+        const same = officersWithSameCount(stationAt(state, round, TELLERS.station) as Station, batch);
         if (same.some(({ officer }) => officer === actor)) return refuse(pollingRejections.SecondOfficerNeeded());
         // A dry run does not reveal what the other teller counted.
         const first = rehearsed ? undefined : same[0];

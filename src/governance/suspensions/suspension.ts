@@ -16,10 +16,10 @@ import {
 import {
   charter,
   holdsRole,
-  inForceAs,
+  findProtocolInForce,
   isExternal,
   isInForce,
-  partiesIn,
+  partiesNamedIn,
   suspensionOf,
   type Charter,
   type CharterEvent,
@@ -27,12 +27,12 @@ import {
   type KnownParty,
   type Membership,
 } from '#community';
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { EndSuspension, SuspendClause } from './suspension.commands.ts';
 
 /** Just long enough for everyone to hear about the suspension and bring a proposal. */
-const LONGEST = { hours: 72 };
+const MAX_SUSPENSION = { hours: 72 };
 
 export const suspensionRejections = defineRejections({
   NoSuchClause: [422, 'the protocol in force has no such clause', 'Choose a clause from its current text.'],
@@ -48,7 +48,7 @@ export const suspensionRejections = defineRejections({
   ],
 });
 
-interface Suspending {
+interface SuspensionContext {
   readonly membership: Membership;
   /** The parties that the guardian represents. */
   readonly represented: readonly KnownParty[];
@@ -59,27 +59,27 @@ interface Suspending {
  * no conflict of interest.
  */
 const isAboutParty = (clause: Clause, of: KnownParty): boolean =>
-  partiesIn(clause).includes(of.party) ||
+  partiesNamedIn(clause).includes(of.party) ||
   (clause.kind === 'untouchable' && clause.parties === 'all-external' && isExternal(of));
 
-export const suspension = decider<CharterEvent, Charter>()({
+export const suspensionDecider = decider<CharterEvent, Charter>()({
   ...charter,
   name: 'suspension',
   decide: {
     SuspendClause(
       { protocol, clause, ground, until }: SuspendClause,
       state,
-      { membership, represented, actor, now, onBehalfOf }: Suspending & Act,
+      { membership, represented, actor, now, onBehalfOf }: SuspensionContext & Act,
     ): Decision<CharterEvent> {
       if (!holdsRole(membership, 'guardian') || onBehalfOf !== undefined)
         return refuse(proposalRejections.GuardianRequired());
-      const inForce = inForceAs(state, protocol);
+      const inForce = findProtocolInForce(state, protocol);
       if (!isInForce(state) || !inForce) return refuse(proposalRejections.ProtocolNotInForce({ protocol }));
       const faulty = inForce.clauses.find(({ id }) => id === clause);
       if (!faulty) return refuse(suspensionRejections.NoSuchClause({ clauses: inForce.clauses.map(({ id }) => id) }));
       if (represented.some((of) => isAboutParty(faulty, of))) return refuse(proposalRejections.OwnCase());
       const before = state.suspensions.find((one) => one.protocol === protocol && one.clause === clause);
-      const latest = after(before?.since ?? now, LONGEST);
+      const latest = after(before?.since ?? now, MAX_SUSPENSION);
       // After one guardian's suspension ends, another guardian can suspend the clause again within the same 72 hours.
       if (
         before &&
@@ -106,7 +106,7 @@ export const suspension = decider<CharterEvent, Charter>()({
       if (actor !== SYSTEM_ACTOR) return refuse(proposalRejections.NotYetDue());
       // A vote may have extended the suspension before the process that sent this command saw the extension.
       const standing =
-        isInForce(state) && inForceAs(state, protocol)?.charterRevision === charterRevision
+        isInForce(state) && findProtocolInForce(state, protocol)?.charterRevision === charterRevision
           ? suspensionOf(state, { protocol, clause }, now)
           : undefined;
       if (standing) return refuse(proposalRejections.NotYetDue({ due: standing.until }));
@@ -116,25 +116,26 @@ export const suspension = decider<CharterEvent, Charter>()({
 });
 
 type Suspended = { readonly protocol: string; readonly clause: string; readonly charterRevision: number };
-const keyOf = ({ protocol, clause, charterRevision }: Suspended): string => `${protocol} ${clause} ${charterRevision}`;
+const suspensionKey = ({ protocol, clause, charterRevision }: Suspended): string =>
+  `${protocol} ${clause} ${charterRevision}`;
 
-const untilThen = ({
+const scheduleSuspensionEnd = ({
   data: { protocol, clause, charterRevision, until },
 }: {
   readonly data: Suspended & { readonly until: Instant };
 }) => {
   const suspended = { protocol, clause, charterRevision };
-  return { key: keyOf(suspended), due: until, data: suspended };
+  return { key: suspensionKey(suspended), due: until, data: suspended };
 };
 
-export const suspensionsEnding = process<CharterEvent>()({
+export const suspensionEndProcess = process<CharterEvent>()({
   name: 'suspensions-ending',
   version: 2,
   opens: {
-    ClauseSuspended: untilThen,
-    SuspensionRatified: untilThen,
-    EmergencyAnnulled: ({ data: { suspended } }) => suspended && untilThen({ data: suspended }),
+    ClauseSuspended: scheduleSuspensionEnd,
+    SuspensionRatified: scheduleSuspensionEnd,
+    EmergencyAnnulled: ({ data: { suspended } }) => suspended && scheduleSuspensionEnd({ data: suspended }),
   },
-  discharges: { SuspensionEnded: ({ data }) => keyOf(data) },
-  run: ({ data }) => owes<EndSuspension>('EndSuspension', data as Suspended),
+  discharges: { SuspensionEnded: ({ data }) => suspensionKey(data) },
+  run: ({ data }) => commandToRun<EndSuspension>('EndSuspension', data as Suspended),
 });

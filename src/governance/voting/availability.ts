@@ -14,17 +14,17 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
-import { owes, process, type Process } from '#runtime';
-import type { PresentProposal, Proposal } from '../proposals/proposal.ts';
+import { commandToRun, process, type Process } from '#runtime';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import type { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import type { Missed } from './certificate.ts';
+import type { MissedPeriod } from './certificate.ts';
 
 export const AVAILABILITY_STREAM = 'availability-self';
 
 /** A heartbeat. `next` is the deadline for the following one, omitted once no open vote needs them. */
-interface Sign {
+interface Heartbeat {
   readonly next?: Instant;
 }
 
@@ -34,9 +34,14 @@ export type AvailabilityEvent =
    */
   | Event<
       'AvailabilityWatched',
-      Sign & { readonly proposal: string; readonly since: Instant; readonly until: Instant; readonly everyMs: number }
+      Heartbeat & {
+        readonly proposal: string;
+        readonly since: Instant;
+        readonly until: Instant;
+        readonly everyMs: number;
+      }
     >
-  | Event<'AvailabilityConfirmed', Sign>;
+  | Event<'AvailabilityConfirmed', Heartbeat>;
 
 export const availabilityEvents = describeEvents<AvailabilityEvent>({
   AvailabilityWatched: { wire: 'governance.availability-watched.v1', visibility: 'public' },
@@ -58,7 +63,7 @@ export interface Availability {
 }
 
 /** More than enough, since votes last a year at most and outages are rare. */
-const MOST_GAPS = 1_000;
+const MAX_GAPS = 1_000;
 
 function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent>): Availability {
   const {
@@ -71,7 +76,7 @@ function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent
   const everyMs = Math.min(watch?.everyMs ?? Infinity, watched?.everyMs ?? Infinity);
   const found =
     time - last > 2 * everyMs
-      ? [...gaps, { from: instantOf(last), to: instantOf(time), endedAt: position }].slice(-MOST_GAPS)
+      ? [...gaps, { from: instantOf(last), to: instantOf(time), endedAt: position }].slice(-MAX_GAPS)
       : gaps;
   if (next === undefined) return { gaps: found };
   const until = [watch?.until, watched?.until]
@@ -83,7 +88,7 @@ function evolve({ watch, gaps }: Availability, event: Recorded<AvailabilityEvent
 
 export const availability = { name: 'availability', initial: { gaps: [] } as Availability, evolve };
 
-export const confirming = decider<AvailabilityEvent, Availability>()({
+export const availabilityDecider = decider<AvailabilityEvent, Availability>()({
   ...availability,
   name: 'confirming-availability',
   decide: {
@@ -116,43 +121,46 @@ export const confirming = decider<AvailabilityEvent, Availability>()({
  * The periods in which a vote should have been open but was unavailable for longer than its `outage` limit: a late
  * opening, and gaps that ended before the polls closed.
  */
-export function missedIn(
-  { frozen, opened, pollsClosedAt = 0 }: Pick<PresentProposal, 'frozen' | 'opened' | 'pollsClosedAt'>,
+export function outagesDuringVote(
+  { frozen, opened, pollsClosedAt = 0 }: Pick<ExistingProposal, 'frozen' | 'opened' | 'pollsClosedAt'>,
   { gaps }: Pick<Availability, 'gaps'>,
-): Missed[] {
+): MissedPeriod[] {
   if (!frozen?.outage || !opened) return [];
   const { closesAt } = frozen;
   const longest = msOfDuration(frozen.outage);
   const open = gaps
     .filter(({ endedAt }) => endedAt <= pollsClosedAt)
-    .map(({ from, to }): Missed => ({ from: from < opened.at ? opened.at : from, to: to > closesAt ? closesAt : to }));
+    .map(({ from, to }): MissedPeriod => ({
+      from: from < opened.at ? opened.at : from,
+      to: to > closesAt ? closesAt : to,
+    }));
   return [{ from: opened.due, to: opened.at }, ...open].filter(({ from, to }) => msOf(to) - msOf(from) > longest);
 }
 
 type InTime = Event<string, { readonly proposal: string; readonly watched?: true }>;
-const watched = ({ data: { proposal, watched: asked }, time }: Recorded<InTime>) =>
+const toWatchTask = ({ data: { proposal, watched: asked }, time }: Recorded<InTime>) =>
   asked ? { key: proposal, data: { proposal, since: instantOf(time) } } : undefined;
 
-export const availabilityWatching = process<ProposalEvent | AvailabilityEvent>()({
+export const availabilityWatchProcess = process<ProposalEvent | AvailabilityEvent>()({
   name: 'availability-watching',
   version: 1,
-  opens: { VotingOpened: watched, VotingExtended: watched, OverrideVotingOpened: watched },
+  opens: { VotingOpened: toWatchTask, VotingExtended: toWatchTask, OverrideVotingOpened: toWatchTask },
   discharges: { AvailabilityWatched: ({ data }) => data.proposal },
-  run: ({ data }) => owes<WatchAvailability>('WatchAvailability', data as WatchAvailability),
+  run: ({ data }) => commandToRun<WatchAvailability>('WatchAvailability', data as WatchAvailability),
 });
 
 const SELF = 'self';
-const nextSign = ({ data: { next } }: { readonly data: Sign }) =>
+const scheduleNextHeartbeat = ({ data: { next } }: { readonly data: Heartbeat }) =>
   next === undefined ? undefined : { key: SELF, due: next };
-const sign = () => SELF;
+const heartbeatKey = () => SELF;
 
 /** Any replica can record the next heartbeat, so losing one replica is not an outage. */
-export const availabilityConfirming = process<AvailabilityEvent>()({
+export const heartbeatProcess = process<AvailabilityEvent>()({
   name: 'availability-confirming',
   version: 1,
-  opens: { AvailabilityWatched: nextSign, AvailabilityConfirmed: nextSign },
-  discharges: { AvailabilityWatched: sign, AvailabilityConfirmed: sign },
-  run: () => owes<ConfirmAvailability>('ConfirmAvailability', {}),
+  opens: { AvailabilityWatched: scheduleNextHeartbeat, AvailabilityConfirmed: scheduleNextHeartbeat },
+  discharges: { AvailabilityWatched: heartbeatKey, AvailabilityConfirmed: heartbeatKey },
+  run: () => commandToRun<ConfirmAvailability>('ConfirmAvailability', {}),
 });
 
-export const availabilityProcesses: readonly Process[] = [availabilityWatching, availabilityConfirming];
+export const availabilityProcesses: readonly Process[] = [availabilityWatchProcess, heartbeatProcess];

@@ -5,7 +5,7 @@ import { ballotEvents, ballotStream } from './ballot.ts';
 const CAST = new Set([ballotEvents.BallotCast.wire, ...Object.keys(ballotEvents.BallotCast.upcasters ?? {})]);
 
 /** The log position of the voter's latest ballot on a proposal, at or before `upTo`. */
-export const ballotEntry = (
+export const findBallotPosition = (
   log: Pick<LogReader, 'readStream'>,
   proposal: string,
   voter: string,

@@ -3,9 +3,9 @@ import { IsUUID, Matches, MaxLength } from 'class-validator';
 import { Doc } from '#validation';
 
 /** Long enough to rank 100 options and the status quo, each with a code of maximum length. */
-export const LONGEST_CHOICE = 101 * 65;
+export const MAX_CHOICE_LENGTH = 101 * 65;
 /** Long enough for the longest choice when it is sealed for the maximum number of trustees. */
-const LONGEST_BALLOT = 12_000;
+const MAX_BALLOT_LENGTH = 12_000;
 
 export class CastBallot {
   @IsUUID()
@@ -16,7 +16,7 @@ export class CastBallot {
       'In a ranked vote, put the best first (`garden>shed=field`), with `status-quo` before any options you find worse than no change. ' +
       'Unlisted options come last. In a sealed vote, send the encrypted ballot (`sealed.…`).',
   )
-  @MaxLength(LONGEST_BALLOT)
+  @MaxLength(MAX_BALLOT_LENGTH)
   @Matches(/^(?:[a-z0-9-]+(?:[,>=][a-z0-9-]+)*|sealed\.[A-Za-z0-9_-]+)$/, {
     message:
       'choice must be yes, no or abstain, options as in shed,garden, a ranking as in garden>shed=field, or a sealed ballot',

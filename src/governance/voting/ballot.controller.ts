@@ -1,6 +1,6 @@
 // Routes for casting and withdrawing a ballot, closing a vote early, and listing ballots.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
-import { listing } from '#community';
+import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
@@ -20,12 +20,12 @@ import {
   notFound,
   rowOf,
 } from '#http';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { membersOnly, presentVote, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertMembersOnly, currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
 import { CloseEarly } from '../proposals/proposal.commands.ts';
 import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 
-const ballotRow = rowOf(protocolStatus.tables.ballot, {
+const ballotRow = rowOf(protocolStatusView.tables.ballot, {
   choice: 'The choice in canonical form; null if the ballot is still sealed, spoiled or secret.',
   castAt: 'When the ballot was cast.',
   key: '`<vote>/<voter>`.',
@@ -99,9 +99,9 @@ export class BallotController {
     @Listing(Paging) paging: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const page = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
-    return answer(position, tables.ballot.list({ where: { vote: presentVote(page) }, ...listing(paging) }));
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const page = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    return answer(position, tables.ballot.list({ where: { vote: currentVoteKey(page) }, ...toListOptions(paging) }));
   }
 }

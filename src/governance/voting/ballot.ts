@@ -12,23 +12,23 @@ import {
   type Rejection,
 } from '#kernel';
 import { type Membership } from '#community';
-import { hasVote, votesOnScreen } from './on-roll.ts';
+import { hasVote, mayVoteOnline } from './on-roll.ts';
 import type { CastBallot, WithdrawBallot } from './ballot.commands.ts';
-import { isSealedFor } from '../privacy/sealing.ts';
-import { canonicalChoice, sayable } from './choice.ts';
-import { wasPresentAt, type Presence } from '../sessions/present.ts';
-import { electionIn, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import { isWellFormedSealedBallot } from '../privacy/sealing.ts';
+import { canonicalChoice, allowedChoicesFor } from './choice.ts';
+import { wasPresentAt, type Presence } from '../sessions/presence.ts';
+import { currentElectionOf, VOTING_STATES, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 
 export const ballotStream = (proposal: string, voter: string): string => `ballot-${proposal}-${voter}`;
 
 export type BallotEvent =
   /** `choice` is encrypted if the vote is sealed or secret. `replaces` is the revision of the earlier ballot. */
-  | Event<'BallotCast', CastBefore & { readonly round: number }>
-  | Event<'BallotWithdrawn', WithdrawnBefore & { readonly round: number }>;
+  | Event<'BallotCast', BallotCastV1 & { readonly round: number }>
+  | Event<'BallotWithdrawn', BallotWithdrawnV1 & { readonly round: number }>;
 
-type WithdrawnBefore = { readonly proposal: string; readonly voter: string; readonly choice: string };
-type CastBefore = WithdrawnBefore & { readonly replaces?: number };
+type BallotWithdrawnV1 = { readonly proposal: string; readonly voter: string; readonly choice: string };
+type BallotCastV1 = BallotWithdrawnV1 & { readonly replaces?: number };
 
 /** Early events have no round, because a proposal could only be voted on once. */
 const inFirstRound = <D>(before: D) => ({ ...before, round: 1 });
@@ -37,12 +37,12 @@ export const ballotEvents = describeEvents<BallotEvent>({
   BallotCast: {
     wire: 'governance.ballot-cast.v2',
     visibility: 'community',
-    upcasters: { 'governance.ballot-cast.v1': (before: CastBefore) => inFirstRound(before) },
+    upcasters: { 'governance.ballot-cast.v1': (before: BallotCastV1) => inFirstRound(before) },
   },
   BallotWithdrawn: {
     wire: 'governance.ballot-withdrawn.v2',
     visibility: 'community',
-    upcasters: { 'governance.ballot-withdrawn.v1': (before: WithdrawnBefore) => inFirstRound(before) },
+    upcasters: { 'governance.ballot-withdrawn.v1': (before: BallotWithdrawnV1) => inFirstRound(before) },
   },
 });
 
@@ -98,7 +98,7 @@ export const ballotRejections = defineRejections({
 });
 
 /** Without a limit, one voter could slow down the count for everybody. */
-const MOST_CASTS = 1_000;
+const MAX_CASTS = 1_000;
 
 /** `casts` counts every ballot cast in the round, including withdrawn ones. */
 export type Ballot =
@@ -125,7 +125,7 @@ export interface VotingContext {
 type Context = VotingContext & Act;
 
 /** The refusal for a proposal that is not being voted on. It says when voting opens, if that is known. */
-export function notInVote(proposal: Proposal): Rejection {
+export function votingNotOpenRejection(proposal: Proposal): Rejection {
   if (proposal.status === 'absent') return proposalRejections.NoSuchProposal();
   const { status: phase, frozen } = proposal;
   return ballotRejections.VotingNotOpen({
@@ -135,15 +135,15 @@ export function notInVote(proposal: Proposal): Rejection {
 }
 
 /** Why this person cannot vote now; undefined if they can. */
-function barrier({ proposal, membership, votedAt, presence = [], actor, now, onBehalfOf, rehearsed }: Context) {
+function whyCannotVote({ proposal, membership, votedAt, presence = [], actor, now, onBehalfOf, rehearsed }: Context) {
   if (onBehalfOf !== undefined) return ballotRejections.VotesInOwnName();
   if (proposal.status === 'absent' || !VOTING_STATES.includes(proposal.status) || !proposal.frozen)
-    return notInVote(proposal);
+    return votingNotOpenRejection(proposal);
   const { at, closesAt, emergency, privacy = 'open' } = proposal.frozen;
   if (rehearsed && privacy !== 'open') return ballotRejections.BallotNotTried({ privacy });
   if (now >= closesAt) return ballotRejections.VotingNotOpen({ closesAt });
   if (!hasVote(proposal.frozen, actor, membership)) return ballotRejections.NotOnRoll({ frozenAt: at.position });
-  if (!votesOnScreen(at.position, membership.admissions))
+  if (!mayVoteOnline(at.position, membership.admissions))
     return ballotRejections.VotesOnPaper({ frozenAt: at.position });
   if (emergency && !wasPresentAt(presence, at.position))
     return ballotRejections.NotOnRoll({ frozenAt: at.position, session: emergency.session });
@@ -151,43 +151,45 @@ function barrier({ proposal, membership, votedAt, presence = [], actor, now, onB
 }
 
 /** The voter's ballot in this round. Ballots from earlier rounds no longer count. */
-const inRound = (state: Ballot, round: number) =>
+const ballotInRound = (state: Ballot, round: number) =>
   state.status === 'cast' && state.round === round ? state : undefined;
 
-const castsIn = ({ round: last, casts = 0 }: Ballot, round: number): number => (last === round ? casts : 0);
+const countCastsInRound = ({ round: last, casts = 0 }: Ballot, round: number): number => (last === round ? casts : 0);
 
 /** Whether the voter has a ballot in this round. */
-export const hasBallotIn = (state: Ballot, round: number): boolean => inRound(state, round) !== undefined;
+export const hasBallotIn = (state: Ballot, round: number): boolean => ballotInRound(state, round) !== undefined;
 
 /** The event that withdraws a voter's online ballot when they vote on paper. Empty if they have none. */
-export function withdrawalOf(
+export function ballotWithdrawalEvents(
   state: Ballot,
   of: { readonly proposal: string; readonly round: number; readonly voter: string },
 ): readonly BallotEvent[] {
-  const before = inRound(state, of.round);
+  const before = ballotInRound(state, of.round);
   return before ? [{ type: 'BallotWithdrawn', data: { ...of, choice: before.choice } }] : [];
 }
 
-export const ballot = decider<BallotEvent, Ballot>()({
+export const ballotDecider = decider<BallotEvent, Ballot>()({
   name: 'ballot',
   initial: { status: 'absent' },
   decide: {
-    CastBallot({ proposal, choice: said }: CastBallot, state, context: Context): Decision<BallotEvent> {
-      const barred = barrier(context);
-      if (barred) return refuse(barred);
-      const voted = context.proposal as PresentProposal;
+    CastBallot({ proposal, choice: submitted }: CastBallot, state, context: Context): Decision<BallotEvent> {
+      const rejection = whyCannotVote(context);
+      if (rejection) return refuse(rejection);
+      const voted = context.proposal as ExistingProposal;
       const { round } = voted;
-      if (castsIn(state, round) >= MOST_CASTS) return refuse(ballotRejections.BallotCastTooOften({ most: MOST_CASTS }));
+      if (countCastsInRound(state, round) >= MAX_CASTS)
+        return refuse(ballotRejections.BallotCastTooOften({ most: MAX_CASTS }));
       const { sealing } = voted.frozen ?? {};
       // A sealed ballot can only be read and checked after the close.
-      if (sealing && !isSealedFor(sealing, said))
+      if (sealing && !isWellFormedSealedBallot(sealing, submitted))
         return refuse(ballotRejections.NotSealed({ trustees: sealing.trustees.length, length: sealing.length }));
-      const election = electionIn(voted);
-      const choice = sealing ? said : canonicalChoice(election, said);
-      if (choice === undefined) return refuse(ballotRejections.InvalidChoice({ choice: said, ...sayable(election) }));
+      const election = currentElectionOf(voted);
+      const choice = sealing ? submitted : canonicalChoice(election, submitted);
+      if (choice === undefined)
+        return refuse(ballotRejections.InvalidChoice({ choice: submitted, ...allowedChoicesFor(election) }));
       const { conceal } = context;
       const data = { proposal, round, voter: context.actor, choice: conceal ? conceal(choice) : choice };
-      const before = inRound(state, round);
+      const before = ballotInRound(state, round);
       if (!before) return accept({ type: 'BallotCast', data });
       // Secret ballots never match here, as each is encrypted differently. Refusing a repeat would reveal the earlier
       // choice.
@@ -196,10 +198,10 @@ export const ballot = decider<BallotEvent, Ballot>()({
     },
 
     WithdrawBallot({ proposal }: WithdrawBallot, state, context: Context): Decision<BallotEvent> {
-      const barred = barrier(context);
-      if (barred) return refuse(barred);
-      const { round } = context.proposal as PresentProposal;
-      const before = inRound(state, round);
+      const rejection = whyCannotVote(context);
+      if (rejection) return refuse(rejection);
+      const { round } = context.proposal as ExistingProposal;
+      const before = ballotInRound(state, round);
       if (!before) return refuse(ballotRejections.NoBallot());
       return accept({
         type: 'BallotWithdrawn',
@@ -211,7 +213,7 @@ export const ballot = decider<BallotEvent, Ballot>()({
     // This stream also holds the marks that record a vote on paper.
     if (event.type !== 'BallotCast' && event.type !== 'BallotWithdrawn') return state;
     const { round, choice } = event.data;
-    const casts = castsIn(state, round);
+    const casts = countCastsInRound(state, round);
     return event.type === 'BallotCast'
       ? { status: 'cast', round, choice, revision: event.revision, casts: casts + 1 }
       : { status: 'absent', round, casts };

@@ -63,13 +63,13 @@ export class Ballots {
 
   /** The log positions of ballots timestamped at or after the closing time. */
   get stampedLater(): number[] {
-    return this.late.flatMap((row) => (this.counts(row) ? [this.at[row] as number] : []));
+    return this.late.flatMap((row) => (this.isCounted(row) ? [this.at[row] as number] : []));
   }
 
   /** Replaces the stored choice of each ballot that counts with the result of `reveal`. */
-  read(reveal: (choice: string, voter: string) => string): void {
+  revealChoices(reveal: (choice: string, voter: string) => string): void {
     for (let row = 0; row < this.said.length; row += 1) {
-      if (this.counts(row))
+      if (this.isCounted(row))
         this.said[row] = this.spoken.numberOf(
           reveal(this.spoken.textOf(this.said[row] as number), this.voters[row] as string),
         );
@@ -78,19 +78,19 @@ export class Ballots {
 
   /** The number of ballots that count. */
   get size(): number {
-    return this.said.reduce((many, _, row) => many + (this.counts(row) ? 1 : 0), 0);
+    return this.said.reduce((many, _, row) => many + (this.isCounted(row) ? 1 : 0), 0);
   }
 
   /** Everyone who has voted, online or on paper. */
   voted(): Set<string> {
-    return new Set([...this.voters.filter((_, row) => this.counts(row)), ...this.marks.keys()]);
+    return new Set([...this.voters.filter((_, row) => this.isCounted(row)), ...this.marks.keys()]);
   }
 
   /** How often each choice was made; a ballot counts once, and once more for each vote that it carries. */
   *choices(carried: ReadonlyMap<string, number> = new Map()): Choices {
     const times: number[] = [];
     for (let row = 0; row < this.said.length; row += 1) {
-      if (!this.counts(row)) continue;
+      if (!this.isCounted(row)) continue;
       const number = this.said[row] as number;
       const more = carried.size === 0 ? 0 : (carried.get(this.voters[row] as string) ?? 0);
       times[number] = (times[number] ?? 0) + 1 + more;
@@ -113,7 +113,7 @@ export class Ballots {
     let lines = '';
     // Sort by position, because provisional ballots were added last whenever they were upheld.
     for (const row of [...this.at.keys()].toSorted((a, b) => (this.at[a] as number) - (this.at[b] as number))) {
-      if (!this.counts(row)) continue;
+      if (!this.isCounted(row)) continue;
       lines += `${this.voters[row]} ${this.spoken.textOf(this.said[row] as number)} ${this.at[row]}\n`;
       if (lines.length < 65_536) continue;
       hash.update(lines);
@@ -122,13 +122,13 @@ export class Ballots {
     return hash.update(lines).digest('hex');
   }
 
-  private counts(row: number): boolean {
+  private isCounted(row: number): boolean {
     return this.changed.size === 0 || (this.changed.get(this.voters[row] as string) ?? row) === row;
   }
 }
 
 /** The details of a vote that are needed to count its ballots. */
-export type Cast = Pick<CertifiedVote, 'round' | 'frozen' | 'election'> & {
+export type VoteToCount = Pick<CertifiedVote, 'round' | 'frozen' | 'election'> & {
   /** The log position at which the canvass ended, once it has. */
   readonly canvassedAt?: number | undefined;
 };

@@ -8,7 +8,7 @@ import type { RollCorrections } from './on-roll.ts';
 import type { EqualLinks } from './schulze.ts';
 
 /** The terms that a freeze fixes. Later changes to the charter or membership never affect the vote. */
-export interface Frozen {
+export interface FrozenTerms {
   /** The content hash of the text. In the oldest events it covers protocol, title, prose and clauses. */
   readonly textHash: string;
   /** The revision that was frozen. Missing from events recorded before texts could be revised. */
@@ -36,7 +36,7 @@ export interface Frozen {
   /** The session that decides by a show of hands. Unset for a vote by ballot. */
   readonly meeting?: string;
   /** The waiting periods and veto rules between certification and enactment, if any. */
-  readonly aftermath?: Aftermath;
+  readonly aftermath?: EnactmentDelays;
   /** Changes to the roll from upheld objections, if any. Only older events store these in the public freeze itself. */
   readonly corrections?: RollCorrections;
   /**
@@ -65,7 +65,7 @@ export interface FrozenEmergency {
 }
 
 /** A period in which people could not vote. */
-export interface Missed {
+export interface MissedPeriod {
   readonly from: Instant;
   readonly to: Instant;
 }
@@ -144,7 +144,7 @@ export interface Certified {
 }
 
 /** The waiting periods, veto and dispute rules between certification and enactment, as fixed at the freeze. */
-export interface Aftermath {
+export interface EnactmentDelays {
   readonly contest?: Duration;
   /** The contest period after a close result, if that is longer. */
   readonly close?: Duration;

@@ -18,10 +18,10 @@ import {
   notFound,
   objectOf,
 } from '#http';
-import { ballotEntry } from './ballot-entry.ts';
+import { findBallotPosition } from './ballot-entry.ts';
 import { ballotRejections } from './ballot.ts';
 import { BALLOTS_KEY } from '../privacy/secrecy.ts';
-import { count as countInquiry } from './counting.ts';
+import { ballotCountInquiry as countInquiry } from './counting.ts';
 import {
   certificate,
   count,
@@ -38,29 +38,29 @@ import {
   spoiled,
   withCounts,
 } from './result.schemas.ts';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { claimStateIn } from '../polling/polling.queries.ts';
 import { pollingView } from '../polling/polling.view.ts';
-import { ballotKey } from '../proposals/ballots-on-record.ts';
+import { ballotKey } from '../proposals/ballots.rows.ts';
 import {
-  countsTold,
-  membersOnly,
-  isBetweenOptions,
-  isOpen,
+  assertCountsVisible,
+  assertMembersOnly,
+  isElectionVote,
+  isVotingOpen,
   outlookFor,
-  ownBallot,
-  presentVote,
-  proposalFor,
-  STANDINGS,
+  ownBallotOf,
+  currentVoteKey,
+  findVisibleProposal,
+  BALLOT_STANDINGS,
   type ElectionOutlook,
   type OwnBallot,
   type VoteOutlook,
 } from '../proposals/queries.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
-import { recount, type Otherwise, type Recount, type Recounted, type RecountedVote } from './recount.ts';
+import { recountInquiry, type AlternativeResult, type Recount, type Recounted, type RecountedVote } from './recount.ts';
 import type { RollEntry } from './roll.ts';
 import { RollEntries } from './roll-entry.ts';
-import { partsOf } from './rule-asked.ts';
+import { parseRuleParts } from './rule-asked.ts';
 import { CountAsked, RuleAsked } from './rule-asked.commands.ts';
 import type { Counted } from './certificate.ts';
 
@@ -109,7 +109,7 @@ const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(
         'Voters whose ballots were left out as spoiled although the keys on record open them. They are in the recount.',
     },
     otherwise: {
-      ...objectOf<Otherwise, 'election'>(
+      ...objectOf<AlternativeResult, 'election'>(
         {
           rule: { ...rule, description: 'The decision rule applied.' },
           outcome: { ...outcome, description: 'The outcome under that rule.' },
@@ -166,7 +166,7 @@ const ownBallotAnswer = objectOf<OwnBallot & { readonly position: number | null 
   },
   standing: {
     type: 'string',
-    enum: STANDINGS,
+    enum: BALLOT_STANDINGS,
     description:
       'Whether your ballot counts. With `no-ballot`, a delegate may have voted for you: see `/proposals/{proposal}/delegation`.',
   },
@@ -190,19 +190,19 @@ export class CheckingController {
   @Describes('Your ballot in the latest vote, and whether it counts')
   @Answers(ownBallotAnswer)
   async own(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const community = await this.views.read(communityView, { asOf: position, waitFor: position });
     const polling = await this.views.read(pollingView, { asOf: position, waitFor: position });
-    const claim = polling.tables.claim.get(ballotKey(presentVote(row), viewer.person));
-    const own = ownBallot(
+    const claim = polling.tables.claim.get(ballotKey(currentVoteKey(row), viewer.person));
+    const own = ownBallotOf(
       tables,
       row,
       viewer.person,
       admissionsOf(community.tables, viewer.person),
       claim && { ...claim, state: claimStateIn(row, claim) },
     );
-    const entry = own.castAt === null ? undefined : ballotEntry(this.log, proposal, viewer.person, position);
+    const entry = own.castAt === null ? undefined : findBallotPosition(this.log, proposal, viewer.person, position);
     return answer(position, { ...own, position: entry ?? null });
   }
 
@@ -215,12 +215,13 @@ export class CheckingController {
   @Answers(rollEntryAnswer)
   @Rejects('RollNotSealed', 'NotOnRoll', 'RollDiffers', 'TooMuchContention', 'ShuttingDown')
   async rollEntry(@PathId('proposal') proposal: string, @Reading() at: Reading, @Viewing() viewer: Somebody) {
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const { frozenAt, rollRoot: root } = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const { frozenAt, rollRoot: root } =
+      findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     if (frozenAt === null || root === null) throw proposalRejections.RollNotSealed();
     return answer(
       position,
-      await this.rollEntries.of(viewer.person, { proposal, frozenAt, root }, this.secrets.key('roll')),
+      await this.rollEntries.proveEntry(viewer.person, { proposal, frozenAt, root }, this.secrets.key('roll')),
     );
   }
 
@@ -238,15 +239,15 @@ export class CheckingController {
     @Listing(RuleAsked) asked: RuleAsked,
     @Viewing() viewer: Somebody,
   ) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
-    countsTold(row);
-    const isInLog = isOpen(row) && (isBetweenOptions(row) || row.delegation !== null);
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    assertCountsVisible(row);
+    const isInLog = isVotingOpen(row) && (isElectionVote(row) || row.delegation !== null);
     const counted = isInLog
       ? await this.inquiries.answer(countInquiry, { proposal }, { by: viewer.person, asOf: position })
       : undefined;
-    const shown = outlookFor(tables, row, partsOf(asked), counted);
+    const shown = outlookFor(tables, row, parseRuleParts(asked), counted);
     if (!shown) throw ballotRejections.VotingNotOpen({ phase: row.state });
     return answer(position, shown);
   }
@@ -274,16 +275,16 @@ export class CheckingController {
     @Listing(CountAsked) asked: CountAsked,
     @Viewing() viewer: Somebody,
   ) {
-    membersOnly(viewer);
-    const { position, tables } = await this.views.read(protocolStatus, at);
-    if (!proposalFor(tables, viewer, proposal)) notFound('proposal', proposal);
+    assertMembersOnly(viewer);
+    const { position, tables } = await this.views.read(protocolStatusView, at);
+    if (!findVisibleProposal(tables, viewer, proposal)) notFound('proposal', proposal);
     return answer(
       position,
       await this.inquiries.answer(
-        recount,
+        recountInquiry,
         {
           proposal,
-          under: partsOf(asked),
+          under: parseRuleParts(asked),
           key: this.secrets.key(BALLOTS_KEY),
           ...(asked.method ? { method: asked.method } : {}),
         },

@@ -16,18 +16,18 @@ export const STATUS_QUO = 'status-quo';
 const isChoice = (text: string): text is Choice => (CHOICES as readonly string[]).includes(text);
 
 /** Splits a ranking into groups of tied options, best first. */
-export const groupsOf = (ranking: string): string[][] => ranking.split('>').map((group) => group.split('='));
+export const parseRanking = (ranking: string): string[][] => ranking.split('>').map((group) => group.split('='));
 
-export const approvedIn = (choice: string): string[] => (choice === NONE ? [] : choice.split(','));
+export const parseApprovals = (choice: string): string[] => (choice === NONE ? [] : choice.split(','));
 
 const sorted = (codes: readonly string[]): string[] => codes.toSorted();
 
 /** Whether every code is a valid option, and none is repeated. */
-const fit = (named: readonly string[], options: readonly string[]): boolean =>
+const areValidOptions = (named: readonly string[], options: readonly string[]): boolean =>
   new Set(named).size === named.length && named.every((code) => options.includes(code));
 
 /** The voting method and the options that a ballot may name. */
-export const sayable = (
+export const allowedChoicesFor = (
   election: ChooseOne | undefined,
 ): { readonly method?: ElectionMethod; readonly options: readonly string[] } =>
   election ? { method: election.method, options: election.options.map(({ option }) => option) } : { options: CHOICES };
@@ -41,12 +41,12 @@ export function canonicalChoice(election: ChooseOne | undefined, text: string): 
   if (text === ABSTAIN) return text;
   const options = election.options.map(({ option }) => option);
   if (election.method === 'approval') {
-    const approved = approvedIn(text);
-    return fit(approved, options) ? sorted(approved).join(',') || NONE : undefined;
+    const approved = parseApprovals(text);
+    return areValidOptions(approved, options) ? sorted(approved).join(',') || NONE : undefined;
   }
-  const groups = groupsOf(text);
+  const groups = parseRanking(text);
   const ranked = [...options, STATUS_QUO];
-  if (!fit(groups.flat(), ranked)) return undefined;
+  if (!areValidOptions(groups.flat(), ranked)) return undefined;
   // Ranking every option equally expresses no preference, so it is an abstention.
   return groups[0]?.length === ranked.length ? ABSTAIN : groups.map((group) => sorted(group).join('=')).join('>');
 }
@@ -55,7 +55,7 @@ export function canonicalChoice(election: ChooseOne | undefined, text: string): 
  * The choice to count for a sealed ballot that decrypts to `text`. An all-equal ranking keeps the form in `onRecord`,
  * because older votes did not count it as an abstention.
  */
-export function choiceIn(
+export function unsealedChoiceToCount(
   election: ChooseOne | undefined,
   text: string,
   onRecord: string | undefined,

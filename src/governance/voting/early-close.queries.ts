@@ -1,29 +1,32 @@
 // Whether and when an open vote can be closed early, for pages and tasks.
 import type { Instant } from '#kernel';
 import { VOTING_STATES } from '../proposals/proposal.ts';
-import { isOpen, presentVote, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
+import { isVotingOpen, currentVoteKey, type GovernanceTables, type ProposalRow } from '../proposals/queries.ts';
 import type { EarlyClose } from './certificate.ts';
-import { closableFrom } from './early-close.ts';
+import { earliestCloseTime } from './early-close.ts';
 
 /** How many people have yet to vote or, once all have, when the vote can be closed. */
 export type EarlyCloseOutlook = { readonly missing: number } | { readonly from: Instant };
 
 /** Undefined if the vote is not open, or will run until its deadline. */
-export function earlyCloseOf(tables: GovernanceTables, row: ProposalRow): EarlyCloseOutlook | undefined {
+export function earlyCloseOutlookOf(tables: GovernanceTables, row: ProposalRow): EarlyCloseOutlook | undefined {
   const { earlyClose, rollSize, closesAt, privacy } = row;
-  const vote = presentVote(row);
-  const tally = earlyClose !== null && isOpen(row) ? tables.tally.get(vote) : undefined;
+  const vote = currentVoteKey(row);
+  const tally = earlyClose !== null && isVotingOpen(row) ? tables.tally.get(vote) : undefined;
   if (!tally || rollSize === null || closesAt === null) return undefined;
   const missing = rollSize - tally.yes - tally.no - tally.abstain - tally.marked - tables.onPaper.count({ vote });
   if (missing > 0) return { missing };
   const papers = [...tables.onPaper.scan({ vote })].map(({ markedAt }) => ({ castAt: markedAt, choice: null }));
-  const from = closableFrom(earlyClose as EarlyClose, privacy === 'open', [...tables.ballot.scan({ vote }), ...papers]);
+  const from = earliestCloseTime(earlyClose as EarlyClose, privacy === 'open', [
+    ...tables.ballot.scan({ vote }),
+    ...papers,
+  ]);
   return from < closesAt ? { from } : undefined;
 }
 
 /** Votes that a steward can close now. */
 export const closableVotes = (tables: GovernanceTables, now: Instant): ProposalRow[] =>
   VOTING_STATES.flatMap((state) => tables.proposal.list({ where: { state }, limit: 100 }).rows).filter((row) => {
-    const outlook = earlyCloseOf(tables, row);
+    const outlook = earlyCloseOutlookOf(tables, row);
     return outlook !== undefined && 'from' in outlook && outlook.from <= now;
   });

@@ -16,10 +16,10 @@ import { communityRejections, holdsRole, type Membership, type Rules } from '#co
 import type { MarkEvent } from '../polling/marking.ts';
 import type { CloseEarly } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { proposal, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
+import { proposalFold, VOTING_STATES, type Proposal } from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
 import type { BallotEvent } from './ballot.ts';
-import type { EarlyClose, Frozen } from './certificate.ts';
+import type { EarlyClose, FrozenTerms } from './certificate.ts';
 
 export const earlyCloseRejections = defineRejections({
   NoEarlyClose: [
@@ -43,11 +43,11 @@ export const earlyCloseRejections = defineRejections({
  * The early-close terms to record at the freeze. The quiet period is as long as the late-swing period, even in a secret
  * or sealed vote.
  */
-export function earlyCloseIn(
+export function earlyCloseTermsFor(
   { earlyClose, lateSwing: { n, d } }: Rules,
   opensAt: Instant,
   closesAt: Instant,
-): Pick<Frozen, 'earlyClose'> {
+): Pick<FrozenTerms, 'earlyClose'> {
   const seconds = Math.ceil(((msOf(closesAt) - msOf(opensAt)) * n) / d / 1_000);
   return earlyClose ? { earlyClose: { quiet: { seconds } } } : {};
 }
@@ -59,14 +59,14 @@ export interface LastBallot {
 }
 
 /** When a vote in which everybody has voted can be closed. */
-export function closableFrom({ quiet }: EarlyClose, isOpen: boolean, ballots: readonly LastBallot[]): Instant {
+export function earliestCloseTime({ quiet }: EarlyClose, isOpen: boolean, ballots: readonly LastBallot[]): Instant {
   const latest = ballots.reduce((last, { castAt }) => (castAt > last ? castAt : last), instantOf(0));
   const isUnanimous = isOpen && ballots.every(({ choice }) => choice !== null && choice === ballots[0]?.choice);
   return isUnanimous ? latest : after(latest, quiet);
 }
 
 /** A voter's ballot, cast online or on paper. Null if they have none. */
-export const lastBallot: Fold<BallotEvent | MarkEvent, (LastBallot & { readonly round: number }) | null> = {
+export const lastBallotFold: Fold<BallotEvent | MarkEvent, (LastBallot & { readonly round: number }) | null> = {
   name: 'last-ballot',
   initial: null,
   evolve(state, { type, data, time }) {
@@ -84,8 +84,8 @@ interface Context extends Act {
   readonly ballots: readonly LastBallot[] | undefined;
 }
 
-export const closingEarly = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const earlyCloseDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     CloseEarly(_: CloseEarly, state, { membership, ballots, now }: Context): Decision<ProposalEvent> {
       return inPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
@@ -94,7 +94,7 @@ export const closingEarly = decider<ProposalEvent, Proposal>()({
         // The deadline may extend the vote, even if the service has not got round to it yet.
         if (now >= frozen.closesAt) return refuse(proposalRejections.WrongPhase({ phase: 'polls-closed' }));
         if (!ballots) return refuse(earlyCloseRejections.BallotsMissing());
-        const from = closableFrom(frozen.earlyClose, frozen.privacy === undefined, ballots);
+        const from = earliestCloseTime(frozen.earlyClose, frozen.privacy === undefined, ballots);
         if (now < from) return refuse(earlyCloseRejections.BallotsTooRecent({ from }));
         return accept({ type: 'PollsClosed', data: { proposal: id, early: true } });
       });

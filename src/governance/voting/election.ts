@@ -1,10 +1,10 @@
 // Counts elections. One of several options is chosen by approval or ranking, and must beat the status quo under the
 // decision rule.
 import { hash } from 'node:crypto';
-import { approvalBy, hasQuorum, type DecisionRule, type Outcome } from '#community';
-import { ABSTAIN, approvedIn, groupsOf, STATUS_QUO } from './choice.ts';
+import { decideApproval, hasQuorum, type DecisionRule, type Outcome } from '#community';
+import { ABSTAIN, parseApprovals, parseRanking, STATUS_QUO } from './choice.ts';
 import type { ChooseOne, ElectionMethod } from '../proposals/measure.ts';
-import { beats, schulze, unbeaten, type EqualLinks, type Matrix } from './schulze.ts';
+import { beats, rankBySchulze, unbeatenOptions, type EqualLinks, type Matrix } from './schulze.ts';
 
 /**
  * An election's totals. `ballots` excludes abstentions. Options are indexed as in the measure, with the status quo
@@ -44,7 +44,7 @@ export type Choices = Iterable<readonly [choice: string, times: number]>;
  * options above the status quo. An approval ranks the approved options equally above the status quo, and the rest below
  * it.
  */
-export function countOf(
+export function countElection(
   { method: castFor, options }: ChooseOne,
   choices: Choices,
   method: ElectionMethod = castFor,
@@ -63,11 +63,11 @@ export function countOf(
       continue;
     }
     ballots += times;
-    rank(castFor, choice, places, ranking);
+    fillRanking(castFor, choice, places, ranking);
     if (method === 'approval') {
       for (let i = 0; i < codes.length; i += 1)
         if ((ranks[i] ?? 0) < (ranks[size - 1] ?? 0)) approvals[i] = (approvals[i] ?? 0) + times;
-    } else compare(ranking, above, times);
+    } else addToPairwiseMatrix(ranking, above, times);
   }
   if (method === 'approval') return { method, ballots, abstain, approvals: [...approvals] };
   return {
@@ -88,7 +88,7 @@ interface Ranking {
   readonly worse: Int32Array;
 }
 
-function rank(
+function fillRanking(
   castFor: ElectionMethod,
   choice: string,
   places: ReadonlyMap<string, number>,
@@ -96,7 +96,7 @@ function rank(
 ): void {
   const last = places.size;
   ranks.fill(last);
-  const groups = castFor === 'ranked' ? groupsOf(choice) : [approvedIn(choice), [STATUS_QUO]];
+  const groups = castFor === 'ranked' ? parseRanking(choice) : [parseApprovals(choice), [STATUS_QUO]];
   let next = 0;
   for (const [rank, group] of groups.entries()) {
     const first = next;
@@ -114,7 +114,7 @@ function rank(
 /**
  * Adds a ranking to the pairwise matrix. Visits each pair once, better option first, so it never has to compare ranks.
  */
-function compare({ order, worse }: Ranking, above: Float64Array, times: number): void {
+function addToPairwiseMatrix({ order, worse }: Ranking, above: Float64Array, times: number): void {
   const size = order.length;
   for (let i = 0; i < size; i += 1) {
     const row = (order[i] as number) * size;
@@ -125,7 +125,7 @@ function compare({ order, worse }: Ranking, above: Float64Array, times: number):
   }
 }
 
-export interface Electing {
+export interface ElectionTerms {
   readonly rule: DecisionRule;
   /** The number of people on the roll. */
   readonly roll: number;
@@ -141,21 +141,21 @@ export interface Electing {
  * vote, support is its share of the non-abstaining ballots. In a ranking, it is measured head to head against the
  * status quo, which the option must also beat by strongest paths.
  */
-export function elect(
+export function decideElection(
   { options, tie }: ChooseOne,
   count: ElectionCount,
-  { rule, roll, rollRoot, equalLinks }: Electing,
+  { rule, roll, rollRoot, equalLinks }: ElectionTerms,
 ): { readonly outcome: Outcome; readonly election: Election } {
   const codes = options.map(({ option }) => option);
   const { result, eligible, best } =
     count.method === 'approval'
-      ? byApproval(codes, count, rule, roll)
-      : byRanking(codes, count, { rule, roll, equalLinks });
+      ? findBestByApproval(codes, count, rule, roll)
+      : findBestByRanking(codes, count, { rule, roll, equalLinks });
   const election = { ...result, eligible: eligible.map((i) => codes[i] as string) };
   const tied = best.length > 1 ? { tied: best.map((i) => codes[i] as string) } : {};
   const elected =
     best.length > 1 && tie === 'lot'
-      ? drawn(tied.tied as string[], rollRoot)
+      ? drawTieWinner(tied.tied as string[], rollRoot)
       : best.length === 1
         ? codes[best[0] as number]
         : undefined;
@@ -168,7 +168,7 @@ export function elect(
 
 type Counted<M extends ElectionMethod> = Extract<ElectionCount, { readonly method: M }>;
 
-function byApproval(
+function findBestByApproval(
   codes: readonly string[],
   { method, approvals, ballots }: Counted<'approval'>,
   rule: DecisionRule,
@@ -177,22 +177,22 @@ function byApproval(
   const votes = (i: number): number => approvals[i] ?? 0;
   const eligible = codes
     .map((_, i) => i)
-    .filter((i) => approvalBy(rule, { yes: votes(i), no: ballots - votes(i), roll }) === 'passed');
+    .filter((i) => decideApproval(rule, { yes: votes(i), no: ballots - votes(i), roll }) === 'passed');
   const most = Math.max(...eligible.map(votes));
   return { result: { method, options: codes, approvals }, eligible, best: eligible.filter((i) => votes(i) === most) };
 }
 
-function byRanking(
+function findBestByRanking(
   codes: readonly string[],
   { method, pairwise }: Counted<'ranked'>,
-  { rule, roll, equalLinks }: Omit<Electing, 'rollRoot'>,
+  { rule, roll, equalLinks }: Omit<ElectionTerms, 'rollRoot'>,
 ) {
-  const { paths, opposed, strengths, order } = schulze(pairwise, equalLinks);
+  const { paths, opposed, strengths, order } = rankBySchulze(pairwise, equalLinks);
   const quo = codes.length;
   const all = [...codes, STATUS_QUO];
   const against = (i: number, j: number): number => pairwise[i]?.[j] ?? 0;
   const meets = (i: number): boolean =>
-    approvalBy(rule, { yes: against(i, quo), no: against(quo, i), roll }) === 'passed';
+    decideApproval(rule, { yes: against(i, quo), no: against(quo, i), roll }) === 'passed';
   const eligible = codes.map((_, i) => i).filter((i) => meets(i) && beats(strengths, i, quo));
   const result = {
     method,
@@ -202,18 +202,23 @@ function byRanking(
     ...(opposed ? { opposed } : {}),
     order: order.map((group) => group.map((i) => all[i] as string)),
   };
-  return { result, eligible, best: unbeaten(strengths, eligible) };
+  return { result, eligible, best: unbeatenOptions(strengths, eligible) };
 }
 
 /**
  * Breaks a tie by a draw: the code with the lowest SHA-256 of the roll's root and that code wins. Anyone who knows the
  * root can repeat it, and list order does not matter.
  */
-function drawn(tied: readonly string[], rollRoot: string): string {
-  const lots = tied.map((code) => ({ code, lot: hash('sha256', `${rollRoot}\n${code}`) }));
-  return lots.reduce((least, one) => (one.lot < least.lot ? one : least)).code;
+function drawTieWinner(tied: readonly string[], rollRoot: string): string {
+  const tickets = tied.map((code) => ({ code, lot: hash('sha256', `${rollRoot}\n${code}`) }));
+  return tickets.reduce((least, one) => (one.lot < least.lot ? one : least)).code;
 }
 
 /** A comparable key for a result's effect: what is enacted, or nothing. All ways of failing give the same key. */
-export const doneBy = ({ outcome, election }: { readonly outcome: Outcome; readonly election?: Election }): string =>
-  outcome === 'passed' ? `passed ${election?.elected ?? ''}` : 'nothing';
+export const effectOfResult = ({
+  outcome,
+  election,
+}: {
+  readonly outcome: Outcome;
+  readonly election?: Election;
+}): string => (outcome === 'passed' ? `passed ${election?.elected ?? ''}` : 'nothing');

@@ -10,7 +10,7 @@ export interface RollCorrections {
   readonly struck: readonly string[];
 }
 
-interface Fixed {
+interface RollTerms {
   readonly at: FreezePoint;
   readonly membershipBeforeFreeze: Duration;
   readonly corrections?: RollCorrections | null;
@@ -19,15 +19,15 @@ interface Fixed {
 type Standing = Pick<Membership, 'admissions' | 'endedAt'>;
 
 /** Whether a person has resigned since the freeze. Resigning removes all their earlier admissions. */
-const hasGivenUp = ({ admissions = [], endedAt = 0 }: Standing, at: FreezePoint): boolean =>
+const hasResignedSince = ({ admissions = [], endedAt = 0 }: Standing, at: FreezePoint): boolean =>
   endedAt >= at.time && admissions.every(({ time }) => time >= endedAt);
 
 export function hasVote(
-  { at, membershipBeforeFreeze, corrections }: Fixed,
+  { at, membershipBeforeFreeze, corrections }: RollTerms,
   person: string,
   standing: Standing,
 ): boolean {
-  if (corrections?.added.includes(person)) return !hasGivenUp(standing, at);
+  if (corrections?.added.includes(person)) return !hasResignedSince(standing, at);
   return !corrections?.struck.includes(person) && isOnRoll(standing, at, membershipBeforeFreeze);
 }
 
@@ -35,10 +35,13 @@ export function hasVote(
  * Whether a voter may vote online. They need an identity from before the freeze, so that nobody can be given one to
  * sway a vote under way.
  */
-export const votesOnScreen = (frozenAt: number, admissions: readonly Admission[] = []): boolean =>
+export const mayVoteOnline = (frozenAt: number, admissions: readonly Admission[] = []): boolean =>
   admissions.every(({ onScreenSince = 0 }) => onScreenSince <= frozenAt);
 
-export function corrected(persons: readonly string[], corrections: RollCorrections | undefined): readonly string[] {
+export function applyRollCorrections(
+  persons: readonly string[],
+  corrections: RollCorrections | undefined,
+): readonly string[] {
   if (!corrections) return persons;
   const struck = new Set([...corrections.struck, ...corrections.added]);
   return [...persons.filter((person) => !struck.has(person)), ...corrections.added];

@@ -1,5 +1,5 @@
 // The outlook of an open vote: its outcome if it closed now, and what it needs to pass.
-import { outcomeOf, type Counts, type DecisionRule, type Outcome } from '#community';
+import { decideVoteOutcome, type Counts, type DecisionRule, type Outcome } from '#community';
 
 export interface Outlook {
   /** The outcome if the vote closed now. */
@@ -11,12 +11,13 @@ export interface Outlook {
 }
 
 /** The number of people on the roll who have not voted. */
-export const outstandingOf = (roll: number, cast: number): number => Math.max(0, roll - cast);
+export const countOutstandingVoters = (roll: number, cast: number): number => Math.max(0, roll - cast);
 
 export function outlookOf(rule: DecisionRule, counts: Counts): Outlook {
-  const outstanding = outstandingOf(counts.roll, counts.yes + counts.no + counts.abstain);
-  const passesWith = (more: number): boolean => outcomeOf(rule, { ...counts, yes: counts.yes + more }) === 'passed';
-  const outcome = outcomeOf(rule, counts);
+  const outstanding = countOutstandingVoters(counts.roll, counts.yes + counts.no + counts.abstain);
+  const passesWith = (more: number): boolean =>
+    decideVoteOutcome(rule, { ...counts, yes: counts.yes + more }) === 'passed';
+  const outcome = decideVoteOutcome(rule, counts);
   if (!passesWith(outstanding)) return { outcome, outstanding, yesNeeded: null };
   // An extra yes can never make a passing vote fail, so a binary search finds the minimum.
   let [low, high] = [0, outstanding];

@@ -3,17 +3,17 @@
 import type { DecisionRule, Outcome } from '#community';
 import { contentHash, defineRejections } from '#kernel';
 import type { Inquiry } from '#runtime';
-import { boxOf, openBox, putRight, tallyOf } from './counting.ts';
+import { readBallotBox, decryptBallotBox, restoreSpoiledBallots, tallyBallotBox } from './counting.ts';
 import type { Election } from './election.ts';
 import type { ElectionMethod } from '../proposals/measure.ts';
-import { certifiedVote, proposal as proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { lastCertifiedVote, proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { proposalRejections } from '../proposals/rejections.ts';
 import { privacyRejections } from '../privacy/privacy.ts';
-import { openedAfterAll } from '../privacy/unsealing.ts';
-import { rollAt } from './roll.ts';
-import { ruleUnder } from './rule-asked.ts';
+import { recheckSpoiledBallots } from '../privacy/unsealing.ts';
+import { readRoll } from './roll.ts';
+import { overrideDecisionRule } from './rule-asked.ts';
 import type { Certificate, Counted, DelegatedVotes, PaperVotes, ProvisionalVotes, ShowOfHands } from './certificate.ts';
-import { resultOf, certifiedCounts, type Tally } from './result.ts';
+import { voteResultOf, toCertificateCounts, type Tally } from './result.ts';
 
 export const recountRejections = defineRejections({
   NotCertified: [409, 'the vote has not been certified yet', 'Try again once the result is in.'],
@@ -24,7 +24,7 @@ export const recountRejections = defineRejections({
   ],
 });
 
-export interface RecountAsked {
+export interface RecountQuery {
   readonly proposal: string;
   /** Overrides for parts of the decision rule. */
   readonly under: Partial<DecisionRule>;
@@ -54,7 +54,7 @@ export type Recounted = RecountedVote & {
 };
 
 /** The result under another rule or method. */
-export interface Otherwise {
+export interface AlternativeResult {
   readonly rule: DecisionRule;
   readonly outcome: Outcome;
   readonly election?: Election;
@@ -75,11 +75,11 @@ export interface Recount {
    * includes those ballots.
    */
   readonly leftOut?: readonly string[];
-  readonly otherwise?: Otherwise;
+  readonly otherwise?: AlternativeResult;
 }
 
 /** The fields on which a certificate and a recount are compared. */
-function found(result: Recounted | Certificate): object {
+function comparableFieldsOf(result: Recounted | Certificate): object {
   const { roll, outcome, delegation = null, paper = null, hands = null, provisional = null, spoiled = null } = result;
   if ('unopened' in result) return { unopened: result.unopened, roll, outcome };
   if ('election' in result)
@@ -108,36 +108,41 @@ function found(result: Recounted | Certificate): object {
   };
 }
 
-export const recount: Inquiry<RecountAsked, Promise<Recount>> = {
+export const recountInquiry: Inquiry<RecountQuery, Promise<Recount>> = {
   name: 'recount',
   async answer(log, { proposal, under, method, ...keys }) {
     const state = log.fold(proposalFold, proposalStream(proposal));
     if (state.status === 'absent') throw proposalRejections.NoSuchProposal();
-    const vote = certifiedVote(state);
+    const vote = lastCertifiedVote(state);
     if (!vote) throw recountRejections.NotCertified({ phase: state.status });
     const { certificate, frozen, round, election } = vote;
     if (method !== undefined && !election) throw recountRejections.NotAnElection({ method });
     // Another method publishes totals that the certificate does not, which could expose secret ballots in a small vote.
     if (method !== undefined && frozen.privacy === 'secret')
       throw privacyRejections.CountsNotTold({ privacy: frozen.privacy });
-    const rule = ruleUnder(certificate.rule, under);
-    const box = boxOf(proposal, { ...vote, canvassedAt: certificate.canvassedAt }, certificate.pollsClosedAt, log);
+    const rule = overrideDecisionRule(certificate.rule, under);
+    const box = readBallotBox(
+      proposal,
+      { ...vote, canvassedAt: certificate.canvassedAt },
+      certificate.pollsClosedAt,
+      log,
+    );
     const ballotsHash = box.ballots.hash();
     const isUnopened = 'unopened' in certificate;
-    const after = isUnopened
+    const restored = isUnopened
       ? new Map<string, string>()
-      : await openedAfterAll(openBox(box, vote, { proposal, ...keys }, log), vote, proposal, log);
-    if (after.size > 0) putRight(box, after);
-    const tally: Tally = isUnopened ? { unopened: box.ballots.size, stampedLater: [] } : tallyOf(election, box);
+      : await recheckSpoiledBallots(decryptBallotBox(box, vote, { proposal, ...keys }, log), vote, proposal, log);
+    if (restored.size > 0) restoreSpoiledBallots(box, restored);
+    const tally: Tally = isUnopened ? { unopened: box.ballots.size, stampedLater: [] } : tallyBallotBox(election, box);
     const judged = {
       election,
       rule: certificate.rule,
-      roll: rollAt(frozen, log).length + (box.provisional?.upheld ?? 0),
+      roll: readRoll(frozen, log).length + (box.provisional?.upheld ?? 0),
       rollRoot: certificate.rollRoot,
       equalLinks: frozen.equalLinks,
     };
     const recounted = {
-      ...certifiedCounts(judged, tally),
+      ...toCertificateCounts(judged, tally),
       roll: judged.roll,
       ballotsHash,
       ...(tally.delegation ? { delegation: tally.delegation } : {}),
@@ -153,9 +158,13 @@ export const recount: Inquiry<RecountAsked, Promise<Recount>> = {
       certificate,
       certificateHash: contentHash(certificate),
       recounted,
-      agrees: after.size === 0 && contentHash(found(certificate)) === contentHash(found(recounted)),
-      ...(after.size > 0 ? { leftOut: [...after.keys()] } : {}),
-      ...(isAnother ? { otherwise: { rule, ...resultOf({ ...judged, rule }, tallyOf(election, box, method)) } } : {}),
+      agrees:
+        restored.size === 0 &&
+        contentHash(comparableFieldsOf(certificate)) === contentHash(comparableFieldsOf(recounted)),
+      ...(restored.size > 0 ? { leftOut: [...restored.keys()] } : {}),
+      ...(isAnother
+        ? { otherwise: { rule, ...voteResultOf({ ...judged, rule }, tallyBallotBox(election, box, method)) } }
+        : {}),
     };
   },
 };

@@ -1,6 +1,6 @@
 // Turns a tally into the result of a vote.
-import { outcomeOf, type DecisionRule, type Outcome } from '#community';
-import { elect, type Election, type ElectionCount } from './election.ts';
+import { decideVoteOutcome, type DecisionRule, type Outcome } from '#community';
+import { decideElection, type Election, type ElectionCount } from './election.ts';
 import type { ChooseOne } from '../proposals/measure.ts';
 import type { EqualLinks } from './schulze.ts';
 import type {
@@ -32,7 +32,7 @@ export type Tally = Count & {
 };
 
 /** The rule and roll that turn a tally into an outcome. */
-export interface Judged {
+export interface OutcomeTerms {
   /** Unset for a yes/no vote. */
   readonly election?: ChooseOne | undefined;
   readonly rule: DecisionRule;
@@ -46,20 +46,20 @@ export interface Judged {
  * The outcome of a tally, with the detailed result if it is an election.
  * @throws Error if the tally is for a different kind of vote
  */
-export function resultOf(
-  { election, ...judging }: Judged,
+export function voteResultOf(
+  { election, ...judging }: OutcomeTerms,
   tally: Count,
 ): { readonly outcome: Outcome; readonly election?: Election } {
   if ('unopened' in tally) return { outcome: 'Unopened' };
-  if (election && 'method' in tally) return elect(election, tally, judging);
+  if (election && 'method' in tally) return decideElection(election, tally, judging);
   if ('method' in tally || election) throw new Error('the tally is of another kind than the vote');
   const { yes, no, abstain } = tally;
-  return { outcome: outcomeOf(judging.rule, { yes, no, abstain, roll: judging.roll }) };
+  return { outcome: decideVoteOutcome(judging.rule, { yes, no, abstain, roll: judging.roll }) };
 }
 
 /** The counts and outcome in the form that a certificate records. */
-export function certifiedCounts(vote: Judged, count: Count): Counted & { readonly outcome: Outcome } {
-  const { outcome, election } = resultOf(vote, count);
+export function toCertificateCounts(vote: OutcomeTerms, count: Count): Counted & { readonly outcome: Outcome } {
+  const { outcome, election } = voteResultOf(vote, count);
   if ('unopened' in count) return { unopened: count.unopened, outcome };
   if ('method' in count)
     return { ballots: count.ballots, abstain: count.abstain, election: election as Election, outcome };

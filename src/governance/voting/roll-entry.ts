@@ -1,10 +1,10 @@
 // Proves a voter's entry on a sealed roll. Each roll is hashed once, in a worker thread, and cached for other voters.
 import { defineRejections } from '#kernel';
-import { RecentlyUsed, type Asking, type Inquiry } from '#runtime';
+import { RecentlyUsed, type InquiryRequest, type Inquiry } from '#runtime';
 import { ballotRejections } from './ballot.ts';
-import { voteKey } from '../proposals/ballots-on-record.ts';
-import { entryOf, rollAt, treeOf, type RollEntry, type RollTree } from './roll.ts';
-import { frozenIn, type RollSealAsked } from './roll-seal.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
+import { proveRollEntry, readRoll, buildRollTree, type RollEntry, type RollTree } from './roll.ts';
+import { readFrozenProposal, type RollSealQuery } from './roll-seal.ts';
 
 export const rollEntryRejections = defineRejections({
   RollDiffers: [
@@ -15,16 +15,16 @@ export const rollEntryRejections = defineRejections({
 });
 
 /** Builds the roll's Merkle tree. Run it as of the freeze. */
-export const rollTree: Inquiry<RollSealAsked, RollTree> = {
+export const rollTreeInquiry: Inquiry<RollSealQuery, RollTree> = {
   name: 'roll-tree',
   answer(log, { proposal, key }) {
-    const { frozen, round } = frozenIn(log, proposal);
-    return treeOf(key, voteKey(proposal, round), rollAt(frozen, log));
+    const { frozen, round } = readFrozenProposal(log, proposal);
+    return buildRollTree(key, voteKey(proposal, round), readRoll(frozen, log));
   },
 };
 
 /** The cache size: enough for four towns of 200,000 voters, or many villages. */
-const KEPT = 64 * 1024 * 1024;
+const CACHE_BYTES = 64 * 1024 * 1024;
 
 export interface SealedRoll {
   readonly proposal: string;
@@ -34,13 +34,13 @@ export interface SealedRoll {
 }
 
 interface Inquires {
-  answer(inquiry: typeof rollTree, asked: RollSealAsked, asking: Asking): Promise<RollTree>;
+  answer(inquiry: typeof rollTreeInquiry, asked: RollSealQuery, asking: InquiryRequest): Promise<RollTree>;
 }
 
 export class RollEntries {
   private readonly inquiries: Inquires;
   /** Cached trees, keyed by sealed root. */
-  private readonly kept = new RecentlyUsed<{ readonly tree: RollTree; bytes: number }>(KEPT);
+  private readonly kept = new RecentlyUsed<{ readonly tree: RollTree; bytes: number }>(CACHE_BYTES);
 
   constructor(inquiries: Inquires) {
     this.inquiries = inquiries;
@@ -50,18 +50,18 @@ export class RollEntries {
    * A person's entry on the roll, with its proof. `key` is the service's roll key.
    * @throws Rejection NotOnRoll, RollDiffers, or any rejection from the inquiry
    */
-  async of(person: string, roll: SealedRoll, key: Uint8Array): Promise<RollEntry> {
-    const tree = await this.treeOf(roll, key, person);
-    const entry = entryOf(key, tree, person);
+  async proveEntry(person: string, roll: SealedRoll, key: Uint8Array): Promise<RollEntry> {
+    const tree = await this.loadTree(roll, key, person);
+    const entry = proveRollEntry(key, tree, person);
     if (!entry) throw ballotRejections.NotOnRoll({ frozenAt: roll.frozenAt });
     if (tree.root !== roll.root) throw rollEntryRejections.RollDiffers({ sealed: roll.root, found: tree.root });
     return entry;
   }
 
-  private async treeOf({ proposal, frozenAt, root }: SealedRoll, key: Uint8Array, by: string): Promise<RollTree> {
+  private async loadTree({ proposal, frozenAt, root }: SealedRoll, key: Uint8Array, by: string): Promise<RollTree> {
     const kept = this.kept.get(root);
     if (kept) return kept.tree;
-    const tree = await this.inquiries.answer(rollTree, { proposal, key }, { by, asOf: frozenAt });
+    const tree = await this.inquiries.answer(rollTreeInquiry, { proposal, key }, { by, asOf: frozenAt });
     // Another request waiting for the same tree may have cached it already.
     if (!this.kept.get(root))
       this.kept.put(root, { tree, bytes: tree.levels.reduce((sum, { length }) => sum + length, tree.persons.length) });

@@ -4,15 +4,15 @@ import { HASH_BYTES, hmacOf, leafHash, levelAbove, merkleRoot, rootOfPath } from
 import {
   admissionsAfter,
   ROLL_EVENTS,
-  standsOnRoll,
+  qualifiesForRoll,
   type Admission,
   type MembershipEvent,
   type RegisterEvent,
 } from '#community';
 import type { WholeLog } from '#runtime';
-import { presentAt } from '../sessions/present.ts';
-import { corrected } from './on-roll.ts';
-import type { PresentProposal } from '../proposals/proposal.ts';
+import { readAttendeesAt } from '../sessions/presence.ts';
+import { applyRollCorrections } from './on-roll.ts';
+import type { ExistingProposal } from '../proposals/proposal.ts';
 
 /**
  * One entry's salt: an HMAC-SHA-256 under the service's roll key, so only that voter need be told it. `vote` is a
@@ -26,8 +26,8 @@ const leafOf = (key: Uint8Array, vote: string, person: string): Buffer =>
   leafHash(saltOf(key, vote, person), Buffer.from(person));
 
 /** The people on a vote's roll, from the memberships in the log at the freeze. */
-export function rollAt(
-  { at, membershipBeforeFreeze, corrections, emergency }: NonNullable<PresentProposal['frozen']>,
+export function readRoll(
+  { at, membershipBeforeFreeze, corrections, emergency }: NonNullable<ExistingProposal['frozen']>,
   log: WholeLog,
 ): readonly string[] {
   const admissions = new Map<string, readonly Admission[]>();
@@ -45,10 +45,10 @@ export function rollAt(
     admissions.set(person, admissionsAfter(admissions.get(person) ?? [], event));
   }
   const members = [...admissions].flatMap(([person, own]) =>
-    own.some((one) => standsOnRoll(one, at, membershipBeforeFreeze)) ? [person] : [],
+    own.some((one) => qualifiesForRoll(one, at, membershipBeforeFreeze)) ? [person] : [],
   );
-  const eligible = corrected(members, corrections);
-  const present = emergency && presentAt(emergency.session, at.position, log);
+  const eligible = applyRollCorrections(members, corrections);
+  const present = emergency && readAttendeesAt(emergency.session, at.position, log);
   return present ? eligible.filter((person) => present.has(person)) : eligible;
 }
 
@@ -57,7 +57,11 @@ const leavesOf = (key: Uint8Array, vote: string, persons: readonly string[]): Bu
   persons.toSorted().map((person) => leafOf(key, vote, person));
 
 /** Computes a roll's size and Merkle root. */
-export function sealOf(key: Uint8Array, vote: string, persons: readonly string[]): { size: number; root: string } {
+export function computeRollSeal(
+  key: Uint8Array,
+  vote: string,
+  persons: readonly string[],
+): { size: number; root: string } {
   const leaves = leavesOf(key, vote, persons);
   return { size: leaves.length, root: merkleRoot(leaves).toString('hex') };
 }
@@ -88,7 +92,7 @@ export interface RollTree {
   readonly levels: readonly Uint8Array[];
 }
 
-export function treeOf(key: Uint8Array, vote: string, persons: readonly string[]): RollTree {
+export function buildRollTree(key: Uint8Array, vote: string, persons: readonly string[]): RollTree {
   let level: readonly Buffer[] = leavesOf(key, vote, persons);
   const size = level.length;
   const levels: Uint8Array[] = [];
@@ -100,7 +104,7 @@ export function treeOf(key: Uint8Array, vote: string, persons: readonly string[]
 }
 
 /** Binary search for a person in a sorted list; undefined if they are not in it. */
-function placeOf(person: string, size: number, at: (index: number) => string): number | undefined {
+function indexOfPerson(person: string, size: number, at: (index: number) => string): number | undefined {
   let [from, to] = [0, size];
   while (from < to) {
     const middle = (from + to) >> 1;
@@ -111,14 +115,14 @@ function placeOf(person: string, size: number, at: (index: number) => string): n
 }
 
 /** A person's entry with its Merkle proof; undefined if they are not on the roll. */
-export function entryOf(
+export function proveRollEntry(
   key: Uint8Array,
   { vote, size, root, persons, levels }: RollTree,
   person: string,
 ): RollEntry | undefined {
   const length = persons.length / size;
   const personAt = (place: number): string => persons.slice(place * length, (place + 1) * length);
-  const index = placeOf(person, size, personAt);
+  const index = indexOfPerson(person, size, personAt);
   if (index === undefined) return undefined;
   const beside = index ^ 1;
   const path = beside < size ? [leafOf(key, vote, personAt(beside)).toString('hex')] : [];
@@ -133,7 +137,7 @@ export function entryOf(
  * Computes the root from an entry's proof (RFC 9162, section 2.1.3.2); undefined if the path does not fit the roll's
  * size.
  */
-export function rootOf({ person, salt, index, size, path }: Omit<RollEntry, 'root'>): string | undefined {
+export function rootFromRollEntry({ person, salt, index, size, path }: Omit<RollEntry, 'root'>): string | undefined {
   const leaf = leafHash(Buffer.from(salt, 'hex'), Buffer.from(person));
   const siblings = path.map((sibling) => Buffer.from(sibling, 'hex'));
   return rootOfPath(leaf, index, size, siblings)?.toString('hex');

@@ -4,29 +4,31 @@ import { Doc, Optional } from '#validation';
 import { ELECTION_METHODS, type ElectionMethod } from '../proposals/measure.ts';
 import { FRACTION, THRESHOLD } from './rule-asked.ts';
 
-const says = (example: string) => ({ message: `$property must be a fraction of whole numbers, as in ${example}` });
+const fractionMessage = (example: string) => ({
+  message: `$property must be a fraction of whole numbers, as in ${example}`,
+});
 
 export class RuleAsked {
   @Doc('A different quorum to try: the share of the roll that must vote yes or no, such as `1/3`.')
   @Optional()
-  @Matches(FRACTION, says('1/3'))
+  @Matches(FRACTION, fractionMessage('1/3'))
   readonly quorum?: string;
 
   @Doc('A different turnout to try: the share of the roll that must cast a ballot, such as `1/2`.')
   @Optional()
-  @Matches(FRACTION, says('1/2'))
+  @Matches(FRACTION, fractionMessage('1/2'))
   readonly turnout?: string;
 
   @Doc(
     'A different threshold to try: `>=2/3` (or `2/3`) for at least two thirds of yes and no ballots, `>1/2` for more than half.',
   )
   @Optional()
-  @Matches(THRESHOLD, says('>1/2 or 2/3'))
+  @Matches(THRESHOLD, fractionMessage('>1/2 or 2/3'))
   readonly threshold?: string;
 
   @Doc('A different floor to try: the share of the roll that must vote yes, such as `1/4`.')
   @Optional()
-  @Matches(FRACTION, says('1/4'))
+  @Matches(FRACTION, fractionMessage('1/4'))
   readonly floor?: string;
 }
 

@@ -25,11 +25,11 @@ export const beats = (strengths: Matrix, i: number, j: number): boolean =>
   (strengths[i]?.[j] ?? 0) > (strengths[j]?.[i] ?? 0);
 
 /** The options in `among` that no other option in it beats. */
-export const unbeaten = (strengths: Matrix, among: readonly number[]): number[] =>
+export const unbeatenOptions = (strengths: Matrix, among: readonly number[]): number[] =>
   among.filter((i) => !among.some((j) => beats(strengths, j, i)));
 
 /** Takes a square matrix of non-negative integers and ignores its diagonal. Runs in cubic time. */
-export function schulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResult {
+export function rankBySchulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResult {
   // Scale support so that one extra supporting vote outweighs any amount of opposition.
   const scale = equalLinks === undefined ? 1 : 1 + Math.max(0, ...pairwise.flat());
   const strengths = strongestPaths(pairwise, (support, opposition) =>
@@ -38,7 +38,7 @@ export function schulze(pairwise: Matrix, equalLinks?: EqualLinks): SchulzeResul
   const paths = strengths.map((row) => row.map((strength) => Math.floor(strength / scale)));
   const order: number[][] = [];
   for (let left = pairwise.map((_, index) => index); left.length > 0;) {
-    const best = unbeaten(strengths, left);
+    const best = unbeatenOptions(strengths, left);
     order.push(best);
     left = left.filter((index) => !best.includes(index));
   }

@@ -22,10 +22,10 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { protocolStatus } from '../proposals/protocol-status.view.ts';
-import { countsTold, membersOnly, proposalFor } from '../proposals/queries.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { assertCountsVisible, assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 import { ballotRejections } from './ballot.ts';
-import { growth } from './counting.ts';
+import { talliesAtPositionsInquiry } from './counting.ts';
 import { election, markedCounts, plainCounts, position } from './result.schemas.ts';
 import { tallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';
 
@@ -88,18 +88,18 @@ export class TallyOverTimeController {
     @Listing(PointsAsked) { points = 50 }: PointsAsked,
     @Viewing() viewer: Viewer,
   ) {
-    const read = await this.views.read(protocolStatus, at);
-    const row = proposalFor(read.tables, viewer, proposal) ?? notFound('proposal', proposal);
-    if (row.certificate === null) membersOnly(viewer);
-    countsTold(row);
+    const read = await this.views.read(protocolStatusView, at);
+    const row = findVisibleProposal(read.tables, viewer, proposal) ?? notFound('proposal', proposal);
+    if (row.certificate === null) assertMembersOnly(viewer);
+    assertCountsVisible(row);
     const shown = await tallyOverTime(read.tables, row, read.position, points, {
       timeOf: timeOfPosition(this.log),
       positionAt: (time) => this.log.positionAt(time),
-      tablesAt: async (asOf) => (await this.views.read(protocolStatus, { asOf })).tables,
+      tablesAt: async (asOf) => (await this.views.read(protocolStatusView, { asOf })).tables,
       // Read as of the last point, so that all requests after the close become identical inquiries.
       growth: (positions) =>
         this.inquiries.answer(
-          growth,
+          talliesAtPositionsInquiry,
           { proposal, positions },
           { by: viewer.person ?? NOBODY, asOf: positions.at(-1) ?? read.position },
         ),

@@ -3,15 +3,15 @@ import { instantOf, msOf, type Instant } from '#kernel';
 import type { DecisionRule } from '#community';
 import type { ChooseOne } from '../proposals/measure.ts';
 import {
-  countsCertified,
-  countsIn,
-  isBetweenOptions,
-  presentVote,
+  certifiedCountsOf,
+  runningCountsOf,
+  isElectionVote,
+  currentVoteKey,
   type BallotCounts,
   type GovernanceTables,
   type ProposalRow,
 } from '../proposals/queries.ts';
-import { elect, type Election } from './election.ts';
+import { decideElection, type Election } from './election.ts';
 import type { EqualLinks } from './schulze.ts';
 import type { Certificate } from './certificate.ts';
 import type { Count } from './result.ts';
@@ -34,7 +34,7 @@ export interface TallyOverTime {
 }
 
 /** Functions for reading the log and the view at past positions. */
-export interface Moments {
+export interface TallyHistorySource {
   /** The log time of the event at a position, in milliseconds. */
   readonly timeOf: (position: number) => number;
   /** The last log position at or before a time in milliseconds. */
@@ -48,7 +48,7 @@ export interface Moments {
 }
 
 /** An election gets fewer points, because each point holds all its pairwise comparisons. */
-const MOST_BETWEEN_OPTIONS = 20;
+const MAX_ELECTION_POINTS = 20;
 
 /**
  * Samples the current vote's tally up to a position, at `asked` points at most (two or more). Undefined if the vote has
@@ -59,10 +59,10 @@ export async function tallyOverTime(
   row: ProposalRow,
   upTo: number,
   asked: number,
-  moments: Moments,
+  moments: TallyHistorySource,
 ): Promise<TallyOverTime | undefined> {
-  const most = isBetweenOptions(row) ? Math.min(asked, MOST_BETWEEN_OPTIONS) : asked;
-  const vote = presentVote(row);
+  const most = isElectionVote(row) ? Math.min(asked, MAX_ELECTION_POINTS) : asked;
+  const vote = currentVoteKey(row);
   if (row.opensAt === null || row.closesAt === null || !tables.tally.get(vote)) return undefined;
   const end = row.pollsClosedAt ?? upTo;
   const [from, to] = [Math.min(msOf(row.opensAt), moments.timeOf(end)), moments.timeOf(end)];
@@ -72,30 +72,30 @@ export async function tallyOverTime(
     const position = n === most - 1 ? end : Math.min(moments.positionAt(time), end);
     const tally = (await moments.tablesAt(position)).tally.get(vote);
     // There is no tally yet if an outage made the vote open late.
-    if (tally) points.push({ at: instantOf(time), position, counts: countsIn(row, tally) });
+    if (tally) points.push({ at: instantOf(time), position, counts: runningCountsOf(row, tally) });
   }
-  const grown = isBetweenOptions(row) || row.delegation !== null ? await fromLog(row, points, moments) : points;
+  const grown = isElectionVote(row) || row.delegation !== null ? await withCountsFromLog(row, points, moments) : points;
   const certificate = row.certificate as Certificate | null;
   return {
     proposal: row.key,
     round: row.round,
     closesAt: row.closesAt,
-    points: certificate === null ? grown : [...grown.slice(0, -1), ending(instantOf(to), certificate)],
+    points: certificate === null ? grown : [...grown.slice(0, -1), finalPointOf(instantOf(to), certificate)],
   };
 }
 
 /** The last point comes from the certificate, because papers are counted and claims decided after the close. */
-const ending = (at: Instant, certificate: Certificate): TallyPoint => ({
+const finalPointOf = (at: Instant, certificate: Certificate): TallyPoint => ({
   at,
   position: certificate.canvassedAt ?? certificate.pollsClosedAt,
-  counts: countsCertified(certificate),
+  counts: certifiedCountsOf(certificate),
   ...('election' in certificate ? { election: certificate.election } : {}),
 });
 
-async function fromLog(
+async function withCountsFromLog(
   { measure, rule, rollSize, rollRoot, equalLinks }: ProposalRow,
   points: readonly TallyPoint[],
-  { growth }: Moments,
+  { growth }: TallyHistorySource,
 ): Promise<TallyPoint[]> {
   const judged = {
     rule: rule as DecisionRule,
@@ -107,7 +107,7 @@ async function fromLog(
   return points.map((point, n) => {
     const count = counts[n];
     if (!count || 'unopened' in count) return point;
-    if ('method' in count) return { ...point, election: elect(measure as ChooseOne, count, judged).election };
+    if ('method' in count) return { ...point, election: decideElection(measure as ChooseOne, count, judged).election };
     return { ...point, counts: { yes: count.yes, no: count.no, abstain: count.abstain } };
   });
 }

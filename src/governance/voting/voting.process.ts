@@ -1,7 +1,7 @@
 // The processes that move a frozen proposal along: sealing the roll, opening and closing the vote, certifying the
 // result, enacting it, and ending it when it expires.
 import type { CharterEvent, MembershipEvent, PartyEvent } from '#community';
-import { owes, process, type Process } from '#runtime';
+import { commandToRun, process, type Process } from '#runtime';
 import type {
   CarryOutOnParty,
   CarryOutOnPerson,
@@ -14,24 +14,24 @@ import type {
   SealRoll,
 } from '../proposals/proposal.commands.ts';
 import { availabilityProcesses } from './availability.ts';
-import { pursuing } from '../proposals/pursuit.ts';
-import { sunsetAnnouncing, sunsetting } from '../proposals/renewal.ts';
+import { inactivityProcess } from '../proposals/inactivity.ts';
+import { sunsetAnnouncementProcess, sunsetProcess } from '../proposals/renewal.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import type { TrusteeEvent } from '../privacy/trustee.ts';
 import type { UnsealingEvent } from '../privacy/unsealing.ts';
 import { proposalIdOf, type AboutProposal } from '../proposals/proposal-id.ts';
 
-const atOnce = (event: AboutProposal) => ({ key: proposalIdOf(event) });
+const immediateTask = (event: AboutProposal) => ({ key: proposalIdOf(event) });
 
-export const rollSealing = process<ProposalEvent>()({
+export const sealRollProcess = process<ProposalEvent>()({
   name: 'roll-sealing',
   version: 1,
-  opens: { ProposalFrozen: atOnce },
+  opens: { ProposalFrozen: immediateTask },
   discharges: { RollSealed: proposalIdOf },
-  run: ({ key }) => owes<SealRoll>('SealRoll', { proposal: key }),
+  run: ({ key }) => commandToRun<SealRoll>('SealRoll', { proposal: key }),
 });
 
-export const opening = process<ProposalEvent>()({
+export const openVotingProcess = process<ProposalEvent>()({
   name: 'opening',
   version: 2,
   opens: { RollSealed: ({ data }) => (data.byHands ? undefined : { key: data.proposal, due: data.opensAt }) },
@@ -42,10 +42,10 @@ export const opening = process<ProposalEvent>()({
     ProposalNeedsRebase: proposalIdOf,
     ProposalSuperseded: proposalIdOf,
   },
-  run: ({ key }) => owes<OpenVoting>('OpenVoting', { proposal: key }),
+  run: ({ key }) => commandToRun<OpenVoting>('OpenVoting', { proposal: key }),
 });
 
-export const pollsClosing = process<ProposalEvent>()({
+export const closePollsProcess = process<ProposalEvent>()({
   name: 'polls-closing',
   version: 3,
   opens: {
@@ -54,42 +54,42 @@ export const pollsClosing = process<ProposalEvent>()({
     OverrideVotingOpened: (event) => ({ key: proposalIdOf(event), due: event.data.closesAt }),
   },
   discharges: { PollsClosed: proposalIdOf },
-  run: ({ key }) => owes<ClosePolls>('ClosePolls', { proposal: key }),
+  run: ({ key }) => commandToRun<ClosePolls>('ClosePolls', { proposal: key }),
 });
 
-export const votingClosing = process<ProposalEvent>()({
+export const closeVotingProcess = process<ProposalEvent>()({
   name: 'voting-closing',
   version: 2,
-  opens: { PollsClosed: atOnce },
+  opens: { PollsClosed: immediateTask },
   discharges: { VotingClosed: proposalIdOf, VotingExtended: proposalIdOf },
-  run: ({ key }) => owes<CloseVoting>('CloseVoting', { proposal: key }),
+  run: ({ key }) => commandToRun<CloseVoting>('CloseVoting', { proposal: key }),
 });
 
-export const certification = process<ProposalEvent | TrusteeEvent | UnsealingEvent>()({
+export const certificationProcess = process<ProposalEvent | TrusteeEvent | UnsealingEvent>()({
   name: 'certification',
   version: 3,
   opens: {
-    VotingClosed: (event) => (event.data.canvassUntil === undefined ? atOnce(event) : undefined),
-    CanvassClosed: atOnce,
+    VotingClosed: (event) => (event.data.canvassUntil === undefined ? immediateTask(event) : undefined),
+    CanvassClosed: immediateTask,
     // Sealed ballots must be opened before the count. If the trustees do not open them, certify at their deadline.
     UnsealingBegan: (event) =>
       event.data.until === undefined ? undefined : { key: proposalIdOf(event), due: event.data.until },
-    BallotsUnsealed: (event) => (event.data.complete ? atOnce(event) : undefined),
+    BallotsUnsealed: (event) => (event.data.complete ? immediateTask(event) : undefined),
   },
   discharges: {
     ProposalCertified: proposalIdOf,
     UnsealingBegan: proposalIdOf,
     TrusteeKeyReleased: ({ data }) => (data.complete ? data.proposal : []),
   },
-  run: ({ key }) => owes<CertifyProposal>('CertifyProposal', { proposal: key }),
+  run: ({ key }) => commandToRun<CertifyProposal>('CertifyProposal', { proposal: key }),
 });
 
-export const enacting = process<ProposalEvent | CharterEvent>()({
+export const enactMeasureProcess = process<ProposalEvent | CharterEvent>()({
   name: 'enacting',
   version: 6,
   opens: {
-    ProposalCertified: (event) => (event.data.outcome === 'passed' ? atOnce(event) : undefined),
-    ProposalReleased: atOnce,
+    ProposalCertified: (event) => (event.data.outcome === 'passed' ? immediateTask(event) : undefined),
+    ProposalReleased: immediateTask,
   },
   discharges: {
     // These two are appended together with the certificate, so they cancel the task before it can run.
@@ -109,15 +109,15 @@ export const enacting = process<ProposalEvent | CharterEvent>()({
     HoldRepeated: proposalIdOf,
     MeasureRefused: proposalIdOf,
   },
-  run: ({ key }) => owes<EnactMeasure>('EnactMeasure', { proposal: key }),
+  run: ({ key }) => commandToRun<EnactMeasure>('EnactMeasure', { proposal: key }),
 });
 
 /** The event's proposal id, if it has one. A party can also be registered by a steward, without a vote. */
-const itsIfAny = ({ data }: { readonly data: { readonly proposal?: string } }): readonly string[] =>
+const optionalProposalIdOf = ({ data }: { readonly data: { readonly proposal?: string } }): readonly string[] =>
   data.proposal === undefined ? [] : [data.proposal];
 
 /** Carries out a vote's order on the stream of the person or party, until it succeeds or is abandoned. */
-export const carryingOut = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
+export const carryOutOrderProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
   name: 'carrying-out',
   version: 3,
   opens: {
@@ -130,7 +130,7 @@ export const carryingOut = process<ProposalEvent | CharterEvent | MembershipEven
     RoleGranted: proposalIdOf,
     RoleRecalled: proposalIdOf,
     MemberExpelled: proposalIdOf,
-    PartyRegistered: itsIfAny,
+    PartyRegistered: optionalProposalIdOf,
     PartyAllied: proposalIdOf,
     PartyExpelled: proposalIdOf,
     EnactmentFailed: proposalIdOf,
@@ -138,36 +138,36 @@ export const carryingOut = process<ProposalEvent | CharterEvent | MembershipEven
   run: ({ data }) => {
     const body = data as CarryOutOnPerson | CarryOutOnParty;
     return 'person' in body
-      ? owes<CarryOutOnPerson>('CarryOutOnPerson', body)
-      : owes<CarryOutOnParty>('CarryOutOnParty', body);
+      ? commandToRun<CarryOutOnPerson>('CarryOutOnPerson', body)
+      : commandToRun<CarryOutOnParty>('CarryOutOnParty', body);
   },
 });
 
-export const concluding = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
+export const concludeEnactmentProcess = process<ProposalEvent | CharterEvent | MembershipEvent | PartyEvent>()({
   name: 'concluding',
   version: 7,
   opens: {
-    ProtocolEnacted: atOnce,
-    ProtocolRepealed: atOnce,
-    RulesChanged: atOnce,
-    ResolutionAdopted: atOnce,
-    EnactmentRefused: atOnce,
+    ProtocolEnacted: immediateTask,
+    ProtocolRepealed: immediateTask,
+    RulesChanged: immediateTask,
+    ResolutionAdopted: immediateTask,
+    EnactmentRefused: immediateTask,
     // A barrier ordered by a guardian has no proposal to conclude.
-    BarrierRaised: (event) => (event.data.by === undefined ? atOnce(event) : undefined),
-    BarrierLifted: atOnce,
-    RallyMandated: atOnce,
-    EmergencyRatified: atOnce,
-    SuspensionRatified: atOnce,
-    HoldRepeated: atOnce,
-    MeasureRefused: atOnce,
+    BarrierRaised: (event) => (event.data.by === undefined ? immediateTask(event) : undefined),
+    BarrierLifted: immediateTask,
+    RallyMandated: immediateTask,
+    EmergencyRatified: immediateTask,
+    SuspensionRatified: immediateTask,
+    HoldRepeated: immediateTask,
+    MeasureRefused: immediateTask,
     // Check when the order is made, in case it is already impossible, and again once it has been carried out.
-    MeasureOrdered: atOnce,
-    RoleGranted: atOnce,
-    RoleRecalled: atOnce,
-    MemberExpelled: atOnce,
-    PartyAllied: atOnce,
-    PartyExpelled: atOnce,
-    PartyRegistered: (event) => itsIfAny(event).map((key) => ({ key })),
+    MeasureOrdered: immediateTask,
+    RoleGranted: immediateTask,
+    RoleRecalled: immediateTask,
+    MemberExpelled: immediateTask,
+    PartyAllied: immediateTask,
+    PartyExpelled: immediateTask,
+    PartyRegistered: (event) => optionalProposalIdOf(event).map((key) => ({ key })),
   },
   discharges: {
     ProposalEnacted: proposalIdOf,
@@ -176,20 +176,20 @@ export const concluding = process<ProposalEvent | CharterEvent | MembershipEvent
     ProposalSuperseded: proposalIdOf,
     ProposalExpired: proposalIdOf,
   },
-  run: ({ key }) => owes<ConcludeEnactment>('ConcludeEnactment', { proposal: key }),
+  run: ({ key }) => commandToRun<ConcludeEnactment>('ConcludeEnactment', { proposal: key }),
 });
 
 export const votingProcesses: readonly Process[] = [
-  rollSealing,
-  opening,
-  pollsClosing,
-  votingClosing,
-  certification,
-  enacting,
-  carryingOut,
-  concluding,
-  sunsetting,
-  sunsetAnnouncing,
-  pursuing,
+  sealRollProcess,
+  openVotingProcess,
+  closePollsProcess,
+  closeVotingProcess,
+  certificationProcess,
+  enactMeasureProcess,
+  carryOutOrderProcess,
+  concludeEnactmentProcess,
+  sunsetProcess,
+  sunsetAnnouncementProcess,
+  inactivityProcess,
   ...availabilityProcesses,
 ];

@@ -1,19 +1,25 @@
 // Takes a proposal from freeze to certificate: seals the roll, opens the vote, closes it in two steps and certifies the
 // count.
 import { accept, after, decider, instantOf, msOf, refuse, type Act, type Decision, type Instant } from '#kernel';
-import { afterCertified } from '../enactment/contest.ts';
-import { isInForce, isShareOf, type Charter } from '#community';
-import { doneBy } from './election.ts';
+import { eventsAfterCertification } from '../enactment/contest.ts';
+import { isInForce, reachesShare, type Charter } from '#community';
+import { effectOfResult } from './election.ts';
 import { isElection } from '../proposals/measure.ts';
-import { overtakenBy } from '../proposals/overtaken.ts';
+import { findCharterConflict } from '../proposals/overtaken.ts';
 import type { CertifyProposal, ClosePolls, CloseVoting, OpenVoting, SealRoll } from '../proposals/proposal.commands.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
-import { electionIn, proposal, VOTING_STATES, type PresentProposal, type Proposal } from '../proposals/proposal.ts';
+import {
+  currentElectionOf,
+  proposalFold,
+  VOTING_STATES,
+  type ExistingProposal,
+  type Proposal,
+} from '../proposals/proposal.ts';
 import { inPhase, proposalRejections } from '../proposals/rejections.ts';
-import type { Certificate, Frozen, Missed } from './certificate.ts';
-import { resultOf, certifiedCounts, type Tally, type Judged } from './result.ts';
-import { comesAnew, wasExtended, watchedAs } from './vote.ts';
-import { isForTrustees } from '../privacy/sealing.ts';
+import type { Certificate, FrozenTerms, MissedPeriod } from './certificate.ts';
+import { voteResultOf, toCertificateCounts, type Tally, type OutcomeTerms } from './result.ts';
+import { restartsAfterOutage, wasExtended, outageWatchFlag } from './extensions.ts';
+import { hasHumanTrustees } from '../privacy/sealing.ts';
 
 /** A sealed roll's size, and the Merkle root over its salted entries. */
 export interface RollSummary {
@@ -30,9 +36,9 @@ export interface Swing {
 }
 
 /** The context for deciding whether to close or extend a vote. */
-export interface Closing {
+export interface CloseVotingContext {
   readonly swing: Swing | undefined;
-  readonly missed?: readonly Missed[] | undefined;
+  readonly missed?: readonly MissedPeriod[] | undefined;
   /**
    * `open`: papers need counting or claims need deciding. `complete`: all claims are decided and there are no papers.
    * Unset if there were neither.
@@ -40,34 +46,34 @@ export interface Closing {
   readonly canvass?: 'open' | 'complete' | undefined;
 }
 
-const judged = (state: PresentProposal): Judged => {
+const outcomeTermsOf = (state: ExistingProposal): OutcomeTerms => {
   const { frozen, roll } = state;
   const { size, root } = roll as RollSummary;
-  const { rule, equalLinks } = frozen as Frozen;
-  return { election: electionIn(state), rule, roll: size, rollRoot: root, equalLinks };
+  const { rule, equalLinks } = frozen as FrozenTerms;
+  return { election: currentElectionOf(state), rule, roll: size, rollRoot: root, equalLinks };
 };
 
 /** Builds the event that starts unsealing. Trustees get a deadline; the service needs none. */
-function unsealingBegins({ proposal: id, round, frozen }: PresentProposal, now: Instant, again = false): ProposalEvent {
+function beginUnsealing({ proposal: id, round, frozen }: ExistingProposal, now: Instant, again = false): ProposalEvent {
   const { trustees = [], release = {} } = frozen?.sealing ?? {};
   return {
     type: 'UnsealingBegan',
     data: {
       proposal: id,
       round,
-      ...(isForTrustees({ trustees }) ? { until: after(now, release) } : {}),
+      ...(hasHumanTrustees({ trustees }) ? { until: after(now, release) } : {}),
       ...(again ? { again: true } : {}),
     },
   };
 }
 
-export const voting = decider<ProposalEvent, Proposal>()({
-  ...proposal,
+export const votingDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
   decide: {
     SealRoll(_: SealRoll, state, { roll }: { readonly roll: RollSummary | undefined } & Act): Decision<ProposalEvent> {
       return inPhase(state, 'frozen', (present) => {
         if (present.roll || !roll) return refuse(proposalRejections.WrongPhase({ phase: 'roll sealed' }));
-        const { opensAt, meeting } = present.frozen as Frozen;
+        const { opensAt, meeting } = present.frozen as FrozenTerms;
         return accept({
           type: 'RollSealed',
           data: { proposal: present.proposal, ...roll, opensAt, ...(meeting === undefined ? {} : { byHands: true }) },
@@ -82,13 +88,13 @@ export const voting = decider<ProposalEvent, Proposal>()({
     ): Decision<ProposalEvent> {
       return inPhase(state, 'frozen', (present) => {
         const { proposal: id, frozen, roll } = present;
-        const { opensAt, closesAt, emergency, meeting } = frozen as Frozen;
+        const { opensAt, closesAt, emergency, meeting } = frozen as FrozenTerms;
         if (meeting !== undefined) return refuse(proposalRejections.WrongPhase({ phase: 'frozen', meeting }));
         if (!roll) return refuse(proposalRejections.RollNotSealed());
         if (now < opensAt) return refuse(proposalRejections.NotYetDue({ due: opensAt }));
         if (emergency) {
           const counted = { proposal: id, present: roll.size, eligible: roll.eligible ?? roll.size };
-          if (roll.size === 0 || !isShareOf(counted.present, counted.eligible, emergency.presence))
+          if (roll.size === 0 || !reachesShare(counted.present, counted.eligible, emergency.presence))
             return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'TooFewPresent' } });
           if (now >= closesAt)
             return accept({ type: 'ProposalReturned', data: { ...counted, reason: 'NotOpenedInTime' } });
@@ -101,7 +107,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
         const { measure } = present.text;
         const overtaken =
           charter && isInForce(charter) && !isElection(measure)
-            ? overtakenBy(charter, { ...present.text, measure }, frozen as NonNullable<typeof frozen>, now)
+            ? findCharterConflict(charter, { ...present.text, measure }, frozen as NonNullable<typeof frozen>, now)
             : undefined;
         if (overtaken) {
           const { superseded, ...moved } = overtaken;
@@ -110,13 +116,13 @@ export const voting = decider<ProposalEvent, Proposal>()({
             data: { proposal: id, ...moved },
           });
         }
-        return accept({ type: 'VotingOpened', data: { proposal: id, closesAt, ...watchedAs(present) } });
+        return accept({ type: 'VotingOpened', data: { proposal: id, closesAt, ...outageWatchFlag(present) } });
       });
     },
 
     ClosePolls(_: ClosePolls, state, { now }: Act): Decision<ProposalEvent> {
       return inPhase(state, VOTING_STATES, ({ proposal: id, frozen }) => {
-        const { closesAt } = frozen as Frozen;
+        const { closesAt } = frozen as FrozenTerms;
         if (now < closesAt) return refuse(proposalRejections.NotYetDue({ due: closesAt }));
         return accept({ type: 'PollsClosed', data: { proposal: id } });
       });
@@ -125,26 +131,29 @@ export const voting = decider<ProposalEvent, Proposal>()({
     CloseVoting(
       _: CloseVoting,
       state,
-      { swing, missed = [], canvass: needed, now: present }: Closing & Act,
+      { swing, missed = [], canvass: needed, now: currentTime }: CloseVotingContext & Act,
     ): Decision<ProposalEvent> {
       return inPhase(state, 'polls-closed', (closing) => {
         const { proposal: id, pollsClosedAt, frozen, extended, closedEarly } = closing;
-        const { lateSwing, closesAt, canvass } = frozen as Frozen;
+        const { lateSwing, closesAt, canvass } = frozen as FrozenTerms;
         const closed = { proposal: id, pollsClosedAt: pollsClosedAt as number };
         // Count the extension from now if the close is handled late, so that voters get all of it.
-        const goesOn = (ms: number) => ({
-          closesAt: instantOf(Math.max(msOf(closesAt), msOf(present)) + ms),
-          ...watchedAs(closing),
+        const extendBy = (ms: number) => ({
+          closesAt: instantOf(Math.max(msOf(closesAt), msOf(currentTime)) + ms),
+          ...outageWatchFlag(closing),
         });
         if (!closedEarly && missed.length > 0 && !wasExtended(extended, 'Outage')) {
           const lost = missed.reduce((sum, { from, to }) => sum + msOf(to) - msOf(from), 0);
-          return accept({ type: 'VotingExtended', data: { ...closed, reason: 'Outage', missed, ...goesOn(lost) } });
+          return accept({ type: 'VotingExtended', data: { ...closed, reason: 'Outage', missed, ...extendBy(lost) } });
         }
         if (!closedEarly && lateSwing && swing && !wasExtended(extended, 'LateSwing')) {
-          if (doneBy(resultOf(judged(closing), swing.before)) !== doneBy(resultOf(judged(closing), swing.now))) {
+          if (
+            effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.before)) !==
+            effectOfResult(voteResultOf(outcomeTermsOf(closing), swing.now))
+          ) {
             return accept({
               type: 'VotingExtended',
-              data: { ...closed, reason: 'LateSwing', ...goesOn(msOf(lateSwing.until) - msOf(closesAt)) },
+              data: { ...closed, reason: 'LateSwing', ...extendBy(msOf(lateSwing.until) - msOf(closesAt)) },
             });
           }
         }
@@ -152,7 +161,9 @@ export const voting = decider<ProposalEvent, Proposal>()({
           type: 'VotingClosed',
           data: {
             ...closed,
-            ...(needed && canvass ? { canvassUntil: needed === 'open' ? after(present, canvass) : present } : {}),
+            ...(needed && canvass
+              ? { canvassUntil: needed === 'open' ? after(currentTime, canvass) : currentTime }
+              : {}),
           },
         });
       });
@@ -166,11 +177,11 @@ export const voting = decider<ProposalEvent, Proposal>()({
       return inPhase(state, ['voting-closed', 'unsealing'], (present) => {
         const { unsealingUntil } = present;
         if (present.status === 'voting-closed' && present.frozen?.sealing && !tally)
-          return accept(unsealingBegins(present, now));
+          return accept(beginUnsealing(present, now));
         if (!tally) return refuse(proposalRejections.NotYetDue({ due: 'the opening of its ballots' }));
         if ('unopened' in tally && unsealingUntil !== undefined) {
           if (now < unsealingUntil) return refuse(proposalRejections.NotYetDue({ due: unsealingUntil }));
-          if (comesAnew(present, unsealingUntil, now)) return accept(unsealingBegins(present, now, true));
+          if (restartsAfterOutage(present, unsealingUntil, now)) return accept(beginUnsealing(present, now, true));
         }
         const { proposal: id, frozen, roll, rollRound, pollsClosedAt, canvassedAt, extended, closedEarly } = present;
         const { rule, at, emergency } = frozen as NonNullable<typeof frozen>;
@@ -178,7 +189,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
         const { stampedLater, delegation, paper, hands, provisional, spoiled } = tally;
         // Voters whose claims were upheld should have been on the roll, so add them to its size.
         const voters = size + (provisional?.upheld ?? 0);
-        const { outcome, ...counts } = certifiedCounts({ ...judged(present), roll: voters }, tally);
+        const { outcome, ...counts } = toCertificateCounts({ ...outcomeTermsOf(present), roll: voters }, tally);
         const certificate: Certificate = {
           ...counts,
           roll: voters,
@@ -205,7 +216,7 @@ export const voting = decider<ProposalEvent, Proposal>()({
             type: 'ProposalReturned',
             data: { proposal: id, reason: 'NotPassed', present: size, eligible },
           });
-        return accept(certified, ...afterCertified(present, certificate, { now, lot }));
+        return accept(certified, ...eventsAfterCertification(present, certificate, { now, lot }));
       });
     },
   },

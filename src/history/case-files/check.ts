@@ -1,10 +1,17 @@
 // Verifies a case file using only the community's public key.
 import { runInNewContext } from 'node:vm';
 import { Rejection, type EventCatalogue, type Recorded } from '#kernel';
-import { keyIn, NotProven, openExcerpt, type EntryEvent, type Flaw, type ProvenExcerpt } from '../proofs/index.ts';
-import { recordedOf, type Inquiry } from '#runtime';
-import { contradictionIn, findingsOf, type Findings } from './findings.ts';
-import { blockIn, type Cover } from './format.ts';
+import {
+  parsePublicKey,
+  NotProven,
+  verifyExcerpt,
+  type EntryEvent,
+  type Flaw,
+  type ProvenExcerpt,
+} from '../proofs/index.ts';
+import { toRecordedEvent, type Inquiry } from '#runtime';
+import { findContradiction, findingsOf, type Findings } from './findings.ts';
+import { readSignedBlock, type Cover } from './format.ts';
 import { caseFileRejections as rejections, MOST_ENTRIES } from './rejections.ts';
 
 /** The summary of a case file. The file's own page and the verifier both display it. */
@@ -25,7 +32,7 @@ const REFUSALS: Readonly<Record<Flaw, () => Rejection>> = {
 /**
  * Turns any error from `read` into a rejection of the file, since anybody can generate a key and sign nonsense with it.
  */
-export function refusingNonsense<R>(read: () => R): R {
+export function rejectIfUnreadable<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
@@ -34,8 +41,8 @@ export function refusingNonsense<R>(read: () => R): R {
   }
 }
 
-function recordedIn(catalogue: EventCatalogue, event: EntryEvent, last: number): Recorded {
-  const recorded = recordedOf(catalogue, { ...event, attempt: 0, index: 0, recordedAt: event.time });
+function toRecorded(catalogue: EventCatalogue, event: EntryEvent, last: number): Recorded {
+  const recorded = toRecordedEvent(catalogue, { ...event, attempt: 0, index: 0, recordedAt: event.time });
   if (!recorded || event.position > last) throw rejections.NotACaseFile();
   return recorded;
 }
@@ -46,15 +53,15 @@ function recordedIn(catalogue: EventCatalogue, event: EntryEvent, last: number):
  * @throws Rejection with the reason
  */
 export const checkFile = (file: Buffer, key: string, catalogue: EventCatalogue) =>
-  refusingNonsense((): { readonly summary: Summary; readonly excerpt: ProvenExcerpt } => {
-    const verifier = keyIn(key);
-    const { checkpoint, entries, hashes, ...cover } = blockIn(file, verifier);
+  rejectIfUnreadable((): { readonly summary: Summary; readonly excerpt: ProvenExcerpt } => {
+    const verifier = parsePublicKey(key);
+    const { checkpoint, entries, hashes, ...cover } = readSignedBlock(file, verifier);
     if (entries.length > MOST_ENTRIES) throw rejections.CaseFileTooLarge();
-    const excerpt = openExcerpt({ checkpoint, entries, hashes }, verifier);
+    const excerpt = verifyExcerpt({ checkpoint, entries, hashes }, verifier);
     if (cover.position > excerpt.size) throw rejections.CaseFileNotInHistory();
-    const events = excerpt.events.map((event) => recordedIn(catalogue, event, cover.position));
+    const events = excerpt.events.map((event) => toRecorded(catalogue, event, cover.position));
     const findings = findingsOf(catalogue, events, cover, cover.stated);
-    const fault = Object.keys(findings).length === 0 ? 'its subject is not among them' : contradictionIn(findings);
+    const fault = Object.keys(findings).length === 0 ? 'its subject is not among them' : findContradiction(findings);
     if (fault !== undefined) throw rejections.CaseFileContradicts({ fault });
     return { summary: { ...cover, shown: events.length, findings }, excerpt };
   });
@@ -70,6 +77,6 @@ export const caseFileCheck: Inquiry<{ readonly file: string; readonly key: strin
   name: 'case-file-check',
   answer({ catalogue }, { file, key }) {
     const check = (): Summary => checkFile(Buffer.from(file, 'base64'), key, catalogue).summary;
-    return refusingNonsense(() => runInNewContext('check()', { check }, { timeout: LONGEST_CHECK_MS }) as Summary);
+    return rejectIfUnreadable(() => runInNewContext('check()', { check }, { timeout: LONGEST_CHECK_MS }) as Summary);
   },
 };

@@ -4,11 +4,11 @@ import { caseStream } from '../cases/index.ts';
 import { defined, maySee, type EventCatalogue, type Recorded, type Viewer } from '#kernel';
 import type { Inquiry } from '#runtime';
 import { findingsOf, subjectOfCase, type Findings } from './findings.ts';
-import { eventsOf, only } from './logs.ts';
-import { chooseHandover, chooseLot, chooseRefusal } from './material.ts';
-import type { Choosing, Chosen, Stated, Subject } from './matter.ts';
+import { eventsOf, filterLog } from './partial-log.ts';
+import { chooseHandoverEntries, chooseLotEntries, chooseRefusalEntries } from './material.ts';
+import type { SelectionContext, ChosenEntries, StatedFacts, Subject } from './subject.ts';
 import { caseFileRejections, MOST_ENTRIES } from './rejections.ts';
-import { chooseVote } from './vote.ts';
+import { chooseVoteEntries } from './vote.ts';
 
 export interface Selection {
   /** In log order. */
@@ -17,7 +17,7 @@ export interface Selection {
   readonly story: readonly number[];
   /** How many entries of the story the reader may not see. */
   readonly hidden: number;
-  readonly stated: Stated;
+  readonly stated: StatedFacts;
   readonly findings: Findings;
 }
 
@@ -25,7 +25,7 @@ export interface Selection {
  * Case files get passed on, so the viewer's rights are capped at an ordinary member's. Entries for officers only, or
  * for this member only, are left out.
  */
-function readerOf({ person, linked, member, roles, parties }: Viewer): Viewer {
+function limitToMemberRights({ person, linked, member, roles, parties }: Viewer): Viewer {
   if (member || roles.includes('auditor')) return { linked, member: true, roles: [], parties: [] };
   return { ...defined({ person }), linked, member, roles: [], parties };
 }
@@ -39,20 +39,20 @@ function isShownTo(reader: Viewer, catalogue: EventCatalogue, event: Recorded): 
   return maySee(reader, catalogue.audienceOf(event)) && !withheld.some((name) => name in (event.data as object));
 }
 
-function choose({ kind, id, lot = '' }: Subject, choosing: Choosing): Chosen {
+function chooseEntries({ kind, id, lot = '' }: Subject, choosing: SelectionContext): ChosenEntries {
   switch (kind) {
     case 'vote':
-      return chooseVote(id, choosing);
+      return chooseVoteEntries(id, choosing);
     case 'lot':
-      return chooseLot(id, choosing);
+      return chooseLotEntries(id, choosing);
     case 'handover':
-      return chooseHandover(id, lot, choosing);
+      return chooseHandoverEntries(id, lot, choosing);
     case 'refusal':
-      return chooseRefusal(id, choosing);
+      return chooseRefusalEntries(id, choosing);
     case 'case': {
-      const subject = subjectOfCase(only(choosing.whole, choosing.maySee), id);
+      const subject = subjectOfCase(filterLog(choosing.whole, choosing.maySee), id);
       if (!subject) return { story: [] };
-      const chosen = choose(subject, choosing);
+      const chosen = chooseEntries(subject, choosing);
       return { ...chosen, story: [...chosen.story, ...eventsOf(choosing.whole, caseStream(id))] };
     }
   }
@@ -62,7 +62,7 @@ function choose({ kind, id, lot = '' }: Subject, choosing: Choosing): Chosen {
 export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly viewer: Viewer }, Selection | undefined> = {
   name: 'case-file-entries',
   answer(whole, { subject, viewer }) {
-    const reader = readerOf(viewer);
+    const reader = limitToMemberRights(viewer);
     const view = reader.member ? 'member' : 'limited';
     const isShown = (event: Recorded): boolean => isShownTo(reader, whole.catalogue, event);
     const taken = new Map<number, Recorded>();
@@ -71,14 +71,14 @@ export const caseFileEntries: Inquiry<{ readonly subject: Subject; readonly view
       if (taken.set(event.position, event).size > MOST_ENTRIES) throw caseFileRejections.TooMuchForOneFile();
       return true;
     }
-    const support: Choosing['support'] = (work, concerns) =>
-      void work(only(whole, (one) => concerns(one) && take(one)));
+    const support: SelectionContext['support'] = (work, concerns) =>
+      void work(filterLog(whole, (one) => concerns(one) && take(one)));
 
-    const chosen = choose(subject, { whole, view, maySee: isShown, support });
+    const chosen = chooseEntries(subject, { whole, view, maySee: isShown, support });
     const story = new Set(chosen.story.filter(take).map(({ position }) => position));
     if (story.size === 0) return undefined;
     const entries = [...taken.values()].toSorted((a, b) => a.position - b.position);
-    const stated: Stated = { view, ...chosen.stated };
+    const stated: StatedFacts = { view, ...chosen.stated };
     return {
       entries,
       story: [...story],

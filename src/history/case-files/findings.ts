@@ -2,11 +2,18 @@
 import { caseFold, caseStream } from '../cases/index.ts';
 import { defined, type EventCatalogue, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { logOf } from './logs.ts';
-import { handoverIn, lotFoundIn, refusalIn, type HandoverFound, type LotFound, type RefusalFound } from './material.ts';
-import type { Stated, Subject } from './matter.ts';
-import { disputesIn, rulingIn, type RulingFound } from './rulings.ts';
-import { votesIn, type VoteFound } from './vote.ts';
+import { logFromEvents } from './partial-log.ts';
+import {
+  handoverFindings,
+  lotFindings,
+  refusalFindings,
+  type HandoverFound,
+  type LotFound,
+  type RefusalFound,
+} from './material.ts';
+import type { StatedFacts, Subject } from './subject.ts';
+import { disputeFindings, caseRulingFindings, type RulingFound } from './rulings.ts';
+import { voteFindings, type VoteFound } from './vote.ts';
 
 export interface Findings {
   readonly votes?: readonly VoteFound[];
@@ -29,21 +36,21 @@ export function findingsOf(
   catalogue: EventCatalogue,
   entries: readonly Recorded[],
   subject: Subject,
-  stated: Stated,
+  stated: StatedFacts,
 ): Findings {
-  const log = logOf(catalogue, entries);
+  const log = logFromEvents(catalogue, entries);
   function about({ kind, id }: Subject): Findings {
     switch (kind) {
       case 'vote':
-        return { votes: votesIn(log, id, stated), rulings: disputesIn(log, id, stated) };
+        return { votes: voteFindings(log, id, stated), rulings: disputeFindings(log, id, stated) };
       case 'lot':
-        return { lot: lotFoundIn(log, id, stated) };
+        return { lot: lotFindings(log, id, stated) };
       case 'handover':
-        return defined({ handover: handoverIn(log, entries, id, stated) });
+        return defined({ handover: handoverFindings(log, entries, id, stated) });
       case 'refusal':
-        return defined({ refusal: refusalIn(log, id, stated) });
+        return defined({ refusal: refusalFindings(log, id, stated) });
       case 'case': {
-        const [matter, ruling] = [subjectOfCase(log, id), rulingIn(log, id)];
+        const [matter, ruling] = [subjectOfCase(log, id), caseRulingFindings(log, id)];
         return matter && ruling ? { ...about(matter), rulings: [ruling] } : {};
       }
     }
@@ -52,7 +59,7 @@ export function findingsOf(
 }
 
 /** Describes the first finding that the entries contradict, if there is one. */
-export function contradictionIn({ votes, lot, handover, rulings }: Findings): string | undefined {
+export function findContradiction({ votes, lot, handover, rulings }: Findings): string | undefined {
   if (votes?.some(({ agrees }) => !agrees)) return 'the ballots and the roll do not give the certified result';
   if (lot?.agrees === false) return 'the lot’s history does not give the stated amount, owner and holder';
   if (handover?.agrees === false) return 'the lot’s history does not give the amount offered';

@@ -1,8 +1,8 @@
 // The case file format: an HTML page, a JSON block at its end, and a signature over both.
 import { hash } from 'node:crypto';
 import { isUuid, type Instant } from '#kernel';
-import { openNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
-import { FILE_KINDS, type Stated, type Subject } from './matter.ts';
+import { verifyNote, type Excerpt, type VerifierKey } from '../proofs/index.ts';
+import { FILE_KINDS, type StatedFacts, type Subject } from './subject.ts';
 import { caseFileRejections as rejections, LARGEST_FILE } from './rejections.ts';
 
 /** A case file's metadata. The service asserts these values; the log does not prove them. */
@@ -16,7 +16,7 @@ export interface Cover extends Subject {
   readonly names: Readonly<Record<string, string>>;
   /** How many entries about the subject are left out because the reader may not see them. */
   readonly hidden: number;
-  readonly stated: Stated;
+  readonly stated: StatedFacts;
 }
 
 export type Block = Cover & Excerpt;
@@ -32,15 +32,15 @@ const [NOTE_START, NOTE_END] = ['<!--\n', '-->\n'];
  */
 const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 
-const textFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
+const noteTextFor = (signed: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', signed, 'base64')}\n`;
 
 /**
  * Assembles and signs a case file. `page` is HTML without a doctype.
  * @throws Rejection TooMuchForOneFile
  */
-export function sealedFile(page: string, block: Block, signedNote: (text: string) => string): string {
+export function signCaseFile(page: string, block: Block, signedNote: (text: string) => string): string {
   const signed = `${START}${page}${BLOCK_START}${JSON.stringify(block).replaceAll('<', '\\u003c')}${BLOCK_END}`;
-  const file = `${signed}${NOTE_START}${signedNote(textFor(signed))}${NOTE_END}`;
+  const file = `${signed}${NOTE_START}${signedNote(noteTextFor(signed))}${NOTE_END}`;
   if (Buffer.byteLength(file) > LARGEST_FILE) throw rejections.TooMuchForOneFile();
   return file;
 }
@@ -58,7 +58,7 @@ function isCover(value: Partial<Cover> | null): boolean {
  * excerpt in the block.
  * @throws Rejection, NotProven, SyntaxError
  */
-export function blockIn(file: Buffer, key: VerifierKey): Block {
+export function readSignedBlock(file: Buffer, key: VerifierKey): Block {
   if (file.length > LARGEST_FILE) throw rejections.CaseFileTooLarge();
   if (!file.subarray(0, 256).includes(FORMAT)) throw rejections.NotACaseFile();
   const end = file.lastIndexOf(NOTE_START);
@@ -66,7 +66,7 @@ export function blockIn(file: Buffer, key: VerifierKey): Block {
   const note = comment.slice(0, -NOTE_END.length);
   if (!comment.endsWith(NOTE_END) || !NOTE.test(note)) throw rejections.CaseFileCut();
   const signed = file.subarray(0, end);
-  if (openNote(note, key) !== textFor(signed)) throw rejections.CaseFileChanged();
+  if (verifyNote(note, key) !== noteTextFor(signed)) throw rejections.CaseFileChanged();
 
   const start = signed.lastIndexOf(BLOCK_START) + BLOCK_START.length;
   const block = JSON.parse(signed.toString('utf8', start, end - BLOCK_END.length)) as Block;

@@ -5,7 +5,7 @@ export * from './choose.ts';
 export type { Findings } from './findings.ts';
 export * from './format.ts';
 export type { HandoverFound, LotFound, RefusalFound } from './material.ts';
-export { FILE_KINDS, type FileKind, type Subject } from './matter.ts';
+export { FILE_KINDS, type FileKind, type Subject } from './subject.ts';
 export * from './rejections.ts';
 export type { RulingFound } from './rulings.ts';
 export type { VoteFound } from './vote.ts';

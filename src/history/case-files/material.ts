@@ -2,7 +2,7 @@
 import {
   attemptStream,
   correctionStream,
-  isDeniedAgain,
+  isRefusalReproducible,
   lotFold,
   lotStream,
   type AnyLotEvent,
@@ -12,12 +12,12 @@ import {
 } from '#custody';
 import { contentHash, defined, type Quantity, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { eventsOf, ofType, until } from './logs.ts';
-import type { Choosing, Chosen, Holding, Stated } from './matter.ts';
+import { eventsOf, ofType, logUpTo } from './partial-log.ts';
+import type { SelectionContext, ChosenEntries, Holding, StatedFacts } from './subject.ts';
 
 type OnLot = Recorded<AnyLotEvent | DifferenceEvent>;
 
-const lotIn = (log: WholeLog, lot: string): Lot => log.fold(lotFold, lotStream(lot));
+const foldLot = (log: WholeLog, lot: string): Lot => log.fold(lotFold, lotStream(lot));
 const historyOf = (log: WholeLog, lot: string) => eventsOf<AnyLotEvent | DifferenceEvent>(log, lotStream(lot));
 const isSame = (a: object | undefined, b: object | undefined) => contentHash(a ?? null) === contentHash(b ?? null);
 
@@ -43,15 +43,15 @@ export interface LotFound {
   readonly agrees: boolean;
 }
 
-export function chooseLot(lot: string, { whole, maySee }: Choosing): Chosen {
+export function chooseLotEntries(lot: string, { whole, maySee }: SelectionContext): ChosenEntries {
   const history = historyOf(whole, lot);
-  const holding = history.every(maySee) ? holdingOf(lotIn(whole, lot)) : undefined;
+  const holding = history.every(maySee) ? holdingOf(foldLot(whole, lot)) : undefined;
   return { story: withCorrections(whole, history), stated: defined({ holding }) };
 }
 
-export function lotFoundIn(log: WholeLog, id: string, { holding }: Stated): LotFound {
+export function lotFindings(log: WholeLog, id: string, { holding }: StatedFacts): LotFound {
   if (!holding) return { agrees: true };
-  const lot = lotIn(log, id);
+  const lot = foldLot(log, id);
   if (lot.status === 'absent') return { agrees: false };
   return { held: { ...holding, material: lot.material }, agrees: isSame(holdingOf(lot), holding) };
 }
@@ -82,46 +82,50 @@ export interface HandoverFound {
   readonly agrees: boolean;
 }
 
-function isOfHandover(transfer: string, event: Recorded): boolean {
+function belongsToHandover(transfer: string, event: Recorded): boolean {
   const { type, data } = event as OnLot;
   if (type === 'QuantityBooked') return data.partOf?.id === transfer || data.reweighed?.transfer === transfer;
   return 'transfer' in data && data.transfer === transfer;
 }
 
-const offeredIn = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
-  holdingOf(lotIn(until(log, position), data.lot))?.quantity;
+const quantityOffered = (log: WholeLog, { data, position }: OnLot): Quantity | undefined =>
+  holdingOf(foldLot(logUpTo(log, position), data.lot))?.quantity;
 
 /** Yields the lot and every lot it was merged into. A weight corrected after a merge is booked on the merged lot. */
 function* lotAndSuccessors(log: WholeLog, lot: string): Generator<string> {
   const lots = new Set([lot]);
   for (const id of lots) {
     yield id;
-    const state = lotIn(log, id);
+    const state = foldLot(log, id);
     if (state.status === 'held' && state.mergedInto !== undefined) lots.add(state.mergedInto);
   }
 }
 
-export function chooseHandover(transfer: string, lot: string, { whole, view, maySee, support }: Choosing): Chosen {
+export function chooseHandoverEntries(
+  transfer: string,
+  lot: string,
+  { whole, view, maySee, support }: SelectionContext,
+): ChosenEntries {
   const events = [...lotAndSuccessors(whole, lot)]
     .flatMap((id) => historyOf(whole, id))
-    .filter((event) => isOfHandover(transfer, event));
+    .filter((event) => belongsToHandover(transfer, event));
   const [offer] = ofType(events, 'CustodyOffered');
   if (!offer || !maySee(offer)) return { story: [] };
   if (view === 'member')
     support(
-      (log) => offeredIn(log, offer),
+      (log) => quantityOffered(log, offer),
       ({ position }) => position <= offer.position,
     );
-  return { story: withCorrections(whole, events), stated: defined({ offered: offeredIn(whole, offer) }) };
+  return { story: withCorrections(whole, events), stated: defined({ offered: quantityOffered(whole, offer) }) };
 }
 
-export function handoverIn(
+export function handoverFindings(
   log: WholeLog,
   entries: readonly Recorded[],
   transfer: string,
-  { view, offered }: Stated,
+  { view, offered }: StatedFacts,
 ): HandoverFound | undefined {
-  const events = entries.filter((event): event is OnLot => isOfHandover(transfer, event));
+  const events = entries.filter((event): event is OnLot => belongsToHandover(transfer, event));
   const [offer] = ofType(events, 'CustodyOffered');
   if (!offer || !offered) return undefined;
   const { material, from, to } = offer.data;
@@ -142,7 +146,7 @@ export function handoverIn(
       answer: explained && (explained.data.agrees ? ('agreed' as const) : ('disputed' as const)),
     }),
     isOfferChecked: view === 'member',
-    agrees: view === 'limited' || isSame(offeredIn(log, offer), offered),
+    agrees: view === 'limited' || isSame(quantityOffered(log, offer), offered),
   };
 }
 
@@ -157,7 +161,7 @@ export interface RefusalFound {
   readonly isChecked: boolean;
 }
 
-const refusalEventIn = (log: WholeLog, attempt: string): Recorded<AttemptEvent> | undefined =>
+const findRefusalEvent = (log: WholeLog, attempt: string): Recorded<AttemptEvent> | undefined =>
   eventsOf<AttemptEvent>(log, attemptStream(attempt)).find(
     ({ type }) => type === 'SiphonAttempted' || type === 'OfferDenied',
   );
@@ -166,13 +170,20 @@ const refusalEventIn = (log: WholeLog, attempt: string): Recorded<AttemptEvent> 
  * Re-runs the check behind a refusal. Only members see a lot's full history, so other readers' files are checked
  * without it.
  */
-function isForbidden(refusal: Recorded<AttemptEvent>, before: WholeLog, view: Stated['view']): boolean {
+function isForbidden(refusal: Recorded<AttemptEvent>, before: WholeLog, view: StatedFacts['view']): boolean {
   const { lot } = refusal.data;
-  return isDeniedAgain(refusal, view === 'member' && lot !== undefined ? lotIn(before, lot) : lotFold.initial, before);
+  return isRefusalReproducible(
+    refusal,
+    view === 'member' && lot !== undefined ? foldLot(before, lot) : lotFold.initial,
+    before,
+  );
 }
 
-export function chooseRefusal(attempt: string, { whole, view, maySee, support }: Choosing): Chosen {
-  const refusal = refusalEventIn(whole, attempt);
+export function chooseRefusalEntries(
+  attempt: string,
+  { whole, view, maySee, support }: SelectionContext,
+): ChosenEntries {
+  const refusal = findRefusalEvent(whole, attempt);
   if (!refusal || !maySee(refusal)) return { story: [] };
   support(
     (log) => isForbidden(refusal, log, view),
@@ -181,8 +192,8 @@ export function chooseRefusal(attempt: string, { whole, view, maySee, support }:
   return { story: [refusal] };
 }
 
-export function refusalIn(log: WholeLog, attempt: string, { view }: Stated): RefusalFound | undefined {
-  const refusal = refusalEventIn(log, attempt);
+export function refusalFindings(log: WholeLog, attempt: string, { view }: StatedFacts): RefusalFound | undefined {
+  const refusal = findRefusalEvent(log, attempt);
   if (!refusal) return undefined;
   const { material, quantity, clauses, barriers = [] } = refusal.data;
   return {
@@ -190,6 +201,6 @@ export function refusalIn(log: WholeLog, attempt: string, { view }: Stated): Ref
     material,
     quantity,
     grounds: [...clauses, ...barriers].map(({ words }) => words),
-    isChecked: isForbidden(refusal, until(log, refusal.position - 1), view),
+    isChecked: isForbidden(refusal, logUpTo(log, refusal.position - 1), view),
   };
 }

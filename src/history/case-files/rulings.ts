@@ -3,8 +3,8 @@ import { caseFold, caseStream, verdictOf, type CaseEvent, type CaseState } from 
 import { disputes, disputesStream, type DisputeEvent, type Irregularity, type Remedy } from '#governance';
 import { defined, type Recorded } from '#kernel';
 import type { WholeLog } from '#runtime';
-import { eventsOf, ofType, until } from './logs.ts';
-import type { Stated } from './matter.ts';
+import { eventsOf, ofType, logUpTo } from './partial-log.ts';
+import type { StatedFacts } from './subject.ts';
 
 export interface RulingFound {
   readonly status: CaseState;
@@ -25,13 +25,17 @@ export interface RulingFound {
 
 const withoutRuling = (status: CaseState): RulingFound => ({ status, isChecked: false, agrees: true });
 
-function rulingOn(log: WholeLog, events: readonly Recorded<DisputeEvent>[], view: Stated['view']): RulingFound {
+function checkDisputeRuling(
+  log: WholeLog,
+  events: readonly Recorded<DisputeEvent>[],
+  view: StatedFacts['view'],
+): RulingFound {
   const [ruled] = ofType(events, 'DisputeRuled');
   if (!ruled) return withoutRuling(ofType(events, 'DisputeLapsed').length > 0 ? 'lapsed' : 'open');
   const { proposal, dispute: id, finding: status, for: inFavour, against } = ruled.data;
   const votes = { for: inFavour, against };
   if (view === 'limited') return { status, votes, isChecked: false, agrees: true };
-  const heard = until(log, ruled.position).fold(disputes, disputesStream(proposal));
+  const heard = logUpTo(log, ruled.position).fold(disputes, disputesStream(proposal));
   const { opinions = [], arbiters = [] } = heard.find(({ dispute }) => dispute === id) ?? {};
   const upheld = opinions.filter(({ finding }) => finding === 'upheld').length;
   const hasMajority = upheld > arbiters.length / 2;
@@ -39,18 +43,21 @@ function rulingOn(log: WholeLog, events: readonly Recorded<DisputeEvent>[], view
   return { status, votes, isChecked: true, agrees };
 }
 
-export function disputesIn(log: WholeLog, proposal: string, { view }: Stated): RulingFound[] {
+export function disputeFindings(log: WholeLog, proposal: string, { view }: StatedFacts): RulingFound[] {
   const all = eventsOf<DisputeEvent>(log, disputesStream(proposal));
   return [...Map.groupBy(all, ({ data }) => data.dispute).values()].map((events) => {
     const remedy = [...ofType(events, 'DisputeOpened'), ...ofType(events, 'DisputeRuled')][0]?.data.remedy;
     const ground = ofType(events, 'DisputeOpened')[0]?.data.irregularity;
     const [recounted] = ofType(events, 'VoteRecounted');
     const recount = recounted && (recounted.data.agrees ? ('same' as const) : ('different' as const));
-    return { ...rulingOn(log, events, view), ...defined({ position: events[0]?.position, remedy, ground, recount }) };
+    return {
+      ...checkDisputeRuling(log, events, view),
+      ...defined({ position: events[0]?.position, remedy, ground, recount }),
+    };
   });
 }
 
-export function rulingIn(log: WholeLog, id: string): RulingFound | undefined {
+export function caseRulingFindings(log: WholeLog, id: string): RulingFound | undefined {
   const state = log.fold(caseFold, caseStream(id));
   if (state.status === 'absent') return undefined;
   const [ruled] = ofType(eventsOf<CaseEvent>(log, caseStream(id)), 'CaseRuled');

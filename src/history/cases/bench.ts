@@ -10,26 +10,26 @@ import {
 } from '#community';
 import { BENCHES, type Bench } from '#governance';
 import type { Instant } from '#kernel';
-import { holdersOf } from './sides.ts';
+import { activeRoleHolders } from './sides.ts';
 
 /** The fallback rule. A charter can switch off disputes about votes, but a buyer's complaint must still be heard. */
-const WITHOUT_A_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
+const DEFAULT_CASE_RULE: DisputeRule = { arbiters: 3, ruling: { days: 7 } };
 
 export const ruleForCases = (rule: DisputeRule | undefined): DisputeRule =>
-  rule && rule.arbiters > 0 ? rule : WITHOUT_A_RULE;
+  rule && rule.arbiters > 0 ? rule : DEFAULT_CASE_RULE;
 
 export type OfficeHolders = Readonly<Record<Bench, readonly string[]>>;
 
 export const officeHolders = (people: Pick<CommunityTables, 'role'>): OfficeHolders => ({
-  arbiter: holdersOf(people, 'arbiter'),
-  steward: holdersOf(people, 'steward'),
+  arbiter: activeRoleHolders(people, 'arbiter'),
+  steward: activeRoleHolders(people, 'steward'),
 });
 
 /**
  * The members who are parties to the case, plus the parties' representatives. Holding a community office does not
  * disqualify a judge, or a small community could never judge a buyer's complaint.
  */
-export const partisansOf = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
+export const interestedPersons = (parties: readonly PartyId[], load: LoadNow, now: Instant): string[] =>
   parties.flatMap((id) => [id, ...representativesOf(load(party, partyStream(id)), now)]);
 
 export interface Eligible {
@@ -38,7 +38,7 @@ export interface Eligible {
   readonly candidates: readonly string[];
 }
 
-export function eligibleAmong(holders: OfficeHolders, barred: readonly string[]): Eligible {
+export function findEligibleJudges(holders: OfficeHolders, barred: readonly string[]): Eligible {
   const benches = BENCHES.map((office) => ({
     office,
     candidates: holders[office].filter((person) => !barred.includes(person)).toSorted(),

@@ -3,7 +3,7 @@ import type { PartyId } from '#community';
 import { membersAnd } from '#custody';
 import type { Bench, Finding } from '#governance';
 import { describeEvents, type Event, type Instant } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 
 export const caseStream = (id: string): string => `case-${id}`;
 
@@ -21,9 +21,9 @@ export interface OfCase {
   readonly parties: readonly PartyId[];
 }
 
-interface Said {
+interface StatementFields {
   readonly by: string;
-  readonly statement: Sealed;
+  readonly statement: Encrypted;
   /** SHA-256 hashes of the attached files. */
   readonly evidence: readonly string[];
 }
@@ -32,7 +32,7 @@ export type CaseEvent =
   | Event<
       'CaseOpened',
       OfCase &
-        Said & {
+        StatementFields & {
           readonly about: SubjectKind;
           /**
            * Omitted if the case is about a refused request for an amount of material, rather than for a specific lot.
@@ -52,7 +52,7 @@ export type CaseEvent =
         }
     >
   /** `party` is omitted if the author acted in the matter but represents neither side. */
-  | Event<'CaseStatementAdded', OfCase & Said & { readonly party?: PartyId }>
+  | Event<'CaseStatementAdded', OfCase & StatementFields & { readonly party?: PartyId }>
   /**
    * Anybody can repeat the draw from `seed` and `candidates`. `judges` is empty if every office holder is disqualified.
    */

@@ -1,11 +1,11 @@
 // Command handlers for cases.
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, communityView, evidenceStream, membership, memberStream, viewerOf } from '#community';
-import { secretOf } from '#governance';
+import { drawSecretOf } from '#governance';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
 import { handles, type CommandBinding, type Load } from '#runtime';
-import { officeHolders, partisansOf } from './bench.ts';
+import { officeHolders, interestedPersons } from './bench.ts';
 import {
   AddCaseStatement,
   DrawCaseJudges,
@@ -16,22 +16,29 @@ import {
   WithdrawCase,
 } from './case.commands.ts';
 import { caseStream, docketStream } from './case.events.ts';
-import { docket, type Case } from './case.ts';
-import { drawing, judging, lapsing } from './judging.ts';
-import { loadMatter, namedBy } from './matter.ts';
-import { filer, filingForCase, opening, stating, withdrawing, type Speaker } from './pleading.ts';
-import { oursInLog, sideOf } from './sides.ts';
+import { docketFold, type Case } from './case.ts';
+import { drawJudgesDecider, caseOpinionDecider, lapseCaseDecider } from './judging.decider.ts';
+import { loadMatter, toNamedSubject } from './matter.ts';
+import {
+  evidenceFilerFold,
+  caseEvidenceDecider,
+  openCaseDecider,
+  caseStatementDecider,
+  withdrawCaseDecider,
+  type Speaker,
+} from './case.decider.ts';
+import { isOurPartyInLog, sideOf } from './sides.ts';
 
 const stream = (command: { readonly case: string }): string => caseStream(command.case);
 
 /** Loads the docket stream so that the append is guarded on it. An event may only touch guarded streams. */
 function guardDocket(state: Case, load: Load): object {
-  if (state.status !== 'absent') load(docket, docketStream(state.subject));
+  if (state.status !== 'absent') load(docketFold, docketStream(state.subject));
   return {};
 }
 
-const actedIn = (state: Case, load: Load): readonly string[] =>
-  state.status === 'absent' ? [] : (loadMatter(namedBy(state), load)?.acted ?? []);
+const loadActors = (state: Case, load: Load): readonly string[] =>
+  state.status === 'absent' ? [] : (loadMatter(toNamedSubject(state), load)?.acted ?? []);
 
 function loadSpeaker(
   parties: readonly string[],
@@ -41,37 +48,37 @@ function loadSpeaker(
 ): Speaker {
   const viewer = viewerOf(actor, load, now);
   return {
-    side: sideOf(viewer, parties, oursInLog(load)),
+    side: sideOf(viewer, parties, isOurPartyInLog(load)),
     isMember: viewer.member,
-    filers: evidence.map((hash) => load(filer, evidenceStream(hash))),
+    filers: evidence.map((hash) => load(evidenceFilerFold, evidenceStream(hash))),
   };
 }
 
 @CommandHandler(OpenCase)
-export class OpenCaseHandler extends DeciderHandler(opening, OpenCase, {
+export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
   stream: (_, act) => caseStream(act.newId()),
   context(command, load, act) {
     const [matter, ours] = [loadMatter(command, load), load(charter, CHARTER_STREAM)];
     return {
       ...loadSpeaker(matter?.entitled ?? [], command.evidence ?? [], load, act),
       matter,
-      earlier: matter ? load(docket, docketStream(matter.subject)) : null,
+      earlier: matter ? load(docketFold, docketStream(matter.subject)) : null,
       rule: ours.status === 'absent' ? undefined : ours.rules.disputes,
     };
   },
 }) {}
 
 @CommandHandler(AddCaseStatement)
-export class AddCaseStatementHandler extends DeciderHandler(stating, AddCaseStatement, {
+export class AddCaseStatementHandler extends DeciderHandler(caseStatementDecider, AddCaseStatement, {
   stream,
   context: ({ evidence = [] }, load, act, state) => ({
     ...loadSpeaker(state.status === 'absent' ? [] : state.parties, evidence, load, act),
-    acted: actedIn(state, load),
+    acted: loadActors(state, load),
   }),
 }) {}
 
 @CommandHandler(GiveCaseOpinion)
-export class GiveCaseOpinionHandler extends DeciderHandler(judging, GiveCaseOpinion, {
+export class GiveCaseOpinionHandler extends DeciderHandler(caseOpinionDecider, GiveCaseOpinion, {
   stream,
   context: (_, load, { actor }, state) => ({
     ...guardDocket(state, load),
@@ -80,25 +87,25 @@ export class GiveCaseOpinionHandler extends DeciderHandler(judging, GiveCaseOpin
 }) {}
 
 @CommandHandler(WithdrawCase)
-export class WithdrawCaseHandler extends DeciderHandler(withdrawing, WithdrawCase, {
+export class WithdrawCaseHandler extends DeciderHandler(withdrawCaseDecider, WithdrawCase, {
   stream,
   context: (_, load, _act, state) => guardDocket(state, load),
 }) {}
 
 export const caseBindings: readonly CommandBinding[] = [
-  handles(drawing, [DrawCaseJudges], {
+  handles(drawJudgesDecider, [DrawCaseJudges], {
     stream,
     async context(_, load, { now }, state) {
       if (state.status === 'absent') return { holders: { arbiter: [], steward: [] }, barred: [], seed: '' };
       return {
         holders: await load.closedSet(communityView, state.openedAt, officeHolders),
-        barred: [...actedIn(state, load), ...partisansOf(state.parties, load, now)],
-        seed: secretOf(load.key('lot'), docketStream(state.subject), 1),
+        barred: [...loadActors(state, load), ...interestedPersons(state.parties, load, now)],
+        seed: drawSecretOf(load.key('lot'), docketStream(state.subject), 1),
       };
     },
   }),
-  handles(lapsing, [LapseCase], { stream, context: (_, load, _act, state) => guardDocket(state, load) }),
-  handles(filingForCase, [FileCaseEvidence], {
+  handles(lapseCaseDecider, [LapseCase], { stream, context: (_, load, _act, state) => guardDocket(state, load) }),
+  handles(caseEvidenceDecider, [FileCaseEvidence], {
     stream: ({ hash }) => evidenceStream(hash),
     context: (_, load, { actor, now }) => ({ viewer: viewerOf(actor, load, now) }),
   }),

@@ -1,23 +1,23 @@
 // The automatic steps of a case: drawing its judges, and letting it lapse at its deadline.
-import { owes, process } from '#runtime';
+import { commandToRun, process } from '#runtime';
 import type { DrawCaseJudges, LapseCase } from './case.commands.ts';
 import type { CaseEvent, OfCase } from './case.events.ts';
 
-const itsCase = ({ data }: { readonly data: OfCase }): string => data.case;
-const closings = { CaseRuled: itsCase, CaseWithdrawn: itsCase, CaseLapsed: itsCase };
+const caseIdOf = ({ data }: { readonly data: OfCase }): string => data.case;
+const closings = { CaseRuled: caseIdOf, CaseWithdrawn: caseIdOf, CaseLapsed: caseIdOf };
 
-export const caseDraw = process<CaseEvent>()({
+export const caseDrawProcess = process<CaseEvent>()({
   name: 'case-draw',
   version: 1,
   opens: { CaseOpened: ({ data }) => ({ key: data.case }) },
-  discharges: { CaseJudgesDrawn: itsCase, ...closings },
-  run: ({ key }) => owes<DrawCaseJudges>('DrawCaseJudges', { case: key }),
+  discharges: { CaseJudgesDrawn: caseIdOf, ...closings },
+  run: ({ key }) => commandToRun<DrawCaseJudges>('DrawCaseJudges', { case: key }),
 });
 
-export const caseDeadline = process<CaseEvent>()({
+export const caseDeadlineProcess = process<CaseEvent>()({
   name: 'case-deadline',
   version: 1,
   opens: { CaseOpened: ({ data }) => ({ key: data.case, due: data.until }) },
   discharges: closings,
-  run: ({ key }) => owes<LapseCase>('LapseCase', { case: key }),
+  run: ({ key }) => commandToRun<LapseCase>('LapseCase', { case: key }),
 });

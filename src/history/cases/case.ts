@@ -32,13 +32,14 @@ export type Case = { readonly status: 'absent' } | KnownCase;
 /**
  * The deadline for the other side's answer: halfway to the case's deadline, which leaves the judges the second half.
  */
-export const answerDue = (opened: number, until: Instant): Instant => instantOf(Math.floor((opened + msOf(until)) / 2));
+export const answerDeadline = (opened: number, until: Instant): Instant =>
+  instantOf(Math.floor((opened + msOf(until)) / 2));
 
 /**
  * The parties whose statements the judges must still wait for. A refusal needs no answer, because its grounds are on
  * record.
  */
-export const awaitedIn = (
+export const awaitedParties = (
   { about, parties, heard }: Pick<KnownCase, 'about' | 'parties' | 'heard'>,
   answerBy: Instant,
   now: Instant,
@@ -48,7 +49,7 @@ function evolve(state: Case, { type, data, position, time }: Recorded<CaseEvent>
   if (type === 'CaseOpened') {
     const { subject, parties, about, lot, party, panel, until, by } = data;
     const terms = { case: data.case, subject, parties, about, ...defined({ lot }), party, panel, until };
-    const hearing = { answerBy: answerDue(time, until), heard: [party], speakers: [by] };
+    const hearing = { answerBy: answerDeadline(time, until), heard: [party], speakers: [by] };
     return { ...terms, ...hearing, status: 'open', openedAt: position, opinions: {} };
   }
   if (state.status === 'absent') return state;
@@ -80,7 +81,7 @@ export const caseFold: Fold<CaseEvent, Case> = { name: 'case', initial: { status
  */
 export type Docket = { readonly case: string; readonly ruledAt?: number } | null;
 
-export const docket: Fold<CaseEvent, Docket> = {
+export const docketFold: Fold<CaseEvent, Docket> = {
   name: 'docket',
   initial: null,
   evolve(_, { type, data, position }) {

@@ -2,8 +2,8 @@
 import { Controller, Get, Header, Post, Res, type StreamableFile } from '@nestjs/common';
 import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
-import { defenceLog } from '#defence/defence-log';
-import { isCleanable } from '#community';
+import { defenceLogView } from '#defence/defence-log';
+import { canStripMetadata } from '#community';
 import { EvidenceFiles, FiledEvidence } from '#defence/defence-log/services';
 import {
   Acting,
@@ -29,10 +29,10 @@ import { defined, type Viewer } from '#kernel';
 import { Doc, Optional } from '#validation';
 import { AddCaseStatement, FileCaseEvidence, GiveCaseOpinion, OpenCase, WithdrawCase } from './case.commands.ts';
 import { CASE_STATES, type CaseState } from './case.ts';
-import { caseById, casesWhere, isEvidenceIn, statementsIn } from './cases.queries.ts';
+import { caseById, listCases, isAttachedToCase, caseStatements } from './cases.queries.ts';
 import { caseRow, caseWithStatements } from './cases.schemas.ts';
 import { casesView } from './cases.view.ts';
-import { mayFileForCases } from './pleading.ts';
+import { mayFileForCases } from './case.decider.ts';
 import { caseRejections } from './rejections.ts';
 
 class CaseListing extends Paging {
@@ -93,7 +93,7 @@ export class CasesController {
   ): Promise<FiledEvidence> {
     // Check before storing the upload. The decider checks again.
     if (!mayFileForCases(viewer)) throw caseRejections.MayNotFileCaseEvidence();
-    return this.files.fileWith(new FileCaseEvidence(), file, acting);
+    return this.files.storeAndFile(new FileCaseEvidence(), file, acting);
   }
 
   @Post(':case/statements')
@@ -134,7 +134,7 @@ export class CasesController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(casesView, at);
-    return answer(position, casesWhere(tables, viewer, defined({ state, subject }), { after: cursor, limit }));
+    return answer(position, listCases(tables, viewer, defined({ state, subject }), { after: cursor, limit }));
   }
 
   @Get(':case')
@@ -144,7 +144,7 @@ export class CasesController {
   async one(@PathId('case', 'The case’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables } = await this.views.read(casesView, at);
     const row = caseById(tables, viewer, id) ?? notFound('case', id);
-    return answer(position, { ...row, statements: statementsIn(tables, row, (sealed) => this.secrets.open(sealed)) });
+    return answer(position, { ...row, statements: caseStatements(tables, row, (sealed) => this.secrets.open(sealed)) });
   }
 
   @Get(':case/evidence/:hash')
@@ -163,10 +163,10 @@ export class CasesController {
   ): Promise<StreamableFile> {
     const { position, tables } = await this.views.read(casesView, at);
     const row = caseById(tables, viewer, id) ?? notFound('case', id);
-    if (!isEvidenceIn(tables, row, hash)) notFound('evidence', hash);
-    const defence = await this.views.read(defenceLog, { asOf: position, waitFor: position });
+    if (!isAttachedToCase(tables, row, hash)) notFound('evidence', hash);
+    const defence = await this.views.read(defenceLogView, { asOf: position, waitFor: position });
     const file = defence.tables.evidence.get(hash) ?? notFound('evidence', hash);
     void reply.header('biolithic-position', String(position));
-    return isCleanable(file) ? this.files.picture(file) : this.files.original(file);
+    return canStripMetadata(file) ? this.files.picture(file) : this.files.original(file);
   }
 }

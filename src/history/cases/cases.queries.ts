@@ -1,5 +1,5 @@
 // Queries on cases. Members see all cases; other people see those of the parties they represent.
-import { paging, visiblePage, type PageOf } from '#community';
+import { toPageOptions, visiblePage, type RequestedPage } from '#community';
 import { membersAnd } from '#custody';
 import type { Bench } from '#governance';
 import { maySee, type Viewer } from '#kernel';
@@ -37,20 +37,20 @@ export function caseById(tables: CaseTables, viewer: Viewer, id: string): CaseRo
 }
 
 /** A page of the cases that the viewer may see, newest first. */
-export const casesWhere = (
+export const listCases = (
   tables: CaseTables,
   viewer: Viewer,
   where: { readonly subject?: string; readonly lot?: string; readonly state?: CaseState },
-  asked: PageOf = {},
+  asked: RequestedPage = {},
 ): Page<CaseRow> =>
   visiblePage(
     viewer,
     audienceOf,
-    (later) => tables.case.find({ where, order: 'newest', ...paging(asked, later) }) as Page<CaseRow>,
+    (later) => tables.case.find({ where, order: 'newest', ...toPageOptions(asked, later) }) as Page<CaseRow>,
   );
 
 /** A case's statements, decrypted, oldest first. The first one is the complaint. */
-export const statementsIn = (
+export const caseStatements = (
   tables: CaseTables,
   { key }: CaseRow,
   open: (sealed: string) => string | undefined,
@@ -59,5 +59,5 @@ export const statementsIn = (
     .toSorted((a, b) => a.since - b.since)
     .map((row) => ({ ...row, statement: open(row.statement) ?? null, evidence: row.evidence as readonly string[] }));
 
-export const isEvidenceIn = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
+export const isAttachedToCase = (tables: CaseTables, { key }: CaseRow, hash: string): boolean =>
   [...tables.statement.scan({ case: key })].some(({ evidence }) => (evidence as readonly string[]).includes(hash));

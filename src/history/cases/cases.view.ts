@@ -43,14 +43,14 @@ const tables = {
 };
 
 type Rows = RowsOf<typeof tables>;
-type Stated = Recorded<Extract<CaseEvent, { type: 'CaseOpened' | 'CaseStatementAdded' }>>;
+type StatementEvent = Recorded<Extract<CaseEvent, { type: 'CaseOpened' | 'CaseStatementAdded' }>>;
 
-function addStatement({ data, position, time }: Stated, rows: Rows): void {
+function addStatement({ data, position, time }: StatementEvent, rows: Rows): void {
   const { by, party = null, statement, evidence } = data;
   rows.statement.open(String(position), { case: data.case, by, party, statement, evidence, at: instantOf(time) });
 }
 
-const close = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
+const closeCase = ({ data, time }: Recorded<CaseEvent>, rows: Rows, state: CaseState): void =>
   rows.case.change(data.case, { state, closedAt: instantOf(time) });
 
 export const casesView = view<CaseEvent>()({
@@ -76,8 +76,8 @@ export const casesView = view<CaseEvent>()({
       const others = (rows.case.cell(id, 'opinions') as readonly CaseOpinion[]).filter((one) => one.judge !== judge);
       rows.case.change(id, { opinions: [...others, { judge, finding, reasons, at: instantOf(time) }] });
     },
-    CaseRuled: (event, rows) => close(event, rows, event.data.finding),
-    CaseWithdrawn: (event, rows) => close(event, rows, 'withdrawn'),
-    CaseLapsed: (event, rows) => close(event, rows, 'lapsed'),
+    CaseRuled: (event, rows) => closeCase(event, rows, event.data.finding),
+    CaseWithdrawn: (event, rows) => closeCase(event, rows, 'withdrawn'),
+    CaseLapsed: (event, rows) => closeCase(event, rows, 'lapsed'),
   },
 });

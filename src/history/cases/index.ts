@@ -4,5 +4,5 @@ export * from './case.ts';
 export * from './cases.queries.ts';
 export { casesRegistry } from './cases.registry.ts';
 export * from './cases.view.ts';
-export { namedBy, type NamedSubject } from './matter.ts';
-export { oursInView, sideOf, speakersOf } from './sides.ts';
+export { toNamedSubject, type NamedSubject } from './matter.ts';
+export { isOurPartyInView, sideOf, speakersOf } from './sides.ts';

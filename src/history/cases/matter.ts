@@ -27,18 +27,18 @@ export interface Matter {
 
 type Facts = Omit<Matter, 'parties'>;
 
-const including = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
+const appendUnique = (list: readonly string[], one: string) => (list.includes(one) ? list : [...list, one]);
 
 /**
  * The transfer that a lot event belongs to, if any. Offers, confirmations, answers, explained differences and weight
  * corrections all have one.
  */
-function transferIn({ data }: AnyLotEvent): string | undefined {
+function transferIdOf({ data }: AnyLotEvent): string | undefined {
   if ('transfer' in data) return data.transfer;
   return 'reweighed' in data ? data.reweighed?.transfer : undefined;
 }
 
-const handovers: Fold<AnyLotEvent, Readonly<Record<string, Facts>>> = {
+const handoversFold: Fold<AnyLotEvent, Readonly<Record<string, Facts>>> = {
   name: 'handover-matters',
   initial: {},
   evolve(known, event) {
@@ -47,18 +47,18 @@ const handovers: Fold<AnyLotEvent, Readonly<Record<string, Facts>>> = {
       const entitled = [...new Set([from, owner, to])];
       return { ...known, [subject]: { about: 'handover', subject, lot, material, entitled, acted: [event.actor] } };
     }
-    const one = known[transferIn(event) ?? ''];
-    return one ? { ...known, [one.subject]: { ...one, acted: including(one.acted, event.actor) } } : known;
+    const one = known[transferIdOf(event) ?? ''];
+    return one ? { ...known, [one.subject]: { ...one, acted: appendUnique(one.acted, event.actor) } } : known;
   },
 };
 
-const actsOnLot: Fold<AnyLotEvent, Pick<Matter, 'acted' | 'changedAt'>> = {
+const lotActorsFold: Fold<AnyLotEvent, Pick<Matter, 'acted' | 'changedAt'>> = {
   name: 'acts-on-lot',
   initial: { acted: [] },
-  evolve: ({ acted }, { actor, position }) => ({ acted: including(acted, actor), changedAt: position }),
+  evolve: ({ acted }, { actor, position }) => ({ acted: appendUnique(acted, actor), changedAt: position }),
 };
 
-const refusalOnRecord: Fold<AttemptEvent, Facts | null> = {
+const refusalFold: Fold<AttemptEvent, Facts | null> = {
   name: 'refusal-matter',
   initial: null,
   evolve(known, { type, data }) {
@@ -69,31 +69,31 @@ const refusalOnRecord: Fold<AttemptEvent, Facts | null> = {
   },
 };
 
-function factsOf({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts | undefined {
+function loadFacts({ lot, transfer, refusal }: NamedSubject, load: LoadNow): Facts | undefined {
   if (refusal !== undefined && (lot ?? transfer) !== undefined) return undefined;
-  if (refusal !== undefined) return load(refusalOnRecord, attemptStream(refusal)) ?? undefined;
+  if (refusal !== undefined) return load(refusalFold, attemptStream(refusal)) ?? undefined;
   if (lot === undefined) return undefined;
   if (transfer !== undefined) {
     // An offer of part of a lot also appears in the parent lot's stream, so check which lot it belongs to.
-    const handover = load(handovers, lotStream(lot))[transfer];
+    const handover = load(handoversFold, lotStream(lot))[transfer];
     return handover?.lot === lot ? handover : undefined;
   }
   const held = load(lotFold, lotStream(lot));
   if (held.status === 'absent') return undefined;
   const { material, owner, custodian } = held;
   const entitled = [...new Set([owner, custodian])];
-  return { about: 'lot', subject: lot, lot, material, entitled, ...load(actsOnLot, lotStream(lot)) };
+  return { about: 'lot', subject: lot, lot, material, entitled, ...load(lotActorsFold, lotStream(lot)) };
 }
 
 export function loadMatter(named: NamedSubject, load: LoadNow): Matter | undefined {
-  const [facts, ours] = [factsOf(named, load), load(charter, CHARTER_STREAM)];
+  const [facts, ours] = [loadFacts(named, load), load(charter, CHARTER_STREAM)];
   if (!facts || ours.status === 'absent') return undefined;
   const { entitled } = facts;
-  return { ...facts, parties: entitled.length > 1 ? entitled : including(entitled, ours.community) };
+  return { ...facts, parties: entitled.length > 1 ? entitled : appendUnique(entitled, ours.community) };
 }
 
 /** Converts a case's subject to the ids that `loadMatter` takes. */
-export const namedBy = (of: {
+export const toNamedSubject = (of: {
   readonly about: string;
   readonly subject: string;
   readonly lot?: string | null;

@@ -1,10 +1,10 @@
 // Previews who would judge a case, for somebody who is about to open one.
 import { Injectable } from '@nestjs/common';
 import { charter, CHARTER_STREAM, type CommunityTables, type LoadNow } from '#community';
-import { placesFor, type Bench } from '#governance';
+import { panelSizeFor, type Bench } from '#governance';
 import { after, type Instant } from '#kernel';
 import { CommandExecutor } from '#runtime';
-import { eligibleAmong, officeHolders, partisansOf, ruleForCases } from './bench.ts';
+import { findEligibleJudges, officeHolders, interestedPersons, ruleForCases } from './bench.ts';
 import { loadMatter, type Matter, type NamedSubject } from './matter.ts';
 
 export interface CaseOutlook {
@@ -20,14 +20,14 @@ export class CaseOutlooks {
   constructor(private readonly executor: CommandExecutor) {}
 
   /** Returns undefined if the subject does not exist. */
-  of(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
+  preview(named: NamedSubject, opener: string, people: CommunityTables, now: Instant): CaseOutlook | undefined {
     const load: LoadNow = (fold, stream) => this.executor.folds.load(fold, stream).state;
     const [matter, ours] = [loadMatter(named, load), load(charter, CHARTER_STREAM)];
     if (!matter || ours.status === 'absent') return undefined;
-    const barred = [opener, ...matter.acted, ...partisansOf(matter.parties, load, now)];
-    const { office, candidates } = eligibleAmong(officeHolders(people), barred);
+    const barred = [opener, ...matter.acted, ...interestedPersons(matter.parties, load, now)];
+    const { office, candidates } = findEligibleJudges(officeHolders(people), barred);
     const { arbiters, ruling } = ruleForCases(ours.rules.disputes);
-    const judges = Math.min(candidates.length, placesFor(arbiters, candidates.length));
+    const judges = Math.min(candidates.length, panelSizeFor(arbiters, candidates.length));
     return { matter, office, judges, until: after(now, ruling) };
   }
 }

@@ -3,8 +3,8 @@
 import {
   charter,
   CHARTER_STREAM,
-  communityShown,
-  isKnown,
+  readCommunity,
+  isKnownParty,
   party,
   partyStream,
   type CommunityTables,
@@ -18,17 +18,17 @@ const OFFICERS = ['keeper', 'steward'] as const;
 /** Whether a party is the community or one of its facilities. */
 type IsOurs = (party: PartyId) => boolean;
 
-export const oursInLog =
+export const isOurPartyInLog =
   (load: LoadNow): IsOurs =>
   (id) => {
     const [self, known] = [load(charter, CHARTER_STREAM), load(party, partyStream(id))];
-    return isKnown(known) ? known.kind === 'facility' : self.status !== 'absent' && self.community === id;
+    return isKnownParty(known) ? known.kind === 'facility' : self.status !== 'absent' && self.community === id;
   };
 
-export const oursInView =
+export const isOurPartyInView =
   (people: CommunityTables): IsOurs =>
   (id) =>
-    communityShown(people)?.community === id || people.party.get(id)?.kind === 'facility';
+    readCommunity(people)?.community === id || people.party.get(id)?.kind === 'facility';
 
 /**
  * The party that the viewer speaks for. An officer with a personal stake in the case speaks for that party, not for the
@@ -40,13 +40,13 @@ export function sideOf(viewer: Viewer, parties: readonly PartyId[], isOurs: IsOu
   return own.find((one) => !isOurs(one)) ?? own[0] ?? (isOfficer ? parties.find(isOurs) : undefined);
 }
 
-export const holdersOf = ({ role: held }: Pick<CommunityTables, 'role'>, role: string): string[] =>
+export const activeRoleHolders = ({ role: held }: Pick<CommunityTables, 'role'>, role: string): string[] =>
   [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
 
 /** Everybody who speaks for a party. Empty for an outside party that has no representative with an account. */
 export function speakersOf(id: PartyId, people: CommunityTables, now: Instant): string[] {
   if (people.person.get(id)) return [id];
   const appointed = [...people.representative.scan({ party: id })].filter(({ until }) => until > now);
-  const officers = oursInView(people)(id) ? OFFICERS.flatMap((role) => holdersOf(people, role)) : [];
+  const officers = isOurPartyInView(people)(id) ? OFFICERS.flatMap((role) => activeRoleHolders(people, role)) : [];
   return [...appointed.map(({ person }) => person), ...officers];
 }

@@ -1,8 +1,8 @@
 // Checkpoints (c2sp.org/tlog-checkpoint). A checkpoint is a community's signed statement of its log's size and Merkle
 // root.
-import { base64, countIn, hashIn } from './encoding.ts';
+import { base64, parseCount, parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
-import { openNote, signedNote, type Signer, type VerifierKey } from './note.ts';
+import { verifyNote, signNote, type Signer, type VerifierKey } from './note.ts';
 
 export interface TreeHead {
   /** The number of entries in the log, which equals the position of the last one. */
@@ -11,14 +11,14 @@ export interface TreeHead {
 }
 
 /** The name of a community's log, and of its key. */
-export const originOf = (community: string): string => `biolithic/${community}`;
+export const logOriginOf = (community: string): string => `biolithic/${community}`;
 
-export const signedCheckpoint = ({ size, root }: TreeHead, signer: Signer): string =>
-  signedNote(`${signer.name}\n${size}\n${base64(root)}\n`, signer);
+export const signCheckpoint = ({ size, root }: TreeHead, signer: Signer): string =>
+  signNote(`${signer.name}\n${size}\n${base64(root)}\n`, signer);
 
 /** @throws NotProven */
-export function openCheckpoint(checkpoint: string, key: VerifierKey): TreeHead {
-  const [origin, size, root] = openNote(checkpoint, key).split('\n');
+export function verifyCheckpoint(checkpoint: string, key: VerifierKey): TreeHead {
+  const [origin, size, root] = verifyNote(checkpoint, key).split('\n');
   if (origin !== key.name) throw new NotProven('malformed', `it is not a checkpoint of ${key.name}`);
-  return { size: countIn(size), root: hashIn(root) };
+  return { size: parseCount(size), root: parseHash(root) };
 }

@@ -9,21 +9,21 @@ export const base64 = (bytes: Uint8Array): string => Buffer.from(bytes).toString
  * Decodes standard base64 with padding. Returns undefined for anything else, whereas `Buffer.from` would skip invalid
  * characters.
  */
-export function bytesIn(text: unknown): Buffer | undefined {
+export function decodeBase64(text: unknown): Buffer | undefined {
   if (typeof text !== 'string') return undefined;
   const bytes = Buffer.from(text, 'base64');
   return bytes.toString('base64') === text ? bytes : undefined;
 }
 
 /** @throws NotProven */
-export function hashIn(text: unknown): Buffer {
-  const bytes = bytesIn(text);
+export function parseHash(text: unknown): Buffer {
+  const bytes = decodeBase64(text);
   if (bytes?.length !== HASH_BYTES) throw new NotProven('malformed', 'a hash is not 32 bytes in base64');
   return bytes;
 }
 
 /** A decimal number without leading zeros. @throws NotProven */
-export function countIn(text: string | undefined): number {
+export function parseCount(text: string | undefined): number {
   if (!/^(0|[1-9]\d{0,14})$/.test(text ?? '')) throw new NotProven('malformed', 'a size or index is not a number');
   return Number(text);
 }

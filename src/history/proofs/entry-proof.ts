@@ -1,9 +1,9 @@
 // The proof that one entry is in the log (c2sp.org/tlog-proof). Its `extra` field holds the leaf, followed by the salt
 // and text if the entry is disclosed.
 import { HASH_BYTES, leafHash, rootOfPath } from '#kernel';
-import { openCheckpoint, type TreeHead } from './checkpoint.ts';
-import { base64, bytesIn, countIn, hashIn } from './encoding.ts';
-import { eventIn, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
+import { verifyCheckpoint, type TreeHead } from './checkpoint.ts';
+import { base64, decodeBase64, parseCount, parseHash } from './encoding.ts';
+import { parseEntryEvent, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
 import { NotProven } from './not-proven.ts';
 import type { VerifierKey } from './note.ts';
 
@@ -19,7 +19,7 @@ export interface ProvenEntry extends TreeHead {
 }
 
 /** @param proven the entry, to disclose its contents, or just its leaf, to hide them */
-export function proofText(
+export function formatProof(
   proven: Entry | Buffer,
   position: number,
   path: readonly Buffer[],
@@ -27,28 +27,28 @@ export function proofText(
 ): string {
   const extra = Buffer.isBuffer(proven)
     ? proven
-    : Buffer.concat([leafOfEntry(proven), hashIn(proven[1]), Buffer.from(proven[2])]);
+    : Buffer.concat([leafOfEntry(proven), parseHash(proven[1]), Buffer.from(proven[2])]);
   return [FORMAT, `extra ${base64(extra)}`, `index ${position - 1}`, ...path.map(base64), '', checkpoint].join('\n');
 }
 
 /** @throws NotProven */
-export function openProof(proof: string, key: VerifierKey): ProvenEntry {
+export function verifyProof(proof: string, key: VerifierKey): ProvenEntry {
   const blank = proof.indexOf('\n\n');
   const [format, extraLine = '', indexLine = '', ...path] = proof.slice(0, Math.max(blank, 0)).split('\n');
-  const extra = bytesIn(/^extra (.+)$/.exec(extraLine)?.[1]);
+  const extra = decodeBase64(/^extra (.+)$/.exec(extraLine)?.[1]);
   if (format !== FORMAT || !extra || extra.length < LEAF_BYTES)
     throw new NotProven('malformed', 'it is not the proof of an entry');
-  const index = countIn(/^index (.+)$/.exec(indexLine)?.[1]);
-  const head = openCheckpoint(proof.slice(blank + 2), key);
+  const index = parseCount(/^index (.+)$/.exec(indexLine)?.[1]);
+  const head = verifyCheckpoint(proof.slice(blank + 2), key);
   const leaf = extra.subarray(0, LEAF_BYTES);
-  if (!rootOfPath(leafHash(leaf), index, head.size, path.map(hashIn))?.equals(head.root)) throw notInHistory();
+  if (!rootOfPath(leafHash(leaf), index, head.size, path.map(parseHash))?.equals(head.root)) throw notInHistory();
 
   const chain = leaf.subarray(0, HASH_BYTES);
   const proven = { ...head, position: index + 1, chain: chain.toString('hex') };
   if (extra.length === LEAF_BYTES) return proven;
   const [salt, text] = [extra.subarray(LEAF_BYTES, LEAF_BYTES + HASH_BYTES), extra.subarray(LEAF_BYTES + HASH_BYTES)];
   const entry: Entry = [base64(chain), base64(salt), text.toString()];
-  const event = eventIn(entry);
+  const event = parseEntryEvent(entry);
   if (!leafOfEntry(entry).equals(leaf) || event.position !== proven.position) throw notInHistory();
   return { ...proven, event };
 }

@@ -1,7 +1,7 @@
 // Encodes a log row as a leaf of the Merkle tree. This format is published and must never change.
 import type { EventMetadata, StoredEvent, StoredRow } from '#event-log';
 import { sha256 } from '#kernel';
-import { base64, hashIn } from './encoding.ts';
+import { base64, parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 
 /** Everything needed to disclose one row: its chain hash and salt in base64, and its text. */
@@ -33,7 +33,7 @@ export const entryOf = (row: StoredRow): Entry => [base64(row.chain), base64(sal
 export const leafOfRow = (row: StoredRow): Buffer => leafOf(row.chain, saltOf(row), textOf(row));
 
 /** @throws NotProven */
-export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => leafOf(hashIn(chain), hashIn(salt), text);
+export const leafOfEntry = ([chain, salt, text]: Entry): Buffer => leafOf(parseHash(chain), parseHash(salt), text);
 
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isCount = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -42,7 +42,7 @@ const isCount = (value: unknown): value is number => Number.isSafeInteger(value)
 export const isEntry = (value: unknown): value is Entry =>
   Array.isArray(value) && value.length === 3 && value.every((part) => isText(part) && part.isWellFormed());
 
-function fieldsIn(text: string): unknown[] {
+function parseJsonArray(text: string): unknown[] {
   try {
     const fields: unknown = JSON.parse(text);
     return Array.isArray(fields) ? fields : [];
@@ -55,8 +55,8 @@ function fieldsIn(text: string): unknown[] {
  * Parses an entry's event. This checks only its format, not that it is in any log.
  * @throws NotProven
  */
-export function eventIn([, , text]: Entry): EntryEvent {
-  const fields = fieldsIn(text);
+export function parseEntryEvent([, , text]: Entry): EntryEvent {
+  const fields = parseJsonArray(text);
   const [position, stream, revision, type, commandId, time, isVoid, actor, onBehalfOf, touches, data] = fields;
   const isPlaced = isCount(position) && position > 0 && isText(stream) && isCount(revision) && isCount(time);
   const isNamed = isText(type) && isText(commandId) && isText(actor) && (onBehalfOf === null || isText(onBehalfOf));

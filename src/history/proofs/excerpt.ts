@@ -1,9 +1,9 @@
 // An excerpt: some entries of a log, with the hashes that tie them all to one signed checkpoint.
 import { leafHash } from '#kernel';
-import { openCheckpoint, type TreeHead } from './checkpoint.ts';
-import { hashIn } from './encoding.ts';
-import { eventIn, isEntry, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
-import { proofText } from './entry-proof.ts';
+import { verifyCheckpoint, type TreeHead } from './checkpoint.ts';
+import { parseHash } from './encoding.ts';
+import { parseEntryEvent, isEntry, leafOfEntry, type Entry, type EntryEvent } from './entry.ts';
+import { formatProof } from './entry-proof.ts';
 import { NotProven } from './not-proven.ts';
 import type { VerifierKey } from './note.ts';
 import { hiddenSpans, inclusionSpans, PartialTree, type Span } from './tree.ts';
@@ -32,12 +32,12 @@ export interface ProvenExcerpt extends TreeHead {
  * Verifies an untrusted excerpt's format, signature and Merkle root.
  * @throws NotProven
  */
-export function openExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, key: VerifierKey): ProvenExcerpt {
+export function verifyExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, key: VerifierKey): ProvenExcerpt {
   const { checkpoint, entries, hashes } = claimed;
   if (typeof checkpoint !== 'string' || !Array.isArray(hashes) || !Array.isArray(entries) || !entries.every(isEntry))
     throw new NotProven('malformed', 'the checkpoint, the entries or the hashes are missing');
-  const { size, root } = openCheckpoint(checkpoint, key);
-  const events = entries.map(eventIn);
+  const { size, root } = verifyCheckpoint(checkpoint, key);
+  const events = entries.map(parseEntryEvent);
   const indexes = events.map(({ position }) => position - 1);
   if (indexes.some((index, at) => index >= (indexes[at + 1] ?? size)))
     throw new NotProven('not-in-history', 'the entries are out of order, or later than the checkpoint');
@@ -47,7 +47,7 @@ export function openExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, ke
   let used = 0;
   for (const span of hiddenSpans(indexes, size)) {
     if (used === hashes.length) throw notInHistory();
-    tree.set(span, hashIn(hashes[used++]));
+    tree.set(span, parseHash(hashes[used++]));
   }
   if (used < hashes.length || !tree.rootOf([0, size])?.equals(root)) throw notInHistory();
 
@@ -62,11 +62,11 @@ export function openExcerpt(claimed: Partial<Record<keyof Excerpt, unknown>>, ke
     rootAt: (position) => (shown.has(position) ? rootOf([0, position]) : undefined),
     chainAt(position) {
       const entry = shown.get(position);
-      return entry && hashIn(entry[0]).toString('hex');
+      return entry && parseHash(entry[0]).toString('hex');
     },
     proofOf(position) {
       const entry = shown.get(position);
-      return entry && proofText(entry, position, inclusionSpans(position - 1, size).map(rootOf), checkpoint);
+      return entry && formatProof(entry, position, inclusionSpans(position - 1, size).map(rootOf), checkpoint);
     },
   };
 }

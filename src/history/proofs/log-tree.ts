@@ -3,13 +3,13 @@ import { LogUnavailable, type Checkpoint, type StoredRow } from '#event-log';
 import { HASH_BYTES, leafHash, levelAbove, nodeHash } from '#kernel';
 import { RecentlyUsed } from '#runtime';
 import { leafOfRow } from './entry.ts';
-import { middleOf, type Span } from './tree.ts';
+import { splitPointOf, type Span } from './tree.ts';
 
 /**
  * Rows per block. A proof rehashes its entry's whole block, so larger blocks slow down case files, while smaller ones
  * use more memory.
  */
-export const BLOCK = 16;
+export const ROWS_PER_BLOCK = 16;
 /** The cache size for the inner hashes of recently used blocks. Each block takes 1 kB. */
 const RECENT_BYTES = 4 * 1024 * 1024;
 
@@ -31,7 +31,7 @@ interface Block {
 
 const hashAt = (level: Buffer, index: number): Buffer => level.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES);
 /** Copies a long-lived hash into its own buffer, so that it does not pin a slab of Node's shared buffer pool. */
-const lasting = (hash: Buffer): Buffer => Buffer.alloc(HASH_BYTES, hash);
+const unpooledCopy = (hash: Buffer): Buffer => Buffer.alloc(HASH_BYTES, hash);
 const sizeOf = ({ levels: [leaves] }: Block): number => (leaves?.length ?? 0) / HASH_BYTES;
 
 export class LogTree {
@@ -47,13 +47,13 @@ export class LogTree {
   }
 
   /** Whether this tree was built from the given log. False if the log was replaced, or restored to an earlier point. */
-  isOf(log: Rows): boolean {
+  matches(log: Rows): boolean {
     return this.seen.position === 0 || log.chainAt(this.seen.position) === this.seen.chain;
   }
 
   /** The number of rows in the complete blocks hashed so far. */
   get covered(): number {
-    return this.roots.length * BLOCK;
+    return this.roots.length * ROWS_PER_BLOCK;
   }
 
   blockRoots(log: Rows): BlockRoots {
@@ -62,8 +62,8 @@ export class LogTree {
 
   /** Hashes every complete block within the first `size` rows. */
   grow(log: Rows, size: number): void {
-    while (this.covered + BLOCK <= size) {
-      const { levels } = this.block(log, this.roots.length, BLOCK);
+    while (this.covered + ROWS_PER_BLOCK <= size) {
+      const { levels } = this.loadBlock(log, this.roots.length, ROWS_PER_BLOCK);
       this.roots.push(levels.at(-1) as Buffer);
     }
   }
@@ -75,51 +75,54 @@ export class LogTree {
   rootOf(log: Rows, span: Span): Buffer {
     const [from, to] = span;
     const width = to - from;
-    const middle = middleOf(span);
+    const middle = splitPointOf(span);
     const joined = () => nodeHash(this.rootOf(log, [from, middle]), this.rootOf(log, [middle, to]));
     if (width > 1 && middle - from !== to - middle) return joined();
-    if (width === BLOCK) return this.roots[from / BLOCK] as Buffer;
-    if (width > BLOCK) {
-      const root = this.above.get(span.join()) ?? lasting(joined());
+    if (width === ROWS_PER_BLOCK) return this.roots[from / ROWS_PER_BLOCK] as Buffer;
+    if (width > ROWS_PER_BLOCK) {
+      const root = this.above.get(span.join()) ?? unpooledCopy(joined());
       this.above.set(span.join(), root);
       return root;
     }
-    const [number, offset] = [Math.floor(from / BLOCK), from % BLOCK];
-    const { levels } = this.block(log, number, number < this.roots.length ? BLOCK : offset + width);
+    const [number, offset] = [Math.floor(from / ROWS_PER_BLOCK), from % ROWS_PER_BLOCK];
+    const { levels } = this.loadBlock(log, number, number < this.roots.length ? ROWS_PER_BLOCK : offset + width);
     return hashAt(levels[Math.log2(width)] as Buffer, offset / width);
   }
 
   /** Returns a block with at least `size` rows hashed, reading only the rows that are not cached yet. */
-  private block(log: Rows, number: number, size: number): Block {
+  private loadBlock(log: Rows, number: number, size: number): Block {
     const key = String(number);
     const known = this.recent.get(key);
     const had = known ? sizeOf(known) : 0;
     if (known && had >= size) return known;
 
-    const rows = log.readRows(number * BLOCK + had, size - had);
+    const rows = log.readRows(number * ROWS_PER_BLOCK + had, size - had);
     const last = rows.at(-1);
-    if (last?.position !== number * BLOCK + size) throw damaged(number);
+    if (last?.position !== number * ROWS_PER_BLOCK + size) throw damagedBlockError(number);
     const old = Array.from({ length: had }, (_, index) => hashAt(known?.levels[0] as Buffer, index));
-    const levels = levelsOver([...old, ...rows.map((row) => leafHash(leafOfRow(row)))]);
-    if (this.roots[number]?.equals(levels.at(-1) as Buffer) === false) throw damaged(number);
+    const levels = buildLevels([...old, ...rows.map((row) => leafHash(leafOfRow(row)))]);
+    if (this.roots[number]?.equals(levels.at(-1) as Buffer) === false) throw damagedBlockError(number);
     if (last.position > this.seen.position)
       this.seen = { position: last.position, chain: Buffer.from(last.chain).toString('hex') };
 
     if (known) return Object.assign(known, { levels });
-    const block = { levels, bytes: 2 * BLOCK * HASH_BYTES };
+    const block = { levels, bytes: 2 * ROWS_PER_BLOCK * HASH_BYTES };
     this.recent.put(key, block);
     return block;
   }
 }
 
-function levelsOver(leaves: readonly Buffer[]): Buffer[] {
+function buildLevels(leaves: readonly Buffer[]): Buffer[] {
   const levels: Buffer[] = [Buffer.concat(leaves)];
   for (let level = leaves; level.length > 1;) {
     level = levelAbove(level);
-    levels.push(level.length === 1 ? lasting(level[0] as Buffer) : Buffer.concat(level));
+    levels.push(level.length === 1 ? unpooledCopy(level[0] as Buffer) : Buffer.concat(level));
   }
   return levels;
 }
 
-const damaged = (block: number) =>
-  new LogUnavailable(`an entry from ${block * BLOCK + 1} to ${(block + 1) * BLOCK} is missing or was altered`, 'none');
+const damagedBlockError = (block: number) =>
+  new LogUnavailable(
+    `an entry from ${block * ROWS_PER_BLOCK + 1} to ${(block + 1) * ROWS_PER_BLOCK} is missing or was altered`,
+    'none',
+  );

@@ -1,7 +1,7 @@
 // Signed notes (c2sp.org/signed-note) using Ed25519, and the text format of their public keys.
 import { createPrivateKey, createPublicKey, sign, verify } from 'node:crypto';
 import { sha256 } from '#kernel';
-import { base64, bytesIn } from './encoding.ts';
+import { base64, decodeBase64 } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 
 /** The public half of a community's key. */
@@ -23,11 +23,11 @@ const SPKI_PREFIX = Buffer.from('302a300506032b6570032100', 'hex');
 /** Leaves room for the 16 signatures of 5 kB that the specification asks verifiers to accept. */
 const LONGEST_NOTE = 128 * 1024;
 
-const idOf = ({ name, publicKey }: VerifierKey): Buffer =>
+const keyIdOf = ({ name, publicKey }: VerifierKey): Buffer =>
   sha256(Buffer.from(`${name}\n`), ED25519, publicKey).subarray(0, ID_BYTES);
 
 /** @param seed the 32 bytes of an Ed25519 private key */
-export function signerOf(name: string, seed: Uint8Array): Signer {
+export function createSigner(name: string, seed: Uint8Array): Signer {
   const key = createPrivateKey({ key: Buffer.concat([PKCS8_PREFIX, seed]), format: 'der', type: 'pkcs8' });
   const publicKey = createPublicKey(key).export({ format: 'der', type: 'spki' }).subarray(SPKI_PREFIX.length);
   return { name, publicKey, sign: (message) => sign(null, message, key) };
@@ -39,26 +39,27 @@ export function isSignedBy(publicKey: Uint8Array, message: Uint8Array, signature
 }
 
 /** Formats a key as `name+id+key`, which other signed-note tools can read. */
-export const keyText = (key: VerifierKey): string =>
-  `${key.name}+${idOf(key).toString('hex')}+${base64(Buffer.concat([ED25519, key.publicKey]))}`;
+export const formatPublicKey = (key: VerifierKey): string =>
+  `${key.name}+${keyIdOf(key).toString('hex')}+${base64(Buffer.concat([ED25519, key.publicKey]))}`;
 
 /**
  * Parses a public key. White space is ignored, since keys are copied from paper, and the embedded id catches typos.
  * @throws NotProven
  */
-export function keyIn(typed: string): VerifierKey {
+export function parsePublicKey(typed: string): VerifierKey {
   const text = typed.replaceAll(/\s/g, '');
   const [, name, encoded] = /^([^+]+)\+[0-9a-f]{8}\+(.{44})$/.exec(text) ?? [];
-  const publicKey = bytesIn(encoded)?.subarray(ED25519.length);
+  const publicKey = decodeBase64(encoded)?.subarray(ED25519.length);
   if (name === undefined || publicKey?.length !== 32)
     throw new NotProven('no-key', 'that is not a public key: it should look like biolithic/ID+1a2b3c4d+AbC…');
-  if (keyText({ name, publicKey }) !== text) throw new NotProven('no-key', 'the public key has a typing mistake');
+  if (formatPublicKey({ name, publicKey }) !== text)
+    throw new NotProven('no-key', 'the public key has a typing mistake');
   return { name, publicKey };
 }
 
 /** @param text whole lines, each ending in a newline */
-export function signedNote(text: string, signer: Signer): string {
-  const signature = Buffer.concat([idOf(signer), signer.sign(Buffer.from(text))]);
+export function signNote(text: string, signer: Signer): string {
+  const signature = Buffer.concat([keyIdOf(signer), signer.sign(Buffer.from(text))]);
   return `${text}\n— ${signer.name} ${base64(signature)}\n`;
 }
 
@@ -67,16 +68,16 @@ export function signedNote(text: string, signer: Signer): string {
  * ignored.
  * @throws NotProven
  */
-export function openNote(note: string, key: VerifierKey): string {
+export function verifyNote(note: string, key: VerifierKey): string {
   const blank = note.lastIndexOf('\n\n');
   if (note.length > LONGEST_NOTE || blank < 0 || !note.endsWith('\n') || !isPlainText(note))
     throw new NotProven('malformed', 'it is not a signed note');
   const text = note.slice(0, blank + 1);
-  const id = idOf(key);
+  const id = keyIdOf(key);
   const signatures = note
     .slice(blank + 2, -1)
     .split('\n')
-    .map(signatureIn)
+    .map(parseSignatureLine)
     .filter(({ name, bytes }) => name === key.name && id.equals(bytes.subarray(0, ID_BYTES)));
   if (signatures.length === 0) throw new NotProven('other-key', 'it was not signed with this key');
   if (!signatures.every(({ bytes }) => isSignedBy(key.publicKey, Buffer.from(text), bytes.subarray(ID_BYTES))))
@@ -87,9 +88,9 @@ export function openNote(note: string, key: VerifierKey): string {
 /** Allows no ASCII control characters except newline. */
 const isPlainText = (note: string): boolean => note.isWellFormed() && !/[^\n -\u{10ffff}]/u.test(note);
 
-function signatureIn(line: string): { name: string; bytes: Buffer } {
+function parseSignatureLine(line: string): { name: string; bytes: Buffer } {
   const [, name, encoded] = /^— ([^\s+]+) (\S+)$/.exec(line) ?? [];
-  const bytes = bytesIn(encoded);
+  const bytes = decodeBase64(encoded);
   if (name === undefined || !bytes || bytes.length <= ID_BYTES)
     throw new NotProven('malformed', 'a signature line is damaged');
   return { name, bytes };

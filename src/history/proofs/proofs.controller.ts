@@ -15,16 +15,16 @@ import {
   objectOf,
   PathId,
   Public,
-  reached,
+  waitForLogPosition,
   Reading,
   Rejects,
   timedAnswer,
   Viewing,
 } from '#http';
 import { EventCatalogue, maySee, type Viewer } from '#kernel';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { Doc } from '#validation';
-import { keyText } from './note.ts';
+import { formatPublicKey } from './note.ts';
 import { Proofs } from './proofs.service.ts';
 
 const PLAIN = 'text/plain; charset=utf-8';
@@ -74,7 +74,7 @@ export class ProofsController {
   @Answers(publicKey)
   @Rejects('CommunityNotFounded')
   async key(@Reading() at: Reading) {
-    return timedAnswer(await this.sizeAt(at), { key: keyText(this.proofs.key()) });
+    return timedAnswer(await this.sizeAt(at), { key: formatPublicKey(this.proofs.key()) });
   }
 
   @Get('checkpoint')
@@ -124,7 +124,7 @@ export class ProofsController {
     const size = await this.sizeAt(at);
     const position = /^[1-9]\d{0,14}$/.test(asked) ? Number(asked) : Infinity;
     const [stored] = position <= size ? this.log.readAll(position - 1, 1, 'proven') : [];
-    const event = (stored && recordedOf(this.catalogue, stored)) ?? notFound('entry', asked);
+    const event = (stored && toRecordedEvent(this.catalogue, stored)) ?? notFound('entry', asked);
     const audience = this.catalogue.audienceOf(event);
     if (!maySee(viewer, audience)) notFound('entry', asked);
 
@@ -139,7 +139,7 @@ export class ProofsController {
   }
 
   private async sizeAt({ asOf, waitFor }: Reading): Promise<number> {
-    await reached(this.log, Math.max(asOf ?? 0, waitFor ?? 0));
+    await waitForLogPosition(this.log, Math.max(asOf ?? 0, waitFor ?? 0));
     return asOf ?? this.log.head().position;
   }
 }

@@ -3,13 +3,13 @@ import { Injectable, type OnApplicationBootstrap, type OnApplicationShutdown } f
 import { charter, CHARTER_STREAM, communityRejections } from '#community';
 import { LogReader, Secrets } from '#http';
 import { CommandExecutor, runtimeRejections } from '#runtime';
-import { originOf, signedCheckpoint } from './checkpoint.ts';
-import { hashIn } from './encoding.ts';
+import { logOriginOf, signCheckpoint } from './checkpoint.ts';
+import { parseHash } from './encoding.ts';
 import { leafOfEntry, type Entry } from './entry.ts';
-import { proofText } from './entry-proof.ts';
+import { formatProof } from './entry-proof.ts';
 import type { Excerpt } from './excerpt.ts';
-import { signedNote, signerOf, type Signer, type VerifierKey } from './note.ts';
-import { signedReceipt, type Receipt, type Statement } from './receipt.ts';
+import { signNote, createSigner, type Signer, type VerifierKey } from './note.ts';
+import { signReceipt, type Receipt, type Statement } from './receipt.ts';
 import { consistencySpans, hiddenSpans, inclusionSpans, type Span } from './tree.ts';
 import { TreeThread } from './tree-thread.ts';
 
@@ -17,7 +17,7 @@ import { TreeThread } from './tree-thread.ts';
  * The tree catches up in the background once it is this many rows behind. Hashing them takes about a third of a second.
  */
 const MOST_BEHIND = 16_384;
-const LOOK_EVERY_MS = 60_000;
+const CHECK_INTERVAL_MS = 60_000;
 
 /**
  * All methods except the lifecycle hooks throw CommunityNotFounded until the community exists, because the key is named
@@ -41,7 +41,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
   onApplicationBootstrap(): void {
     // Ignore errors here. The next request for a proof will hit the same error and report it.
     const look = () => this.catchUp().catch(() => {});
-    this.looking = setInterval(look, LOOK_EVERY_MS).unref();
+    this.looking = setInterval(look, CHECK_INTERVAL_MS).unref();
     void look();
   }
 
@@ -58,41 +58,41 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
 
   /** Signs a note. Its first line must name its own format, so that it cannot be mistaken for a checkpoint. */
   note(text: string): string {
-    return signedNote(text, this.signer());
+    return signNote(text, this.signer());
   }
 
   /** The signed checkpoint of the log's first `size` entries. */
   async checkpoint(size = this.log.head().position): Promise<string> {
-    return (await this.ask(size, [], [])).checkpoint;
+    return (await this.queryTree(size, [], [])).checkpoint;
   }
 
   /** An excerpt with these entries, deduplicated and in log order, proven against the checkpoint at `size`. */
   async excerpt(positions: Iterable<number>, size = this.log.head().position): Promise<Excerpt> {
     const shown = [...new Set(positions)].sort((a, b) => a - b);
     const indexes = shown.map((position) => position - 1);
-    return this.ask(size, [...hiddenSpans(indexes, size)], shown);
+    return this.queryTree(size, [...hiddenSpans(indexes, size)], shown);
   }
 
   /** The hashes that show that the log at `size` begins with the log at `earlier`, in base64. */
   async consistency(earlier: number, size: number): Promise<readonly string[]> {
     if (earlier < 1 || earlier > size) throw new RangeError(`no log of ${size} entries begins with ${earlier}`);
-    return (await this.ask(size, consistencySpans(earlier, size), [])).hashes;
+    return (await this.queryTree(size, consistencySpans(earlier, size), [])).hashes;
   }
 
   /** An entry's `.tlog-proof`. */
   async proof(position: number, size: number, contents: 'shown' | 'hidden'): Promise<string> {
-    const { checkpoint, hashes, entries } = await this.ask(size, inclusionSpans(position - 1, size), [position]);
+    const { checkpoint, hashes, entries } = await this.queryTree(size, inclusionSpans(position - 1, size), [position]);
     const entry = entries[0] as Entry;
-    return proofText(contents === 'shown' ? entry : leafOfEntry(entry), position, hashes.map(hashIn), checkpoint);
+    return formatProof(contents === 'shown' ? entry : leafOfEntry(entry), position, hashes.map(parseHash), checkpoint);
   }
 
   /** The receipt's proof uses the log up to that entry only, so the receipt is the same whenever it is fetched. */
   async receipt(statement: Statement): Promise<Receipt> {
     const proof = await this.proof(statement.position, statement.position, 'hidden');
-    return { ...signedReceipt(statement, this.signer()), proof };
+    return { ...signReceipt(statement, this.signer()), proof };
   }
 
-  private async ask(size: number, spans: readonly Span[], positions: readonly number[]): Promise<Excerpt> {
+  private async queryTree(size: number, spans: readonly Span[], positions: readonly number[]): Promise<Excerpt> {
     const signer = this.signer();
     const head = this.log.head().position;
     if (size > head) throw runtimeRejections.PositionBeyondHead({ position: size, head });
@@ -101,7 +101,7 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
     this.asked = Math.max(this.asked, size);
     const { roots, entries } = await this.tree.ask({ size, spans: [[0, size], ...spans], positions });
     const [root, ...hashes] = roots;
-    return { checkpoint: signedCheckpoint({ size, root: hashIn(root) }, signer), entries, hashes };
+    return { checkpoint: signCheckpoint({ size, root: parseHash(root) }, signer), entries, hashes };
   }
 
   private async catchUp(): Promise<void> {
@@ -115,6 +115,6 @@ export class Proofs implements OnApplicationBootstrap, OnApplicationShutdown {
     if (this.known) return this.known;
     const { state } = this.executor.folds.load(charter, CHARTER_STREAM);
     if (state.status === 'absent') throw communityRejections.CommunityNotFounded();
-    return (this.known = signerOf(originOf(state.community), this.secrets.key('receipt')));
+    return (this.known = createSigner(logOriginOf(state.community), this.secrets.key('receipt')));
   }
 }

@@ -1,8 +1,8 @@
 // A receipt is the service's signed statement that an entry is in the log, without its contents. A ballot's receipt
 // proves that a person voted, but not how.
 import { canonicalJson, INSTANT, isUuid, type Instant } from '#kernel';
-import { originOf } from './checkpoint.ts';
-import { openProof } from './entry-proof.ts';
+import { logOriginOf } from './checkpoint.ts';
+import { verifyProof } from './entry-proof.ts';
 import type { ProvenExcerpt } from './excerpt.ts';
 import { NotProven } from './not-proven.ts';
 import { isSignedBy, type Signer, type VerifierKey } from './note.ts';
@@ -36,18 +36,18 @@ const SIGNATURE = /^[\w-]{86}$/;
 const bytesOf = (statement: Statement): Buffer => Buffer.from(canonicalJson(statement));
 const isText = (value: unknown, form: RegExp): value is string => typeof value === 'string' && form.test(value);
 
-export const signedReceipt = (statement: Statement, signer: Signer): Receipt => ({
+export const signReceipt = (statement: Statement, signer: Signer): Receipt => ({
   statement,
   key: signer.publicKey.toString('base64url'),
   signature: signer.sign(bytesOf(statement)).toString('base64url'),
 });
 
 /** Whether the key in the receipt signed its statement. This does not check who owns that key. */
-export const isSigned = ({ statement, key, signature }: Receipt): boolean =>
+export const hasValidSignature = ({ statement, key, signature }: Receipt): boolean =>
   isSignedBy(Buffer.from(key, 'base64url'), bytesOf(statement), Buffer.from(signature, 'base64url'));
 
 /** Returns undefined if the text is not a receipt. */
-export function receiptIn(text: string): Receipt | undefined {
+export function parseReceipt(text: string): Receipt | undefined {
   let read: unknown;
   try {
     read = JSON.parse(text);
@@ -68,13 +68,13 @@ export function receiptIn(text: string): Receipt | undefined {
  * Verifies that `key` signed the receipt. If the receipt has a proof, returns the log's root as of its entry.
  * @throws NotProven
  */
-export function openReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefined {
+export function verifyReceipt(receipt: Receipt, key: VerifierKey): Buffer | undefined {
   const { statement, proof } = receipt;
-  if (receipt.key !== key.publicKey.toString('base64url') || originOf(statement.community) !== key.name)
+  if (receipt.key !== key.publicKey.toString('base64url') || logOriginOf(statement.community) !== key.name)
     throw new NotProven('other-key', 'the receipt was not signed with this key');
-  if (!isSigned(receipt)) throw new NotProven('bad-signature', 'the receipt was changed after it was signed');
+  if (!hasValidSignature(receipt)) throw new NotProven('bad-signature', 'the receipt was changed after it was signed');
   if (proof === undefined) return undefined;
-  const { position, size, chain, root } = openProof(proof, key);
+  const { position, size, chain, root } = verifyProof(proof, key);
   if (position !== statement.position || size !== position || chain !== statement.hash)
     throw new NotProven('malformed', 'the proof in the receipt is about another entry');
   return root;
@@ -94,8 +94,8 @@ export type ReceiptFinding =
  * Compares a receipt with an excerpt of the log.
  * @throws NotProven if the receipt itself is not valid for this key
  */
-export function receiptAgainst(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey): ReceiptFinding {
-  const root = openReceipt(receipt, key);
+export function compareReceipt(receipt: Receipt, excerpt: ProvenExcerpt, key: VerifierKey): ReceiptFinding {
+  const root = verifyReceipt(receipt, key);
   const { position, hash } = receipt.statement;
   const shown = excerpt.rootAt(position);
   if (!shown) return 'not-shown';

@@ -1,5 +1,5 @@
 // An HTTP client for witnessing another service's log. It follows no redirects, and has a timeout and a size limit.
-import { hashIn } from './encoding.ts';
+import { parseHash } from './encoding.ts';
 import { NotProven } from './not-proven.ts';
 import type { WitnessedLog } from './witness.ts';
 
@@ -13,7 +13,7 @@ export class LogNotReached extends Error {
 
 const MOST_BYTES = 128 * 1024;
 /** Long enough for a service that is hashing a million entries for the first time. */
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 interface Reply {
   readonly status: number;
@@ -24,29 +24,29 @@ interface Reply {
  * @param address the service's URL, such as `https://commons.example`
  * @param timeoutMs the timeout for each request
  */
-export const remoteLog = (address: string, patience = PATIENCE_MS): WitnessedLog =>
-  logReadWith((url) => get(url, patience), address);
+export const remoteLog = (address: string, timeoutMs = TIMEOUT_MS): WitnessedLog =>
+  remoteLogUsing((url) => get(url, timeoutMs), address);
 
 /** Like `remoteLog`, but with the caller's own function for requests. Its errors are passed through. */
-export function logReadWith(read: (url: string) => Promise<Reply>, address: string): WitnessedLog {
+export function remoteLogUsing(read: (url: string) => Promise<Reply>, address: string): WitnessedLog {
   const base = address.replace(/\/+$/, '');
   return {
     async checkpoint() {
       const url = `${base}/record/checkpoint`;
-      return textOf(url, await read(url));
+      return requireOkBody(url, await read(url));
     },
     async consistency(from, to) {
       const url = `${base}/record/consistency?from=${from}&to=${to}`;
       const reply = await read(url);
       if (reply.status === 422 && fieldOf(reply.text, 'name') === 'PositionBeyondHead') return undefined;
-      const hashes = fieldOf(textOf(url, reply), 'hashes');
+      const hashes = fieldOf(requireOkBody(url, reply), 'hashes');
       if (!Array.isArray(hashes)) throw new NotProven('malformed', 'the answer is not a consistency proof');
-      return hashes.map(hashIn);
+      return hashes.map(parseHash);
     },
   };
 }
 
-function textOf(url: string, { status, text }: Reply): string {
+function requireOkBody(url: string, { status, text }: Reply): string {
   if (status === 200) return text;
   const isRedirect = status >= 300 && status < 400;
   throw new LogNotReached(url, isRedirect ? 'redirects: give the address it leads to' : `answered with ${status}`);
@@ -60,8 +60,8 @@ function fieldOf(json: string, name: string): unknown {
   }
 }
 
-async function get(url: string, patience: number): Promise<Reply> {
-  const signal = AbortSignal.timeout(patience);
+async function get(url: string, timeoutMs: number): Promise<Reply> {
+  const signal = AbortSignal.timeout(timeoutMs);
   const chunks: Uint8Array[] = [];
   let bytes = 0;
   try {
@@ -73,7 +73,7 @@ async function get(url: string, patience: number): Promise<Reply> {
     }
     if (bytes <= MOST_BYTES) return { status: response.status, text: Buffer.concat(chunks).toString() };
   } catch (error) {
-    if (signal.aborted) throw new LogNotReached(url, `did not answer within ${patience / 1000} seconds`);
+    if (signal.aborted) throw new LogNotReached(url, `did not answer within ${timeoutMs / 1000} seconds`);
     const { message, cause } = error as Error & { readonly cause?: NodeJS.ErrnoException };
     throw new LogNotReached(url, `cannot be reached (${cause?.code ?? cause?.message ?? message})`);
   }

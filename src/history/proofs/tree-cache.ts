@@ -2,7 +2,7 @@
 // hash at the end of the last block, each block's root, and a SHA-256 checksum.
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { HASH_BYTES, sha256 } from '#kernel';
-import { BLOCK, type BlockRoots } from './log-tree.ts';
+import { ROWS_PER_BLOCK, type BlockRoots } from './log-tree.ts';
 
 const FORMAT = Buffer.from('biolithic-tree-2');
 
@@ -22,7 +22,7 @@ export function readCache(file: string): BlockRoots | undefined {
   const [chain, ...roots] = Array.from({ length: body.length / HASH_BYTES }, (_, index) =>
     body.subarray(index * HASH_BYTES, (index + 1) * HASH_BYTES),
   );
-  return chain && { position: roots.length * BLOCK, chain: chain.toString('hex'), roots };
+  return chain && { position: roots.length * ROWS_PER_BLOCK, chain: chain.toString('hex'), roots };
 }
 
 export function writeCache(file: string, { chain, roots }: BlockRoots): void {

@@ -4,7 +4,7 @@ import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader, type LogLocation } from '#event-log';
 import { base64 } from './encoding.ts';
 import { entryOf, type Entry } from './entry.ts';
-import { BLOCK, LogTree, type Rows } from './log-tree.ts';
+import { ROWS_PER_BLOCK, LogTree, type Rows } from './log-tree.ts';
 import type { Span } from './tree.ts';
 import { readCache, writeCache } from './tree-cache.ts';
 
@@ -35,9 +35,9 @@ const cache = join(dirname(file), 'tree.cache');
 let tree = new LogTree(readCache(cache));
 let saved = tree.covered;
 
-function answerFrom(log: Rows, { size, spans, positions }: TreeQuestion): TreeAnswer {
-  if (!tree.isOf(log)) [tree, saved] = [new LogTree(), 0];
-  while (tree.covered + BLOCK <= size) {
+function computeAnswer(log: Rows, { size, spans, positions }: TreeQuestion): TreeAnswer {
+  if (!tree.matches(log)) [tree, saved] = [new LogTree(), 0];
+  while (tree.covered + ROWS_PER_BLOCK <= size) {
     tree.grow(log, Math.min(size, tree.covered + SAVED_EVERY));
     if (tree.covered - saved < WORTH_SAVING) continue;
     writeCache(cache, tree.blockRoots(log));
@@ -49,11 +49,11 @@ function answerFrom(log: Rows, { size, spans, positions }: TreeQuestion): TreeAn
   };
 }
 
-function answerTo(question: TreeQuestion): FromTree {
+function handleQuestion(question: TreeQuestion): FromTree {
   try {
     const log = openLogReader(file);
     try {
-      return answerFrom(log, question);
+      return computeAnswer(log, question);
     } finally {
       log.close();
     }
@@ -64,4 +64,4 @@ function answerTo(question: TreeQuestion): FromTree {
   }
 }
 
-port.on('message', (question: TreeQuestion) => port.postMessage(answerTo(question)));
+port.on('message', (question: TreeQuestion) => port.postMessage(handleQuestion(question)));

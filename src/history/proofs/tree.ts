@@ -9,7 +9,7 @@ export type Span = readonly [from: number, to: number];
 /**
  * Where a span of two or more leaves splits. The left part's size is the largest power of two below the span's size.
  */
-export function middleOf([from, to]: Span): number {
+export function splitPointOf([from, to]: Span): number {
   let left = 1;
   while (left * 2 < to - from) left *= 2;
   return from + left;
@@ -19,7 +19,7 @@ export function middleOf([from, to]: Span): number {
 export function inclusionSpans(index: number, size: number): Span[] {
   const spans: Span[] = [];
   for (let [from, to] = [0, size]; to - from > 1;) {
-    const middle = middleOf([from, to]);
+    const middle = splitPointOf([from, to]);
     spans.unshift(index < middle ? [middle, to] : [from, middle]);
     [from, to] = index < middle ? [from, middle] : [middle, to];
   }
@@ -31,7 +31,7 @@ export function consistencySpans(earlier: number, size: number): Span[] {
   const spans: Span[] = [];
   let [from, to] = [0, size];
   while (to !== earlier) {
-    const middle = middleOf([from, to]);
+    const middle = splitPointOf([from, to]);
     spans.unshift(earlier <= middle ? [middle, to] : [from, middle]);
     [from, to] = earlier <= middle ? [from, middle] : [middle, to];
   }
@@ -49,7 +49,7 @@ export function* hiddenSpans(indexes: readonly number[], size: number): Generato
     if ((indexes[next] ?? size) >= to) yield [from, to];
     else if (to - from === 1) next += 1;
     else {
-      const middle = middleOf([from, to]);
+      const middle = splitPointOf([from, to]);
       yield* within([from, middle]);
       yield* within([middle, to]);
     }
@@ -70,7 +70,7 @@ export class PartialTree {
     const [from, to] = span;
     const known = this.roots.get(span.join());
     if (known || to - from <= 1) return known;
-    const middle = middleOf(span);
+    const middle = splitPointOf(span);
     const left = this.rootOf([from, middle]);
     const right = left && this.rootOf([middle, to]);
     if (!left || !right) return undefined;

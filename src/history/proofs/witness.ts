@@ -1,5 +1,5 @@
 // Witnesses a community's log, by checking that it has only grown since a saved checkpoint.
-import { openCheckpoint, type TreeHead } from './checkpoint.ts';
+import { verifyCheckpoint, type TreeHead } from './checkpoint.ts';
 import type { VerifierKey } from './note.ts';
 import { isConsistent } from './tree.ts';
 
@@ -38,13 +38,13 @@ export const isNewer = (verdict: Verdict): boolean => verdict === 'first' || ver
  * Fetches the log's checkpoint and compares it with the saved one. Errors from `log` are passed through.
  * @throws NotProven if the checkpoint was not signed with this key
  */
-export async function witness(log: WitnessedLog, key: VerifierKey, kept: TreeHead | undefined): Promise<Sighting> {
+export async function witnessLog(log: WitnessedLog, key: VerifierKey, kept: TreeHead | undefined): Promise<Sighting> {
   const checkpoint = await log.checkpoint();
-  const seen = openCheckpoint(checkpoint, key);
-  return { verdict: kept ? await compared(log, kept, seen) : 'first', checkpoint, size: seen.size };
+  const seen = verifyCheckpoint(checkpoint, key);
+  return { verdict: kept ? await compareCheckpoints(log, kept, seen) : 'first', checkpoint, size: seen.size };
 }
 
-async function compared(log: WitnessedLog, kept: TreeHead, seen: TreeHead): Promise<Verdict> {
+async function compareCheckpoints(log: WitnessedLog, kept: TreeHead, seen: TreeHead): Promise<Verdict> {
   if (seen.size === kept.size) return seen.root.equals(kept.root) ? 'unchanged' : 'rewritten';
   const [earlier, later] = kept.size < seen.size ? [kept, seen] : [seen, kept];
   // A replica catches up before answering, so only a log that has lost entries fails to give a proof.

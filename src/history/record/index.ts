@@ -1,4 +1,4 @@
 // Public exports of the record.
-export type { BallotRun, RecordAsked } from './record.queries.ts';
+export type { BallotRun, RecordQuery } from './record.queries.ts';
 export { recordRegistry } from './record.registry.ts';
-export { aboutMaterial, aboutProtocol, codeIn, isRoutine, THING } from './things.ts';
+export { aboutMaterial, aboutProtocol, parseSubjectCode, isRoutine, SUBJECT_PATTERN } from './subjects.ts';

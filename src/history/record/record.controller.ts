@@ -20,12 +20,12 @@ import { cursorRejections } from '#runtime';
 import { Doc, IsInstant, Optional } from '#validation';
 import { RecordReader } from './record.service.ts';
 import { recordView } from './record.view.ts';
-import { THING } from './things.ts';
+import { SUBJECT_PATTERN } from './subjects.ts';
 
 class RecordFilter extends Paging {
   @Doc('Only events that mention this: any id, `protocol:CODE` or `material:CODE`. A ballot is about its proposal.')
   @Optional()
-  @Matches(THING)
+  @Matches(SUBJECT_PATTERN)
   readonly about?: string;
 
   @Doc('Only what the person with this id did.')

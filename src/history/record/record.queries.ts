@@ -2,12 +2,12 @@
 // worst on the shorter of their match lists.
 import { defined, maySee, type Viewer } from '#kernel';
 import type { ReaderOf, Seek } from '#runtime';
-import { actedBy, ANYTHING, meantFor, REACHES, type Reach, type recordView } from './record.view.ts';
+import { actorTag, ALL_TAG, audienceTag, REACHES, type Reach, type recordView } from './record.view.ts';
 import { allOf, anyOf, type Direction } from './seeking.ts';
 
 export type RecordTables = ReaderOf<typeof recordView.tables>;
 
-export interface RecordAsked {
+export interface RecordQuery {
   /** An id, or the result of `aboutProtocol` or `aboutMaterial`. */
   readonly about?: string | undefined;
   /** The person who acted. */
@@ -33,7 +33,7 @@ export interface BallotRun {
   readonly isCut: boolean;
 }
 
-export interface Found {
+export interface FoundPositions {
   /** Newest first. */
   readonly positions: readonly number[];
   /** Whether there are older matching entries that the viewer may see. */
@@ -48,18 +48,18 @@ const seesBallots = (viewer: Viewer): boolean => maySee(viewer, ['community']);
 const seesAllOf = (viewer: Viewer, reach: Reach): boolean => maySee(viewer, reach === 'confidential' ? [] : [reach]);
 
 /** Returns a seek function over the entries that have all the tags and that the viewer may see. */
-function entriesWith({ entry }: RecordTables, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
+function seekEntries({ entry }: RecordTables, viewer: Viewer, tags: readonly string[], direction: Direction): Seek {
   const { person, roles, parties } = viewer;
-  const names = [...roles, ...parties, ...(person === undefined ? [] : [person])].map(meantFor);
+  const names = [...roles, ...parties, ...(person === undefined ? [] : [person])].map(audienceTag);
   const byReach = REACHES.map((reach) => {
     const tagged = (tag: string): Seek => entry.seeker({ reach, tag }, direction === 1 ? 'oldest' : 'newest');
     const lists = [...(seesAllOf(viewer, reach) ? [] : [anyOf(names.map(tagged), direction)]), ...tags.map(tagged)];
-    return lists.length === 0 ? tagged(ANYTHING) : allOf(lists);
+    return lists.length === 0 ? tagged(ALL_TAG) : allOf(lists);
   });
   return anyOf(byReach, direction);
 }
 
-function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordAsked, 'about' | 'by'>, limit: number) {
+function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordQuery, 'about' | 'by'>, limit: number) {
   if (about === undefined || by === undefined)
     return ballot.list({ where: defined({ proposal: about, by }), order: 'newest', limit }).rows;
   return [...ballot.scan({ by })]
@@ -69,11 +69,11 @@ function newestBallots({ ballot }: RecordTables, { about, by }: Pick<RecordAsked
 }
 
 /** `tables` must be read as of `upTo`. */
-export function positionsIn(tables: RecordTables, viewer: Viewer, asked: RecordAsked): Found {
+export function findPositions(tables: RecordTables, viewer: Viewer, asked: RecordQuery): FoundPositions {
   const { about, by, after = 0, upTo, eachBallot = false } = asked;
   const limit = Math.min(asked.limit, MOST_ENTRIES);
-  const tags = [about, by && actedBy(by)].filter((tag) => tag !== undefined);
-  const seek = entriesWith(tables, viewer, tags, -1);
+  const tags = [about, by && actorTag(by)].filter((tag) => tag !== undefined);
+  const seek = seekEntries(tables, viewer, tags, -1);
   const found: number[] = [];
   for (let at = seek(upTo); at !== undefined && found.length <= limit; at = seek(at - 1)) found.push(at);
   if (eachBallot && seesBallots(viewer))
@@ -86,8 +86,8 @@ export function positionsIn(tables: RecordTables, viewer: Viewer, asked: RecordA
 export async function ballotRuns(
   tablesAt: (position: number) => Promise<RecordTables>,
   viewer: Viewer,
-  { about, by, after = 0, upTo, eachBallot = false }: RecordAsked,
-  { positions, hasOlder }: Found,
+  { about, by, after = 0, upTo, eachBallot = false }: RecordQuery,
+  { positions, hasOlder }: FoundPositions,
 ): Promise<BallotRun[]> {
   if (eachBallot || !seesBallots(viewer)) return [];
   const bottom = hasOlder ? (positions.at(-1) as number) : after;
@@ -116,4 +116,4 @@ export const positionAfter = (
   viewer: Viewer,
   about: string,
   position: number,
-): number | undefined => entriesWith(tables, viewer, [about], 1)(position + 1);
+): number | undefined => seekEntries(tables, viewer, [about], 1)(position + 1);

@@ -3,13 +3,13 @@
 import { Injectable } from '@nestjs/common';
 import { LogDisclosures, LogReader, Views } from '#http';
 import { EventCatalogue, maySee, type Recorded, type Viewer } from '#kernel';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import {
   ballotRuns,
   positionAfter,
-  positionsIn,
+  findPositions,
   type BallotRun,
-  type RecordAsked,
+  type RecordQuery,
   type RecordTables,
 } from './record.queries.ts';
 import { recordView } from './record.view.ts';
@@ -31,8 +31,8 @@ export class RecordReader {
     private readonly disclosures: LogDisclosures,
   ) {}
 
-  async page(viewer: Viewer, asked: RecordAsked): Promise<RecordPage> {
-    const found = positionsIn(await this.tablesAt(asked.upTo), viewer, asked);
+  async page(viewer: Viewer, asked: RecordQuery): Promise<RecordPage> {
+    const found = findPositions(await this.tablesAt(asked.upTo), viewer, asked);
     const entries = await this.entriesAt(viewer, found.positions);
     const runs = await ballotRuns(this.tablesAt, viewer, asked, found);
     return { entries, runs, ...(found.hasOlder && { before: found.positions.at(-1) as number }) };
@@ -50,12 +50,12 @@ export class RecordReader {
     const { log, catalogue } = this;
     const events = positions
       .flatMap((position) => log.readAll(position - 1, 1))
-      .flatMap((stored) => recordedOf(catalogue, stored) ?? [])
+      .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? [])
       // The index has already filtered by audience, but check again because the event catalogue is authoritative.
       .filter((event) => maySee(viewer, catalogue.audienceOf(event)));
     const outOfOffice = { ...viewer, roles: [] };
     if (events.some((event) => !maySee(outOfOffice, catalogue.audienceOf(event))))
       await this.disclosures.record(viewer, 'log');
-    return events.map((event) => ({ ...event, data: catalogue.toldOf(event) }));
+    return events.map((event) => ({ ...event, data: catalogue.visibleDataOf(event) }));
   }
 }

@@ -2,7 +2,7 @@
 // because a list for every combination would make the index three times the size of the log.
 import { isUuid, type Audience, type Event } from '#kernel';
 import { facts, temporal, view } from '#runtime';
-import { isRoutine, thingsIn } from './things.ts';
+import { isRoutine, subjectsMentionedIn } from './subjects.ts';
 
 /** An event's general visibility, apart from any audience that it names. Auditors see all three levels. */
 export const REACHES = ['public', 'community', 'confidential'] as const;
@@ -11,14 +11,14 @@ export type Reach = (typeof REACHES)[number];
 /**
  * Every entry has this tag. Its other tags are its subjects, its actor (`actorTag`) and its audiences (`audienceTag`).
  */
-export const ANYTHING = '';
-export const actedBy = (person: string): string => `by ${person}`;
-export const meantFor = (roleOrId: string): string => `for ${roleOrId}`;
+export const ALL_TAG = '';
+export const actorTag = (person: string): string => `by ${person}`;
+export const audienceTag = (roleOrId: string): string => `for ${roleOrId}`;
 
 const reachOf = (audiences: readonly Audience[]): Reach =>
   (['public', 'community'] as const).find((reach) => audiences.includes(reach)) ?? 'confidential';
 
-function namedIn(audience: Audience): string[] {
+function audienceIds(audience: Audience): string[] {
   if (typeof audience === 'string') return [];
   if ('role' in audience) return [audience.role];
   return ['party' in audience ? audience.party : audience.person];
@@ -49,10 +49,10 @@ export const recordView = view<Event>()({
       const disputed = id === undefined ? undefined : rows.disputed.current(id)?.lot;
       const audiences = catalogue.audienceOf(event);
       const reach = reachOf(audiences);
-      const tags = new Set([ANYTHING, ...thingsIn(catalogue.toldOf(event))]);
+      const tags = new Set([ALL_TAG, ...subjectsMentionedIn(catalogue.visibleDataOf(event))]);
       if (disputed) tags.add(disputed);
-      if (isUuid(actor)) tags.add(actedBy(actor));
-      if (reach !== 'public') for (const named of audiences.flatMap(namedIn)) tags.add(meantFor(named));
+      if (isUuid(actor)) tags.add(actorTag(actor));
+      if (reach !== 'public') for (const named of audiences.flatMap(audienceIds)) tags.add(audienceTag(named));
       for (const tag of tags) rows.entry.add({ reach, tag });
     },
   },

@@ -12,11 +12,11 @@ import {
   type Event,
   type Instant,
 } from '#kernel';
-import type { NoticeOwed } from '../notices/index.ts';
+import type { PendingNotice } from '../notices/index.ts';
 import type { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
 import type { AlertKind } from './webhook-option/index.ts';
 
-export interface AlertOwed extends NoticeOwed {
+export interface AlertOwed extends PendingNotice {
   readonly kind: AlertKind;
   /** The alert's id, the same in every round and on every replica. Webhooks receive it as `webhook-id`. */
   readonly alert: string;
@@ -84,7 +84,7 @@ export const alertRejections = defineRejections({
 const FINISHED = Number.MAX_SAFE_INTEGER;
 
 /** The state is the number of the latest claimed round, or `FINISHED`. */
-export const sending = decider<AlertEvent, number>()({
+export const alertDecider = decider<AlertEvent, number>()({
   name: 'alerts',
   initial: 0,
   decide: {

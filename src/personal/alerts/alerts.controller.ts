@@ -1,7 +1,7 @@
 // Routes for a person's push subscriptions and for the delivery status of alerts.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
-import { listing, type Somebody } from '#community';
+import { toListOptions, type Somebody } from '#community';
 import {
   Acting,
   answer,
@@ -21,7 +21,7 @@ import {
   Views,
 } from '#http';
 import { Doc, Optional } from '#validation';
-import { devicesOf, reachOf, undelivered } from './alerts.queries.ts';
+import { devicesOf, reachOf, listUndeliveredAlerts } from './alerts.queries.ts';
 import { myPush, reach, undeliveredAlert } from './alerts.schemas.ts';
 import { alertsView } from './alerts.view.ts';
 import { SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
@@ -83,7 +83,7 @@ export class AlertsController {
   @Answers(undeliveredAlert, 'page')
   async list(@Reading() at: Reading, @Listing(UndeliveredListing) asked: UndeliveredListing) {
     const { position, tables } = await this.views.read(alertsView, at);
-    return answer(position, undelivered(tables, listing(asked)));
+    return answer(position, listUndeliveredAlerts(tables, toListOptions(asked)));
   }
 
   @Get('alerts/reach/:subject')

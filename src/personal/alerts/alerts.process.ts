@@ -3,27 +3,34 @@ import { hash } from 'node:crypto';
 import type { CallEvent } from '#defence/calls-for-help';
 import type { ProposalEvent } from '#governance';
 import type { IncidentEvent } from '#defence/incidents';
-import { alarmKeys, alarmNotice, callNotice, closingNotice, noticeKey, type NoticeOwed } from '../notices/index.ts';
-import { process, type Owed } from '#runtime';
+import {
+  alarmKeys,
+  alarmNotice,
+  callForHelpNotice,
+  voteClosingNotice,
+  noticeKey,
+  type PendingNotice,
+} from '../notices/index.ts';
+import { process, type NewObligation } from '#runtime';
 import type { AlertEvent, AlertOwed } from './alert.ts';
 
 /** The alert's id includes the time, because a log restored from backup reuses positions. */
-function firstRound(notice: Owed, { position }: { readonly position: number }): Owed {
-  const owed = notice.data as NoticeOwed;
+function scheduleFirstRound(notice: NewObligation, { position }: { readonly position: number }): NewObligation {
+  const owed = notice.data as PendingNotice;
   const alert = hash('sha256', [notice.key, owed.since, position].join(' ')).slice(0, 32);
   return { ...notice, data: { ...owed, alert, notice: notice.key, round: 1 } };
 }
 
-export const alerting = process<AlertEvent | CallEvent | IncidentEvent | ProposalEvent>()({
+export const alertingProcess = process<AlertEvent | CallEvent | IncidentEvent | ProposalEvent>()({
   name: 'alerting',
   version: 1,
   opens: {
-    IncidentOpened: (event) => firstRound(alarmNotice(event), event),
-    AlarmJoined: (event) => (event.data.repeats ? undefined : firstRound(alarmNotice(event), event)),
-    CallForHelpOpened: (event) => firstRound(callNotice(event), event),
-    VotingOpened: (event) => firstRound(closingNotice(event), event),
-    VotingExtended: (event) => firstRound(closingNotice(event), event),
-    OverrideVotingOpened: (event) => firstRound(closingNotice(event), event),
+    IncidentOpened: (event) => scheduleFirstRound(alarmNotice(event), event),
+    AlarmJoined: (event) => (event.data.repeats ? undefined : scheduleFirstRound(alarmNotice(event), event)),
+    CallForHelpOpened: (event) => scheduleFirstRound(callForHelpNotice(event), event),
+    VotingOpened: (event) => scheduleFirstRound(voteClosingNotice(event), event),
+    VotingExtended: (event) => scheduleFirstRound(voteClosingNotice(event), event),
+    OverrideVotingOpened: (event) => scheduleFirstRound(voteClosingNotice(event), event),
     AlertRoundTaken: ({ data: { owed, until } }) => ({
       key: owed.alert,
       due: until,

@@ -31,7 +31,7 @@ export interface Undelivered {
 }
 
 /** Newest first. People are named only for alarms, so that somebody can phone them instead. */
-export function undelivered(
+export function listUndeliveredAlerts(
   { delivery }: AlertTables,
   { subject: about, ...page }: { readonly subject?: string; readonly after?: string; readonly limit?: number },
 ): Page<Undelivered> {

@@ -61,7 +61,7 @@ function addDeliveries({ data, time }: Recorded<Extract<AlertEvent, { type: 'Ale
   }
 }
 
-function end({ ended }: Rows, subject: string, time: number): void {
+function markSubjectEnded({ ended }: Rows, subject: string, time: number): void {
   if (!ended.current(subject)) ended.open(subject, { at: instantOf(time) });
 }
 
@@ -82,7 +82,7 @@ export const alertsView = view<
     IdentityReplaced: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     PersonErased: ({ data: { person } }, rows) => changeDevices(rows, person, () => []),
     AlertSent: addDeliveries,
-    IncidentClosed: ({ data, time }, rows) => end(rows, data.incident, time),
-    CallForHelpEnded: ({ data, time }, rows) => end(rows, data.call, time),
+    IncidentClosed: ({ data, time }, rows) => markSubjectEnded(rows, data.incident, time),
+    CallForHelpEnded: ({ data, time }, rows) => markSubjectEnded(rows, data.call, time),
   },
 });

@@ -6,7 +6,7 @@ import { Doc, Optional } from '#validation';
 import { isPublicHttps } from '#outbound';
 import { isPushKey } from './push-key.ts';
 
-const Is = (holds: (text: string) => boolean, what: string): PropertyDecorator =>
+const Satisfies = (holds: (text: string) => boolean, what: string): PropertyDecorator =>
   ValidateBy({
     name: holds.name,
     validator: {
@@ -19,13 +19,13 @@ export class SwitchPushOn {
   @Doc('The subscription’s endpoint: an HTTPS URL with a public host name. Stored encrypted, and never shown.')
   @IsString()
   @MaxLength(2048)
-  @Is(isPublicHttps, 'an https URL with a public host name')
+  @Satisfies(isPublicHttps, 'an https URL with a public host name')
   @Personal()
   readonly endpoint!: string;
 
   @Doc('The subscription’s public key, in base64url. Stored encrypted, and never shown.')
   @IsString()
-  @Is(isPushKey, 'an uncompressed P-256 public key in base64url')
+  @Satisfies(isPushKey, 'an uncompressed P-256 public key in base64url')
   @Personal()
   readonly p256dh!: string;
 

@@ -12,16 +12,16 @@ import {
   type Decision,
   type Event,
 } from '#kernel';
-import type { Sealed } from '#runtime';
+import type { Encrypted } from '#runtime';
 import type { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 
 export const subscriptionStream = (person: string): string => `push-${person}`;
 
 export interface Subscription {
   readonly subscription: string;
-  readonly endpoint: Sealed;
-  readonly p256dh: Sealed;
-  readonly auth: Sealed;
+  readonly endpoint: Encrypted;
+  readonly p256dh: Encrypted;
+  readonly auth: Encrypted;
   readonly signIn?: string;
   readonly language?: NoticeLanguage;
 }
@@ -31,11 +31,11 @@ export type SubscriptionEvent =
   /** `isGone` is set when the push service reported that the subscription no longer exists. */
   | Event<'PushSwitchedOff', { readonly person: string; readonly subscription: string; readonly isGone?: true }>;
 
-const own = ({ person }: { readonly person: string }) => [{ person }];
+const visibleToOwner = ({ person }: { readonly person: string }) => [{ person }];
 
 export const subscriptionEvents = describeEvents<SubscriptionEvent>({
-  PushSwitchedOn: { wire: 'alerts.push-switched-on.v1', visibility: own },
-  PushSwitchedOff: { wire: 'alerts.push-switched-off.v1', visibility: own },
+  PushSwitchedOn: { wire: 'alerts.push-switched-on.v1', visibility: visibleToOwner },
+  PushSwitchedOff: { wire: 'alerts.push-switched-off.v1', visibility: visibleToOwner },
 });
 
 export const subscriptionRejections = defineRejections({
@@ -43,17 +43,17 @@ export const subscriptionRejections = defineRejections({
   AlertsAlreadyOff: [404, 'alerts are already off on that device', 'You do not need to do anything else.'],
 });
 
-const MOST = 10;
+const MAX_DEVICES = 10;
 
-type Held = readonly Pick<Subscription, 'subscription' | 'signIn'>[];
+type Subscriptions = readonly Pick<Subscription, 'subscription' | 'signIn'>[];
 
-function switchOff(held: Held, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
+function switchOff(held: Subscriptions, data: Extract<SubscriptionEvent, { type: 'PushSwitchedOff' }>['data']) {
   if (!held.some(({ subscription }) => subscription === data.subscription))
     return refuse(subscriptionRejections.AlertsAlreadyOff());
   return accept<SubscriptionEvent>({ type: 'PushSwitchedOff', data });
 }
 
-export const subscribing = decider<SubscriptionEvent, Held>()({
+export const subscriptionDecider = decider<SubscriptionEvent, Subscriptions>()({
   name: 'push-subscriptions',
   initial: [],
   decide: {
@@ -67,7 +67,7 @@ export const subscribing = decider<SubscriptionEvent, Held>()({
       if (!isSignedIn(signIn)) return refuse(signInRejections.NotSignedIn());
       const replaced = held.filter((one) => signIn !== undefined && one.signIn === signIn);
       // Count only signed-in devices: signing out ends a subscription without an event in this stream.
-      if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MOST)
+      if (held.filter((one) => isSignedIn(one.signIn)).length - replaced.length >= MAX_DEVICES)
         return refuse(subscriptionRejections.TooManyAlertDevices());
       return accept<SubscriptionEvent>(
         ...replaced.map(({ subscription }) => ({ type: 'PushSwitchedOff' as const, data: { person, subscription } })),

@@ -1,7 +1,7 @@
 // Erasure cannot be undone, so it takes two people: one requests it, and a steward who is not the requester carries it
 // out. Only a member can request their own erasure, so stewards cannot use it to get rid of a voter.
 import {
-  belongs,
+  isMemberOrSuspended,
   communityRejections,
   holdsRole,
   membership,
@@ -14,7 +14,7 @@ import { accept, decider, refuse, SYSTEM_ACTOR, type Act, type Decision, type Re
 import type { DropErasureRequest, ErasePerson, OrderErasure, RequestErasure } from './erasure.commands.ts';
 import { erasureRejections as rejections } from './rejections.ts';
 
-type Happened = ErasureEvent | MembershipEvent;
+type ErasureStreamEvent = ErasureEvent | MembershipEvent;
 
 interface Erasure {
   readonly standing: Membership;
@@ -22,7 +22,7 @@ interface Erasure {
   readonly isErased?: true;
 }
 
-function evolve(state: Erasure, event: Recorded<Happened>): Erasure {
+function evolve(state: Erasure, event: Recorded<ErasureStreamEvent>): Erasure {
   switch (event.type) {
     case 'ErasureRequested':
       return { ...state, askedBy: event.data.by };
@@ -60,48 +60,55 @@ function whyNothingToErase({ standing, isErased }: Erasure, { isLinked, isRegist
 }
 
 /** Stewards cannot erase a current member, applicant or representative. */
-function whyStillHere({ standing }: Erasure, { isRegistered, representsParty }: Context) {
-  if (belongs(standing) || isRegistered) return rejections.StillAMember();
+function rejectIfStillActive({ standing }: Erasure, { isRegistered, representsParty }: Context) {
+  if (isMemberOrSuspended(standing) || isRegistered) return rejections.StillAMember();
   if (standing.status === 'applied') return rejections.StillApplying();
   return representsParty ? rejections.StillRepresenting() : undefined;
 }
 
-const whyNeeded = ({ standing }: Erasure, { indispensable: roles }: Context) =>
+const rejectIfIndispensable = ({ standing }: Erasure, { indispensable: roles }: Context) =>
   standing.status === 'member' && roles.length > 0 ? communityRejections.RoleMinimum({ roles }) : undefined;
 
-const leaves = (person: string, { standing }: Erasure): Happened => ({
+const memberLeftEvent = (person: string, { standing }: Erasure): ErasureStreamEvent => ({
   type: 'MemberLeft',
   data: { person, roles: standing.roles },
 });
 
-export const erasing = decider<Happened, Erasure>()({
+export const erasureDecider = decider<ErasureStreamEvent, Erasure>()({
   name: 'erasure',
   initial: { standing: membership.initial },
   evolve,
   decide: {
     /** A member who requests erasure leaves the community at once. */
-    RequestErasure({ person }: RequestErasure, state, context: Context): Decision<Happened> {
+    RequestErasure({ person }: RequestErasure, state, context: Context): Decision<ErasureStreamEvent> {
       const { actor, officer, onBehalfOf } = context;
       const isOwn = actor === person;
       if (onBehalfOf !== undefined) return refuse(communityRejections.PersonRequired());
       if (!isOwn && !holdsRole(officer, 'steward')) return refuse(communityRejections.StewardRequired());
-      const obstacle = whyNothingToErase(state, context) ?? (isOwn ? whyNeeded : whyStillHere)(state, context);
+      const obstacle =
+        whyNothingToErase(state, context) ?? (isOwn ? rejectIfIndispensable : rejectIfStillActive)(state, context);
       if (obstacle) return refuse(obstacle);
       if (state.askedBy !== undefined) return refuse(rejections.ErasureAlreadyRequested());
-      const requested: Happened = { type: 'ErasureRequested', data: { person, by: actor } };
-      return belongs(state.standing) ? accept(leaves(person, state), requested) : accept(requested);
+      const requested: ErasureStreamEvent = { type: 'ErasureRequested', data: { person, by: actor } };
+      return isMemberOrSuspended(state.standing)
+        ? accept(memberLeftEvent(person, state), requested)
+        : accept(requested);
     },
 
-    DropErasureRequest({ person }: DropErasureRequest, state, { actor, officer }: Context): Decision<Happened> {
+    DropErasureRequest(
+      { person }: DropErasureRequest,
+      state,
+      { actor, officer }: Context,
+    ): Decision<ErasureStreamEvent> {
       if (actor !== person && !holdsRole(officer, 'steward')) return refuse(communityRejections.StewardRequired());
       if (state.askedBy === undefined) return refuse(rejections.ErasureNotRequested());
       return accept({ type: 'ErasureRequestDropped', data: { person, by: actor } });
     },
 
-    ErasePerson({ person }: ErasePerson, state, context: Context): Decision<Happened> {
+    ErasePerson({ person }: ErasePerson, state, context: Context): Decision<ErasureStreamEvent> {
       const { actor, officer } = context;
       if (!holdsRole(officer, 'steward')) return refuse(communityRejections.StewardRequired());
-      const obstacle = whyNothingToErase(state, context) ?? whyStillHere(state, context);
+      const obstacle = whyNothingToErase(state, context) ?? rejectIfStillActive(state, context);
       if (obstacle) return refuse(obstacle);
       if (state.askedBy === undefined) return refuse(rejections.ErasureNotRequested());
       if (state.askedBy === actor) return refuse(communityRejections.AnotherSteward());
@@ -112,14 +119,15 @@ export const erasing = decider<Happened, Erasure>()({
      * Sent by the operator, who holds the keys anyway. The service also sends it when a key is already gone, and then
      * ignores role minimums.
      */
-    OrderErasure({ person }: OrderErasure, state, context: Context): Decision<Happened> {
+    OrderErasure({ person }: OrderErasure, state, context: Context): Decision<ErasureStreamEvent> {
       const { actor, isRegistered } = context;
       const obstacle =
-        whyNothingToErase(state, context) ?? (actor === SYSTEM_ACTOR ? undefined : whyNeeded(state, context));
+        whyNothingToErase(state, context) ??
+        (actor === SYSTEM_ACTOR ? undefined : rejectIfIndispensable(state, context));
       if (obstacle) return refuse(obstacle);
-      const erased: Happened = { type: 'PersonErased', data: { person, by: actor } };
-      const isHere = belongs(state.standing) || state.standing.status === 'applied' || isRegistered;
-      return isHere ? accept(leaves(person, state), erased) : accept(erased);
+      const erased: ErasureStreamEvent = { type: 'PersonErased', data: { person, by: actor } };
+      const isHere = isMemberOrSuspended(state.standing) || state.standing.status === 'applied' || isRegistered;
+      return isHere ? accept(memberLeftEvent(person, state), erased) : accept(erased);
     },
   },
 });

@@ -10,7 +10,7 @@ const tables = {
 
 type Rows = RowsOf<typeof tables>;
 
-const becomes =
+const setErasureState =
   (state: string) =>
   ({ data: { person, by }, time }: Recorded<ErasureEvent>, { erasure }: Rows): void => {
     const row = { state, by, at: instantOf(time) };
@@ -18,7 +18,7 @@ const becomes =
     else erasure.open(person, row);
   };
 
-function cameBack({ data: { person } }: Recorded<MembershipEvent>, { erasure }: Rows): void {
+function clearErasure({ data: { person } }: Recorded<MembershipEvent>, { erasure }: Rows): void {
   if (erasure.current(person)) erasure.close(person);
 }
 
@@ -27,11 +27,11 @@ export const erasuresView = view<ErasureEvent | MembershipEvent>()({
   version: 1,
   tables,
   project: {
-    ErasureRequested: becomes('requested'),
-    ErasureRequestDropped: becomes('dropped'),
-    PersonErased: becomes('erased'),
-    MembershipApplied: cameBack,
-    RefusalAppealed: cameBack,
-    MemberAdmitted: cameBack,
+    ErasureRequested: setErasureState('requested'),
+    ErasureRequestDropped: setErasureState('dropped'),
+    PersonErased: setErasureState('erased'),
+    MembershipApplied: clearErasure,
+    RefusalAppealed: clearErasure,
+    MemberAdmitted: clearErasure,
   },
 });

@@ -3,7 +3,7 @@
 import { existsSync } from 'node:fs';
 import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { contactInLetter } from '../notices/index.ts';
+import { encodeContactId } from '../notices/index.ts';
 
 /** @param contacts the ids of every address that these people have entered */
 export async function removeLetters(
@@ -12,16 +12,18 @@ export async function removeLetters(
   contacts: readonly string[],
 ): Promise<void> {
   if (!existsSync(directory)) return;
-  const theirs = new Set(contacts.map(contactInLetter));
+  const theirs = new Set(contacts.map(encodeContactId));
   for (const name of await readdir(directory)) {
     const file = join(directory, name);
-    const isTheirs = name.startsWith('sign-in-') ? await signsIn(file, people) : theirs.has(name.split('.')[1] ?? '');
+    const isTheirs = name.startsWith('sign-in-')
+      ? await containsSignInLinkFor(file, people)
+      : theirs.has(name.split('.')[1] ?? '');
     if (isTheirs) await rm(file, { force: true });
   }
 }
 
 /** A sign-in link contains the person's id. Email encoding breaks long lines with `=`, so join them first. */
-async function signsIn(file: string, people: readonly string[]): Promise<boolean> {
+async function containsSignInLinkFor(file: string, people: readonly string[]): Promise<boolean> {
   const text = (await readFile(file, 'latin1')).replaceAll('=\r\n', '');
   return people.some((person) => text.includes(person));
 }

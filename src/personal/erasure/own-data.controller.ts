@@ -1,13 +1,13 @@
 // The route by which people download their own data.
 import { Controller, Get, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
-import { actsView, communityView, nameOf, type Somebody } from '#community';
+import { actsView, communityView, readPersonName, type Somebody } from '#community';
 import {
   answer,
   Answers,
   Describes,
   ForLinkedPersons,
-  inTurns,
+  runInSteps,
   LogReader,
   objectOf,
   Reading,
@@ -16,7 +16,7 @@ import {
   Views,
 } from '#http';
 import { EventCatalogue } from '#kernel';
-import { ownEntries, type OwnEntry } from './own-data.ts';
+import { collectOwnEntries, type OwnEntry } from './own-data.ts';
 
 interface OwnData {
   readonly person: string;
@@ -62,8 +62,8 @@ export class OwnDataController {
     const { tables: people } = await views.read(communityView, { asOf: position, waitFor: position });
     const file: OwnData = {
       person: viewer.person,
-      name: nameOf(people, viewer.person, viewer, (sealed) => secrets.open(sealed)),
-      entries: await inTurns(ownEntries(viewer, { log, catalogue, secrets, acts, position })),
+      name: readPersonName(people, viewer.person, viewer, (sealed) => secrets.open(sealed)),
+      entries: await runInSteps(collectOwnEntries(viewer, { log, catalogue, secrets, acts, position })),
     };
     void reply.header('content-disposition', 'attachment; filename="my-data.json"');
     // An explicit media type makes browsers download the file instead of getting an HTML page.

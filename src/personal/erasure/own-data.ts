@@ -2,7 +2,7 @@
 import { type actsView, memberStream, personStream, type Somebody } from '#community';
 import type { LogReader, StoredEvent } from '#event-log';
 import { instantOf, maySee, type EventCatalogue, type Instant } from '#kernel';
-import { recordedOf, SealBroken, type ReaderOf, type Secrets } from '#runtime';
+import { toRecordedEvent, SealBroken, type ReaderOf, type Secrets } from '#runtime';
 
 export interface OwnEntry {
   readonly position: number;
@@ -24,7 +24,7 @@ interface Sources {
 const STEP = 100;
 
 /** Decrypts one of the person's own texts. Typed text could merely look encrypted, so it counts only if it decrypts. */
-function openedFor(person: string, value: unknown, { secrets }: Sources): string | undefined {
+function decryptOwnText(person: string, value: unknown, { secrets }: Sources): string | undefined {
   if (typeof value !== 'string' || !value.startsWith(`sealed.1.${person}.`)) return undefined;
   try {
     return secrets.open(value);
@@ -34,17 +34,19 @@ function openedFor(person: string, value: unknown, { secrets }: Sources): string
   }
 }
 
-function entryOf(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
+function toOwnEntry(stored: StoredEvent, viewer: Somebody, sources: Sources): OwnEntry | undefined {
   const { catalogue } = sources;
-  const event = recordedOf(catalogue, stored);
+  const event = toRecordedEvent(catalogue, stored);
   if (!event) return undefined;
   // Ignore the viewer's roles, because anything read as an officer would have to be recorded as a disclosure.
   const isShown = maySee({ ...viewer, roles: [] }, catalogue.audienceOf(event));
   if (!isShown && event.actor !== viewer.person) return undefined;
-  const fields = Object.entries(catalogue.toldOf(event) as object).flatMap(([name, value]: [string, unknown]) => {
-    const text = openedFor(viewer.person, value, sources);
-    return text !== undefined || isShown ? [[name, text ?? value] as const] : [];
-  });
+  const fields = Object.entries(catalogue.visibleDataOf(event) as object).flatMap(
+    ([name, value]: [string, unknown]) => {
+      const text = decryptOwnText(viewer.person, value, sources);
+      return text !== undefined || isShown ? [[name, text ?? value] as const] : [];
+    },
+  );
   const { position, time, type, actor } = event;
   return { position, time: instantOf(time), type, by: actor, data: Object.fromEntries(fields) };
 }
@@ -57,10 +59,10 @@ function* eventsOf(person: string, { log, acts, position }: Sources): Generator<
 }
 
 /** Oldest first. */
-export function* ownEntries(viewer: Somebody, sources: Sources): Generator<undefined, OwnEntry[]> {
+export function* collectOwnEntries(viewer: Somebody, sources: Sources): Generator<undefined, OwnEntry[]> {
   const entries = new Map<number, OwnEntry>();
   for (const stored of eventsOf(viewer.person, sources)) {
-    const entry = stored.position <= sources.position ? entryOf(stored, viewer, sources) : undefined;
+    const entry = stored.position <= sources.position ? toOwnEntry(stored, viewer, sources) : undefined;
     if (entry && entries.set(entry.position, entry).size % STEP === 0) yield;
   }
   return [...entries.values()].toSorted((a, b) => a.position - b.position);

@@ -12,7 +12,7 @@ import {
   type Event,
   type Recorded,
 } from '#kernel';
-import { temporal, view, type ReaderOf, type RowsOf, type Sealed } from '#runtime';
+import { temporal, view, type ReaderOf, type RowsOf, type Encrypted } from '#runtime';
 import type { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 
 export const calendarStream = (person: string): string => `calendar-${person}`;
@@ -21,15 +21,15 @@ export type CalendarAddressEvent =
   /** `label` is the person's own note of what the address is for. */
   | Event<
       'CalendarAddressGiven',
-      { readonly person: string; readonly address: string; readonly codeHash: string; readonly label?: Sealed }
+      { readonly person: string; readonly address: string; readonly codeHash: string; readonly label?: Encrypted }
     >
   | Event<'CalendarAddressRevoked', { readonly person: string; readonly address: string }>;
 
-const own = ({ person }: { readonly person: string }) => [{ person }];
+const visibleToOwner = ({ person }: { readonly person: string }) => [{ person }];
 
 export const calendarAddressEvents = describeEvents<CalendarAddressEvent>({
-  CalendarAddressGiven: { wire: 'my-page.calendar-address-given.v1', visibility: own },
-  CalendarAddressRevoked: { wire: 'my-page.calendar-address-revoked.v1', visibility: own },
+  CalendarAddressGiven: { wire: 'my-page.calendar-address-given.v1', visibility: visibleToOwner },
+  CalendarAddressRevoked: { wire: 'my-page.calendar-address-revoked.v1', visibility: visibleToOwner },
 });
 
 export const calendarRejections = defineRejections({
@@ -45,7 +45,7 @@ export const calendarRejections = defineRejections({
   ],
 });
 
-const MOST = 10;
+const MAX_ADDRESSES = 10;
 
 /** Names the service-wide key from which calendar codes are derived. */
 export const CALENDAR_KEY = 'calendar';
@@ -64,12 +64,12 @@ interface Context {
 /** Ids of the addresses in use. */
 type Addresses = readonly string[];
 
-export const calendarAddresses = decider<CalendarAddressEvent, Addresses>()({
+export const calendarAddressDecider = decider<CalendarAddressEvent, Addresses>()({
   name: 'calendar-addresses',
   initial: [],
   decide: {
     GiveCalendarAddress({ label }: GiveCalendarAddress, state, { actor, newId, codeOf }: Context & Act) {
-      if (state.length >= MOST) return refuse(calendarRejections.TooManyCalendarAddresses());
+      if (state.length >= MAX_ADDRESSES) return refuse(calendarRejections.TooManyCalendarAddresses());
       const address = newId();
       return accept({
         type: 'CalendarAddressGiven',
@@ -124,7 +124,7 @@ const SECRET = /^([0-9a-f-]{36})\.([A-Za-z0-9_-]{43})(?:\.ics)?$/;
  * The owner of a secret address. Undefined if the address is unknown, revoked, or older than the owner's current
  * identity.
  */
-export function ownerOf({ address, identity }: ReaderOf<typeof tables>, secret: string): string | undefined {
+export function findCalendarOwner({ address, identity }: ReaderOf<typeof tables>, secret: string): string | undefined {
   const [, id = '', code = ''] = SECRET.exec(secret) ?? [];
   const row = id === '' ? undefined : address.get(id);
   if (!row || row.given < (identity.get(row.person)?.replaced ?? 0)) return undefined;

@@ -2,8 +2,8 @@
 import { Controller, Get } from '@nestjs/common';
 import { communityView } from '#community';
 import type { Viewer } from '#kernel';
-import { materialCustody, offersTo } from '#custody';
-import { endings, mandatesView, protocolStatus, RUNS_OUT, underWay } from '#governance';
+import { materialCustodyView, offersTo } from '#custody';
+import { upcomingExpiries, mandatesView, protocolStatusView, CLOCK_KINDS, proposalsUnderWay } from '#governance';
 import {
   Answers,
   Describes,
@@ -17,14 +17,14 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { clocksIn, pathOf, type Runs } from './clocks.ts';
-import { moversOf } from './my-page.ts';
+import { listUpcomingDeadlines, deadlinePathOf, type UpcomingDeadline } from './upcoming-deadlines.ts';
+import { transferPartiesOf } from './my-page.ts';
 
 const MOST = 500;
 
-const DEADLINE = objectOf<Runs & { readonly path: string }, 'unratified'>(
+const DEADLINE = objectOf<UpcomingDeadline & { readonly path: string }, 'unratified'>(
   {
-    what: { enum: [...RUNS_OUT, 'offer-lapses'], description: 'What happens.' },
+    what: { enum: [...CLOCK_KINDS, 'offer-lapses'], description: 'What happens.' },
     at: { type: 'string', format: 'date-time', description: 'When it happens.' },
     about: { type: 'string', description: 'Id of the proposal, barrier, rally or transfer, or code of the protocol.' },
     title: { type: 'string', description: 'Its title; for an offer, the name of the material.' },
@@ -55,26 +55,26 @@ export class DeadlineController {
   )
   @Answers(DEADLINE, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables: governance } = await this.views.read(protocolStatus, at);
+    const { position, tables: governance } = await this.views.read(protocolStatusView, at);
     const same = { asOf: position, waitFor: position };
     const [{ tables: community }, { tables: custody }, { tables: mandates }] = await Promise.all([
       this.views.read(communityView, same),
-      this.views.read(materialCustody, same),
+      this.views.read(materialCustodyView, same),
       this.views.read(mandatesView, same),
     ]);
     const now = momentOf(at, this.log, this.clock);
     const { person } = viewer;
-    const recipients = person === undefined ? [] : moversOf({ community }, { ...viewer, person });
-    const clocks = clocksIn(
+    const recipients = person === undefined ? [] : transferPartiesOf({ community }, { ...viewer, person });
+    const clocks = listUpcomingDeadlines(
       {
-        underWay: underWay(governance, viewer),
-        endings: endings(governance, mandates, now),
+        underWay: proposalsUnderWay(governance, viewer),
+        endings: upcomingExpiries(governance, mandates, now),
         offers: recipients.flatMap((party) => offersTo(custody, party, MOST)),
         materials: (code) => custody.material.get(code)?.name ?? code,
       },
       now,
       MOST,
     );
-    return timedAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: pathOf(clock) })) });
+    return timedAnswer(position, { rows: clocks.map((clock) => ({ ...clock, path: deadlinePathOf(clock) })) });
   }
 }

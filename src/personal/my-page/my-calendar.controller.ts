@@ -1,16 +1,30 @@
 // Routes for a person's calendar, read either with a token or through a secret address.
 import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsString } from 'class-validator';
-import { communityShown, communityView, localeOf, nameOfAnybody, shown, type Somebody } from '#community';
-import { materialCustody } from '#custody';
-import { calendarEntries, councilDeadlines, mandatesView, protocolStatus, sessionsView, withNames } from '#governance';
+import {
+  readCommunity,
+  communityView,
+  noticeLocaleOf,
+  readAnyName,
+  responseSchemaFromRow,
+  type Somebody,
+} from '#community';
+import { materialCustodyView } from '#custody';
+import {
+  calendarEntries,
+  councilDeadlines,
+  mandatesView,
+  protocolStatusView,
+  sessionsView,
+  withNamesInTitles,
+} from '#governance';
 import {
   Acknowledgement,
   Acting,
   answer,
   Answers,
   CALENDAR,
-  calendarOf,
+  renderCalendar,
   Command,
   Commands,
   Describes,
@@ -35,7 +49,7 @@ import {
   calendarAddressesView,
   calendarSecret,
   CALENDAR_KEY,
-  ownerOf,
+  findCalendarOwner,
   type CalendarAddressEvent,
 } from './calendar-address.ts';
 import { myDeadlines } from './my-calendar.ts';
@@ -55,10 +69,17 @@ export class CalendarAddressAnswer extends Acknowledgement {
   }
 }
 
-const ADDRESS = shown(rowOf(calendarAddressesView.tables.address, {}), ['person', 'codeHash', 'label', 'given'], {
-  address: { type: 'string', format: 'uuid', description: 'Id of the calendar address.' },
-  label: { type: ['string', 'null'], description: 'A label to tell this address from your others. Stored encrypted.' },
-});
+const ADDRESS = responseSchemaFromRow(
+  rowOf(calendarAddressesView.tables.address, {}),
+  ['person', 'codeHash', 'label', 'given'],
+  {
+    address: { type: 'string', format: 'uuid', description: 'Id of the calendar address.' },
+    label: {
+      type: ['string', 'null'],
+      description: 'A label to tell this address from your others. Stored encrypted.',
+    },
+  },
+);
 
 @Controller()
 export class MyCalendarController {
@@ -137,7 +158,7 @@ export class MyCalendarController {
     // Read the latest state, so that a revoked address stops working at once.
     const { position } = this.log.head();
     const { tables } = await this.views.read(calendarAddressesView, { waitFor: position });
-    const owner = ownerOf(tables, secret) ?? notFound('calendar', 'of this address');
+    const owner = findCalendarOwner(tables, secret) ?? notFound('calendar', 'of this address');
     return this.calendarOf(this.standing.viewerOf(owner) as Somebody, { waitFor: position });
   }
 
@@ -145,23 +166,23 @@ export class MyCalendarController {
     const { position, tables: community } = await this.views.read(communityView, at);
     const same = { asOf: position, waitFor: position };
     const [governance, custody, sessions, mandates] = await Promise.all([
-      this.views.read(protocolStatus, same),
-      this.views.read(materialCustody, same),
+      this.views.read(protocolStatusView, same),
+      this.views.read(materialCustodyView, same),
       this.views.read(sessionsView, same),
       this.views.read(mandatesView, same),
     ]);
-    const here = communityShown(community) ?? notFound('community', 'self');
+    const here = readCommunity(community) ?? notFound('community', 'self');
     const open = (sealed: string) => this.secrets.open(sealed);
-    const named = withNames(governance.tables, (person) => nameOfAnybody(community, person, viewer, open));
+    const named = withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, open));
     const deadlines = [
       ...myDeadlines({ community, governance: named, custody: custody.tables }, viewer),
       ...councilDeadlines(sessions.tables, mandates.tables),
     ];
     return answer(
       position,
-      calendarOf({
+      renderCalendar({
         ...here,
-        language: localeOf(here.language),
+        language: noticeLocaleOf(here.language),
         entries: calendarEntries(deadlines, here, this.site.url),
         timeOf: timeOfPosition(this.log),
       }),

@@ -2,7 +2,7 @@
 import { admissionsOf, type Somebody } from '#community';
 import { offersTo } from '#custody';
 import { ballotDeadlines, deadlinesFor, type Deadline } from '#governance';
-import { moversOf, type MyPageTables } from './my-page.ts';
+import { transferPartiesOf, type MyPageTables } from './my-page.ts';
 
 const MOST_OFFERS = 100;
 
@@ -14,7 +14,7 @@ export function myDeadlines(
   viewer: Somebody,
 ): Deadline[] {
   const { person } = viewer;
-  const offers = moversOf(tables, viewer).flatMap((party) => offersTo(tables.custody, party, MOST_OFFERS));
+  const offers = transferPartiesOf(tables, viewer).flatMap((party) => offersTo(tables.custody, party, MOST_OFFERS));
   return [
     ...deadlinesFor(tables.governance, viewer),
     ...ballotDeadlines(tables.governance, person, admissionsOf(tables.community, person)),

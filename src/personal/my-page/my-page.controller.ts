@@ -1,19 +1,19 @@
 // Routes for My page.
 import { Controller, Get, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { actsOf, actsView, communityView, nameOfAnybody, paging, type Somebody } from '#community';
-import { accounts, materialCustody } from '#custody';
-import { defenceLog } from '#defence/defence-log';
+import { listActsOfPerson, actsView, communityView, readAnyName, toPageOptions, type Somebody } from '#community';
+import { accountsView, materialCustodyView } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
 import {
   amendmentsView,
   commentsView,
   delegationsView,
   disputesView,
   pollingView,
-  protocolStatus,
+  protocolStatusView,
   sessionsView,
   trusteesView,
-  withNames,
+  withNamesInTitles,
 } from '#governance';
 import {
   Answers,
@@ -32,9 +32,9 @@ import {
   timedAnswer,
 } from '#http';
 import { instantOf } from '#kernel';
-import { contactOf, noticesView } from '../notices/index.ts';
+import { readOwnContact, noticesView } from '../notices/index.ts';
 import { act, page } from './my-page.schemas.ts';
-import { myPage } from './my-page.ts';
+import { buildMyPage } from './my-page.ts';
 import { TaskSource } from './task-source.service.ts';
 
 @Controller('my-page')
@@ -69,7 +69,7 @@ export class MyPageController {
       defence,
     ] = await Promise.all([
       this.views.read(actsView, same),
-      this.views.read(protocolStatus, same),
+      this.views.read(protocolStatusView, same),
       this.views.read(sessionsView, same),
       this.views.read(trusteesView, same),
       this.views.read(pollingView, same),
@@ -77,15 +77,15 @@ export class MyPageController {
       this.views.read(disputesView, same),
       this.views.read(commentsView, same),
       this.views.read(amendmentsView, same),
-      this.views.read(materialCustody, same),
-      this.views.read(accounts, same),
-      this.views.read(defenceLog, same),
+      this.views.read(materialCustodyView, same),
+      this.views.read(accountsView, same),
+      this.views.read(defenceLogView, same),
     ]);
     const open = (sealed: string) => this.secrets.open(sealed);
     const tables = {
       community,
       acts: acts.tables,
-      governance: withNames(governance.tables, (person) => nameOfAnybody(community, person, viewer, open)),
+      governance: withNamesInTitles(governance.tables, (person) => readAnyName(community, person, viewer, open)),
       sessions: sessions.tables,
       trustees: trustees.tables,
       polling: polling.tables,
@@ -99,11 +99,11 @@ export class MyPageController {
     };
     const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
     const notices = await this.views.read(noticesView, same);
-    const mine = myPage(tables, viewer, open, now);
+    const mine = buildMyPage(tables, viewer, open, now);
     return timedAnswer(position, {
       ...mine,
       tasks: await this.tasks.tasksFor(request, position, now, mine.waiting),
-      contact: contactOf(notices.tables, this.secrets, viewer.person),
+      contact: readOwnContact(notices.tables, this.secrets, viewer.person),
     });
   }
 
@@ -113,6 +113,6 @@ export class MyPageController {
   @Answers(act, 'page')
   async acts(@Reading() at: Reading, @Listing(Paging) { cursor, limit }: Paging, @Viewing() viewer: Somebody) {
     const { position, tables } = await this.views.read(actsView, at);
-    return answer(position, actsOf(tables, viewer.person, paging({ after: cursor, limit })));
+    return answer(position, listActsOfPerson(tables, viewer.person, toPageOptions({ after: cursor, limit })));
   }
 }

@@ -6,7 +6,7 @@ import {
   OFFICES,
   RELINKING_COLUMNS,
   SCOPES,
-  shown,
+  responseSchemaFromRow,
   SUSPENSION_STATES,
   type ActShown,
   type AwaitedImport,
@@ -14,7 +14,14 @@ import {
   type OwnSuspension,
   type Term,
 } from '#community';
-import { accounts, materialCustody, DUTY_COLUMNS, LOT_COLUMNS, REQUEST_COLUMNS, TRANSFER_COLUMNS } from '#custody';
+import {
+  accountsView,
+  materialCustodyView,
+  DUTY_COLUMNS,
+  LOT_COLUMNS,
+  REQUEST_COLUMNS,
+  TRANSFER_COLUMNS,
+} from '#custody';
 import {
   SESSION_KINDS,
   type AwaitedAmendment,
@@ -44,9 +51,9 @@ const textOrNull = { type: ['string', 'null'] };
 const list = (items: object) => ({ type: 'array', items });
 
 const titled = objectOf<TitledProposal>({ proposal: text, title: { ...text, description: 'The proposal’s title.' } });
-const offer = rowOf(materialCustody.tables.transfer, TRANSFER_COLUMNS);
-const request = rowOf(materialCustody.tables.request, REQUEST_COLUMNS);
-const lot = rowOf(materialCustody.tables.lot, LOT_COLUMNS);
+const offer = rowOf(materialCustodyView.tables.transfer, TRANSFER_COLUMNS);
+const request = rowOf(materialCustodyView.tables.request, REQUEST_COLUMNS);
+const lot = rowOf(materialCustodyView.tables.lot, LOT_COLUMNS);
 export const act = objectOf<ActShown>({
   position: { type: 'integer', minimum: 1, description: 'The act’s position in the log.' },
   what: { ...text, description: 'The kind of act.' },
@@ -123,7 +130,9 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
     description: 'Your suspension, if any.',
   },
   relinking: {
-    ...shown(rowOf(communityView.tables.relinking, RELINKING_COLUMNS), ['letterHash', 'letter'], { person: text }),
+    ...responseSchemaFromRow(rowOf(communityView.tables.relinking, RELINKING_COLUMNS), ['letterHash', 'letter'], {
+      person: text,
+    }),
     type: ['object', 'null'],
     description: 'A pending move of your account to a new identity, if any. You can stop it until `effectiveAt`.',
   },
@@ -192,7 +201,7 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
         description: 'Lots that have stayed too long. Keepers see them all, and others see their own.',
       },
       reports: {
-        ...list(rowOf(accounts.tables.duty, DUTY_COLUMNS)),
+        ...list(rowOf(accountsView.tables.duty, DUTY_COLUMNS)),
         description: 'Reports due from you or the parties you act for.',
       },
       sabotage: {

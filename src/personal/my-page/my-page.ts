@@ -1,26 +1,26 @@
 // Builds My page from other modules' queries: a person's status, what needs their attention, and every act done in
 // their name.
 import {
-  actsOf,
+  listActsOfPerson,
   admissionsOf,
   hasSuffrage,
-  importsAwaiting,
-  memberShown,
-  nameOf,
-  ownSuspension,
+  listImportsAwaiting,
+  readMember,
+  readPersonName,
+  readOwnSuspension,
   relinkingOf,
-  relinkingsAwaiting,
+  listRelinkingsAwaiting,
   representativeKey,
   SELF,
-  strikingsAwaiting,
-  suspensionsAwaiting,
+  listStrikingsAwaiting,
+  listSuspensionsAwaiting,
   type ActShown,
   type ActsTables,
   type AwaitedImport,
   type AwaitedSuspension,
   type CommunityTables,
   type MembershipState,
-  type Open,
+  type DecryptText,
   type OwnSuspension,
   type RelinkingShown,
   type Scope,
@@ -39,24 +39,24 @@ import {
   type RequestRow,
   type TransferRow,
 } from '#custody';
-import { awaitingCorroborationBy, type DefenceTables } from '#defence/defence-log';
+import { reportsToCorroborate, type DefenceTables } from '#defence/defence-log';
 import {
   amendmentsAwaiting,
   appealsAwaiting,
-  awaitingAdmission,
-  awaitingProposer,
-  awaitingRebase,
-  ballotsAwaited,
+  proposalsAwaitingAdmission,
+  proposalsAwaitingTakeover,
+  proposalsAwaitingRebase,
+  votesAwaitingBallot,
   batchesAwaiting,
   claimsAwaiting,
-  delegationsLost,
+  listLostDelegations,
   disputesAwaiting,
-  endingSoon,
-  isPartyTo,
-  keysAwaited,
+  protocolsEndingSoon,
+  isInvolvedInProposal,
+  votesAwaitingKey,
   objectionsAwaiting,
-  ownFreezes,
-  sessionsAwaiting,
+  ownProposalsAwaitingFreeze,
+  sessionsToAttend,
   stationsAwaiting,
   type AmendmentTables,
   type AwaitedAmendment,
@@ -76,7 +76,7 @@ import {
   type LostDelegation,
   type OwnFreeze,
   type PollingTables,
-  type protocolStatus,
+  type protocolStatusView,
   type SessionTables,
   type TrusteeTables,
 } from '#governance';
@@ -90,7 +90,7 @@ const MOST = 100;
 export interface MyPageTables {
   readonly community: CommunityTables;
   readonly acts: ActsTables;
-  readonly governance: ReaderOf<(typeof protocolStatus)['tables']>;
+  readonly governance: ReaderOf<(typeof protocolStatusView)['tables']>;
   readonly comments: CommentTables;
   readonly amendments: AmendmentTables;
   readonly sessions: SessionTables;
@@ -218,7 +218,10 @@ export function myParties({ community }: Pick<MyPageTables, 'community'>, { part
   });
 }
 
-function charterFor({ community }: Pick<MyPageTables, 'community'>, person: string): MyPage['waiting']['charter'] {
+function charterAwaitingAcceptance(
+  { community }: Pick<MyPageTables, 'community'>,
+  person: string,
+): MyPage['waiting']['charter'] {
   const self = community.community.get(SELF);
   if (self?.status !== 'forming' || (self.founders as readonly string[]).includes(person)) return null;
   // A founder whose seat was offered to somebody else has lost it.
@@ -226,7 +229,7 @@ function charterFor({ community }: Pick<MyPageTables, 'community'>, person: stri
   return { name: self.name, charterText: self.charterText };
 }
 
-function stewardship(
+function listStewardWork(
   { community, governance, comments }: Pick<MyPageTables, 'community' | 'governance' | 'comments'>,
   viewer: Somebody,
 ): Pick<MyPage['waiting'], 'applications' | 'proposals' | 'freezes' | 'appeals'> {
@@ -237,19 +240,25 @@ function stewardship(
   const freezes = governance.proposal.list({ where: { state: 'deliberation' }, order: 'newest', limit: MOST }).rows;
   return {
     applications: applied.map(({ key }) => key),
-    proposals: awaitingAdmission(governance, viewer, MOST).map(titled),
-    freezes: freezes.map(titled),
-    appeals: appealsAwaiting(comments, person, (proposal) => isPartyTo(governance, proposal, viewer), MOST),
+    proposals: proposalsAwaitingAdmission(governance, viewer, MOST).map(toTitledProposal),
+    freezes: freezes.map(toTitledProposal),
+    appeals: appealsAwaiting(comments, person, (proposal) => isInvolvedInProposal(governance, proposal, viewer), MOST),
   };
 }
 
-const titled = ({ key: proposal, title }: { readonly key: string; readonly title: string }): TitledProposal => ({
+const toTitledProposal = ({
+  key: proposal,
+  title,
+}: {
+  readonly key: string;
+  readonly title: string;
+}): TitledProposal => ({
   proposal,
   title,
 });
 
 /** The viewer's own id, and the ids of the parties that they may transfer material for. */
-export const moversOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebody): string[] => [
+export const transferPartiesOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebody): string[] => [
   viewer.person,
   ...myParties(tables, viewer)
     .filter(({ scope }) => scope.includes('transfers'))
@@ -260,22 +269,26 @@ export const moversOf = (tables: Pick<MyPageTables, 'community'>, viewer: Somebo
  * Everything that needs the viewer's attention. `now` is the time of the log position being read. The viewer's roles
  * and parties are always the current ones.
  */
-export function waitingFor(tables: Omit<MyPageTables, 'acts'>, viewer: Somebody, now: Instant): MyPage['waiting'] {
+export function listAwaitingAttention(
+  tables: Omit<MyPageTables, 'acts'>,
+  viewer: Somebody,
+  now: Instant,
+): MyPage['waiting'] {
   const { person } = viewer;
-  const movers = moversOf(tables, viewer);
+  const movers = transferPartiesOf(tables, viewer);
   const admissions = admissionsOf(tables.community, person);
   const isThere = (proposer: string): boolean =>
     ['member', 'suspended'].includes(tables.community.member.get(proposer)?.status ?? 'none');
   return {
-    charter: charterFor(tables, person),
-    ballots: ballotsAwaited(tables.governance, person, admissions),
-    keys: keysAwaited(tables.trustees, tables.governance, person, MOST),
+    charter: charterAwaitingAcceptance(tables, person),
+    ballots: votesAwaitingBallot(tables.governance, person, admissions),
+    keys: votesAwaitingKey(tables.trustees, tables.governance, person, MOST),
     disputes: disputesAwaiting(tables.disputes, tables.governance, person, MOST),
     offers: movers.flatMap((party) => offersTo(tables.custody, party, MOST)),
     requests: movers.flatMap((party) => requestsTo(tables.custody, party, MOST)),
     overdue: overdueLots(tables.custody, viewer, MOST, viewer.roles.includes('keeper') ? undefined : movers),
     reports: movers.flatMap((party) => dutiesOf(tables.accounts, party, MOST)),
-    sabotage: awaitingCorroborationBy(tables.defence, viewer, MOST).map(
+    sabotage: reportsToCorroborate(tables.defence, viewer, MOST).map(
       ({ key: sabotage, facility, reportedAt, corroborations, needed }) => ({
         sabotage,
         facility,
@@ -284,39 +297,41 @@ export function waitingFor(tables: Omit<MyPageTables, 'acts'>, viewer: Somebody,
         needed,
       }),
     ),
-    ...stewardship(tables, viewer),
-    suspensions: suspensionsAwaiting(tables.community, viewer, now, MOST),
-    sessions: hasSuffrage(admissions) ? sessionsAwaiting(tables.sessions, tables.governance, person, MOST) : [],
-    sunsets: viewer.member ? endingSoon(tables.governance, MOST) : [],
-    relinkings: relinkingsAwaiting(tables.community, viewer, now, MOST),
-    strikings: strikingsAwaiting(tables.community, viewer, MOST),
-    imports: importsAwaiting(tables.community, viewer, MOST),
+    ...listStewardWork(tables, viewer),
+    suspensions: listSuspensionsAwaiting(tables.community, viewer, now, MOST),
+    sessions: hasSuffrage(admissions) ? sessionsToAttend(tables.sessions, tables.governance, person, MOST) : [],
+    sunsets: viewer.member ? protocolsEndingSoon(tables.governance, MOST) : [],
+    relinkings: listRelinkingsAwaiting(tables.community, viewer, now, MOST),
+    strikings: listStrikingsAwaiting(tables.community, viewer, MOST),
+    imports: listImportsAwaiting(tables.community, viewer, MOST),
     claims: claimsAwaiting(tables.polling, tables.governance, viewer, MOST),
     objections: objectionsAwaiting(tables.polling, tables.governance, viewer, MOST),
-    delegations: viewer.member ? delegationsLost(tables.delegations, person, now, MOST) : [],
+    delegations: viewer.member ? listLostDelegations(tables.delegations, person, now, MOST) : [],
     stations: stationsAwaiting(tables.polling, tables.governance, viewer, MOST),
     batches: batchesAwaiting(tables.polling, tables.governance, viewer, MOST),
-    orphans: viewer.member ? awaitingProposer(tables.governance, viewer, isThere, MOST).map(titled) : [],
-    ownFreezes: viewer.member ? ownFreezes(tables.governance, viewer, MOST) : [],
-    rebases: awaitingRebase(tables.governance, person, MOST).map(titled),
+    orphans: viewer.member
+      ? proposalsAwaitingTakeover(tables.governance, viewer, isThere, MOST).map(toTitledProposal)
+      : [],
+    ownFreezes: viewer.member ? ownProposalsAwaitingFreeze(tables.governance, viewer, MOST) : [],
+    rebases: proposalsAwaitingRebase(tables.governance, person, MOST).map(toTitledProposal),
     amendments: amendmentsAwaiting(tables.amendments, tables.governance, person, MOST),
   };
 }
 
-export function myPage(tables: MyPageTables, viewer: Somebody, open: Open, now: Instant): MyPage {
+export function buildMyPage(tables: MyPageTables, viewer: Somebody, open: DecryptText, now: Instant): MyPage {
   const { person } = viewer;
-  const member = memberShown(tables.community, viewer, open, person);
+  const member = readMember(tables.community, viewer, open, person);
   return {
     person,
-    name: nameOf(tables.community, person, viewer, open),
+    name: readPersonName(tables.community, person, viewer, open),
     status: member?.status ?? 'none',
     roles: member?.roles ?? [],
     terms: member?.terms ?? [],
     parties: myParties(tables, viewer),
-    suspension: ownSuspension(tables.community, person),
+    suspension: readOwnSuspension(tables.community, person),
     relinking: relinkingOf(tables.community, person),
     endsAt: member?.endsAt ?? null,
-    waiting: waitingFor(tables, viewer, now),
-    acts: actsOf(tables.acts, person, {}),
+    waiting: listAwaitingAttention(tables, viewer, now),
+    acts: listActsOfPerson(tables.acts, person, {}),
   };
 }

@@ -1,6 +1,6 @@
 // Checks a receipt's signature, and whether the log still matches it. The entry's contents are never revealed.
 import type { LogReader } from '#event-log';
-import { NotProven, openReceipt, originOf, type Receipt, type Statement, type VerifierKey } from '#history/proofs';
+import { NotProven, verifyReceipt, logOriginOf, type Receipt, type Statement, type VerifierKey } from '#history/proofs';
 
 /** `with-another-key` means that the service has since lost its key, or that somebody else made the receipt. */
 export type Signature = 'ours' | 'with-another-key' | 'not-valid';
@@ -15,25 +15,25 @@ export interface CheckedReceipt {
 }
 
 /** @param key this community's public key; absent before it is founded */
-export function checkedReceipt(
+export function checkReceiptAgainstLog(
   receipt: Receipt,
   log: Pick<LogReader, 'chainAt'>,
   key: VerifierKey | undefined,
 ): CheckedReceipt {
   const { statement } = receipt;
-  const isFromHere = originOf(statement.community) === key?.name;
+  const isFromHere = logOriginOf(statement.community) === key?.name;
   return {
     statement,
-    signature: signatureOn(receipt, key),
+    signature: checkSignature(receipt, key),
     isFromHere,
     isInLog: isFromHere && log.chainAt(statement.position) === statement.hash,
   };
 }
 
-function signatureOn(receipt: Receipt, ours: VerifierKey | undefined): Signature {
+function checkSignature(receipt: Receipt, ours: VerifierKey | undefined): Signature {
   const publicKey = Buffer.from(receipt.key, 'base64url');
   try {
-    openReceipt(receipt, { name: originOf(receipt.statement.community), publicKey });
+    verifyReceipt(receipt, { name: logOriginOf(receipt.statement.community), publicKey });
   } catch (error) {
     if (error instanceof NotProven) return 'not-valid';
     throw error;

@@ -16,7 +16,7 @@ import {
 } from '#http';
 import type { Receipt, Statement } from '#history/proofs';
 import { Proofs } from '#history/proofs/services';
-import { statementOf } from './receipt.ts';
+import { buildReceiptStatement } from './receipt.ts';
 
 const text = { type: 'string' };
 const statement = objectOf<Statement>({
@@ -62,7 +62,7 @@ export class ReceiptController {
     const { position: asOf, tables } = await this.views.read(communityView, at);
     const { community = '' } = tables.community.get(SELF) ?? {};
     const stated = /^[1-9]\d{0,14}$/.test(position)
-      ? statementOf(this.log, community, Number(position), person)
+      ? buildReceiptStatement(this.log, community, Number(position), person)
       : undefined;
     return answer(asOf, await this.proofs.receipt(stated ?? notFound('entry of yours', position)));
   }

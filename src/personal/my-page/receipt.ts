@@ -4,7 +4,7 @@ import { instantOf } from '#kernel';
 import type { Statement } from '#history/proofs';
 
 /** The statement to sign for a log entry. Undefined unless this person made the entry. */
-export function statementOf(
+export function buildReceiptStatement(
   log: Pick<LogReader, 'readAll' | 'chainAt'>,
   community: string,
   position: number,

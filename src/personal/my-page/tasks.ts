@@ -18,8 +18,9 @@ export interface Task {
 }
 
 const rank = ({ urgency }: Task): number => URGENCIES.indexOf(urgency);
-const due = ({ deadline }: Task): number => (deadline === undefined ? Number.MAX_SAFE_INTEGER : msOf(deadline));
+const deadlineMsOf = ({ deadline }: Task): number =>
+  deadline === undefined ? Number.MAX_SAFE_INTEGER : msOf(deadline);
 
 /** By urgency, then by deadline. */
-export const mostPressingFirst = (tasks: readonly Task[]): Task[] =>
-  tasks.toSorted((a, b) => rank(a) - rank(b) || due(a) - due(b));
+export const sortByUrgency = (tasks: readonly Task[]): Task[] =>
+  tasks.toSorted((a, b) => rank(a) - rank(b) || deadlineMsOf(a) - deadlineMsOf(b));

@@ -1,18 +1,18 @@
 // Works out a notice's recipients and contents at the moment of sending, so that nobody is told about something that is
 // over or that they have already done.
 import { judgesOf, speakersOf, type CaseTables } from '#history/cases';
-import { admissionsOf, communityShown, hasSuffrage, type CommunityTables } from '#community';
+import { admissionsOf, readCommunity, hasSuffrage, type CommunityTables } from '#community';
 import type { CustodyTables } from '#custody';
 import {
   awaitsBallot,
-  awaitsHands,
+  awaitsShowOfHands,
   claimantsOf,
-  isOnItsRoll,
-  isOpen,
-  leftWithout,
+  isOnProposalRoll,
+  isVotingOpen,
+  delegatorsLeftWithout,
   partiesConcernedBy,
   personsConcernedBy,
-  type Aftermath,
+  type EnactmentDelays,
   type Certificate,
   type DelegationTables,
   type DisputeTables,
@@ -20,9 +20,9 @@ import {
   type Measure,
   type Sealing,
 } from '#governance';
-import { alertedBy, type IncidentKind } from '#defence/incidents';
+import { peopleToAlert, type IncidentKind } from '#defence/incidents';
 import { after, type Instant } from '#kernel';
-import { isBinding, type NoticeOwed } from './notice.ts';
+import { isBindingNotice, type PendingNotice } from './notice.ts';
 
 /** The views that notices are built from, all as of the same log position. */
 export interface NoticeTables {
@@ -50,7 +50,7 @@ export interface Facts {
   readonly path: string;
 }
 
-export interface Addressed {
+export interface AddressedNotice {
   /** The recipients' ids. If absent, the notice goes to everybody with an address for whom `concerns` is true. */
   readonly persons?: readonly string[];
   readonly concerns?: (person: string) => boolean;
@@ -58,7 +58,7 @@ export interface Addressed {
 }
 
 /** An optional notice is dropped if it is still undelivered after this long. Binding notices are not. */
-const USEFUL = { days: 7 };
+const OPTIONAL_NOTICE_LIFETIME = { days: 7 };
 
 const MY_PAGE = '/my-page';
 
@@ -67,31 +67,31 @@ type People = Pick<NoticeTables, 'community'>;
 const isMember = ({ community }: People, person: string): boolean => community.member.get(person)?.status === 'member';
 
 /** Returns undefined if the notice is no longer needed. */
-export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant): Addressed | undefined {
+export function addressNotice(owed: PendingNotice, tables: NoticeTables, now: Instant): AddressedNotice | undefined {
   const { kind, subject, since, persons = [], facts = {} } = owed;
-  if (!isBinding(kind) && now > after(since, USEFUL)) return undefined;
+  if (!isBindingNotice(kind) && now > after(since, OPTIONAL_NOTICE_LIFETIME)) return undefined;
   switch (kind) {
     case 'vote-opens':
     case 'vote-closes':
-      return onVote(owed, tables, now);
+      return addressVote(owed, tables, now);
     case 'result':
-      return onResult(subject, tables, now);
+      return addressResult(subject, tables, now);
     case 'inadmissible':
     case 'freeze':
     case 'rebase':
     case 'veto':
-      return onProposal(subject, tables, ({ proposer }) => [proposer]);
+      return addressProposalNotice(subject, tables, ({ proposer }) => [proposer]);
     case 'hearing':
       // Notify everybody involved, except the person who filed the dispute.
-      return onProposal(facts['proposal'], tables, (row) => partiesTo(row, tables, now), {
+      return addressProposalNotice(facts['proposal'], tables, (row) => peopleInvolvedIn(row, tables, now), {
         path: `/disputes/${subject}`,
         but: facts['by'],
       });
     case 'ruling': {
-      const about = onProposal(
+      const about = addressProposalNotice(
         facts['proposal'],
         tables,
-        (row) => [...partiesTo(row, tables, now), ...claimantsOf(tables.disputes, subject)],
+        (row) => [...peopleInvolvedIn(row, tables, now), ...claimantsOf(tables.disputes, subject)],
         { path: `/disputes/${subject}` },
       );
       if (!about) return undefined;
@@ -100,18 +100,20 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
       return { facts: about.facts, concerns: (person) => whom.has(person) };
     }
     case 'on-paper':
-      return onProposal(facts['proposal'], tables, () => persons);
+      return addressProposalNotice(facts['proposal'], tables, () => persons);
     case 'objection':
       // Objections to a roll no longer matter once the vote is certified.
       return tables.governance.proposal.get(facts['proposal'] ?? '')?.certificate === null
-        ? onProposal(facts['proposal'], tables, () => persons, { path: '/objections' })
+        ? addressProposalNotice(facts['proposal'], tables, () => persons, { path: '/objections' })
         : undefined;
     case 'arbiter':
-      return onProposal(facts['proposal'], tables, () => persons, { path: `/disputes/${facts['dispute'] ?? subject}` });
+      return addressProposalNotice(facts['proposal'], tables, () => persons, {
+        path: `/disputes/${facts['dispute'] ?? subject}`,
+      });
     case 'case-opened':
     case 'case-judge':
     case 'case-closed':
-      return onCase(owed, tables, now);
+      return addressCaseNotice(owed, tables, now);
     case 'appointment':
     case 'term-ends': {
       const title = facts['role'] ?? tables.community.party.get(facts['party'] ?? '')?.name;
@@ -121,7 +123,7 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
     }
     case 'trustee':
       // The ballots cannot be opened until enough trustees release their keys.
-      return onProposal(
+      return addressProposalNotice(
         subject,
         tables,
         ({ sealing }) => ((sealing as Sealing | null)?.trustees ?? []).map(({ trustee }) => trustee),
@@ -132,7 +134,7 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
     case 'relinking':
     case 'striking':
     case 'refusal': {
-      const community = communityShown(tables.community);
+      const community = readCommunity(tables.community);
       return (
         community && {
           persons,
@@ -145,9 +147,9 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
       );
     }
     case 'sunset':
-      return onSunset(subject, tables, now);
+      return addressSunset(subject, tables, now);
     case 'delegate-gone':
-      return onDelegateGone(owed, tables);
+      return addressDelegateGone(owed, tables);
     case 'emergency':
     case 'session':
     case 'session-off': {
@@ -161,33 +163,33 @@ export function addressed(owed: NoticeOwed, tables: NoticeTables, now: Instant):
           };
     }
     case 'offer-lapses':
-      return onOffer(subject, tables, now);
+      return addressOffer(subject, tables, now);
     case 'correction':
-      return onCorrection(owed, tables, now);
+      return addressCorrection(owed, tables, now);
     case 'alarm':
-      return onAlarm(owed, tables);
+      return addressAlarm(owed, tables);
     case 'call-for-help':
-      return onCallForHelp(owed, tables, now);
+      return addressCallForHelp(owed, tables, now);
     case 'token':
     case 'confirmation':
-      return { persons, facts: { title: communityShown(tables.community)?.name ?? '', path: MY_PAGE, at: since } };
+      return { persons, facts: { title: readCommunity(tables.community)?.name ?? '', path: MY_PAGE, at: since } };
   }
 }
 
-export function onAlarm({ subject, since, facts = {} }: NoticeOwed, { community }: People): Addressed {
+export function addressAlarm({ subject, since, facts = {} }: PendingNotice, { community }: People): AddressedNotice {
   const { title = '', alarm, by = '', contacts = '', at = since } = facts;
   return {
-    persons: alertedBy({ by, contacts: contacts.split(',').filter(Boolean) }, community),
+    persons: peopleToAlert({ by, contacts: contacts.split(',').filter(Boolean) }, community),
     concerns: (person) => isMember({ community }, person),
     facts: { title, alarm: alarm as IncidentKind, at, path: `/incidents/${subject}` },
   };
 }
 
-export function onCallForHelp(
-  { subject, since, facts = {} }: NoticeOwed,
+export function addressCallForHelp(
+  { subject, since, facts = {} }: PendingNotice,
   tables: People,
   now: Instant,
-): Addressed | undefined {
+): AddressedNotice | undefined {
   const { title = '', by, until = since } = facts;
   if (until <= now) return undefined;
   return {
@@ -196,9 +198,12 @@ export function onCallForHelp(
   };
 }
 
-function onDelegateGone({ subject, facts = {} }: NoticeOwed, tables: NoticeTables): Addressed | undefined {
-  const community = communityShown(tables.community);
-  const without = leftWithout(tables.delegations, subject, Number(facts['endedAt']));
+function addressDelegateGone(
+  { subject, facts = {} }: PendingNotice,
+  tables: NoticeTables,
+): AddressedNotice | undefined {
+  const community = readCommunity(tables.community);
+  const without = delegatorsLeftWithout(tables.delegations, subject, Number(facts['endedAt']));
   return community && without.size > 0
     ? {
         facts: { title: community.name, path: '/delegations' },
@@ -207,7 +212,7 @@ function onDelegateGone({ subject, facts = {} }: NoticeOwed, tables: NoticeTable
     : undefined;
 }
 
-function onSunset(subject: string, tables: NoticeTables, now: Instant): Addressed | undefined {
+function addressSunset(subject: string, tables: NoticeTables, now: Instant): AddressedNotice | undefined {
   const protocol = tables.governance.protocol.get(subject);
   if (!protocol?.until || protocol.until <= now) return undefined;
   // Notify representatives too, because clauses also apply to their parties.
@@ -222,18 +227,18 @@ function onSunset(subject: string, tables: NoticeTables, now: Instant): Addresse
 
 type ProposalRow = NonNullable<ReturnType<GovernanceTables['proposal']['get']>>;
 
-export function onVote(
-  { kind, subject, since }: NoticeOwed,
+export function addressVote(
+  { kind, subject, since }: PendingNotice,
   { governance, community }: Pick<NoticeTables, 'governance' | 'community'>,
   now: Instant,
-): Addressed | undefined {
+): AddressedNotice | undefined {
   const row = governance.proposal.get(subject);
-  if (row?.opensAt && awaitsHands(row))
+  if (row?.opensAt && awaitsShowOfHands(row))
     return {
       facts: { title: row.title, at: row.opensAt, byHands: true, path: `/proposals/${subject}` },
-      concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
+      concerns: (person) => isOnProposalRoll(row, person, admissionsOf(community, person)),
     };
-  if (!row?.closesAt || !isOpen(row) || row.closesAt <= now) return undefined;
+  if (!row?.closesAt || !isVotingOpen(row) || row.closesAt <= now) return undefined;
   // If an outage delayed this notice until the vote's last day, the closing reminder is enough.
   const reminded =
     kind === 'vote-opens' &&
@@ -246,12 +251,16 @@ export function onVote(
   };
 }
 
-function onResult(proposal: string, { governance, community }: NoticeTables, now: Instant): Addressed | undefined {
+function addressResult(
+  proposal: string,
+  { governance, community }: NoticeTables,
+  now: Instant,
+): AddressedNotice | undefined {
   const row = governance.proposal.get(proposal);
   if (!row?.certificate || row.state === 'annulled') return undefined;
   const { title, certificate, contestableUntil: until, aftermath } = row;
   // A result can be disputed only if the charter provides for arbiters.
-  const isDisputable = until !== null && now < until && (aftermath as Aftermath | null)?.disputes !== undefined;
+  const isDisputable = until !== null && now < until && (aftermath as EnactmentDelays | null)?.disputes !== undefined;
   return {
     facts: {
       title,
@@ -260,12 +269,12 @@ function onResult(proposal: string, { governance, community }: NoticeTables, now
       ...(isDisputable ? { at: until } : {}),
     },
     // For an emergency vote, this includes those who were absent, because they can dispute it.
-    concerns: (person) => isOnItsRoll(row, person, admissionsOf(community, person)),
+    concerns: (person) => isOnProposalRoll(row, person, admissionsOf(community, person)),
   };
 }
 
 /** The proposer, the people that the proposal is about, and the representatives of the parties that it is about. */
-const partiesTo = (
+const peopleInvolvedIn = (
   { proposer, measure }: ProposalRow,
   { community }: NoticeTables,
   now: Instant,
@@ -277,7 +286,7 @@ const partiesTo = (
   ),
 ];
 
-function onProposal(
+function addressProposalNotice(
   id: string | undefined,
   { governance }: NoticeTables,
   whom: (row: ProposalRow) => readonly string[],
@@ -286,7 +295,7 @@ function onProposal(
     but,
     at,
   }: { readonly path?: string; readonly but?: string | undefined; readonly at?: Instant | undefined } = {},
-): Addressed | undefined {
+): AddressedNotice | undefined {
   const row = id === undefined ? undefined : governance.proposal.get(id);
   if (!row) return undefined;
   const persons = [...new Set(whom(row))].filter((person) => person !== but);
@@ -301,8 +310,8 @@ function onProposal(
  * The people who handle a party's material: the community's keepers, a party's representatives, or the member
  * themselves.
  */
-function actingFor(party: string, community: CommunityTables, now: Instant): readonly string[] {
-  if (communityShown(community)?.community === party)
+function materialHandlersOf(party: string, community: CommunityTables, now: Instant): readonly string[] {
+  if (readCommunity(community)?.community === party)
     return [...community.role.scan({ role: 'keeper' })].map(({ person }) => person);
   if (!community.party.get(party)) return [party];
   return [...community.representative.scan({ party })]
@@ -310,22 +319,26 @@ function actingFor(party: string, community: CommunityTables, now: Instant): rea
     .map(({ person }) => person);
 }
 
-function onOffer(transfer: string, { custody, community }: NoticeTables, now: Instant): Addressed | undefined {
+function addressOffer(
+  transfer: string,
+  { custody, community }: NoticeTables,
+  now: Instant,
+): AddressedNotice | undefined {
   const row = custody.transfer.get(transfer);
   if (row?.state !== 'offered' || !row.expiresAt || row.expiresAt <= now) return undefined;
   return {
-    persons: actingFor(row.to, community, now),
+    persons: materialHandlersOf(row.to, community, now),
     facts: { title: row.material, at: row.expiresAt, path: `/transfers/${transfer}` },
   };
 }
 
-function onCorrection(
-  { subject, facts = {} }: NoticeOwed,
+function addressCorrection(
+  { subject, facts = {} }: PendingNotice,
   { custody, community }: NoticeTables,
   now: Instant,
-): Addressed {
+): AddressedNotice {
   const { material = '', parties = '' } = facts;
-  const persons = [...new Set(parties.split(',').flatMap((party) => actingFor(party, community, now)))];
+  const persons = [...new Set(parties.split(',').flatMap((party) => materialHandlersOf(party, community, now)))];
   return {
     persons,
     facts: { title: custody.material.get(material)?.name ?? material, path: `/corrections/${subject}` },
@@ -333,11 +346,11 @@ function onCorrection(
 }
 
 /** When a case opens, skip the judges, who get their own notice, and the person who opened it. */
-function onCase(
-  { kind, subject }: NoticeOwed,
+function addressCaseNotice(
+  { kind, subject }: PendingNotice,
   { cases, custody, community }: NoticeTables,
   now: Instant,
-): Addressed | undefined {
+): AddressedNotice | undefined {
   const row = cases.case.get(subject);
   if (!row) return undefined;
   const judges = judgesOf(row);

@@ -1,12 +1,12 @@
 // The wording of notices: plain text in the reader's language, with no personal details of other people.
 import type { NoticeLanguage } from '#community';
-import { resultIn } from '#governance';
+import { describeVoteResult } from '#governance';
 import type { IncidentKind } from '#defence/incidents';
 import { deadlineInWords, timeInWords } from '#kernel';
 import type { Facts } from './addressing.ts';
 import { GERMAN } from './letters.de.ts';
 import { PORTUGUESE } from './letters.pt.ts';
-import { isBinding, type NoticeKind } from './notice.ts';
+import { isBindingNotice, type NoticeKind } from './notice.ts';
 
 /** The values for a notice's text, already formatted in the reader's language. `code` confirms a new address. */
 export interface Words {
@@ -18,12 +18,12 @@ export interface Words {
   readonly alarm: string;
 }
 
-type Said = readonly [subject: string, text: string];
+type SubjectAndText = readonly [subject: string, text: string];
 
 export interface Phrases {
-  readonly of: Readonly<Record<NoticeKind, (words: Words) => Said>>;
+  readonly of: Readonly<Record<NoticeKind, (words: Words) => SubjectAndText>>;
   /** Replaces `vote-opens` for a vote by show of hands. */
-  readonly showOfHands: (words: Words) => Said;
+  readonly showOfHands: (words: Words) => SubjectAndText;
   readonly alarms: Readonly<Record<IncidentKind, string>>;
   readonly more: string;
   /** The next four are footers, which say why the reader got the email and how to stop getting more. */
@@ -188,14 +188,14 @@ const ENGLISH: Phrases = {
 const PHRASES: Readonly<Record<NoticeLanguage, Phrases>> = { en: ENGLISH, de: GERMAN, pt: PORTUGUESE };
 
 /** Makes text fit for a subject line: one line, of at most 200 characters. */
-export const inOneLine = (text: string): string =>
+export const toSubjectLine = (text: string): string =>
   text
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim()
     .slice(0, 200);
 
 /** Notices that say when something happens or begins. All others name a deadline. */
-const BEGINNINGS: readonly NoticeKind[] = [
+const NOTICES_WITH_START_TIME: readonly NoticeKind[] = [
   'emergency',
   'relinking',
   'freeze',
@@ -205,7 +205,7 @@ const BEGINNINGS: readonly NoticeKind[] = [
   'alarm',
 ];
 
-export interface Place {
+export interface SiteInfo {
   /** An IANA time zone name. */
   readonly timeZone: string;
   /** The service's base URL, without a trailing slash. */
@@ -213,38 +213,38 @@ export interface Place {
 }
 
 /** A notice's subject and text, without the links and footer that an email adds. */
-export function said(
+export function composeNoticeText(
   kind: NoticeKind,
   { title, at, certificate, byHands, alarm }: Facts,
   language: NoticeLanguage,
   timeZone: string,
   code = '',
-): Said {
+): SubjectAndText {
   const phrases = PHRASES[language];
-  const inWords = byHands || BEGINNINGS.includes(kind) ? timeInWords : deadlineInWords;
+  const inWords = byHands || NOTICES_WITH_START_TIME.includes(kind) ? timeInWords : deadlineInWords;
   const [subject, text] = (byHands ? phrases.showOfHands : phrases.of[kind])({
-    title: inOneLine(title),
+    title: toSubjectLine(title),
     at: at === undefined ? '' : `${inWords(at, timeZone, language)} (${timeZone})`,
-    result: certificate === undefined ? '' : resultIn(language, certificate),
+    result: certificate === undefined ? '' : describeVoteResult(language, certificate),
     code,
     alarm: [phrases.alarms[alarm ?? 'other'], title].filter(Boolean).join(' – '),
   });
-  return [inOneLine(subject), text];
+  return [toSubjectLine(subject), text];
 }
 
-export function worded(
+export function composeNoticeEmail(
   kind: NoticeKind,
   facts: Facts,
   language: NoticeLanguage,
-  { timeZone, url }: Place,
+  { timeZone, url }: SiteInfo,
   { code = '', unsubscribe = '' }: { readonly code?: string; readonly unsubscribe?: string } = {},
 ): { readonly subject: string; readonly text: string } {
   const phrases = PHRASES[language];
-  const [subject, text] = said(kind, facts, language, timeZone, code);
+  const [subject, text] = composeNoticeText(kind, facts, language, timeZone, code);
   const why =
     kind === 'confirmation'
       ? phrases.unasked
-      : isBinding(kind)
+      : isBindingNotice(kind)
         ? phrases.binding
         : `${phrases.optional}\n${unsubscribe}\n${phrases.choose}\n${url}/my-page/notices`;
   const onward =

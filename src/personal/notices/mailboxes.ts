@@ -1,7 +1,7 @@
 // Finds the people behind an email address, so that they can be sent a sign-in link. Addresses are encrypted, so each
 // is decrypted once and then cached as a keyed hash.
 import { hmacOf } from '#kernel';
-import { inTurns, type ReaderOf } from '#runtime';
+import { runInSteps, type ReaderOf } from '#runtime';
 import type { noticesView } from './notices.view.ts';
 
 type Contacts = Pick<ReaderOf<(typeof noticesView)['tables']>, 'contact'>;
@@ -10,7 +10,7 @@ type Contacts = Pick<ReaderOf<(typeof noticesView)['tables']>, 'contact'>;
 const STEP = 200;
 
 /** Addresses are compared without regard to case. */
-const written = (address: string): string => address.trim().toLowerCase();
+const normaliseAddress = (address: string): string => address.trim().toLowerCase();
 
 export class Mailboxes {
   private readonly open: (sealed: string) => string | undefined;
@@ -25,13 +25,13 @@ export class Mailboxes {
     this.key = key;
   }
 
-  markOf(address: string): string {
-    return hmacOf(this.key(), `mailbox ${written(address)}`, 'hex').slice(0, 32);
+  hashAddress(address: string): string {
+    return hmacOf(this.key(), `mailbox ${normaliseAddress(address)}`, 'hex').slice(0, 32);
   }
 
   /** Ids of the people who have confirmed this address, as several may share one. Searches run one at a time. */
   ownersOf(address: string, tables: Contacts): Promise<readonly string[]> {
-    const found = this.reading.then(() => inTurns(this.search(this.markOf(address), tables)));
+    const found = this.reading.then(() => runInSteps(this.search(this.hashAddress(address), tables)));
     this.reading = found.catch(() => undefined);
     return found;
   }
@@ -43,7 +43,7 @@ export class Mailboxes {
       if (++read % STEP === 0) yield;
       if (id === null || address === null) continue;
       // If the key was destroyed, hash the id instead, which matches no address.
-      if (!this.known.has(id)) this.known.set(id, this.markOf(this.open(address) ?? id));
+      if (!this.known.has(id)) this.known.set(id, this.hashAddress(this.open(address) ?? id));
       if (this.known.get(id) === mark) owners.push(person);
     }
     return owners;

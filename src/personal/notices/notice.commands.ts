@@ -1,14 +1,14 @@
 // Commands that record the delivery of notices. Only `ReturnLetter` has a route.
 import { Matches } from 'class-validator';
 import type { Instant } from '#kernel';
-import type { Means, NoticeEvent, NoticeKind } from './notice.ts';
+import type { MailTransport, NoticeEvent, NoticeKind } from './notice.ts';
 import { Doc } from '#validation';
 
 export class RecordNotice {
   readonly notice!: string;
   readonly kind!: NoticeKind;
   readonly subject!: string;
-  readonly by!: Means;
+  readonly by!: MailTransport;
   /** How many emails were sent. */
   readonly sent!: number;
   /** Each person notified, with the id of their email. */

@@ -2,13 +2,20 @@
 import { contact, contactStream } from '#community';
 import { handles, type CommandBinding } from '#runtime';
 import { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
-import { holdingPost, noticeStream, POST_STREAM, recordingNotices, returning, returnStream } from './notice.ts';
+import {
+  mailLeaseDecider,
+  noticeStream,
+  POST_STREAM,
+  noticeRecordDecider,
+  bounceDecider,
+  returnStream,
+} from './notice.ts';
 
 export const noticeBindings: readonly CommandBinding[] = [
-  handles(recordingNotices, [RecordNotice], { stream: ({ notice }) => noticeStream(notice) }),
-  handles(returning, [RecordReturn], {
+  handles(noticeRecordDecider, [RecordNotice], { stream: ({ notice }) => noticeStream(notice) }),
+  handles(bounceDecider, [RecordReturn], {
     stream: (command) => returnStream(command.contact),
     context: (command, load) => ({ contact: load(contact, contactStream(command.person)) }),
   }),
-  handles(holdingPost, [HoldPost], { stream: () => POST_STREAM }),
+  handles(mailLeaseDecider, [HoldPost], { stream: () => POST_STREAM }),
 ];

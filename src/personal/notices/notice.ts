@@ -19,7 +19,7 @@ import type { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts'
 export type NoticeKind = (typeof BINDING_NOTICES)[number] | OptionalNotice | 'confirmation';
 
 /** A notice that is waiting to be sent. */
-export interface NoticeOwed {
+export interface PendingNotice {
   readonly kind: NoticeKind;
   /** Id of the proposal, dispute, transfer or other thing that the notice is about. */
   readonly subject: string;
@@ -38,9 +38,9 @@ export interface NoticeOwed {
 export const noticeStream = (notice: string): string => `notice-${notice}`;
 
 /** How an email was sent: over SMTP, or as a file in a directory that somebody has to check. */
-export type Means = 'smtp' | 'file';
+export type MailTransport = 'smtp' | 'file';
 
-interface Told {
+interface NoticeReference {
   readonly notice: string;
   readonly kind: NoticeKind;
   readonly subject: string;
@@ -50,50 +50,56 @@ export type NoticeEvent =
   /** Recorded only for binding notices. */
   | Event<
       'NoticeServed',
-      Told & {
+      NoticeReference & {
         readonly person: string;
-        readonly by: Means;
+        readonly by: MailTransport;
         /** The email's id, used to match a bounce. */ readonly letter?: string;
       }
     >
   /** `cause` is `NoAddress` or the mail server's status. `contact` is set if that address will no longer be used. */
-  | Event<'NoticeFailed', Told & { readonly person: string; readonly cause: string; readonly contact?: string }>
+  | Event<
+      'NoticeFailed',
+      NoticeReference & { readonly person: string; readonly cause: string; readonly contact?: string }
+    >
   /**
    * One batch was sent. `rest` lists what remains to send, now or later. For a notice to all members, `unaddressed`
    * counts those without a working address.
    */
   | Event<
       'NoticesSent',
-      Told & {
+      NoticeReference & {
         readonly sent: number;
         readonly failed: number;
         readonly unaddressed?: number;
-        readonly by: Means;
-        readonly rest: readonly { readonly notice: string; readonly due?: Instant; readonly owed: NoticeOwed }[];
+        readonly by: MailTransport;
+        readonly rest: readonly { readonly notice: string; readonly due?: Instant; readonly owed: PendingNotice }[];
       }
     >;
 
 /** The recipients of this notice would reveal who had delegated to whom, which is private. */
 export const isConfidential = (kind: NoticeKind): boolean => kind === 'delegate-gone';
 
-const stewards = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
+const stewardAudience = (kind: NoticeKind) => (isConfidential(kind) ? [] : ([{ role: 'steward' }] as const));
 
 export const noticeEvents = describeEvents<NoticeEvent>({
   NoticeServed: { wire: 'notices.notice-served.v1', visibility: ({ person }) => [{ role: 'steward' }, { person }] },
-  NoticeFailed: { wire: 'notices.notice-failed.v1', visibility: ({ person, kind }) => [...stewards(kind), { person }] },
+  NoticeFailed: {
+    wire: 'notices.notice-failed.v1',
+    visibility: ({ person, kind }) => [...stewardAudience(kind), { person }],
+  },
   // Hidden from members, because `rest` may name people.
-  NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewards(kind) },
+  NoticesSent: { wire: 'notices.notices-sent.v1', visibility: ({ kind }) => stewardAudience(kind) },
 });
 
 /** Whether the notice summons every member, so that a decision's validity depends on it. */
-export const isCall = (kind: NoticeKind): boolean => kind === 'emergency';
+export const isSummons = (kind: NoticeKind): boolean => kind === 'emergency';
 
 /** Binding notices are recorded per person, except those sent to every member, which would flood the log. */
-export const isByName = (kind: NoticeKind): boolean => isBinding(kind) && !isCall(kind);
+export const isRecordedPerPerson = (kind: NoticeKind): boolean => isBindingNotice(kind) && !isSummons(kind);
 
-export const isBinding = (kind: NoticeKind): boolean => (BINDING_NOTICES as readonly string[]).includes(kind);
+export const isBindingNotice = (kind: NoticeKind): boolean => (BINDING_NOTICES as readonly string[]).includes(kind);
 
-export const recordingNotices = decider<NoticeEvent, null>()({
+export const noticeRecordDecider = decider<NoticeEvent, null>()({
   name: 'notices',
   initial: null,
   decide: {
@@ -104,7 +110,7 @@ export const recordingNotices = decider<NoticeEvent, null>()({
     ): Decision<NoticeEvent> {
       const told = { notice, kind, subject };
       return accept<NoticeEvent>(
-        ...(isByName(kind)
+        ...(isRecordedPerPerson(kind)
           ? served.map((one): NoticeEvent => ({ type: 'NoticeServed', data: { ...told, ...one, by } }))
           : []),
         ...failed.map((one): NoticeEvent => ({ type: 'NoticeFailed', data: { ...told, ...one } })),
@@ -129,13 +135,13 @@ export const recordingNotices = decider<NoticeEvent, null>()({
  * An email's id, made from its kind, subject and address. It is short enough for a header line, and stays the same if
  * the email is sent again.
  */
-export const letterOf = (
-  { kind, subject, since }: Pick<NoticeOwed, 'kind' | 'subject' | 'since'>,
+export const letterIdOf = (
+  { kind, subject, since }: Pick<PendingNotice, 'kind' | 'subject' | 'since'>,
   contact: string,
-): string => `${kind}-${hash('sha256', `${subject}\n${since}`).slice(0, 12)}.${contactInLetter(contact)}`;
+): string => `${kind}-${hash('sha256', `${subject}\n${since}`).slice(0, 12)}.${encodeContactId(contact)}`;
 
 /** Reads the kind and the contact id from an email's id or Message-ID. */
-export function partsOfLetter(id: string): {
+export function parseLetterId(id: string): {
   readonly letter: string;
   readonly kind: NoticeKind;
   readonly contact: string;
@@ -159,7 +165,7 @@ export const returnRejections = defineRejections({
  * Records emails that bounced after the mail server accepted them. Only the operator may report one, because a steward
  * could abuse it to cut somebody off from notices.
  */
-export const returning = decider<NoticeEvent, boolean>()({
+export const bounceDecider = decider<NoticeEvent, boolean>()({
   name: 'returned-letters',
   initial: false,
   decide: {
@@ -196,12 +202,12 @@ export const postRejections = defineRejections({
   ],
 });
 
-export interface Post {
+export interface MailLease {
   readonly by?: string;
   readonly until: Instant;
 }
 
-export const holdingPost = decider<PostEvent, Post>()({
+export const mailLeaseDecider = decider<PostEvent, MailLease>()({
   name: 'post',
   initial: { until: '' },
   decide: {
@@ -214,6 +220,6 @@ export const holdingPost = decider<PostEvent, Post>()({
 });
 
 /** Encodes a contact id as the last part of an email's id. */
-export function contactInLetter(contact: string): string {
+export function encodeContactId(contact: string): string {
   return Buffer.from(contact.replaceAll('-', ''), 'hex').toString('base64url');
 }

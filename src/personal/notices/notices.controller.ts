@@ -1,7 +1,7 @@
 // Routes for a person's own address and notice settings, and for stewards to see who was not reached.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { BINDING_NOTICES, listing, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';
+import { BINDING_NOTICES, toListOptions, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';
 import type { Viewer } from '#kernel';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/shared-commands';
 import {
@@ -30,7 +30,13 @@ import { Disclosures } from '#community/services';
 import { provesNoMailbox } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
-import { noticesOf, noticesOnRecord, returned, CONTACT_PROPERTIES, type MyNotices } from './notices.queries.ts';
+import {
+  readOwnNotices,
+  listRecordedNotices,
+  findBouncedLetter,
+  CONTACT_PROPERTIES,
+  type MyNotices,
+} from './notices.queries.ts';
 import { noticesView, SERVICE_STATES } from './notices.view.ts';
 
 const list = (items: object) => ({ type: 'array', items });
@@ -86,7 +92,7 @@ export class NoticesController {
   @Answers(mine)
   async mine(@Reading() at: Reading, @Viewing() { person }: Somebody) {
     const { position, tables } = await this.views.read(noticesView, at);
-    return answer(position, noticesOf(tables, this.secrets, person));
+    return answer(position, readOwnNotices(tables, this.secrets, person));
   }
 
   @Put('my-page/notices')
@@ -132,7 +138,7 @@ export class NoticesController {
   @Rejects('ReturnedBefore', 'NotFound')
   async returned(@Command(ReturnLetter) { letter, status }: ReturnLetter, @Acting() acting: Acting) {
     const { tables } = await this.views.read(noticesView, { waitFor: this.log.head().position });
-    const found = returned(tables, letter) ?? notFound('letter', letter);
+    const found = findBouncedLetter(tables, letter) ?? notFound('letter', letter);
     return this.commands.run(
       Object.assign(new RecordReturn(), { ...found, cause: status, isGone: provesNoMailbox(status) }),
       acting,
@@ -152,7 +158,7 @@ export class NoticesController {
     @Viewing() viewer: Viewer,
   ) {
     const { position, tables } = await this.views.read(noticesView, at);
-    const page = noticesOnRecord(tables, { ...listing(paging), ...(state === undefined ? {} : { state }) });
+    const page = listRecordedNotices(tables, { ...toListOptions(paging), ...(state === undefined ? {} : { state }) });
     await this.disclosures.record(
       viewer,
       'notice',

@@ -3,7 +3,7 @@ import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { noticeBindings } from './notice.handlers.ts';
 import { NoticesController } from './notices.controller.ts';
-import { telling } from './notices.process.ts';
+import { noticesProcess } from './notices.process.ts';
 import { noticesView } from './notices.view.ts';
 import { UnsubscriptionController } from './unsubscription.controller.ts';
 
@@ -12,7 +12,7 @@ import { UnsubscriptionController } from './unsubscription.controller.ts';
     controllers: [NoticesController, UnsubscriptionController],
     bindings: noticeBindings,
     views: [noticesView],
-    processes: [telling],
+    processes: [noticesProcess],
   }),
 )
 export class NoticesModule {}

@@ -11,7 +11,7 @@ import type { LogReader } from '#event-log';
 import type { Viewer, Instant } from '#kernel';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { RecordReturn } from './notice.commands.ts';
-import { noticeEvents, noticeStream, partsOfLetter, type Means } from './notice.ts';
+import { noticeEvents, noticeStream, parseLetterId, type MailTransport } from './notice.ts';
 import { noticeKey } from './notices.process.ts';
 import { CONTACT_STATES, type noticesView } from './notices.view.ts';
 
@@ -64,7 +64,11 @@ export interface MyNotices extends ContactShown {
 }
 
 /** A person's decrypted contact details. Show them only to that person. */
-export function contactOf({ contact }: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): ContactShown {
+export function readOwnContact(
+  { contact }: NoticesTables,
+  secrets: Pick<Secrets, 'open'>,
+  person: string,
+): ContactShown {
   const row = contact.get(person);
   const clear = (sealed: string | null | undefined): string | null => (sealed ? (secrets.open(sealed) ?? null) : null);
   const awaiting = clear(row?.awaitingAddress);
@@ -76,10 +80,10 @@ export function contactOf({ contact }: NoticesTables, secrets: Pick<Secrets, 'op
   };
 }
 
-export function noticesOf(tables: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): MyNotices {
+export function readOwnNotices(tables: NoticesTables, secrets: Pick<Secrets, 'open'>, person: string): MyNotices {
   const row = tables.contact.get(person);
   return {
-    ...contactOf(tables, secrets, person),
+    ...readOwnContact(tables, secrets, person),
     language: (row?.language ?? null) as NoticeLanguage | null,
     off: (row?.off ?? []) as readonly OptionalNotice[],
     optional: OPTIONAL_NOTICES,
@@ -103,19 +107,20 @@ export function needsNewCode(
   const wasFiled =
     sent !== undefined &&
     sent.position > (entered?.position ?? 0) &&
-    (sent.data as { readonly by: Means }).by === 'file';
+    (sent.data as { readonly by: MailTransport }).by === 'file';
   return wasFiled || awaiting.until <= now;
 }
 
 /** Whether to warn a steward that emails are only written to files, and so reach nobody. */
-export const reachNobody = (means: Means, { roles }: Viewer): boolean => means === 'file' && roles.includes('steward');
+export const shouldWarnOfNoMail = (means: MailTransport, { roles }: Viewer): boolean =>
+  means === 'file' && roles.includes('steward');
 
 /** Finds the recipient and the notice of a bounced email from its id. */
-export function returned(
+export function findBouncedLetter(
   { contact, service }: NoticesTables,
   id: string,
 ): Omit<RecordReturn, 'cause' | 'isGone'> | undefined {
-  const { letter, kind, contact: to } = partsOfLetter(id);
+  const { letter, kind, contact: to } = parseLetterId(id);
   const person = contact.list({ where: { contact: to }, limit: 1 }).rows[0]?.key;
   if (person === undefined) return undefined;
   // The notice can be identified only if it was recorded per person.
@@ -132,7 +137,7 @@ export function returned(
 }
 
 /** The notices recorded per person, newest first, optionally filtered by delivery status. */
-export const noticesOnRecord = (
+export const listRecordedNotices = (
   { service }: NoticesTables,
   { state, ...page }: { readonly state?: string; readonly after?: string; readonly limit?: number },
 ): Page<ServiceRow> => service.list({ order: 'newest', ...page, ...(state === undefined ? {} : { where: { state } }) });

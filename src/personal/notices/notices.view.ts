@@ -46,7 +46,7 @@ const tables = {
 type Rows = RowsOf<typeof tables>;
 type Contact = NonNullable<ReturnType<Rows['contact']['current']>>;
 
-const NOBODYS: Contact = {
+const EMPTY_CONTACT: Contact = {
   state: 'none',
   contact: null,
   address: null,
@@ -59,13 +59,13 @@ const NOBODYS: Contact = {
   language: null,
 };
 
-function change({ contact }: Rows, person: string, patch: (now: Contact) => Partial<Contact>): void {
+function updateContact({ contact }: Rows, person: string, patch: (now: Contact) => Partial<Contact>): void {
   const now = contact.current(person);
   if (now) contact.change(person, patch(now));
-  else contact.open(person, { ...NOBODYS, ...patch(NOBODYS) });
+  else contact.open(person, { ...EMPTY_CONTACT, ...patch(EMPTY_CONTACT) });
 }
 
-function onRecord(
+function recordDelivery(
   { service }: Rows,
   {
     data,
@@ -99,9 +99,9 @@ export const noticesView = view<ContactEvent | NoticeEvent | PersonErased>()({
   tables,
   project: {
     ContactEntered: ({ data: { person, contact, address, until } }, rows) =>
-      change(rows, person, () => ({ awaiting: contact, awaitingAddress: address, awaitingUntil: until })),
+      updateContact(rows, person, () => ({ awaiting: contact, awaitingAddress: address, awaitingUntil: until })),
     ContactConfirmed: ({ data: { person }, time }, rows) =>
-      change(rows, person, ({ awaiting, awaitingAddress }) => ({
+      updateContact(rows, person, ({ awaiting, awaitingAddress }) => ({
         state: 'in-use',
         contact: awaiting,
         address: awaitingAddress,
@@ -112,15 +112,20 @@ export const noticesView = view<ContactEvent | NoticeEvent | PersonErased>()({
         awaitingUntil: null,
       })),
     ContactWithdrawn: ({ data: { person } }, rows) =>
-      change(rows, person, ({ off, language }) => ({ ...NOBODYS, off, language })),
-    PersonErased: ({ data: { person } }, rows) => change(rows, person, () => NOBODYS),
+      updateContact(rows, person, ({ off, language }) => ({ ...EMPTY_CONTACT, off, language })),
+    PersonErased: ({ data: { person } }, rows) => updateContact(rows, person, () => EMPTY_CONTACT),
     NoticesChosen: ({ data: { person, off, language = null } }, rows) =>
-      change(rows, person, () => ({ off, language })),
+      updateContact(rows, person, () => ({ off, language })),
     NoticeServed: (event, rows) =>
-      onRecord(rows, event, { state: 'served', cause: null, by: event.data.by, letter: event.data.letter ?? null }),
+      recordDelivery(rows, event, {
+        state: 'served',
+        cause: null,
+        by: event.data.by,
+        letter: event.data.letter ?? null,
+      }),
     NoticeFailed(event, rows) {
       const { person, kind, cause, contact } = event.data;
-      if (!isConfidential(kind)) onRecord(rows, event, { state: 'failed', cause, by: null, letter: null });
+      if (!isConfidential(kind)) recordDelivery(rows, event, { state: 'failed', cause, by: null, letter: null });
       if (contact !== undefined && rows.contact.current(person)?.contact === contact)
         rows.contact.change(person, { state: 'refused', cause });
     },

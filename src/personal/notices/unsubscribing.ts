@@ -2,7 +2,7 @@
 // from a mail app or a browser.
 import { createHmac, timingSafeEqual } from 'node:crypto';
 import type { NoticeLanguage } from '#community';
-import { partsOfLetter } from './notice.ts';
+import { parseLetterId } from './notice.ts';
 
 const macOf = (key: Uint8Array, letter: string): string =>
   createHmac('sha256', key).update(`unsubscribe ${letter}`).digest('base64url').slice(0, 22);
@@ -10,16 +10,16 @@ const macOf = (key: Uint8Array, letter: string): string =>
 /**
  * The token in an unsubscribe link, which proves that its holder got the email. `key` is the service's `CONTACT_KEY`.
  */
-export const receiptOf = (key: Uint8Array, letter: string): string => `${letter}.${macOf(key, letter)}`;
+export const unsubscribeTokenOf = (key: Uint8Array, letter: string): string => `${letter}.${macOf(key, letter)}`;
 
 /** The contact id in an unsubscribe token, or undefined if the token is not valid. */
-export function contactOfReceipt(key: Uint8Array, receipt: string): string | undefined {
-  const { letter, contact } = partsOfLetter(receipt);
-  const [given, own] = [Buffer.from(receipt), Buffer.from(receiptOf(key, letter))];
+export function verifyUnsubscribeToken(key: Uint8Array, receipt: string): string | undefined {
+  const { letter, contact } = parseLetterId(receipt);
+  const [given, own] = [Buffer.from(receipt), Buffer.from(unsubscribeTokenOf(key, letter))];
   return letter !== '' && given.length === own.length && timingSafeEqual(given, own) ? contact : undefined;
 }
 
-const SAID: Readonly<
+const UNSUBSCRIBE_TEXTS: Readonly<
   Record<
     NoticeLanguage,
     { readonly title: string; readonly ask: string; readonly button: string; readonly done: string }
@@ -46,8 +46,8 @@ const SAID: Readonly<
 };
 
 /** Opening this page changes nothing, because software also follows the links in emails. */
-export function leavingPage(language: NoticeLanguage, isDone: boolean): string {
-  const { title, ask, button, done } = SAID[language];
+export function renderUnsubscribePage(language: NoticeLanguage, isDone: boolean): string {
+  const { title, ask, button, done } = UNSUBSCRIBE_TEXTS[language];
   const body = isDone ? `<p>${done}</p>` : `<p>${ask}</p>\n<form method="post"><button>${button}</button></form>`;
   return `<!doctype html>\n<html lang="${language}">\n<meta charset="utf-8">\n<meta name="viewport" content="width=device-width, initial-scale=1">\n<title>${title}</title>\n<h1>${title}</h1>\n${body}\n</html>\n`;
 }

@@ -1,10 +1,10 @@
 // The routes for unsubscribing from notices without signing in.
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
 import {
-  communityShown,
+  readCommunity,
   communityView,
   CONTACT_KEY,
-  languageOf,
+  pickNoticeLanguage,
   OPTIONAL_NOTICES,
   type NoticeLanguage,
 } from '#community';
@@ -26,7 +26,7 @@ import {
 } from '#http';
 import { commandIdOfRequest } from '#kernel';
 import { noticesView } from './notices.view.ts';
-import { contactOfReceipt, leavingPage } from './unsubscribing.ts';
+import { verifyUnsubscribeToken, renderUnsubscribePage } from './unsubscribing.ts';
 
 const RECEIPT = 'The code in the email’s unsubscribe link.';
 const PAGE = 'text/html; charset=utf-8';
@@ -54,7 +54,7 @@ export class UnsubscriptionController {
   @Answers({ type: 'string' }, 'one', { mediaType: 'text/html' })
   async ask(@PathId('receipt', RECEIPT) receipt: string) {
     const { language, position } = await this.reader(receipt);
-    return answer(position, leavingPage(language, false), PAGE);
+    return answer(position, renderUnsubscribePage(language, false), PAGE);
   }
 
   @Post(':receipt')
@@ -79,7 +79,7 @@ export class UnsubscriptionController {
       as: acting,
     });
     const { position } = await this.commands.run(command, acting(person));
-    return answer(position, leavingPage(language, true), PAGE);
+    return answer(position, renderUnsubscribePage(language, true), PAGE);
   }
 
   private async reader(receipt: string): Promise<Reader> {
@@ -88,12 +88,13 @@ export class UnsubscriptionController {
       this.views.read(noticesView, { waitFor: position }),
       this.views.read(communityView, { waitFor: position }),
     ]);
-    const contact = contactOfReceipt(this.secrets.key(CONTACT_KEY), receipt) ?? notFound('letter', 'of this address');
+    const contact =
+      verifyUnsubscribeToken(this.secrets.key(CONTACT_KEY), receipt) ?? notFound('letter', 'of this address');
     // The link stops working once its address has been replaced or removed.
     const row = tables.contact.list({ where: { contact }, limit: 1 }).rows[0] ?? notFound('letter', 'of this address');
     return {
       person: row.key,
-      language: languageOf(row.language, communityShown(community.tables)?.language ?? null),
+      language: pickNoticeLanguage(row.language, readCommunity(community.tables)?.language ?? null),
       chosen: row.language as NoticeLanguage | null,
       position,
     };

@@ -1,4 +1,4 @@
 // Caches the alarm page from pages that link to it, so that alarm labels open offline on the member's phone.
-import { keepAlarm } from './alarm/copy.ts';
+import { cacheAlarmPage } from './alarm/copy.ts';
 
-void keepAlarm();
+void cacheAlarmPage();

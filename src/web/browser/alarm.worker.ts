@@ -1,4 +1,4 @@
 // Service worker that opens the alarm page offline, for any label.
-import { serveCopy } from './serve-copy.ts';
+import { serveOfflineCopy } from './serve-copy.ts';
 
-serveCopy('alarm');
+serveOfflineCopy('alarm');

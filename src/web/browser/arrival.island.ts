@@ -3,7 +3,7 @@
 const PAUSE_MS = 250;
 
 /** Loads a page as a document, because our Content-Security-Policy forbids scripts to parse text as HTML. */
-const pageAt = (url: string) =>
+const fetchDocument = (url: string) =>
   new Promise<Document | null>((resolve) => {
     const request = new XMLHttpRequest();
     request.open('GET', url);
@@ -13,7 +13,7 @@ const pageAt = (url: string) =>
     request.send();
   });
 
-function follow(form: HTMLFormElement): void {
+function enablePreview(form: HTMLFormElement): void {
   const parts = [...form.querySelectorAll<HTMLElement>('[data-preview]')];
   const fields = [...form.querySelectorAll<HTMLInputElement>('#arrived, #refused')];
   const amounts = (): string => new URLSearchParams(fields.map(({ name, value }) => [name, value])).toString();
@@ -21,7 +21,7 @@ function follow(form: HTMLFormElement): void {
 
   async function refresh(): Promise<void> {
     const asked = amounts();
-    const page = await pageAt(`${form.action}?${asked}`);
+    const page = await fetchDocument(`${form.action}?${asked}`);
     if (asked !== amounts()) return;
     // If the request failed, show no figures rather than stale ones.
     for (const part of parts) part.replaceChildren(...(page?.getElementById(part.id)?.childNodes ?? []));
@@ -38,6 +38,6 @@ function follow(form: HTMLFormElement): void {
   if (fields.some(({ value, defaultValue }) => value !== defaultValue)) changed();
 }
 
-for (const form of document.querySelectorAll<HTMLFormElement>('form#arrival')) follow(form);
+for (const form of document.querySelectorAll<HTMLFormElement>('form#arrival')) enablePreview(form);
 
 export {};

@@ -10,7 +10,7 @@ interface Settings {
 }
 
 /** Prefers the file extension: some browsers have no MIME type for HEIC, and Windows reports CSV files as Excel. */
-function typeOf({ name, type }: File, types: Settings['types']): string {
+function mimeTypeOf({ name, type }: File, types: Settings['types']): string {
   const known = Object.entries(types).find(([ending]) => name.toLowerCase().endsWith(`.${ending}`));
   return known?.[1] ?? (type || 'application/octet-stream');
 }
@@ -28,7 +28,7 @@ function upload(to: string, file: File, type: string, progress: HTMLProgressElem
   return request;
 }
 
-function attend(place: HTMLElement, form: HTMLFormElement): void {
+function enableAttachmentField(place: HTMLElement, form: HTMLFormElement): void {
   const { to, limit, types, refusals = {}, words } = JSON.parse(place.dataset['attachment'] ?? '') as Settings;
   const field = place.querySelector('[type=file]') as HTMLInputElement;
   const hash = place.querySelector('[type=hidden]') as HTMLInputElement;
@@ -61,7 +61,7 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
     show(text, text !== '');
   }
 
-  function finished({ status: code, response }: XMLHttpRequest): void {
+  function onUploadFinished({ status: code, response }: XMLHttpRequest): void {
     if (code === 413) return clear(words.tooLarge);
     if (code !== 200)
       return clear(refusals[(response as { readonly name?: string } | null)?.name ?? ''] ?? words.failed);
@@ -78,8 +78,8 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
     if (!file) return;
     if (file.size > limit) return clear(words.tooLarge);
     detach();
-    const request = (running = upload(to, file, typeOf(file, types), progress));
-    for (const end of ['load', 'error']) request.addEventListener(end, () => finished(request));
+    const request = (running = upload(to, file, mimeTypeOf(file, types), progress));
+    for (const end of ['load', 'error']) request.addEventListener(end, () => onUploadFinished(request));
     show(words.sending);
   });
 
@@ -102,6 +102,6 @@ function attend(place: HTMLElement, form: HTMLFormElement): void {
 
 const attachment = document.querySelector<HTMLElement>('[data-attachment]');
 const around = attachment?.closest('form');
-if (attachment && around) attend(attachment, around);
+if (attachment && around) enableAttachmentField(attachment, around);
 
 export {};

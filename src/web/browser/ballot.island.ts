@@ -1,29 +1,29 @@
 // Seals a ballot before it is sent, so that the voter's choice never leaves the browser unencrypted.
-import { choiceIn } from '#governance/voting/pages/choice.ts';
-import { seal, type Sealing, type Whose } from './seal.ts';
+import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { seal, type Sealing, type BallotContext } from './seal.ts';
 
 const form = document.querySelector<HTMLFormElement>('form[data-sealing]');
 const button = form?.querySelector<HTMLButtonElement>('button');
 
 /** The fields that reveal the voter's choice. They must never be submitted. */
-const CHOSEN = 'input[name="choice"], input[name="method"], input[name="approved[]"], select[name^="rank."]';
+const CHOICE_FIELDS = 'input[name="choice"], input[name="method"], input[name="approved[]"], select[name^="rank."]';
 
-async function sealed(of: HTMLFormElement): Promise<string> {
-  const fields = new FormData(of);
+async function sealFormChoice(ballotForm: HTMLFormElement): Promise<string> {
+  const fields = new FormData(ballotForm);
   const text = (name: string): string | undefined => fields.get(name)?.toString();
   const rank = Object.fromEntries(
     [...fields]
       .filter(([name]) => name.startsWith('rank.'))
       .map(([name, place]) => [name.slice('rank.'.length), String(place)]),
   );
-  const { sealing, whose } = JSON.parse(of.dataset['sealing'] ?? '') as {
+  const { sealing, whose } = JSON.parse(ballotForm.dataset['sealing'] ?? '') as {
     readonly sealing: Sealing;
-    readonly whose: Whose;
+    readonly whose: BallotContext;
   };
   return seal(
     sealing,
     whose,
-    choiceIn({
+    encodeChoice({
       choice: text('choice'),
       method: text('method'),
       approved: fields.getAll('approved[]').map(String),
@@ -33,19 +33,19 @@ async function sealed(of: HTMLFormElement): Promise<string> {
 }
 
 /** Submits only the sealed choice, then re-enables the fields so that a voter who comes back can vote again. */
-function send(by: HTMLFormElement, choice: string): void {
-  const chosen = by.querySelectorAll<HTMLInputElement>(CHOSEN);
+function submitSealedChoice(ballotForm: HTMLFormElement, choice: string): void {
+  const chosen = ballotForm.querySelectorAll<HTMLInputElement>(CHOICE_FIELDS);
   const hidden = Object.assign(document.createElement('input'), { type: 'hidden', name: 'choice', value: choice });
   for (const field of chosen) field.disabled = true;
-  by.append(hidden);
-  by.submit();
+  ballotForm.append(hidden);
+  ballotForm.submit();
   hidden.remove();
   for (const field of chosen) field.disabled = false;
 }
 
-function sayCannot(isSaid: boolean): void {
+function toggleSealingError(isVisible: boolean): void {
   const why = form?.querySelector<HTMLElement>('[data-cannot]');
-  if (why) why.hidden = !isSaid;
+  if (why) why.hidden = !isVisible;
 }
 
 // Web Crypto is only available over HTTPS and on localhost.
@@ -53,10 +53,10 @@ if (form && button && 'subtle' in crypto) {
   button.disabled = false;
   form.addEventListener('submit', (event) => {
     event.preventDefault();
-    sayCannot(false);
+    toggleSealingError(false);
     // After a failure the button still works, so that the voter can try again.
-    void sealed(form)
-      .then((choice) => send(form, choice))
-      .catch(() => sayCannot(true));
+    void sealFormChoice(form)
+      .then((choice) => submitSealedChoice(form, choice))
+      .catch(() => toggleSealingError(true));
   });
-} else sayCannot(true);
+} else toggleSealingError(true);

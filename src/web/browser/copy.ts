@@ -11,7 +11,7 @@ export async function forgetCopiesExcept(reader: string | undefined): Promise<vo
 }
 
 /** Replaces the cached page only after all its assets are cached. `scripts` lists those it loads dynamically. */
-export async function keepCopy(
+export async function cacheOfflinePage(
   page: OfflinePage,
   reader: string,
   { html, headers }: { readonly html: string; readonly headers: Headers },

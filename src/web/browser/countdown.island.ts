@@ -4,11 +4,11 @@ const MINUTE = 60_000;
 const timer = document.querySelector<HTMLElement>('[role="timer"][data-left]');
 const endsAt = Date.now() + Number(timer?.dataset['left']);
 
-function show(): void {
+function showTimeLeft(): void {
   const left = Math.max(0, Math.ceil((endsAt - Date.now()) / MINUTE));
   const [hours, minutes] = timer?.querySelectorAll('span') ?? [];
   hours?.replaceChildren(String(Math.floor(left / 60)));
   minutes?.replaceChildren(String(left % 60));
 }
 
-if (timer) setInterval(show, 5_000);
+if (timer) setInterval(showTimeLeft, 5_000);

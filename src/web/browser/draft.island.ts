@@ -1,5 +1,5 @@
 // Backs up a story draft on this device until the server has saved it. Also inserts quote markers into the text.
-interface Kept {
+interface StoredDraft {
   readonly values: Record<string, string>;
   readonly isSent: boolean;
 }
@@ -8,7 +8,7 @@ const PREFIX = `story:${document.body.dataset['reader']}:`;
 const KEY = PREFIX + location.pathname;
 
 /** Storage can be switched off or full. The form works without it. */
-function stored<T>(use: (storage: Storage) => T): T | undefined {
+function tryStorage<T>(use: (storage: Storage) => T): T | undefined {
   try {
     return use(localStorage);
   } catch {
@@ -16,20 +16,21 @@ function stored<T>(use: (storage: Storage) => T): T | undefined {
   }
 }
 
-const keptAt = (key: string) => stored((storage) => JSON.parse(storage.getItem(key) ?? 'null') as Kept | null);
-const forget = (key: string) => stored((storage) => storage.removeItem(key));
+const loadDraft = (key: string) =>
+  tryStorage((storage) => JSON.parse(storage.getItem(key) ?? 'null') as StoredDraft | null);
+const removeDraft = (key: string) => tryStorage((storage) => storage.removeItem(key));
 
-function watch(form: HTMLFormElement): void {
+function enableDraftBackup(form: HTMLFormElement): void {
   // Also store the version being edited, so that a restored draft cannot overwrite a colleague's later change.
   const fields = [...form.querySelectorAll<HTMLInputElement>('.f, [name="opened-over"]')];
   const keep = (isSent: boolean): void => {
-    const kept: Kept = { values: Object.fromEntries(fields.map(({ name, value }) => [name, value])), isSent };
-    stored((storage) => storage.setItem(KEY, JSON.stringify(kept)));
+    const kept: StoredDraft = { values: Object.fromEntries(fields.map(({ name, value }) => [name, value])), isSent };
+    tryStorage((storage) => storage.setItem(KEY, JSON.stringify(kept)));
   };
   form.addEventListener('input', () => keep(false));
   form.addEventListener('submit', () => keep(true));
 
-  const { values = {} } = keptAt(KEY) ?? {};
+  const { values = {} } = loadDraft(KEY) ?? {};
   const differs = fields.some(
     ({ name, type, defaultValue }) => type !== 'hidden' && (values[name] ?? defaultValue) !== defaultValue,
   );
@@ -41,7 +42,7 @@ function watch(form: HTMLFormElement): void {
     if (values['claim.by'] || values['claim.text']) form.querySelector('details')?.setAttribute('open', '');
     notice.hidden = false;
     notice.querySelector('button')?.addEventListener('click', () => {
-      forget(KEY);
+      removeDraft(KEY);
       location.replace(location.pathname);
     });
   }
@@ -59,10 +60,11 @@ function watch(form: HTMLFormElement): void {
 }
 
 const editor = document.querySelector<HTMLFormElement>('form[data-keep]');
-if (editor) watch(editor);
+if (editor) enableDraftBackup(editor);
 
 if (new URLSearchParams(location.search).has('saved')) {
-  for (const key of [`${PREFIX}/stories/new`, KEY.replace(/draft$/, 'edit')]) if (keptAt(key)?.isSent) forget(key);
+  for (const key of [`${PREFIX}/stories/new`, KEY.replace(/draft$/, 'edit')])
+    if (loadDraft(key)?.isSent) removeDraft(key);
   history.replaceState(null, '', location.pathname);
 }
 

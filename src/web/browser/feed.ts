@@ -7,7 +7,7 @@ const [FIRST_WAIT, LONGEST_WAIT] = [1_000, 15_000];
  * Each connection starts with the current position, so a reconnection misses nothing.
  * @returns a function that closes the feed
  */
-export function follow(tell: (head: number) => void): () => void {
+export function followLogPosition(onPosition: (head: number) => void): () => void {
   let wait = FIRST_WAIT;
   let feed: EventSource;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -15,7 +15,7 @@ export function follow(tell: (head: number) => void): () => void {
     feed = new EventSource('/feed?positions=true');
     feed.onmessage = ({ lastEventId }) => {
       wait = FIRST_WAIT;
-      tell(Number(lastEventId));
+      onPosition(Number(lastEventId));
     };
     // Browsers reconnect by themselves, but give up when a proxy returns an error while the service restarts.
     feed.onerror = () => {

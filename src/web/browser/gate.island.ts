@@ -1,16 +1,16 @@
 // Scans a label at a gate, and sends the form as if its code had been typed.
-import { failureOf, watch } from './yard/scanner.ts';
+import { toCameraFailure, scanQrCodes } from './yard/scanner.ts';
 
 const LABEL = /\/(?:lots|containers)\/([0-9a-f-]{36})/;
 
-function offerScan(button: HTMLButtonElement, note: HTMLElement, field: HTMLInputElement): void {
+function enableScanButton(button: HTMLButtonElement, note: HTMLElement, field: HTMLInputElement): void {
   const video = Object.assign(document.createElement('video'), { muted: true, playsInline: true, ariaHidden: 'true' });
   const say = (what: string) => (note.textContent = note.dataset[what] ?? '');
   function stop(): void {
     video.remove();
     button.hidden = false;
   }
-  function saw(code: string): void {
+  function onCodeScanned(code: string): void {
     const id = LABEL.exec(code)?.[1];
     if (id === undefined) return void say('foreign');
     stop();
@@ -23,7 +23,7 @@ function offerScan(button: HTMLButtonElement, note: HTMLElement, field: HTMLInpu
     button.hidden = true;
     note.before(video);
     say('aim');
-    say((await watch(video, saw).catch(failureOf)) ?? '');
+    say((await scanQrCodes(video, onCodeScanned).catch(toCameraFailure)) ?? '');
     stop();
   }
   button.hidden = false;
@@ -33,4 +33,4 @@ function offerScan(button: HTMLButtonElement, note: HTMLElement, field: HTMLInpu
 const button = document.querySelector<HTMLButtonElement>('button#scan');
 const note = document.getElementById('scan-note');
 const field = document.querySelector<HTMLInputElement>('input#label');
-if (button && note && field) offerScan(button, note, field);
+if (button && note && field) enableScanButton(button, note, field);

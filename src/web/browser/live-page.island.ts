@@ -4,7 +4,7 @@ interface Report {
   readonly lines: { readonly rows: readonly { readonly key: string }[]; readonly next?: string };
 }
 
-const PAUSE = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 const page = document.querySelector<HTMLElement>('.live[data-edition]');
 const words = JSON.parse(page?.dataset['words'] ?? '{}') as Readonly<Record<'one' | 'many' | 'other', string>>;
@@ -14,9 +14,9 @@ const status = document.createElement('div');
 const button = document.createElement('button');
 let newLines = 0;
 /** The ETag of the last response, so that the server need not resend unchanged data. */
-let known: string | null = null;
+let lastEtag: string | null = null;
 
-function compare({ edition, lines }: Report): void {
+function showChanges({ edition, lines }: Report): void {
   const keys = lines.rows.map(({ key }) => key);
   const isListed = ({ id }: Element): boolean => keys.includes(id);
   // Lines below the last one still listed may just have moved to the next page, so do not mark them as gone.
@@ -31,15 +31,15 @@ function compare({ edition, lines }: Report): void {
 }
 
 /** Sends no cookie, so that members also get the shared, cached response. */
-async function ask(): Promise<void> {
+async function pollForChanges(): Promise<void> {
   if (document.hidden) return;
-  const headers = { accept: 'application/json', ...(known !== null && { 'if-none-match': known }) };
+  const headers = { accept: 'application/json', ...(lastEtag !== null && { 'if-none-match': lastEtag }) };
   const request = { headers, credentials: 'omit', cache: 'no-store' } as const;
   try {
-    const response = await fetch(location.pathname, { ...request, signal: AbortSignal.timeout(PAUSE) });
+    const response = await fetch(location.pathname, { ...request, signal: AbortSignal.timeout(POLL_INTERVAL_MS) });
     if (!response.ok) return;
-    compare((await response.json()) as Report);
-    known = response.headers.get('etag');
+    showChanges((await response.json()) as Report);
+    lastEtag = response.headers.get('etag');
   } catch {
     // Reception is patchy in a crowd. The next poll tries again.
   }
@@ -53,6 +53,6 @@ if (page) {
     document.getElementById(newLines > 0 ? 'lines' : 'main')?.scrollIntoView({ behavior: 'instant' });
     location.reload();
   });
-  setInterval(() => void ask(), PAUSE);
-  document.addEventListener('visibilitychange', () => void ask());
+  setInterval(() => void pollForChanges(), POLL_INTERVAL_MS);
+  document.addEventListener('visibilitychange', () => void pollForChanges());
 }

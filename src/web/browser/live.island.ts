@@ -1,22 +1,22 @@
 // Offers a reload button when new events arrive, so that nothing moves while the user taps. The wall display reloads
 // itself.
-import { deliver, unsentBy } from './alarm/unsent.ts';
+import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
-import { follow } from './feed.ts';
+import { followLogPosition } from './feed.ts';
 import { workerAddress } from './worker-address.ts';
 
 const { body, documentElement: root } = document;
 const shown = Number(body.dataset['position']);
 const isWall = root.classList.contains('wall');
 /** True on pages where nobody types and the reader is waiting for others, such as the wall display. */
-const turns = isWall || document.querySelector('[data-live="page"]') !== null;
+const reloadsItself = isWall || document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
 const entry = document.querySelector<HTMLElement>('[data-live="entry"]');
 const number = new Intl.NumberFormat({ de: 'de-DE', pt: 'pt-PT' }[root.lang] ?? 'en-GB');
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
-const CALM = 400;
+const DEBOUNCE_MS = 400;
 /** The wall display reloads at least this often. */
-const FRESH = 300_000;
+const WALL_RELOAD_MS = 300_000;
 
 let head = shown;
 let button: HTMLButtonElement | undefined;
@@ -24,7 +24,7 @@ let button: HTMLButtonElement | undefined;
 let isWriting = false;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
-function offered(): HTMLButtonElement {
+function addReloadButton(): HTMLButtonElement {
   const made = document.createElement('button');
   made.className = 'btn fresh';
   made.addEventListener('click', () => location.reload());
@@ -32,38 +32,38 @@ function offered(): HTMLButtonElement {
   return made;
 }
 
-function tell(): void {
-  if (turns) return location.reload();
+function announceNewEvents(): void {
+  if (reloadsItself) return location.reload();
   if (isWriting) return;
   if (entry) entry.textContent = entry.textContent?.replace(/\d[\d.,]*/, number.format(head)) ?? '';
-  button ??= offered();
+  button ??= addReloadButton();
   button.textContent = (body.dataset['news'] ?? '').replace('#', number.format(head - shown));
 }
 
-function arrived(position: number): void {
+function onLogPosition(position: number): void {
   if (!(position > head)) return;
   head = position;
   clearTimeout(timer);
-  timer = setTimeout(tell, CALM);
+  timer = setTimeout(announceNewEvents, DEBOUNCE_MS);
 }
 
 /**
  * Tabs share one feed: browsers allow six connections per host, so a feed per tab would block the seventh tab. Without
  * SharedWorker, a tab connects only while it is visible.
  */
-function listen(): void {
+function subscribeToFeed(): void {
   if ('SharedWorker' in window) {
     const { port } = new SharedWorker(workerAddress('feed'));
-    port.onmessage = ({ data }: MessageEvent<number>) => arrived(data);
+    port.onmessage = ({ data }: MessageEvent<number>) => onLogPosition(data);
     return;
   }
   let end: (() => void) | undefined;
-  const turn = (): void => {
+  const syncWithVisibility = (): void => {
     end?.();
-    end = document.hidden ? undefined : follow(arrived);
+    end = document.hidden ? undefined : followLogPosition(onLogPosition);
   };
-  document.addEventListener('visibilitychange', turn);
-  turn();
+  document.addEventListener('visibilitychange', syncWithVisibility);
+  syncWithVisibility();
 }
 
 document.addEventListener('input', () => {
@@ -78,9 +78,9 @@ document.getElementById('mend')?.focus();
 if ('reader' in body.dataset) void forgetCopiesExcept(body.dataset['reader']);
 
 // Send any alarms whose page was closed before the network came back.
-for (const alarm of unsentBy(body.dataset['reader'])) void deliver(alarm);
+for (const alarm of loadUnsentAlarms(body.dataset['reader'])) void deliverAlarm(alarm);
 
-if (!isPast && shown > 0) listen();
+if (!isPast && shown > 0) subscribeToFeed();
 
 // Reload the wall display regularly to keep its clocks current. Check first that the service responds, or the browser's
 // error page would stay on screen for good.
@@ -91,5 +91,5 @@ if (isWall)
         ({ ok }) => ok && location.reload(),
         () => undefined,
       ),
-    FRESH,
+    WALL_RELOAD_MS,
   );

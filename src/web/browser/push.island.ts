@@ -6,13 +6,13 @@ const SCOPE = new URL('/assets/push/', location.href).href;
 
 type State = 'on' | 'off' | 'blocked' | 'failed' | 'unsupported';
 
-function show(section: HTMLElement, state: State): void {
+function showPushState(section: HTMLElement, state: State): void {
   for (const part of section.querySelectorAll<HTMLElement>('[data-when]'))
     part.hidden = !part.dataset['when']?.split(' ').includes(state);
 }
 
 /** Avoids `serviceWorker.ready`, which would wait for a worker that controls this page. */
-async function activeRegistration(): Promise<ServiceWorkerRegistration> {
+async function registerPushWorker(): Promise<ServiceWorkerRegistration> {
   const registration = await navigator.serviceWorker.register(workerAddress('push', SCOPE), { scope: SCOPE });
   const worker = registration.installing ?? registration.waiting;
   if (registration.active || !worker) return registration;
@@ -23,7 +23,7 @@ async function activeRegistration(): Promise<ServiceWorkerRegistration> {
 }
 
 async function subscribe(form: HTMLFormElement): Promise<void> {
-  const { pushManager } = await activeRegistration();
+  const { pushManager } = await registerPushWorker();
   // An earlier subscription may belong to somebody else who used this browser.
   await (await pushManager.getSubscription())?.unsubscribe();
   const options = { userVisibleOnly: true, applicationServerKey: form.dataset['key'] ?? '' };
@@ -32,15 +32,15 @@ async function subscribe(form: HTMLFormElement): Promise<void> {
     (form.elements.namedItem(name) as HTMLInputElement).value = value;
 }
 
-async function switchOn(section: HTMLElement, form: HTMLFormElement): Promise<void> {
+async function switchAlertsOn(section: HTMLElement, form: HTMLFormElement): Promise<void> {
   const permission = await Notification.requestPermission();
-  if (permission !== 'granted') return show(section, permission === 'denied' ? 'blocked' : 'off');
+  if (permission !== 'granted') return showPushState(section, permission === 'denied' ? 'blocked' : 'off');
   await subscribe(form);
   form.submit();
 }
 
 /** Asks the browser too, because it may have ended a subscription that the server still considers active. */
-async function stateOf(section: HTMLElement): Promise<State> {
+async function detectPushState(section: HTMLElement): Promise<State> {
   if (!('serviceWorker' in navigator && 'PushManager' in window && 'Notification' in window)) return 'unsupported';
   if (Notification.permission === 'denied') return 'blocked';
   if (section.dataset['state'] !== 'on') return 'off';
@@ -55,12 +55,12 @@ const section = document.querySelector<HTMLElement>('#alerts');
 const form = section?.querySelector<HTMLFormElement>('form[data-key]');
 const button = form?.querySelector('button');
 if (section && form && button) {
-  void stateOf(section).then((state) => show(section, state));
+  void detectPushState(section).then((state) => showPushState(section, state));
   form.addEventListener('submit', (event) => {
     event.preventDefault();
     button.disabled = true;
-    void switchOn(section, form)
-      .catch(() => show(section, 'failed'))
+    void switchAlertsOn(section, form)
+      .catch(() => showPushState(section, 'failed'))
       .finally(() => (button.disabled = false));
   });
 }

@@ -8,17 +8,20 @@ interface Alert {
   readonly isUrgent: boolean;
 }
 
-interface Lasting {
+interface ExtendableEvent {
   waitUntil(work: Promise<unknown>): void;
 }
 
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { openWindow(url: string): Promise<unknown> };
-  addEventListener(type: 'push', listener: (event: Lasting & { readonly data: { json(): Alert } }) => void): void;
+  addEventListener(
+    type: 'push',
+    listener: (event: ExtendableEvent & { readonly data: { json(): Alert } }) => void,
+  ): void;
   addEventListener(
     type: 'notificationclick',
-    listener: (event: Lasting & { readonly notification: Notification }) => void,
+    listener: (event: ExtendableEvent & { readonly notification: Notification }) => void,
   ): void;
 };
 

@@ -5,7 +5,7 @@ const canvas = document.createElement('canvas');
 const context = canvas.getContext('2d', { willReadFrequently: true });
 
 /** Scans only the central square of the frame, which is the part shown on screen. */
-export function codeIn(video: HTMLVideoElement): string | undefined {
+export function readQrCode(video: HTMLVideoElement): string | undefined {
   const { videoWidth: width, videoHeight: height } = video;
   const side = Math.min(width, height);
   if (!context || side === 0) return undefined;

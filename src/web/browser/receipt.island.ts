@@ -4,7 +4,7 @@ const file = place?.querySelector('input');
 const field = document.querySelector<HTMLTextAreaElement>('textarea[name=receipt]');
 
 /** A read limit that is larger than any real receipt. */
-const LONGEST = 10_000;
+const MAX_RECEIPT_BYTES = 10_000;
 
 if (place && file && field) {
   place.hidden = false;
@@ -12,7 +12,7 @@ if (place && file && field) {
     'change',
     () =>
       void file.files?.[0]
-        ?.slice(0, LONGEST)
+        ?.slice(0, MAX_RECEIPT_BYTES)
         .text()
         .then((text) => {
           field.value = text;

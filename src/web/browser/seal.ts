@@ -8,27 +8,27 @@ export interface Sealing {
   readonly trustees: readonly { readonly key: string }[];
 }
 
-export interface Whose {
+export interface BallotContext {
   readonly vote: string;
   readonly voter: string;
 }
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-const WHAT = 'biolithic sealed ballot 1';
+const FORMAT_LABEL = 'biolithic sealed ballot 1';
 const KEY_BYTES = 32;
 const suite = new CipherSuite({ kem: new DhkemX25519HkdfSha256(), kdf: new HkdfSha256(), aead: new Aes256Gcm() });
 
 const utf8 = (text: string): Bytes => new TextEncoder().encode(text) as Bytes;
-export const bytesOf = (text: string): Bytes =>
+export const fromBase64Url = (text: string): Bytes =>
   Uint8Array.from(atob(text.replaceAll('-', '+').replaceAll('_', '/')), (sign) => sign.charCodeAt(0));
-export const textOf = (bytes: Bytes): string =>
+export const toBase64Url = (bytes: Bytes): string =>
   btoa(String.fromCharCode(...bytes))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '');
 
-function joined(...parts: readonly Bytes[]): Bytes {
+function concatBytes(...parts: readonly Bytes[]): Bytes {
   const all = new Uint8Array(parts.reduce((sum, { length }) => sum + length, 0));
   let at = 0;
   for (const part of parts) {
@@ -38,11 +38,11 @@ function joined(...parts: readonly Bytes[]): Bytes {
   return all;
 }
 
-async function derived(contentKey: Bytes, purpose: string, bytes: number): Promise<Bytes> {
+async function deriveBytes(contentKey: Bytes, purpose: string, bytes: number): Promise<Bytes> {
   const key = await crypto.subtle.importKey('raw', contentKey, 'HKDF', false, ['deriveBits']);
   return new Uint8Array(
     await crypto.subtle.deriveBits(
-      { name: 'HKDF', hash: 'SHA-256', salt: new Uint8Array(), info: utf8(`${WHAT} ${purpose}`) },
+      { name: 'HKDF', hash: 'SHA-256', salt: new Uint8Array(), info: utf8(`${FORMAT_LABEL} ${purpose}`) },
       key,
       bytes * 8,
     ),
@@ -50,7 +50,7 @@ async function derived(contentKey: Bytes, purpose: string, bytes: number): Promi
 }
 
 /** Multiplies in GF(2⁸), in constant time. */
-function times(a: number, b: number): number {
+function gfMultiply(a: number, b: number): number {
   let product = 0;
   for (let bit = 0, factor = a; bit < 8; bit += 1) {
     product ^= -((b >> bit) & 1) & factor;
@@ -60,16 +60,16 @@ function times(a: number, b: number): number {
 }
 
 /** Splits the key with Shamir's secret sharing, one share for each trustee. */
-async function sharesOf(contentKey: Bytes, { threshold, trustees }: Sealing): Promise<Bytes[]> {
+async function splitKey(contentKey: Bytes, { threshold, trustees }: Sealing): Promise<Bytes[]> {
   if (threshold === 1) return trustees.map(() => contentKey);
-  const coefficients = await derived(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
+  const coefficients = await deriveBytes(contentKey, 'coefficients', (threshold - 1) * KEY_BYTES);
   return trustees.map((_, place) => {
     const x = place + 1;
     const values = contentKey.map((secret, byte) => {
       let value = 0;
       for (let power = threshold - 1; power > 0; power -= 1)
-        value = times(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
-      return times(value, x) ^ secret;
+        value = gfMultiply(value, x) ^ (coefficients[(power - 1) * KEY_BYTES + byte] as number);
+      return gfMultiply(value, x) ^ secret;
     });
     return Uint8Array.of(...values, x);
   });
@@ -79,29 +79,29 @@ async function sharesOf(contentKey: Bytes, { threshold, trustees }: Sealing): Pr
 export async function sealWith(
   contentKey: Bytes,
   sealing: Sealing,
-  { vote, voter }: Whose,
+  { vote, voter }: BallotContext,
   choice: string,
 ): Promise<string> {
   const key = await crypto.subtle.importKey('raw', contentKey, 'AES-GCM', false, ['encrypt']);
-  const said = await crypto.subtle.encrypt(
+  const ciphertext = await crypto.subtle.encrypt(
     { name: 'AES-GCM', iv: new Uint8Array(12), additionalData: utf8(`${vote} ${voter}`) },
     key,
     utf8(choice.padEnd(sealing.length)),
   );
-  const shares = await sharesOf(contentKey, sealing);
+  const shares = await splitKey(contentKey, sealing);
   const parts = await Promise.all(
     sealing.trustees.map(async (trustee, place) => {
-      const recipientPublicKey = await suite.kem.deserializePublicKey(bytesOf(trustee.key));
-      const ekm = await derived(contentKey, `ephemeral ${place}`, KEY_BYTES);
+      const recipientPublicKey = await suite.kem.deserializePublicKey(fromBase64Url(trustee.key));
+      const ekm = await deriveBytes(contentKey, `ephemeral ${place}`, KEY_BYTES);
       const { enc, ct } = await suite.seal(
-        { recipientPublicKey, info: utf8(`${WHAT} ${vote} ${voter} ${place}`), ekm },
+        { recipientPublicKey, info: utf8(`${FORMAT_LABEL} ${vote} ${voter} ${place}`), ekm },
         shares[place] as Bytes,
       );
-      return joined(new Uint8Array(enc), new Uint8Array(ct));
+      return concatBytes(new Uint8Array(enc), new Uint8Array(ct));
     }),
   );
-  const commitment = new Uint8Array(await crypto.subtle.digest('SHA-256', joined(utf8(WHAT), contentKey)));
-  return `sealed.${textOf(joined(commitment, new Uint8Array(said), ...parts))}`;
+  const commitment = new Uint8Array(await crypto.subtle.digest('SHA-256', concatBytes(utf8(FORMAT_LABEL), contentKey)));
+  return `sealed.${toBase64Url(concatBytes(commitment, new Uint8Array(ciphertext), ...parts))}`;
 }
 
 const ATTEMPTS = 8;
@@ -110,7 +110,7 @@ const ATTEMPTS = 8;
  * Retries because WebKit's crypto fails now and then. Each attempt uses a new content key, in case a derived key caused
  * the failure.
  */
-export async function seal(sealing: Sealing, whose: Whose, choice: string): Promise<string> {
+export async function seal(sealing: Sealing, whose: BallotContext, choice: string): Promise<string> {
   for (let attempt = 1; ; attempt += 1) {
     try {
       return await sealWith(crypto.getRandomValues(new Uint8Array(KEY_BYTES)), sealing, whose, choice);

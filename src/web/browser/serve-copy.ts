@@ -9,26 +9,27 @@ interface FetchEvent extends Event {
 declare const self: { addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void };
 
 /** Show the cached page after this long, because a weak signal can stall a request instead of failing it. */
-const PATIENCE = 4_000;
+const NETWORK_TIMEOUT_MS = 4_000;
 
-const kept = (path: string) => caches.match(path, { ignoreVary: true });
+const findCached = (path: string) => caches.match(path, { ignoreVary: true });
 
-async function page(name: OfflinePage, request: Request): Promise<Response> {
-  const copy = await kept(`/${name}`);
+async function fetchPageOrCopy(name: OfflinePage, request: Request): Promise<Response> {
+  const copy = await findCached(`/${name}`);
   if (!copy) return fetch(request);
   const fresh = fetch(request).then(
     (answer) => (answer.status >= 500 ? copy : answer),
     () => copy,
   );
-  return Promise.race([fresh, new Promise<Response>((resolve) => setTimeout(() => resolve(copy), PATIENCE))]);
+  return Promise.race([fresh, new Promise<Response>((resolve) => setTimeout(() => resolve(copy), NETWORK_TIMEOUT_MS))]);
 }
 
-export function serveCopy(name: OfflinePage): void {
+export function serveOfflineCopy(name: OfflinePage): void {
   self.addEventListener('fetch', (event) => {
     const { request } = event;
     const { pathname } = new URL(request.url);
     if (request.method !== 'GET') return;
-    if (request.mode === 'navigate') event.respondWith(page(name, request));
-    else if (pathname.startsWith('/assets/')) event.respondWith(kept(pathname).then((copy) => copy ?? fetch(request)));
+    if (request.mode === 'navigate') event.respondWith(fetchPageOrCopy(name, request));
+    else if (pathname.startsWith('/assets/'))
+      event.respondWith(findCached(pathname).then((copy) => copy ?? fetch(request)));
   });
 }

@@ -1,57 +1,57 @@
 // Generates a trustee's private key and saves it in the same file format as `biolithic trustee bring`.
 // The key leaves the browser only when the trustee releases it, and only if it is the key for this vote.
-import { bytesOf, textOf } from './seal.ts';
+import { fromBase64Url, toBase64Url } from './seal.ts';
 
 /** The PKCS #8 prefix for a 32-byte X25519 key (RFC 8410). */
 const PKCS8 = [0x30, 0x2e, 0x02, 0x01, 0x00, 0x30, 0x05, 0x06, 0x03, 0x2b, 0x65, 0x6e, 0x04, 0x22, 0x04, 0x20];
 const KEY = /^[\w-]{43}$/;
 
-const newPrivateKey = (): string => textOf(crypto.getRandomValues(new Uint8Array(32)));
+const newPrivateKey = (): string => toBase64Url(crypto.getRandomValues(new Uint8Array(32)));
 
 async function publicKeyOf(privateKey: string): Promise<string> {
-  const encoded = Uint8Array.of(...PKCS8, ...bytesOf(privateKey));
+  const encoded = Uint8Array.of(...PKCS8, ...fromBase64Url(privateKey));
   const key = await crypto.subtle.importKey('pkcs8', encoded, 'X25519', true, ['deriveBits']);
   return (await crypto.subtle.exportKey('jwk', key)).x as string;
 }
 
-const part = <E extends Element = HTMLInputElement>(form: HTMLFormElement, selector: string): E =>
+const findInForm = <E extends Element = HTMLInputElement>(form: HTMLFormElement, selector: string): E =>
   form.querySelector(selector) as E;
 
-async function offerKey(form: HTMLFormElement): Promise<void> {
+async function offerKeyDownload(form: HTMLFormElement): Promise<void> {
   const privateKey = newPrivateKey();
   const key = await publicKeyOf(privateKey);
-  const save = part<HTMLAnchorElement>(form, 'a[download]');
+  const save = findInForm<HTMLAnchorElement>(form, 'a[download]');
   save.href = URL.createObjectURL(new Blob([`${privateKey}\n`], { type: 'application/octet-stream' }));
   save.download = `${key}.key`;
   // Enable the form only after the download, so that no vote relies on a key that was never saved.
   save.addEventListener('click', () => {
-    part(form, '[name="key"]').value = key;
+    findInForm(form, '[name="key"]').value = key;
     for (const control of form.querySelectorAll<HTMLInputElement>(':disabled')) control.disabled = false;
   });
 }
 
-async function release(form: HTMLFormElement): Promise<void> {
-  const privateKey = (await part(form, '[type="file"]').files?.[0]?.slice(0, 100).text())?.trim() ?? '';
+async function releasePrivateKey(form: HTMLFormElement): Promise<void> {
+  const privateKey = (await findInForm(form, '[type="file"]').files?.[0]?.slice(0, 100).text())?.trim() ?? '';
   if (KEY.test(privateKey) && (await publicKeyOf(privateKey)) === form.dataset['releaseKey']) {
-    part(form, '[name="privateKey"]').value = privateKey;
+    findInForm(form, '[name="privateKey"]').value = privateKey;
     return form.submit();
   }
-  const fault = part<HTMLElement>(form, '[data-wrong]');
+  const fault = findInForm<HTMLElement>(form, '[data-wrong]');
   fault.textContent = fault.dataset['wrong'] ?? '';
 }
 
-async function start(form: HTMLFormElement): Promise<void> {
+async function enableKeyForm(form: HTMLFormElement): Promise<void> {
   // Without HTTPS, or in an older browser, leave the notice about browser requirements in place.
   if (!(await publicKeyOf(newPrivateKey()).then(Boolean, () => false))) return;
-  if ('makeKey' in form.dataset) await offerKey(form);
+  if ('makeKey' in form.dataset) await offerKeyDownload(form);
   else
     form.addEventListener('submit', (event) => {
       event.preventDefault();
-      void release(form);
+      void releasePrivateKey(form);
     });
   form.hidden = false;
   document.querySelector('[data-cannot]')?.remove();
 }
 
 const keyForm = document.querySelector<HTMLFormElement>('[data-make-key], [data-release-key]');
-if (keyForm) void start(keyForm);
+if (keyForm) void enableKeyForm(keyForm);

@@ -1,5 +1,5 @@
 // The yard in English. Each language has its own script, so that a phone loads only one.
 import { intake } from '#custody/intake/texts.ts';
-import { start } from './yard/start.tsx';
+import { startYardApp } from './yard/start.tsx';
 
-void start(intake);
+void startYardApp(intake);

@@ -1,5 +1,5 @@
 // The yard in Portuguese. Each language has its own script, so that a phone loads only one.
 import { intake } from '../words/pt/custody/intake.ts';
-import { start } from './yard/start.tsx';
+import { startYardApp } from './yard/start.tsx';
 
-void start(intake);
+void startYardApp(intake);

@@ -1,4 +1,4 @@
 // Opens the yard without a network.
-import { serveCopy } from './serve-copy.ts';
+import { serveOfflineCopy } from './serve-copy.ts';
 
-serveCopy('yard');
+serveOfflineCopy('yard');

@@ -3,12 +3,12 @@ import { Body, Controller, Req, type Type } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
   Acting,
-  checked,
+  createValidationPipe,
   Commands,
   edgeRejections,
   ForLinkedPersons,
   SeeOther,
-  typedIn,
+  submittedFieldsOf,
   type Acknowledgement,
   type Html,
 } from '#http';
@@ -19,7 +19,15 @@ import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { WORDS, type Words } from '../words/index.ts';
-import { fieldsOf, FIND, isSearching, readFields, searchedFor, type FieldText, type Kind } from './fields.tsx';
+import {
+  deriveFormFields,
+  SEARCH_BUTTON,
+  isSearching,
+  readFields,
+  searchTermOf,
+  type FieldText,
+  type FieldKind,
+} from './fields.tsx';
 import { FormPage, HIDDEN, type FormText, type Subject } from './form.page.tsx';
 
 type PathParams<P> = P extends `${string}:${infer Name}/${infer Rest}`
@@ -55,7 +63,7 @@ interface FormSpec<C, P extends string, S, H> {
   /** Option lists for id fields, and for choices that depend on the subject. */
   readonly pickers?: { readonly [K in keyof C]?: Picker<S> };
   /** Field kinds for properties that are lists of objects. Create them with `objectListKind`. */
-  readonly lists?: { readonly [K in keyof C]?: Kind };
+  readonly lists?: { readonly [K in keyof C]?: FieldKind };
   readonly initial?: (subject: S, visit: Visit) => Partial<C>;
   /** Use instead of `initial` if the form edits existing values. The form then detects concurrent changes. */
   readonly saved?: (subject: S) => Partial<C>;
@@ -73,9 +81,13 @@ interface FormSpec<C, P extends string, S, H> {
   readonly next?: (command: C, done: Acknowledgement) => string;
 }
 
-async function pick<S>(pickers: object, visit: Visit, subject: S): Promise<Record<string, readonly Named[]>> {
+async function loadPickerOptions<S>(
+  pickers: object,
+  visit: Visit,
+  subject: S,
+): Promise<Record<string, readonly Named[]>> {
   const lists = Object.entries(pickers as Record<string, Picker<S>>).map(
-    async ([name, picker]) => [name, await picker(visit, searchedFor(visit, name), subject)] as const,
+    async ([name, picker]) => [name, await picker(visit, searchTermOf(visit, name), subject)] as const,
   );
   return Object.fromEntries(await Promise.all(lists));
 }
@@ -91,8 +103,8 @@ export function commandForm<
   H extends Partial<Record<keyof C, unknown>> = object,
 >(command: new () => C, spec: FormSpec<NoInfer<C>, P, S, H>): Type {
   const { pickers = {}, sends = (filled: C): object => filled } = spec;
-  const fields = fieldsOf(command, Object.keys(spec.text(WORDS.en).fields), Object.keys(pickers), spec.lists);
-  const validation = checked(command);
+  const fields = deriveFormFields(command, Object.keys(spec.text(WORDS.en).fields), Object.keys(pickers), spec.lists);
+  const validation = createValidationPipe(command);
 
   @Controller(spec.path)
   class FormController {
@@ -116,7 +128,7 @@ export function commandForm<
       const text = spec.text(visit.words) as FormText;
       const saved = spec.saved?.(subject);
       const initial = saved ?? spec.initial?.(subject, visit) ?? {};
-      const picked = obstacle ? {} : await pick(pickers, visit, subject);
+      const picked = obstacle ? {} : await loadPickerOptions(pickers, visit, subject);
       const main = FormPage({ visit, subject, text, fields, initial, saved, hidden, picked, obstacle });
       return this.pages.show(visit, {
         title: text.title,
@@ -136,9 +148,9 @@ export function commandForm<
       @Acting() acting: Acting,
     ): Promise<SeeOther> {
       const subject = await spec.subject(visit);
-      const typed = new Map(typedIn(request));
+      const typed = new Map(submittedFieldsOf(request));
       // A search is not an error, but rejecting it shows the form again with all of the user's input.
-      if (typed.has(FIND)) throw edgeRejections.MalformedRequest({ problems: [] });
+      if (typed.has(SEARCH_BUTTON)) throw edgeRejections.MalformedRequest({ problems: [] });
       const body = { ...hidden, ...readFields(fields, typed, visit), ...visit.params };
       const filled = (await validation.transform(body, { type: 'custom' })) as C;
       const next = (done: Acknowledgement): string => spec.next?.(filled, done) ?? subject.href;

@@ -2,11 +2,11 @@
 import type { VNode } from 'preact';
 import { ApiSchemas, type JsonSchema } from '#http';
 import { instantOf, UNITS, type Quantity } from '#kernel';
-import { exactNumber, unitName } from '../kit/amount.tsx';
+import { formatExactNumber, unitName } from '../kit/amount.tsx';
 import { Checkbox, Field, FieldGroup, Radios, Select } from '../kit/form.tsx';
 import { MOST_LISTED, type Named } from '../kit/members.ts';
-import { plainAmount } from '../kit/typed-amount.ts';
-import { instantOfLocal } from '../speech.ts';
+import { parseAmount } from '../kit/typed-amount.ts';
+import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
 
 export interface FieldText {
@@ -17,7 +17,7 @@ export interface FieldText {
   readonly columns?: Readonly<Record<string, FieldText>>;
 }
 
-export type Typed = ReadonlyMap<string, string>;
+export type TypedValues = ReadonlyMap<string, string>;
 
 export interface InputProps {
   readonly field: { visit: Visit; name: string; label: string; hint: string | undefined; required: boolean };
@@ -27,15 +27,15 @@ export interface InputProps {
   readonly columns?: FieldText['columns'];
 }
 
-export interface Kind {
+export interface FieldKind {
   readonly Input: (props: InputProps) => VNode;
   /** Passes unparsable text on unchanged, so that the command's validation reports it. */
-  readonly read: (typed: Typed, name: string, visit: Visit) => unknown;
+  readonly read: (typed: TypedValues, name: string, visit: Visit) => unknown;
   /** Formats a saved value for display. Omit it if the raw value will do. */
   readonly inWords?: (value: unknown, visit: Visit) => string;
 }
 
-export interface FormField extends Kind {
+export interface FormField extends FieldKind {
   readonly name: string;
   readonly schema: JsonSchema;
   readonly required: boolean;
@@ -47,14 +47,14 @@ const MOST_RADIOS = 8;
 const NOT_BLANK = String.raw`\S`;
 
 /** Wraps a parser so that a blank field is read as undefined. */
-const fromText =
-  (parse: (text: string, visit: Visit) => unknown): Kind['read'] =>
+const textReader =
+  (parse: (text: string, visit: Visit) => unknown): FieldKind['read'] =>
   (typed, name, visit) => {
     const text = typed.get(name);
     return text?.trim() ? (parse(text, visit) ?? text) : undefined;
   };
 
-const text: Kind = {
+const textKind: FieldKind = {
   // No maxlength: browsers would silently cut pasted text.
   Input: ({ field, schema, initial }) => (
     <Field
@@ -63,40 +63,45 @@ const text: Kind = {
       {...(Number(schema['maxLength']) > LONGEST_LINE ? { rows: 5 } : {})}
     />
   ),
-  read: fromText((typed) => typed.replaceAll('\r\n', '\n')),
+  read: textReader((typed) => typed.replaceAll('\r\n', '\n')),
 };
 
-const integer: Kind = {
+const integerKind: FieldKind = {
   Input: ({ field, initial }) => <Field {...field} value={initial?.toString()} inputMode="numeric" />,
-  read: fromText((typed, { say }) => Number(plainAmount(typed, say.language))),
+  read: textReader((typed, { say }) => Number(parseAmount(typed, say.language))),
 };
 
-const boolean: Kind = {
+const booleanKind: FieldKind = {
   Input: ({ field, initial }) => <Checkbox {...field} checked={initial === true} />,
   read: (typed, name) => typed.has(name),
 };
 
-const localTime: Kind = {
+const localTimeKind: FieldKind = {
   Input: ({ field, initial }) => (
     <Field {...field} type="datetime-local" value={typeof initial === 'string' ? field.visit.say.local(initial) : ''} />
   ),
-  read: fromText((typed, { say }) => {
-    const ms = instantOfLocal(typed, say.timeZone);
+  read: textReader((typed, { say }) => {
+    const ms = parseLocalTime(typed, say.timeZone);
     return ms === undefined ? undefined : instantOf(ms);
   }),
   inWords: (value, { say }) => say.moment(value as string),
 };
 
-const readAmount = fromText((typed, { say }) => plainAmount(typed, say.language));
+const readAmount = textReader((typed, { say }) => parseAmount(typed, say.language));
 
-const quantity: Kind = {
+const quantityKind: FieldKind = {
   Input({ field, initial }) {
     const { visit, name } = field;
     const { amount, unit }: Partial<Quantity> = initial ?? {};
     const units = UNITS.map((one) => [one, unitName(visit, one)] as const);
     return (
       <>
-        <Field {...field} name={`${name}.amount`} value={amount && exactNumber(visit, amount)} inputMode="decimal" />
+        <Field
+          {...field}
+          name={`${name}.amount`}
+          value={amount && formatExactNumber(visit, amount)}
+          inputMode="decimal"
+        />
         <Select visit={visit} name={`${name}.unit`} label={visit.words.form.unit} value={unit} options={units} />
       </>
     );
@@ -108,27 +113,27 @@ const quantity: Kind = {
 };
 
 /** The name of the Search button under a list of options. Its value is the field's name. */
-export const FIND = 'find';
+export const SEARCH_BUTTON = 'find';
 
-export const isSearching = ({ refused }: Visit): boolean => refused?.typed.has(FIND) ?? false;
+export const isSearching = ({ refused }: Visit): boolean => refused?.typed.has(SEARCH_BUTTON) ?? false;
 
-export const searchedFor = ({ refused }: Visit, name: string): string | undefined =>
+export const searchTermOf = ({ refused }: Visit, name: string): string | undefined =>
   refused?.typed.get(`${name}-search`)?.trim() || undefined;
 
 /** Whether a list of options is incomplete: cut off at the size limit, or filtered by a search. */
-export const isPartial = (visit: Visit, name: string, options: readonly Named[]): boolean =>
-  options.length >= MOST_LISTED || searchedFor(visit, name) !== undefined;
+export const isPartialList = (visit: Visit, name: string, options: readonly Named[]): boolean =>
+  options.length >= MOST_LISTED || searchTermOf(visit, name) !== undefined;
 
 /** Adds already selected people back to a partial list of options. */
-function withChosen({ field, options }: InputProps, chosen: readonly string[]): readonly Named[] {
-  const missing = isPartial(field.visit, field.name, options)
+function withSelectedOptions({ field, options }: InputProps, chosen: readonly string[]): readonly Named[] {
+  const missing = isPartialList(field.visit, field.name, options)
     ? chosen.filter((id) => !options.some((one) => one.id === id))
     : [];
   return [...missing.map((id) => ({ id, name: field.visit.name(id) })), ...options];
 }
 
 function Search({ field: { visit, name }, options }: InputProps) {
-  if (!isPartial(visit, name, options)) return null;
+  if (!isPartialList(visit, name, options)) return null;
   const { search, find } = visit.words.form;
   return (
     <>
@@ -137,10 +142,10 @@ function Search({ field: { visit, name }, options }: InputProps) {
         name={`${name}-search`}
         type="search"
         label={search}
-        autofocus={visit.refused?.typed.get(FIND) === name}
+        autofocus={visit.refused?.typed.get(SEARCH_BUTTON) === name}
       />
       <div class="acts">
-        <button class="btn line" name={FIND} value={name} formnovalidate>
+        <button class="btn line" name={SEARCH_BUTTON} value={name} formnovalidate>
           {find}
         </button>
       </div>
@@ -148,12 +153,12 @@ function Search({ field: { visit, name }, options }: InputProps) {
   );
 }
 
-const oneOf: Kind = {
+const singleChoiceKind: FieldKind = {
   Input(props) {
     const { field, initial } = props;
     const { choose, none } = field.visit.words.form;
     const chosen = field.visit.refused?.typed.get(field.name) ?? initial?.toString();
-    const options = withChosen(props, chosen ? [chosen] : []).map(({ id, name }) => [id, name] as const);
+    const options = withSelectedOptions(props, chosen ? [chosen] : []).map(({ id, name }) => [id, name] as const);
     const isShort = field.required && options.length <= MOST_RADIOS;
     return (
       <>
@@ -166,47 +171,47 @@ const oneOf: Kind = {
       </>
     );
   },
-  read: text.read,
+  read: textKind.read,
 };
 
-const ticked = (typed: Typed, name: string): string[] =>
+const readTickedIds = (typed: TypedValues, name: string): string[] =>
   [...typed.keys()].filter((key) => key.startsWith(`${name}.`)).map((key) => key.slice(name.length + 1));
 
-const severalOf: Kind = {
+const multipleChoiceKind: FieldKind = {
   Input(props) {
     const { field, initial } = props;
     const { visit } = field;
-    const chosen = visit.refused ? ticked(visit.refused.typed, field.name) : ((initial ?? []) as string[]);
+    const chosen = visit.refused ? readTickedIds(visit.refused.typed, field.name) : ((initial ?? []) as string[]);
     return (
       <FieldGroup {...field}>
         <Search {...props} />
-        {withChosen(props, chosen).map(({ id, name }) => (
+        {withSelectedOptions(props, chosen).map(({ id, name }) => (
           <Checkbox visit={visit} name={`${field.name}.${id}`} label={name} checked={chosen.includes(id)} />
         ))}
       </FieldGroup>
     );
   },
-  read: ticked,
+  read: readTickedIds,
 };
 
-function kindOf(schema: JsonSchema, hasPicker: boolean): Kind | undefined {
-  if (schema.type === 'array') return hasPicker || schema.items?.enum ? severalOf : undefined;
-  if (hasPicker || (schema.type === 'string' && schema.enum)) return oneOf;
-  if (schema.$ref?.endsWith('/StatedQuantity')) return quantity;
-  if (schema['format'] === 'date-time') return localTime;
-  if (schema.type === 'boolean') return boolean;
-  if (schema.type === 'integer') return integer;
+function kindOf(schema: JsonSchema, hasPicker: boolean): FieldKind | undefined {
+  if (schema.type === 'array') return hasPicker || schema.items?.enum ? multipleChoiceKind : undefined;
+  if (hasPicker || (schema.type === 'string' && schema.enum)) return singleChoiceKind;
+  if (schema.$ref?.endsWith('/StatedQuantity')) return quantityKind;
+  if (schema['format'] === 'date-time') return localTimeKind;
+  if (schema.type === 'boolean') return booleanKind;
+  if (schema.type === 'integer') return integerKind;
   // Nobody is ever asked to type an id, a code or a hash.
   const isFreeText = schema['format'] !== 'uuid' && (schema['pattern'] ?? NOT_BLANK) === NOT_BLANK;
-  return schema.type === 'string' && isFreeText ? text : undefined;
+  return schema.type === 'string' && isFreeText ? textKind : undefined;
 }
 
 /** @throws Error at startup if a property matches no field kind */
-export function fieldsOf(
+export function deriveFormFields(
   command: new () => object,
   names: readonly string[],
   picked: readonly string[],
-  own: Readonly<Record<string, Kind | undefined>> = {},
+  own: Readonly<Record<string, FieldKind | undefined>> = {},
 ): FormField[] {
   const { properties = {}, required = [] } = new ApiSchemas().ofClass(command);
   return names.map((name) => {
@@ -219,7 +224,7 @@ export function fieldsOf(
 }
 
 /** Parses the form's input into the command's properties, omitting optional fields that were left empty. */
-export function readFields(fields: readonly FormField[], typed: Typed, visit: Visit): Record<string, unknown> {
+export function readFields(fields: readonly FormField[], typed: TypedValues, visit: Visit): Record<string, unknown> {
   const entries = fields.flatMap(({ name, read, required }) => {
     const value = read(typed, name, visit);
     const isEmpty = value === undefined || (!required && Array.isArray(value) && value.length === 0);

@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import type { Rejection } from '#kernel';
 import { refusalText } from '../frame/refused.tsx';
-import { Editing, Saved } from '../kit/editing.tsx';
-import { Mend, PostForm } from '../kit/form.tsx';
+import { EditGuard, SavedValue } from '../kit/editing.tsx';
+import { ErrorSummary, PostForm } from '../kit/form.tsx';
 import type { Named } from '../kit/members.ts';
 import type { Visit } from '../visit.ts';
-import { isPartial, isSearching, type FieldText, type FormField } from './fields.tsx';
-import { rowLabels } from './rows.tsx';
+import { isPartialList, isSearching, type FieldText, type FormField } from './fields.tsx';
+import { rowErrorLabels } from './rows.tsx';
 
 /** The thing that a form acts on, such as a proposal or a lot. */
 export interface Subject {
@@ -54,7 +54,7 @@ function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
       {fields.map(({ Input, name, schema, required }) => {
         const { label, hint, options = {}, columns } = text.fields[name] as FieldText;
         // Skip an optional field with no options, such as materials while the catalogue is still empty.
-        if (!required && picked[name]?.length === 0 && !isPartial(visit, name, [])) return null;
+        if (!required && picked[name]?.length === 0 && !isPartialList(visit, name, [])) return null;
         const isOptional = !required && schema.type !== 'boolean';
         return (
           <Input
@@ -78,18 +78,18 @@ function SavedValues({ visit, text, fields, picked, saved }: Props) {
     return picked[name]?.find(({ id }) => id === value)?.name ?? (value as string | undefined);
   }
   return (
-    <Editing visit={visit} saved={saved}>
+    <EditGuard visit={visit} saved={saved}>
       {fields.map((field) => (
-        <Saved label={(text.fields[field.name] as FieldText).label} text={wordsFor(field, saved[field.name])} />
+        <SavedValue label={(text.fields[field.name] as FieldText).label} text={wordsFor(field, saved[field.name])} />
       ))}
-    </Editing>
+    </EditGuard>
   );
 }
 
 export function FormPage(props: Props) {
   const { visit, subject, text, obstacle } = props;
   const labels = Object.entries(text.fields).flatMap(([name, { label, columns }]) => [
-    ...rowLabels(visit, name, columns),
+    ...rowErrorLabels(visit, name, columns),
     [name, label],
     [`${name}.amount`, label],
   ]);
@@ -106,10 +106,10 @@ export function FormPage(props: Props) {
       ) : (
         <PostForm action={visit.path}>
           {/* Enter presses a form's first button. This hidden one stops it from pressing a list's Search button. */}
-          {Object.entries(props.picked).some(([name, options]) => isPartial(visit, name, options)) && (
+          {Object.entries(props.picked).some(([name, options]) => isPartialList(visit, name, options)) && (
             <button class="unseen" tabindex={-1} aria-hidden="true" />
           )}
-          {!isSearching(visit) && <Mend visit={visit} labels={Object.fromEntries(labels)} />}
+          {!isSearching(visit) && <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />}
           {subject.details}
           <SavedValues {...props} />
           <Fields {...props} />

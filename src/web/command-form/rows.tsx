@@ -1,17 +1,24 @@
 // A form field for a list of objects, with one group of inputs per row. CSS alone reveals the next empty row.
 import { Checkbox, FieldGroup } from '../kit/form.tsx';
 import type { Visit } from '../visit.ts';
-import { fieldsOf, type FieldText, type FormField, type InputProps, type Kind, type Typed } from './fields.tsx';
+import {
+  deriveFormFields,
+  type FieldText,
+  type FormField,
+  type InputProps,
+  type FieldKind,
+  type TypedValues,
+} from './fields.tsx';
 
 type Row = Readonly<Record<string, unknown>>;
 
 /** How many rows can be added before the form has to be saved. */
-const SPARE = 20;
+const SPARE_ROWS = 20;
 
 const isChoice = ({ schema }: FormField): boolean => schema.enum !== undefined;
 
 /** The indexes of rows that are filled in and not removed. Choice fields are ignored: they always have a value. */
-function filledIn(typed: Typed, name: string, columns: readonly FormField[]): string[] {
+function filledRowIndexes(typed: TypedValues, name: string, columns: readonly FormField[]): string[] {
   const indexes = [...typed].flatMap(([key, text]) => {
     const [list, index = '', column] = key.split('.');
     const isTyped = list === name && text.trim() !== '' && columns.some((one) => one.name === column && !isChoice(one));
@@ -21,7 +28,7 @@ function filledIn(typed: Typed, name: string, columns: readonly FormField[]): st
 }
 
 /** Drops empty rows from a rejected form, as the command did, so that each error appears at the right field. */
-function withoutGaps(visit: Visit, name: string, filled: readonly string[]): Visit {
+function withoutEmptyRows(visit: Visit, name: string, filled: readonly string[]): Visit {
   if (!visit.refused) return visit;
   const typed = [...visit.refused.typed].flatMap(([key, text]): [string, string][] => {
     const [list, index = '', column] = key.split('.');
@@ -31,7 +38,7 @@ function withoutGaps(visit: Visit, name: string, filled: readonly string[]): Vis
 }
 
 /** Labels for the validation errors in a list's rows, each with its row number. */
-export function rowLabels({ refused }: Visit, name: string, columns: FieldText['columns'] = {}): string[][] {
+export function rowErrorLabels({ refused }: Visit, name: string, columns: FieldText['columns'] = {}): string[][] {
   const problems = (refused?.rejection.details['problems'] ?? []) as readonly { readonly property: string }[];
   return problems.flatMap(({ property }) => {
     const [list, index, column = ''] = property.split('.');
@@ -72,20 +79,20 @@ function Cells({ visit, prefix, fields, texts, values }: RowProps) {
  * @param names the properties that people fill in; their labels are the field's `columns`
  * @param key a numeric property that identifies a saved row, sent back in a hidden field
  */
-export function rowsOf<R extends object>(
+export function objectListKind<R extends object>(
   row: new () => R,
   names: readonly (keyof R & string)[],
   key?: keyof R & string,
-): Kind {
-  const fields = fieldsOf(row, names, []);
-  const all = key === undefined ? fields : [...fields, ...fieldsOf(row, [key], [])];
+): FieldKind {
+  const fields = deriveFormFields(row, names, []);
+  const all = key === undefined ? fields : [...fields, ...deriveFormFields(row, [key], [])];
 
   function Input({ field, schema, initial, columns = {} }: InputProps) {
-    const filled = field.visit.refused && filledIn(field.visit.refused.typed, field.name, fields);
-    const visit = withoutGaps(field.visit, field.name, filled ?? []);
+    const filled = field.visit.refused && filledRowIndexes(field.visit.refused.typed, field.name, fields);
+    const visit = withoutEmptyRows(field.visit, field.name, filled ?? []);
     const saved = filled ? [] : ((initial ?? []) as readonly Row[]);
     const used = filled?.length ?? saved.length;
-    const length = Math.max(used, Math.min(used + SPARE, Number(schema['maxItems'])));
+    const length = Math.max(used, Math.min(used + SPARE_ROWS, Number(schema['maxItems'])));
     return (
       <FieldGroup {...field}>
         {Array.from({ length }, (_, index) => {
@@ -105,8 +112,8 @@ export function rowsOf<R extends object>(
     );
   }
 
-  const read: Kind['read'] = (typed, name, visit) => {
-    const rows = filledIn(typed, name, fields).map((index) =>
+  const read: FieldKind['read'] = (typed, name, visit) => {
+    const rows = filledRowIndexes(typed, name, fields).map((index) =>
       Object.fromEntries(all.map((one) => [one.name, one.read(typed, `${name}.${index}.${one.name}`, visit)])),
     );
     return rows.length > 0 ? rows : undefined;

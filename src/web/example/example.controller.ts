@@ -4,10 +4,10 @@ import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { SignIn } from '#community/commands';
 import type { SignInEvent } from '#community';
-import { endings, mandatesView, protocolStatus, underWay } from '#governance';
+import { upcomingExpiries, mandatesView, protocolStatusView, proposalsUnderWay } from '#governance';
 import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther } from '#http';
 import { commandIdOfRequest, OPERATOR } from '#kernel';
-import { clocksIn, pathOf } from '#personal/my-page';
+import { listUpcomingDeadlines, deadlinePathOf } from '#personal/my-page';
 import { Form, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
 import { VISITOR } from './cast.tsx';
@@ -43,12 +43,15 @@ export class ExamplePages {
   @Public()
   async skip(@Visiting() visit: Visit, @Body('about') about: unknown): Promise<SeeOther> {
     const dial = (this.example && this.dial) ?? notFound('example', 'example');
-    const [governance, mandates] = await Promise.all([visit.read(protocolStatus), visit.read(mandatesView)]);
-    const running = { underWay: underWay(governance, visit.viewer), endings: endings(governance, mandates, visit.now) };
-    const clocks = clocksIn({ ...running, materials: String }, visit.now, Infinity);
+    const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
+    const running = {
+      underWay: proposalsUnderWay(governance, visit.viewer),
+      endings: upcomingExpiries(governance, mandates, visit.now),
+    };
+    const clocks = listUpcomingDeadlines({ ...running, materials: String }, visit.now, Infinity);
     const next = clocks.find((clock) => clock.about === about) ?? clocks[0];
     if (!next) return new SeeOther('/');
     await dial.advanceTo(next.at);
-    return new SeeOther(pathOf(next));
+    return new SeeOther(deadlinePathOf(next));
   }
 }

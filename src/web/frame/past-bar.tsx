@@ -1,5 +1,5 @@
 // The bar above a page of the past: which moment is read, the steps to either side, and the way back.
-import { plain, type Sentence } from '../kit/phrase.tsx';
+import { toPlainText, type Sentence } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
 import type { Mark } from './core.tsx';
 
@@ -31,7 +31,7 @@ function Steps({ visit: { words, path }, replay }: { readonly visit: Visit; read
           {words.record.next}
         </a>
       )}
-      {latest && <p class="latest">{plain(latest)}</p>}
+      {latest && <p class="latest">{toPlainText(latest)}</p>}
     </>
   );
 }

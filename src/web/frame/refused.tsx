@@ -1,8 +1,8 @@
 // A refusal as a page: what happened, why, and the way on. What was typed is never lost.
 import type { FastifyRequest } from 'fastify';
-import { typedIn } from '#http';
+import { submittedFieldsOf } from '#http';
 import type { Instant, Rejection } from '#kernel';
-import { holdRefusal } from '#defence/response/pages/hold-words.ts';
+import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '../visit.ts';
 
 /** Fields that a reader did not type. */
@@ -54,7 +54,7 @@ export function Refused({
     viewer,
   } = visit;
   const { status } = rejection;
-  const typed = typedIn(request);
+  const typed = submittedFieldsOf(request);
   // What another site has sent is never offered to be sent again.
   const asksToSignIn =
     rejection.name !== 'ForeignOrigin' && (status === 401 || (status === 403 && viewer.person === undefined));
@@ -106,7 +106,7 @@ export function Refused({
 /** A refusal in the reader's language. Only a fault of the service has no text of its own. */
 export function refusalText(visit: Visit, { name, details }: Rejection): string {
   const { words } = visit;
-  if (name === 'LotOnHold') return holdRefusal(visit, details);
+  if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && 'earliest' in details && !('until' in details))
     return `${words.refusals(name)} ${words.refused.earliestLastDay(visit.say.date(details['earliest'] as Instant))}`;

@@ -3,22 +3,22 @@ import { edgeRejections } from '#http';
 import { quantity, type Quantity, type Unit } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { Field } from './form.tsx';
-import { plainAmount } from './typed-amount.ts';
+import { parseAmount } from './typed-amount.ts';
 
 /** More significant digits than any weighing scale shows. */
 const ALL_DIGITS = 15;
 
-export const exactNumber = ({ say }: Visit, amount: string): string => say.decimal(amount, ALL_DIGITS);
+export const formatExactNumber = ({ say }: Visit, amount: string): string => say.decimal(amount, ALL_DIGITS);
 
 /** Formats a quantity without rounding, such as `10,200.5 kg`. */
-export const exactAmount = (visit: Visit, { amount, unit }: Quantity): string =>
-  visit.words.units[unit](exactNumber(visit, amount), amount !== '1');
+export const formatExactQuantity = (visit: Visit, { amount, unit }: Quantity): string =>
+  visit.words.units[unit](formatExactNumber(visit, amount), amount !== '1');
 
 export const unitName = ({ words }: Visit, unit: Unit): string => words.units[unit]('', true).trim();
 
 /** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
-export function typedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {
-  const amount = plainAmount(typed, visit.say.language);
+export function parseTypedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {
+  const amount = parseAmount(typed, visit.say.language);
   if (amount !== undefined) return quantity(amount, unit);
   throw edgeRejections.MalformedRequest({
     problems: [{ property, problem: `${property} must be a number`, code: 'amount' }],
@@ -27,7 +27,7 @@ export function typedQuantity(visit: Visit, property: string, typed: string, uni
 
 /** `value` is an unformatted decimal string. */
 export function AmountField({ unit, label, value, ...field }: Parameters<typeof Field>[0] & { readonly unit: Unit }) {
-  const shown = value === undefined ? undefined : exactNumber(field.visit, value);
+  const shown = value === undefined ? undefined : formatExactNumber(field.visit, value);
   return (
     <Field
       {...field}

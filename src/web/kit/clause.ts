@@ -1,23 +1,23 @@
 // Describes clauses and measures in the reader's language, with parties and materials by name.
-import { freesProducts, isAbout, type Clause, type Untouchable } from '#community';
+import { freesProducts, coversMaterial, type Clause, type Untouchable } from '#community';
 import { generatedTitle, type SingleMeasure } from '#governance';
 import { isUuid, type Duration, type Quantity } from '#kernel';
 import type { Visit } from '../visit.ts';
 
 /** Control characters that mark the start and end of newly added words. */
-export const NEW = ['\u0002', '\u0003'] as const;
-export const markedNew = (text: string): string => NEW[0] + text + NEW[1];
+export const NEW_TEXT_MARKERS = ['\u0002', '\u0003'] as const;
+export const markAsNew = (text: string): string => NEW_TEXT_MARKERS[0] + text + NEW_TEXT_MARKERS[1];
 
 /** Makes a code readable: `glass-cullet` → `glass cullet`. Codes that contain digits are left unchanged. */
-export const materialWord = (code: string): string => (/\d/.test(code) ? code : code.replaceAll('-', ' '));
+export const humaniseCode = (code: string): string => (/\d/.test(code) ? code : code.replaceAll('-', ' '));
 
 /** A material's name in the form used in the middle of a sentence. */
 export const materialInWords = (visit: Visit, code: string): string =>
-  visit.words.materials.stuff(visit.materialName(code) ?? materialWord(code));
+  visit.words.materials.stuff(visit.materialName(code) ?? humaniseCode(code));
 
-const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? materialWord(code);
+const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? humaniseCode(code);
 
-export function lasting({ words }: Visit, duration: Duration): string {
+export function formatDuration({ words }: Visit, duration: Duration): string {
   const parts = (['days', 'hours', 'minutes', 'seconds'] as const).flatMap((unit) =>
     duration[unit] ? [[duration[unit], unit] as const] : [],
   );
@@ -30,7 +30,7 @@ export const shareInWords = ({ say }: Visit, { n, d }: { readonly n: number; rea
     ? (n / d).toLocaleString(say.language, { style: 'percent', maximumFractionDigits: 2 })
     : `${n}/${d}`;
 
-function materialsOf(
+function describeMaterials(
   visit: Visit,
   { materials }: Pick<Clause, 'materials'>,
   before?: Pick<Clause, 'materials'>,
@@ -40,7 +40,7 @@ function materialsOf(
   const isNew = (code: string): boolean => known !== undefined && known !== 'all' && !known.includes(code);
   const named = (code: string): string => materialInWords(visit, code);
   return visit.say.list(
-    materials.map((code) => (isNew(code) ? markedNew(named(code)) : named(code))),
+    materials.map((code) => (isNew(code) ? markAsNew(named(code)) : named(code))),
     'disjunction',
   );
 }
@@ -48,20 +48,20 @@ function materialsOf(
 const namesOf = (visit: Visit, parties: readonly string[]): string =>
   visit.say.list(parties.map((party) => visit.name(party)));
 
-const exempting = (visit: Visit, parties: readonly string[] = []): string[] =>
+const describeExemptions = (visit: Visit, parties: readonly string[] = []): string[] =>
   parties.length === 0 ? [] : [visit.words.clauses.exempt(namesOf(visit, parties))];
 
-function untouchable(visit: Visit, clause: Untouchable, materials: string): string {
+function describeUntouchableClause(visit: Visit, clause: Untouchable, materials: string): string {
   const { clauses } = visit.words;
   const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
   return [
     parties === 'all-external'
       ? clauses.untouchable(materials, namesOf(visit, exceptions))
       : clauses.untouchableFor(namesOf(visit, parties), materials),
-    ...(parties === 'all-external' ? [] : exempting(visit, exceptions)),
+    ...(parties === 'all-external' ? [] : describeExemptions(visit, exceptions)),
     ...(carriers.length > 0 ? [clauses.carriers(namesOf(visit, carriers))] : []),
     ...quotas.map(({ party, quantity, window }) =>
-      clauses.quota(visit.name(party), visit.amount(quantity as Quantity), lasting(visit, window)),
+      clauses.quota(visit.name(party), visit.amount(quantity as Quantity), formatDuration(visit, window)),
     ),
     ...mandates.map(({ party, protocol }) => clauses.mandate(visit.name(party), protocolInWords(visit, protocol))),
   ].join(' ');
@@ -77,9 +77,14 @@ export function clauseInWords(visit: Visit, clause: Clause, before?: Clause): st
  * Describes a clause as it applies to one lot. If the lot inherits the clause from its inputs, names those inputs and
  * omits the quotas, which do not apply.
  */
-export function clauseOnLot(visit: Visit, clause: Clause, material: string, madeOf: readonly string[]): string {
-  if (isAbout(clause, material)) return clauseInWords(visit, { ...clause, materials: [material] });
-  const materials = madeOf.filter((input) => isAbout(clause, input));
+export function describeClauseForLot(
+  visit: Visit,
+  clause: Clause,
+  material: string,
+  madeOf: readonly string[],
+): string {
+  if (coversMaterial(clause, material)) return clauseInWords(visit, { ...clause, materials: [material] });
+  const materials = madeOf.filter((input) => coversMaterial(clause, input));
   const rule = ruleInWords(
     visit,
     clause.kind === 'untouchable' ? { ...clause, materials, quotas: [] } : { ...clause, materials },
@@ -92,7 +97,7 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     words: { clauses },
     say,
   } = visit;
-  const materials = materialsOf(visit, clause, before);
+  const materials = describeMaterials(visit, clause, before);
   const rolesIn = (roles: readonly (keyof typeof clauses.roles)[]): string =>
     say.list(
       roles.map((role) => clauses.roles[role]),
@@ -100,20 +105,23 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     );
   switch (clause.kind) {
     case 'untouchable':
-      return untouchable(visit, clause, materials);
+      return describeUntouchableClause(visit, clause, materials);
     case 'certified-keeper':
-      return [clauses.keepers(rolesIn(clause.roles), materials), ...exempting(visit, clause.exceptions)].join(' ');
+      return [clauses.keepers(rolesIn(clause.roles), materials), ...describeExemptions(visit, clause.exceptions)].join(
+        ' ',
+      );
     case 'two-person':
       return clauses.twoPerson(materials, clauses.roles[clause.second]);
     case 'dwell':
-      return [clauses.dwell(materials, lasting(visit, clause.longest)), ...exempting(visit, clause.exceptions)].join(
-        ' ',
-      );
+      return [
+        clauses.dwell(materials, formatDuration(visit, clause.longest)),
+        ...describeExemptions(visit, clause.exceptions),
+      ].join(' ');
     case 'allocation': {
       const shares = clause.shares.map(({ to, share }) =>
-        clauses.share(isUuid(to) ? visit.name(to) : materialWord(to), shareInWords(visit, share)),
+        clauses.share(isUuid(to) ? visit.name(to) : humaniseCode(to), shareInWords(visit, share)),
       );
-      return clauses.allocation(materials, lasting(visit, { days: clause.days }), say.list(shares));
+      return clauses.allocation(materials, formatDuration(visit, { days: clause.days }), say.list(shares));
     }
     case 'barrier-response': {
       const { closes, hands } = clause;
@@ -122,9 +130,9 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
           ? [
               clauses.closes(
                 say.number(closes.attempts),
-                lasting(visit, closes.within),
+                formatDuration(visit, closes.within),
                 materials,
-                lasting(visit, closes.lasting),
+                formatDuration(visit, closes.lasting),
               ),
             ]
           : []),
@@ -133,9 +141,9 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     }
     case 'reporting':
       return [
-        clauses.reporting(materials, lasting(visit, clause.every), clause.report),
+        clauses.reporting(materials, formatDuration(visit, clause.every), clause.report),
         ...(clause.closes ? [clauses.overdue] : []),
-        ...exempting(visit, clause.exceptions),
+        ...describeExemptions(visit, clause.exceptions),
       ].join(' ');
   }
 }
@@ -190,8 +198,8 @@ export function measureInWords(
       const { scope, until, transit } = measure;
       const parties = scope.parties === 'all-external' ? undefined : namesOf(visit, scope.parties);
       return [
-        words.barrier(say.end.dayAndTime(until), materialsOf(visit, scope), parties),
-        ...exempting(visit, scope.exceptions),
+        words.barrier(say.end.dayAndTime(until), describeMaterials(visit, scope), parties),
+        ...describeExemptions(visit, scope.exceptions),
         words.transit[transit],
       ];
     }

@@ -17,12 +17,12 @@ import { PostForm, Radios } from './form.tsx';
 
 export const TABLE_TYPES = '.csv,.tsv,.txt,.xlsx,.xls,.ods,text/csv,text/plain';
 
-interface Seen {
+interface ColumnPageProps {
   readonly visit: Visit;
   readonly words: ColumnWords;
 }
 
-interface StepProps extends Seen {
+interface StepProps extends ColumnPageProps {
   /** The URL that the form posts to. `carried` holds the hidden fields that resend the file. */
   readonly action: string;
   readonly carried: ComponentChildren;
@@ -54,7 +54,7 @@ function valueName(words: ColumnWords, { value }: ReadValue): string {
   return groups.get(value) ?? value;
 }
 
-const samplesOf = (words: ColumnWords, { samples }: ReadColumn): string => samples.join(' · ') || words.empty;
+const formatSamples = (words: ColumnWords, { samples }: ReadColumn): string => samples.join(' · ') || words.empty;
 
 const meaningName = (words: ColumnWords, meaning: string): string =>
   meaning === FILTER ? words.filter : meaning === UNUSED ? words.unused : (words.meanings[meaning] ?? meaning);
@@ -102,7 +102,7 @@ export function SheetPage({ sheets, ...step }: StepProps & { readonly sheets: re
  * These selects are not `required`: CSS hides them if the column's meaning changes, and the server asks again if an
  * answer is missing.
  */
-function ValueChoices({ visit, words, column }: Seen & { readonly column: ReadColumn }) {
+function ValueChoices({ visit, words, column }: ColumnPageProps & { readonly column: ReadColumn }) {
   return (
     <fieldset class="values">
       <legend>{words.whichLines}</legend>
@@ -125,7 +125,7 @@ function ValueChoices({ visit, words, column }: Seen & { readonly column: ReadCo
   );
 }
 
-function ColumnChoice({ column, ...seen }: Seen & { readonly column: ReadColumn }) {
+function ColumnChoice({ column, ...seen }: ColumnPageProps & { readonly column: ReadColumn }) {
   const { words } = seen;
   const id = `column-${column.column}`;
   return (
@@ -133,7 +133,7 @@ function ColumnChoice({ column, ...seen }: Seen & { readonly column: ReadColumn 
       <div>
         <label for={id}>{nameOf(words, column)}</label>
         <span class="hint" id={`${id}-hint`}>
-          {samplesOf(words, column)} {column.question === 'twice' && <b>{words.twice}</b>}
+          {formatSamples(words, column)} {column.question === 'twice' && <b>{words.twice}</b>}
         </span>
       </div>
       <select class="f" id={id} name="column[]" aria-describedby={`${id}-hint`} required>
@@ -194,12 +194,12 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
 }
 
 /** Place this inside a form that carries the file. Its button submits that form to `action` with `show=columns`. */
-export function ReadAs({
+export function ColumnMappingSummary({
   visit,
   words,
   report,
   action,
-}: Seen & { readonly report: ColumnReport; readonly action: string }) {
+}: ColumnPageProps & { readonly report: ColumnReport; readonly action: string }) {
   const { read = [], unused = [] } = Object.groupBy(report.columns, ({ meaning }) =>
     meaning === UNUSED ? 'unused' : 'read',
   );
@@ -220,7 +220,7 @@ export function ReadAs({
             <dd class={column.meaning === UNUSED ? 'soft' : undefined}>
               {meaningName(words, column.meaning ?? UNUSED)}
             </dd>
-            <dd class="hint">{verdicts(column) || samplesOf(words, column)}</dd>
+            <dd class="hint">{verdicts(column) || formatSamples(words, column)}</dd>
           </div>
         ))}
       </dl>

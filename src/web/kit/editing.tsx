@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { OPENED_OVER } from '#http';
 import type { Visit } from '../visit.ts';
-import { Written } from './written.tsx';
+import { UserText } from './written.tsx';
 
 const fingerprintOf = (saved: unknown): string => hash('sha256', JSON.stringify(saved ?? null)).slice(0, 24);
 
@@ -24,7 +24,7 @@ interface Props {
 }
 
 /** Warns about a concurrent change. Place it inside the form, above the fields. */
-export function Editing({ visit, saved, cameBack = true, children }: Props) {
+export function EditGuard({ visit, saved, cameBack = true, children }: Props) {
   const { meanwhile } = visit.words.form;
   const hasChanged = cameBack && isOutdated(visit, saved);
   // Let the user overwrite a change only after the form has been rejected because of that change.
@@ -44,11 +44,11 @@ export function Editing({ visit, saved, cameBack = true, children }: Props) {
 }
 
 /** One saved value, under the label of its field. */
-export function Saved({ label, text }: { readonly label: string; readonly text: string | undefined }) {
+export function SavedValue({ label, text }: { readonly label: string; readonly text: string | undefined }) {
   return (
     <>
       <h3>{label}</h3>
-      <Written>{text || '–'}</Written>
+      <UserText>{text || '–'}</UserText>
     </>
   );
 }

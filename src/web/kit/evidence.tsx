@@ -1,5 +1,5 @@
 // Displays evidence files. Photos are served without their GPS position; any other file comes with a warning.
-import { isCleanable } from '#community';
+import { canStripMetadata } from '#community';
 import type { EvidenceRow } from '#defence/defence-log';
 import type { Visit } from '../visit.ts';
 
@@ -9,18 +9,19 @@ interface Props {
   readonly pathOf?: (file: EvidenceRow) => string;
 }
 
-const usualPath = (file: EvidenceRow): string => `/evidence/${file.key}${isCleanable(file) ? '/picture' : ''}`;
+const defaultEvidencePath = (file: EvidenceRow): string =>
+  `/evidence/${file.key}${canStripMetadata(file) ? '/picture' : ''}`;
 
 export function EvidenceLink({
   visit,
   file,
   text,
-  pathOf = usualPath,
+  pathOf = defaultEvidencePath,
 }: Props & { readonly file: EvidenceRow; readonly text: string }) {
   return (
     <>
       <a href={pathOf(file)}>{text}</a>{' '}
-      {!isCleanable(file) && <span class="soft">{visit.words.defence.unchanged}</span>}
+      {!canStripMetadata(file) && <span class="soft">{visit.words.defence.unchanged}</span>}
     </>
   );
 }
@@ -31,7 +32,7 @@ interface ListProps extends Props {
   readonly isCredited?: boolean;
 }
 
-export function EvidenceList({ visit, files, isCredited, pathOf = usualPath }: ListProps) {
+export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidencePath }: ListProps) {
   const { words, say } = visit;
   const { defence } = words;
   const kilobytes = ({ size }: EvidenceRow): string => say.number(Math.max(1, Math.round(size / 1000)));
@@ -39,7 +40,7 @@ export function EvidenceList({ visit, files, isCredited, pathOf = usualPath }: L
     <ul class="evidence">
       {files.map((file, n) => (
         <li>
-          {isCleanable(file) && (
+          {canStripMetadata(file) && (
             <a href={pathOf(file)}>
               <img src={pathOf(file)} alt={defence.picture(n + 1)} loading="lazy" />
             </a>

@@ -1,6 +1,6 @@
 // File upload fields. They state the size limit, and their scripts check it before anything is sent.
 import type { ComponentProps } from 'preact';
-import { EVIDENCE_TYPE_BY_ENDING } from '#community';
+import { EVIDENCE_TYPE_BY_EXTENSION } from '#community';
 import { assetPath } from '#http';
 import type { Visit } from '../visit.ts';
 import { Field } from './form.tsx';
@@ -63,7 +63,7 @@ export function Attachment({ visit, label, camera, required, to = '/evidence', .
     to,
     limit,
     refusals,
-    types: EVIDENCE_TYPE_BY_ENDING,
+    types: EVIDENCE_TYPE_BY_EXTENSION,
     words: { sending, waiting, added, failed, without, tooLarge: words.tooLarge(size) },
   };
   return (

@@ -8,13 +8,20 @@ interface Props {
   readonly path?: string;
 }
 
-export const searchIn = ({ query }: Visit): string => query['search']?.trim() ?? '';
+export const searchQueryOf = ({ query }: Visit): string => query['search']?.trim() ?? '';
 
-export function Find({ visit, label, path = visit.path }: Props) {
+export function SearchForm({ visit, label, path = visit.path }: Props) {
   return (
     <form class="find" action={path} role="search">
       {visit.isPast && <input type="hidden" name="asOf" value={visit.position} />}
-      <input class="f" type="search" name="search" aria-label={label} placeholder={label} value={searchIn(visit)} />
+      <input
+        class="f"
+        type="search"
+        name="search"
+        aria-label={label}
+        placeholder={label}
+        value={searchQueryOf(visit)}
+      />
       <button class="btn line">{visit.words.decisions.find}</button>
     </form>
   );

@@ -14,23 +14,23 @@ const problemsOf = ({ refused }: Visit): readonly Problem[] =>
   (refused?.rejection.details['problems'] as readonly Problem[] | undefined) ?? [];
 
 /** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
-const idOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
+const elementIdOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
 const propertyOf = (name: string): string => (name.split(':', 1)[0] as string).replace(/\[\]$/, '');
 
 /** The error message for overlong text. It states the limit and how many characters to remove. */
-function tooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
+function describeTooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
   const typed = refused?.typed.get(property)?.replaceAll('\r\n', '\n') ?? '';
   const over = Array.from(typed).length - limit;
   const rule = form.longest(say.number(limit));
   return over > 0 ? `${rule} ${form.shorten(say.number(over))}` : rule;
 }
 
-function faultOf(visit: Visit, { code = 'other', problem, property }: Problem): string {
+function describeProblem(visit: Visit, { code = 'other', problem, property }: Problem): string {
   const { words, say } = visit;
   const { faults, form } = words;
   if (problem.endsWith('must not be blank')) return faults['missing'] as string;
   const longest = /(?:shorter than or equal to|^maxLength) (\d+)/.exec(problem)?.[1];
-  if (longest !== undefined) return tooLong(visit, property, Number(longest));
+  if (longest !== undefined) return describeTooLong(visit, property, Number(longest));
   // class-validator's message ends with the limit.
   const limit = /-?\d+$/.exec(problem)?.[0];
   if (limit !== undefined && (code === 'min' || code === 'max')) return form[code](say.decimal(limit));
@@ -38,9 +38,9 @@ function faultOf(visit: Visit, { code = 'other', problem, property }: Problem): 
 }
 
 /** The validation message for a property, if any. For inputs that do not use the kit's field components. */
-export function faultIn(visit: Visit, property: string): string | undefined {
+export function fieldErrorOf(visit: Visit, property: string): string | undefined {
   const problem = problemsOf(visit).find((one) => one.property === property);
-  return problem && faultOf(visit, problem);
+  return problem && describeProblem(visit, problem);
 }
 
 /** A POST form with its own idempotency key, so that a double tap has only one effect. */
@@ -63,7 +63,7 @@ export function PostForm({
 }
 
 /** Shown at the top of a rejected form. Explains the rejection, or links to each field that needs correcting. */
-export function Mend({
+export function ErrorSummary({
   visit,
   labels = {},
   text,
@@ -87,7 +87,8 @@ export function Mend({
           <ul>
             {problems.map((one) => (
               <li>
-                <a href={`#${idOf(one.property)}`}>{labels[one.property] ?? one.property}</a>: {faultOf(visit, one)}
+                <a href={`#${elementIdOf(one.property)}`}>{labels[one.property] ?? one.property}</a>:{' '}
+                {describeProblem(visit, one)}
               </li>
             ))}
           </ul>
@@ -107,9 +108,9 @@ interface FieldProps {
 }
 
 /** A field's hint and error, and the ids that tie them to it. */
-function notesOf(visit: Visit, name: string, hint: string | undefined) {
-  const id = idOf(propertyOf(name));
-  const fault = faultIn(visit, propertyOf(name));
+function buildFieldNotes(visit: Visit, name: string, hint: string | undefined) {
+  const id = elementIdOf(propertyOf(name));
+  const fault = fieldErrorOf(visit, propertyOf(name));
   const notes = (
     <>
       {hint && (
@@ -138,7 +139,7 @@ export function Field({
   rows,
   ...rest
 }: FieldProps & { readonly rows?: number } & Omit<InputHTMLAttributes, 'name' | 'label' | 'value' | 'rows'>) {
-  const { id, fault, notes, described } = notesOf(visit, name, hint);
+  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint);
   const typed = visit.refused?.typed.get(name) ?? value ?? '';
   const common = { id, name, class: 'f', 'aria-describedby': described, 'aria-invalid': fault ? true : undefined };
   return (
@@ -162,7 +163,7 @@ type ChoiceProps = FieldProps & {
 };
 
 export function Select({ visit, name, label, hint, value, options, required }: ChoiceProps) {
-  const { id, fault, notes, described } = notesOf(visit, name, hint);
+  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint);
   const chosen = visit.refused?.typed.get(name) ?? value ?? '';
   return (
     <div class={fault ? 'field bad' : 'field'}>
@@ -180,7 +181,7 @@ export function Select({ visit, name, label, hint, value, options, required }: C
 }
 
 /** The value of the "add new" option. No id or code starts with a colon. The stylesheet matches on this value. */
-export const NEW = ':new';
+export const NEW_OPTION = ':new';
 
 /**
  * A select whose last option reveals a field for a new name, using only CSS. With no options, only the field is shown.
@@ -196,13 +197,13 @@ export function SelectOrNew({
   if (options.every(([value]) => value === ''))
     return (
       <>
-        <input type="hidden" name={name} value={NEW} />
+        <input type="hidden" name={name} value={NEW_OPTION} />
         <Field {...text} label={label} hint={hint} />
       </>
     );
   return (
     <div class="or-new">
-      <Select {...list} options={[...options, [NEW, other]]} />
+      <Select {...list} options={[...options, [NEW_OPTION, other]]} />
       <Field {...text} label={newLabel} />
     </div>
   );
@@ -216,7 +217,7 @@ export function FieldGroup({
   hint,
   children,
 }: FieldProps & { readonly children: ComponentChildren }) {
-  const { id, fault, notes, described } = notesOf(visit, name, hint);
+  const { id, fault, notes, described } = buildFieldNotes(visit, name, hint);
   return (
     <fieldset id={id} class={fault ? 'field bad' : 'field'} aria-describedby={described}>
       <legend>{label}</legend>

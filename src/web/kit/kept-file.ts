@@ -2,20 +2,20 @@
 // nothing.
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { bytesOf, type UploadLimit } from '#community/sheets';
+import { readUploadBytes, type UploadLimit } from '#community/sheets';
 import type { FileContent } from '#http';
 
 const [pack, unpack] = [promisify(gzip), promisify(gunzip)];
 
-export const keptOf = async (bytes: Buffer): Promise<string> => (await pack(bytes)).toString('base64');
+export const encodeCarriedFile = async (bytes: Buffer): Promise<string> => (await pack(bytes)).toString('base64');
 
 /** Reads the file carried over from the previous step, or else the one just uploaded. */
-export async function sentBytes(
+export async function readSubmittedFile(
   file: FileContent | undefined,
   kept: string | undefined,
   limit: UploadLimit,
 ): Promise<Buffer> {
-  if (kept === undefined) return file ? bytesOf(file.content, limit) : Buffer.alloc(0);
+  if (kept === undefined) return file ? readUploadBytes(file.content, limit) : Buffer.alloc(0);
   return unpack(Buffer.from(kept, 'base64'), { maxOutputLength: limit.bytes }).catch(() => {
     throw limit.incomplete();
   });

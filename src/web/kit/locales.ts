@@ -50,14 +50,14 @@ export function nameOfLanguage(code: string): string {
   return name.charAt(0).toLocaleUpperCase(code) + name.slice(1);
 }
 
-export const languages = (): Choice[] =>
+export const languageOptions = (): Choice[] =>
   LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const).toSorted(([, a], [, b]) => a.localeCompare(b));
 
 /** The city of a time zone: `America/Port_of_Spain` → `Port of Spain`. */
-export const placeOf = (timeZone: string): string => (timeZone.split('/').at(-1) as string).replaceAll('_', ' ');
+export const cityOfTimeZone = (timeZone: string): string => (timeZone.split('/').at(-1) as string).replaceAll('_', ' ');
 
 /** Lists all time zones. `here` is the server's zone, added because it may use an older name that the list lacks. */
-export function timeZones(here: string): Choice[] {
+export function timeZoneOptions(here: string): Choice[] {
   const zones = new Set([here, 'UTC', ...Intl.supportedValuesOf('timeZone')]);
   return [...zones].toSorted().map((zone) => [zone, zone.replaceAll('_', ' ')]);
 }

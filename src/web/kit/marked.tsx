@@ -1,9 +1,9 @@
 // Renders text with its newly added words highlighted.
-import { NEW } from './clause.ts';
+import { NEW_TEXT_MARKERS } from './clause.ts';
 
-const PART = new RegExp(`(${NEW[0]}[^${NEW[1]}]*${NEW[1]})`);
+const PART = new RegExp(`(${NEW_TEXT_MARKERS[0]}[^${NEW_TEXT_MARKERS[1]}]*${NEW_TEXT_MARKERS[1]})`);
 
-export const hasNew = (text: string): boolean => text.includes(NEW[0]);
-export const Marked = ({ text }: { readonly text: string }) => (
-  <>{text.split(PART).map((part) => (part.startsWith(NEW[0]) ? <ins>{part.slice(1, -1)}</ins> : part))}</>
+export const hasNewText = (text: string): boolean => text.includes(NEW_TEXT_MARKERS[0]);
+export const HighlightedText = ({ text }: { readonly text: string }) => (
+  <>{text.split(PART).map((part) => (part.startsWith(NEW_TEXT_MARKERS[0]) ? <ins>{part.slice(1, -1)}</ins> : part))}</>
 );

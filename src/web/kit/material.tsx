@@ -1,7 +1,7 @@
 // Gives each material a fixed pattern, so that people recognise it at a glance without relying on colour.
 // The example community's materials have hand-picked patterns. All others are derived from the material's code.
 
-interface Look {
+interface PatternStyle {
   readonly motif: Motif;
   readonly ground: string;
   readonly ink: string;
@@ -45,7 +45,7 @@ const MOTIFS = {
 >;
 type Motif = keyof typeof MOTIFS;
 
-const KNOWN: Readonly<Record<string, Look>> = {
+const KNOWN: Readonly<Record<string, PatternStyle>> = {
   'glass-cullet': { motif: 'shards', ground: SILT, ink: KELP },
   'pet-flakes': { motif: 'flakes', ground: TEAL, ink: WHITE },
   'copper-scrap': { motif: 'rings', ground: MARL, ink: KELP },
@@ -69,7 +69,7 @@ const PAIRS = [
   [VERDIGRIS, WHITE],
 ] as const;
 /** Rotations for derived patterns. None is zero, so they never look like a hand-picked pattern. */
-const TURNS = [30, 45, 60, 90, 120, 135] as const;
+const ROTATIONS = [30, 45, 60, 90, 120, 135] as const;
 const SCALES = [0.8, 1, 1.25] as const;
 
 /** FNV-1a, so that a code always hashes to the same number. */
@@ -80,7 +80,7 @@ function hashOf(text: string): number {
 }
 
 /** A material's pattern depends only on its code. */
-export function lookOf(code: string): Look {
+export function patternStyleOf(code: string): PatternStyle {
   const known = KNOWN[code];
   if (known) return known;
   let left = hashOf(code);
@@ -90,13 +90,13 @@ export function lookOf(code: string): Look {
     return one;
   };
   const [ground, ink] = pick(PAIRS);
-  return { motif: pick(Object.keys(MOTIFS) as Motif[]), ground, ink, turned: pick(TURNS), scale: pick(SCALES) };
+  return { motif: pick(Object.keys(MOTIFS) as Motif[]), ground, ink, turned: pick(ROTATIONS), scale: pick(SCALES) };
 }
 
-const idOf = (code: string): string => `m-${code}`;
+const patternIdOf = (code: string): string => `m-${code}`;
 
 /** The SVG `fill` value for a material. The page must also define the pattern, with `<MaterialPatterns>`. */
-export const patternOf = (code: string): string => `url(#${idOf(code)})`;
+export const patternFillOf = (code: string): string => `url(#${patternIdOf(code)})`;
 
 /** Defines the SVG patterns. Render it once per page, with every material that the page shows. */
 export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }) {
@@ -104,12 +104,12 @@ export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }
     <svg class="patterns" width="0" height="0" aria-hidden="true">
       <defs>
         {[...new Set(codes)].map((code) => {
-          const { motif, ground, ink, turned, scale } = lookOf(code);
+          const { motif, ground, ink, turned, scale } = patternStyleOf(code);
           const { width, height, path, line } = { line: undefined, ...MOTIFS[motif] };
           const transform = turned === undefined ? undefined : `rotate(${turned}) scale(${scale})`;
           return (
             <pattern
-              id={idOf(code)}
+              id={patternIdOf(code)}
               width={width}
               height={height}
               patternUnits="userSpaceOnUse"
@@ -131,6 +131,6 @@ export function MaterialPatterns({ codes }: { readonly codes: Iterable<string> }
 /** A small sample of a material's pattern, shown beside its name. */
 export const Swatch = ({ code }: { readonly code: string }) => (
   <svg class="swatch" width="44" height="44" aria-hidden="true">
-    <rect width="100%" height="100%" fill={patternOf(code)} />
+    <rect width="100%" height="100%" fill={patternFillOf(code)} />
   </svg>
 );

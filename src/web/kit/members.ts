@@ -1,10 +1,10 @@
 // Lists members and parties by name, as options for forms.
 import { isActiveParty, type CommunityTables } from '#community';
-import { matching } from '#engine/kernel/search';
+import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
-import type { PeopleAsked } from '../name-index.ts';
+import type { PeopleQuery } from '../name-index.ts';
 import type { Visit } from '../visit.ts';
-import { byName } from './order.ts';
+import { sortByName } from './order.ts';
 
 export interface Named {
   readonly id: string;
@@ -31,35 +31,38 @@ export async function findPeople(
   return found.flatMap(({ person: id, name }) => (name === undefined ? [] : [{ id, name }]));
 }
 
-export const membersNamed = (visit: Visit, search?: string): Promise<readonly Named[]> =>
+export const searchMembers = (visit: Visit, search?: string): Promise<readonly Named[]> =>
   findPeople(visit, search, ({ status }) => status === 'member');
 
-export function namedLike<T extends Named>(some: readonly T[], search: string | undefined): T[] {
-  const fits = matching(search);
+export function filterByName<T extends Named>(some: readonly T[], search: string | undefined): T[] {
+  const fits = matchesSearch(search);
   return some.filter(({ name }) => fits(name));
 }
 
 /** Returns one page of people. Pass the result's `next` as `after` to get the following page. */
-export async function pageOfPeople(visit: Visit, asked: PeopleAsked): Promise<Page<string>> {
+export async function pageOfPeople(visit: Visit, asked: PeopleQuery): Promise<Page<string>> {
   const found = await visit.peopleNamed({ ...asked, limit: asked.limit + 1 });
   const rows = found.slice(0, asked.limit).map(({ person }) => person);
   return found.length > asked.limit ? { rows, next: rows.at(-1) as string } : { rows };
 }
 
 /** The number of rows to read between yields: about a millisecond of work. */
-const STEP = 250;
+const ROWS_PER_YIELD = 250;
 
 /** Collects the people in `rows`. For a few people in a large city, this is faster than looking everybody up. */
-export function* peopleOn<R>(rows: Iterable<R>, personOf: (row: R) => string): Generator<void, ReadonlySet<string>> {
+export function* collectPeople<R>(
+  rows: Iterable<R>,
+  personOf: (row: R) => string,
+): Generator<void, ReadonlySet<string>> {
   const people = new Set<string>();
-  for (const row of rows) if (people.add(personOf(row)).size % STEP === 0) yield;
+  for (const row of rows) if (people.add(personOf(row)).size % ROWS_PER_YIELD === 0) yield;
   return people;
 }
 
 export const areManyMembers = ({ people }: Visit): boolean => people.member.count({ status: 'member' }) > MOST_LISTED;
 
 /** Lists the parties of one kind that are neither expelled nor retired, sorted by name. */
-export const partiesNamed = ({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] =>
-  byName(people.party.scan({ kind }))
+export const listActiveParties = ({ people }: Visit, kind: 'facility' | 'external' | 'carrier'): Named[] =>
+  sortByName(people.party.scan({ kind }))
     .filter(isActiveParty)
     .map(({ key, name }) => ({ id: key, name }));

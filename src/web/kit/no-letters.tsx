@@ -1,7 +1,7 @@
 // Warns stewards that emails are only written to files, so nobody is told about votes or can regain access by email.
 import type { Visit } from '../visit.ts';
 
-export function NoLetters({ visit }: { readonly visit: Visit }) {
+export function NoEmailWarning({ visit }: { readonly visit: Visit }) {
   const { post } = visit.words.joining;
   return (
     <section class="yours">

@@ -3,5 +3,5 @@
 /** English, German and Portuguese sort alike. Numbers sort by value, so Bay 2 comes before Bay 10. */
 export const compareNames = new Intl.Collator('en', { numeric: true }).compare;
 
-export const byName = <T extends { readonly name: string }>(some: Iterable<T>): T[] =>
+export const sortByName = <T extends { readonly name: string }>(some: Iterable<T>): T[] =>
   [...some].toSorted((a, b) => compareNames(a.name, b.name));

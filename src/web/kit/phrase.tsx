@@ -20,10 +20,10 @@ export const linkTo =
 export const strong = (text: string): Part => ({ text, strong: true });
 
 /** Strips a sentence's links and emphasis, for labels and tests. */
-export const plain = (sentence: Sentence): string =>
+export const toPlainText = (sentence: Sentence): string =>
   sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 
-function Said({ part, links }: { readonly part: Part; readonly links: boolean }) {
+function SentencePart({ part, links }: { readonly part: Part; readonly links: boolean }) {
   if (typeof part === 'string') return <>{part}</>;
   const text = part.strong ? <b>{part.text}</b> : part.text;
   return links && part.to !== undefined ? <a href={part.to}>{text}</a> : <>{text}</>;
@@ -33,7 +33,7 @@ function Said({ part, links }: { readonly part: Part; readonly links: boolean })
 export const Phrase = ({ of, links = true }: { readonly of: Sentence; readonly links?: boolean }) => (
   <>
     {of.map((part) => (
-      <Said part={part} links={links} />
+      <SentencePart part={part} links={links} />
     ))}
   </>
 );

@@ -3,10 +3,10 @@ import qrcode from 'qrcode-generator';
 import { Remembered } from '../today/remembered.ts';
 
 /** The white margin, in QR modules. Cameras need this much to detect the code. */
-const QUIET = 4;
+const QUIET_ZONE = 4;
 
 /** Builds an SVG path with one horizontal stroke per run of dark modules. */
-function strokesOf(text: string): { readonly size: number; readonly path: string } {
+function buildQrPath(text: string): { readonly size: number; readonly path: string } {
   const code = qrcode(0, 'M');
   code.addData(text);
   code.make();
@@ -23,7 +23,7 @@ function strokesOf(text: string): { readonly size: number; readonly path: string
 }
 
 /** Cached because building a code takes several milliseconds. */
-const drawn = new Remembered<ReturnType<typeof strokesOf>>(500);
+const pathCache = new Remembered<ReturnType<typeof buildQrPath>>(500);
 
 /**
  * @param label describes the link's target for screen readers
@@ -38,11 +38,11 @@ export function Qr({
   readonly label: string;
   readonly isLasting?: boolean;
 }) {
-  const { size, path } = isLasting ? drawn.get(text, () => strokesOf(text)) : strokesOf(text);
+  const { size, path } = isLasting ? pathCache.get(text, () => buildQrPath(text)) : buildQrPath(text);
   return (
     <svg
       class="qr"
-      viewBox={`${-QUIET} ${-QUIET} ${size + 2 * QUIET} ${size + 2 * QUIET}`}
+      viewBox={`${-QUIET_ZONE} ${-QUIET_ZONE} ${size + 2 * QUIET_ZONE} ${size + 2 * QUIET_ZONE}`}
       role="img"
       aria-label={label}
       shape-rendering="crispEdges"

@@ -2,7 +2,7 @@
 // colour.
 import type { Visit } from '../visit.ts';
 
-export interface RollShown {
+export interface RollTally {
   /** The number of people on the roll. */
   readonly roll: number;
   readonly yes: number;
@@ -18,7 +18,7 @@ const percent = (part: number, whole: number): string =>
   `${whole === 0 ? 0 : Math.round((part / whole) * 10_000) / 100}%`;
 
 /** Beyond this share of the bar, the quorum label goes left of the marker, because it would not fit on the right. */
-const FAR = 0.7;
+const LABEL_FLIP_SHARE = 0.7;
 
 function QuorumMark({
   visit,
@@ -30,7 +30,7 @@ function QuorumMark({
   readonly roll: number;
 }) {
   const x = percent(quorum, roll);
-  const side = quorum / roll > FAR ? { dx: -7, 'text-anchor': 'end' as const } : { dx: 7 };
+  const side = quorum / roll > LABEL_FLIP_SHARE ? { dx: -7, 'text-anchor': 'end' as const } : { dx: 7 };
   return (
     <>
       <line x1={x} x2={x} y1="-22" y2="109%" />
@@ -42,7 +42,7 @@ function QuorumMark({
 }
 
 /** Draws the bar's segments from left to right, skipping those without votes. */
-function Parts({
+function BarSegments({
   parts,
   roll,
 }: {
@@ -62,7 +62,7 @@ function Parts({
 }
 
 /** The bar without its numbers. */
-export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote: RollShown }) {
+export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote: RollTally }) {
   const { words, say } = visit;
   const { roll, yes, no, abstain, quorum = 0 } = vote;
   const left = Math.max(0, roll - yes - no - abstain);
@@ -76,7 +76,7 @@ export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote:
   const told = words.roll.told(all, ...counts) + (quorum > 0 ? ` ${words.roll.needs(say.number(quorum))}` : '');
   return (
     <svg class="roll" role="img" aria-label={told}>
-      <Parts
+      <BarSegments
         roll={roll}
         parts={[
           [yes, { class: 'f-verdigris' }],
@@ -90,7 +90,7 @@ export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote:
 }
 
 /** The bar with its numbers below it. */
-export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: RollShown }) {
+export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: RollTally }) {
   const { words, say } = visit;
   const { roll, yes, no, abstain, carried = 0 } = vote;
   return (
@@ -134,7 +134,7 @@ export function Turnout({
   return (
     <>
       <svg class="roll" role="img" aria-label={words.roll.turnout(voted, say.number(roll))}>
-        <Parts roll={roll} parts={[[cast, { class: 'f-soft' }]]} />
+        <BarSegments roll={roll} parts={[[cast, { class: 'f-soft' }]]} />
       </svg>
       <dl class="key">
         <div>

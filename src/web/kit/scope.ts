@@ -1,7 +1,7 @@
 // Describes a delegation's scope: one proposal, a topic or everything.
 import { proposalIn, topicIn } from '#governance';
 import type { Visit } from '../visit.ts';
-import { materialWord } from './clause.ts';
+import { humaniseCode } from './clause.ts';
 
 export function scopeInWords(
   {
@@ -14,5 +14,5 @@ export function scopeInWords(
 ): string {
   const [topic, proposal] = [topicIn(scope), proposalIn(scope)];
   if (proposal !== undefined) return words.onProposal(titleOf(proposal) ?? '');
-  return topic === undefined ? words.onAll : words.onTopic(materialWord(topic));
+  return topic === undefined ? words.onAll : words.onTopic(humaniseCode(topic));
 }

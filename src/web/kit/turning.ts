@@ -1,13 +1,14 @@
 // Says in one sentence what could still change the outcome of an open vote.
-import { outcomeOf } from '#community';
+import { decideVoteOutcome } from '#community';
 import type { VoteOutlook } from '#governance';
 import type { Visit } from '../visit.ts';
 
 /**
  * The fewest further no votes that would defeat a passing proposal. Undefined if all outstanding votes are not enough.
  */
-export function noNeeded({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
-  const passesWith = (more: number): boolean => outcomeOf(rule, { yes, no: no + more, abstain, roll }) === 'passed';
+export function noVotesToDefeat({ rule, roll, yes, no, abstain, outstanding }: VoteOutlook): number | undefined {
+  const passesWith = (more: number): boolean =>
+    decideVoteOutcome(rule, { yes, no: no + more, abstain, roll }) === 'passed';
   if (passesWith(outstanding)) return undefined;
   // Binary search is safe: extra no votes can complete a quorum, but never turn a defeat into a pass.
   let [low, high] = [0, outstanding];
@@ -19,10 +20,13 @@ export function noNeeded({ rule, roll, yes, no, abstain, outstanding }: VoteOutl
   return high;
 }
 
-export function turningPoint({ words: { turning }, say }: Pick<Visit, 'words' | 'say'>, outlook: VoteOutlook): string {
+export function describeTurningPoint(
+  { words: { turning }, say }: Pick<Visit, 'words' | 'say'>,
+  outlook: VoteOutlook,
+): string {
   const { outcome, yesNeeded } = outlook;
   if (outcome === 'passed') {
-    const no = noNeeded(outlook);
+    const no = noVotesToDefeat(outlook);
     return no === undefined ? turning.settled : turning.passes(no, say.number(no));
   }
   if (yesNeeded === null) return turning.lost;

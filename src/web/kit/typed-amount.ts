@@ -4,7 +4,7 @@
  * Returns an unformatted decimal string, or undefined if the text is not a number. `1,250` and `1.250` are ambiguous,
  * so the reader's language decides, matching how the page formats numbers.
  */
-export function plainAmount(typed: string, language: string): string | undefined {
+export function parseAmount(typed: string, language: string): string | undefined {
   const text = typed.trim().replace(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');
   const readings = [
     /^([1-9]\d{0,2}(?:,\d{3})+|\d*)(?:\.(\d{1,9}))?$/,

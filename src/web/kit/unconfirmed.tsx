@@ -1,7 +1,7 @@
 // Asks a user to confirm their email address. They may have given it while the service could not send email.
 import type { Visit } from '../visit.ts';
 
-export function Unconfirmed({ visit, address }: { readonly visit: Visit; readonly address: string }) {
+export function ConfirmEmailPrompt({ visit, address }: { readonly visit: Visit; readonly address: string }) {
   const { letters } = visit.words.joining;
   return (
     <p class="yours row">

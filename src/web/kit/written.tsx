@@ -33,7 +33,7 @@ interface Props {
   readonly children: ComponentChildren;
 }
 
-export function Written({ as: Tag = 'p', class: style, children }: Props) {
+export function UserText({ as: Tag = 'p', class: style, children }: Props) {
   return (
     <Tag class={style ? `${style} written` : 'written'}>
       {toChildArray(children).map((child) =>

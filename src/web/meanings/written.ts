@@ -1,6 +1,6 @@
 // Hand-written meanings for events whose text in the record is missing, or too vague for a programmer.
 
-export const WRITTEN: Readonly<Record<string, string>> = {
+export const HANDWRITTEN_MEANINGS: Readonly<Record<string, string>> = {
   // The charter and its people
   MeasureRefused: 'The charter refused a decision that can no longer be carried out. `cause` names the refusal.',
   SignInRenewed: 'A sign-in was extended until `expiresAt`.',

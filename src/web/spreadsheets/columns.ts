@@ -1,9 +1,9 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
-import { numberOf, type CustodyTables } from '#custody';
+import { lotNumberOf, type CustodyTables } from '#custody';
 import type { HeapTables } from '#custody/heaps';
 import type { GovernanceTables } from '#governance';
 import { inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
-import { numberShown } from '#custody/lots/pages/naming.ts';
+import { formatLotNumber } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '../visit.ts';
 import type { Words } from '../words/index.ts';
 
@@ -30,7 +30,7 @@ type Value = (row: Row) => unknown;
 const BASE_UNITS = ['KGM', 'LTR', 'H87'] as const;
 
 /** `wasteCode` → `Waste code`. */
-export function headingOf(property: string): string {
+export function propertyToHeading(property: string): string {
   const words = property.replace(/(?<=[a-z0-9])(?=[A-Z])/g, ' ').toLowerCase();
   return words.charAt(0).toUpperCase() + words.slice(1);
 }
@@ -65,7 +65,7 @@ export class Columns {
   /** If a property has no translated heading, its API name is used. */
   column(kind: Column['kind'], name: string, value: Value = (row) => row[name]): Column {
     const { headings } = this.words.spreadsheets;
-    const heading = Object.hasOwn(headings, name) ? headings[name as Heading] : headingOf(name);
+    const heading = Object.hasOwn(headings, name) ? headings[name as Heading] : propertyToHeading(name);
     return { heading, kind, of: (row) => textOf(value(row)) };
   }
 
@@ -81,7 +81,7 @@ export class Columns {
 
   /** The number on a lot's label. */
   lot(heading: Heading = 'lot', property: string = heading): Column {
-    return this.text(heading, ({ [property]: lot }) => isUuid(lot) && numberShown(numberOf(lot)));
+    return this.text(heading, ({ [property]: lot }) => isUuid(lot) && formatLotNumber(lotNumberOf(lot)));
   }
 
   materialName = (code: unknown): string => this.visit.materialName(textOf(code)) ?? textOf(code);
@@ -93,7 +93,7 @@ export class Columns {
   /** The row's own amount. Masses go in a `Kilograms` column, whichever unit they were entered in. */
   amount(): Column[] {
     const { units } = this.words.spreadsheets;
-    return this.byUnit(
+    return this.columnsByUnit(
       (row) => row,
       (unit) => units[unit],
     );
@@ -109,11 +109,11 @@ export class Columns {
       const found = value(row);
       return typeof found === 'string' ? { amount: found, unit: row['unit'] } : found;
     };
-    return this.byUnit(withUnit, (unit) => `${heading} (${this.words.units[unit]('', true).trim()})`);
+    return this.columnsByUnit(withUnit, (unit) => `${heading} (${this.words.units[unit]('', true).trim()})`);
   }
 
   /** Litres and pieces get their own columns if any row uses them, so that every column can be summed. */
-  private byUnit(value: Value, heading: (unit: (typeof BASE_UNITS)[number]) => string): Column[] {
+  private columnsByUnit(value: Value, heading: (unit: (typeof BASE_UNITS)[number]) => string): Column[] {
     const amountIn = (unit: string) => (row: Row) => {
       const found = value(row);
       const base = isQuantity(found) && found.amount !== '' ? inBaseUnit(found) : undefined;

@@ -1,9 +1,9 @@
 // Spreadsheet columns for the lists of people, decisions and refusals.
 import type { RepresentativeShown } from '#community';
 import type { DecidingBarrier, DecidingClause } from '#custody';
-import { proposalFor, type AgendaItem, type ProposalRow } from '#governance';
+import { findVisibleProposal, type AgendaItem, type ProposalRow } from '#governance';
 import type { Role } from '#kernel';
-import { stateOf } from '#governance/proposals/pages/state.ts';
+import { describeProposalState } from '#governance/proposals/pages/state.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
@@ -11,26 +11,28 @@ import type { ListSheets } from './list.ts';
  * Uses the certified count, or the running count if the viewer may see it. A vote between options has no yes or no
  * counts.
  */
-const votes = ({ number }: Columns): Column[] =>
+const voteColumns = ({ number }: Columns): Column[] =>
   (['yes', 'no', 'abstain'] as const).map((choice) =>
     number(choice, ({ certificate, counts }) => ((certificate ?? counts) as Row | null)?.[choice]),
   );
 
-const proposals = (make: Columns): Column[] => [
+const proposalColumns = (make: Columns): Column[] => [
   make.text('title'),
-  make.text('state', (row) => stateOf(make.visit, row as unknown as ProposalRow, make.lookups.governance)),
+  make.text('state', (row) =>
+    describeProposalState(make.visit, row as unknown as ProposalRow, make.lookups.governance),
+  ),
   make.name('proposer'),
   make.date('draftedAt'),
   make.date('closesAt'),
   make.number('rollSize'),
-  ...votes(make),
+  ...voteColumns(make),
   make.choice('outcome', make.visit.words.decisions.outcome),
 ];
 
-function sessions(make: Columns): Column[] {
+function sessionColumns(make: Columns): Column[] {
   const { visit, lookups } = make;
   const titleOf = (item: AgendaItem): string | undefined =>
-    'words' in item ? item.words : proposalFor(lookups.governance, visit.viewer, item.proposal)?.title;
+    'words' in item ? item.words : findVisibleProposal(lookups.governance, visit.viewer, item.proposal)?.title;
   return [
     make.date('beginsAt'),
     make.text('title'),
@@ -46,7 +48,7 @@ function sessions(make: Columns): Column[] {
   ];
 }
 
-function members(make: Columns): Column[] {
+function memberColumns(make: Columns): Column[] {
   const { spreadsheets, decisions } = make.visit.words;
   const offices = (roles: readonly Role[]) => roles.filter((role) => role !== 'member');
   return [
@@ -62,7 +64,7 @@ function members(make: Columns): Column[] {
   ];
 }
 
-const parties = (make: Columns): Column[] => [
+const partyColumns = (make: Columns): Column[] => [
   make.text('name'),
   make.choice('kind', make.visit.words.parties.kinds),
   make.choice('state', make.visit.words.spreadsheets.parties, 'standing'),
@@ -78,42 +80,42 @@ const rulesOf = ({ clauses, barriers }: Row) => [
   ...(barriers as readonly DecidingBarrier[]).map(({ barrier, words }) => ({ code: barrier, words })),
 ];
 
-const eachRule = (describe: (rule: ReturnType<typeof rulesOf>[number]) => string) => (row: Row) =>
+const joinRules = (describe: (rule: ReturnType<typeof rulesOf>[number]) => string) => (row: Row) =>
   [...new Set(rulesOf(row).map(describe))].join('; ');
 
-const ruleTitle = ({ text, visit }: Columns): Column =>
+const ruleTitleColumn = ({ text, visit }: Columns): Column =>
   text(
     'rule',
-    eachRule(({ code }) => visit.protocolTitle(code) ?? code),
+    joinRules(({ code }) => visit.protocolTitle(code) ?? code),
   );
 
-const rules = (make: Columns): Column[] => [
-  ruleTitle(make),
+const ruleColumns = (make: Columns): Column[] => [
+  ruleTitleColumn(make),
   make.text(
     'ruleCode',
-    eachRule(({ code }) => code),
+    joinRules(({ code }) => code),
   ),
   make.text(
     'ruleText',
-    eachRule(({ words }) => words),
+    joinRules(({ words }) => words),
   ),
 ];
 
-const refusal = (make: Columns, ...between: readonly Column[]): Column[] => [
+const refusalColumns = (make: Columns, ...between: readonly Column[]): Column[] => [
   make.date('at'),
   ...between,
   make.name('actor'),
   make.material(),
   make.lot(),
   ...make.amount(),
-  ruleTitle(make),
+  ruleTitleColumn(make),
 ];
 
 export const COMMUNITY_LISTS: ListSheets = {
-  '/members': { title: 'members', columns: members },
-  '/parties': { title: 'parties', columns: parties },
-  '/proposals': { title: 'proposals', columns: proposals, nested: votes },
-  '/sessions': { title: 'sessions', columns: sessions },
+  '/members': { title: 'members', columns: memberColumns },
+  '/parties': { title: 'parties', columns: partyColumns },
+  '/proposals': { title: 'proposals', columns: proposalColumns, nested: voteColumns },
+  '/sessions': { title: 'sessions', columns: sessionColumns },
   '/protocols': {
     title: 'protocols',
     columns: ({ text, date }) => [text('title'), date('enactedAt'), date('until'), text('prose')],
@@ -122,11 +124,15 @@ export const COMMUNITY_LISTS: ListSheets = {
     title: 'resolutions',
     columns: ({ text, date }) => [text('title'), date('adoptedAt'), text('prose')],
   },
-  '/refused-requests': { title: 'refused', columns: (make) => refusal(make, make.name('party')), nested: rules },
+  '/refused-requests': {
+    title: 'refused',
+    columns: (make) => refusalColumns(make, make.name('party')),
+    nested: ruleColumns,
+  },
   '/denied-offers': {
     title: 'denied',
-    columns: (make) => refusal(make, make.name('from'), make.name('to', 'intendedReceiver')),
-    nested: rules,
+    columns: (make) => refusalColumns(make, make.name('from'), make.name('to', 'intendedReceiver')),
+    nested: ruleColumns,
   },
   '/sabotage': {
     title: 'sabotage',

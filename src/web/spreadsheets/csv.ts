@@ -3,7 +3,7 @@
 import { ACCOUNTED, INCOMING } from '#custody/ledger';
 import { INSTANT, isUuid } from '#kernel';
 import type { Visit } from '../visit.ts';
-import { headingOf, type Column, type Row } from './columns.ts';
+import { propertyToHeading, type Column, type Row } from './columns.ts';
 
 /**
  * Spreadsheets run a cell that starts with one of these characters as a formula. Text after any separator is escaped
@@ -25,20 +25,20 @@ const AMOUNTS = new Set<string>([
 ]);
 
 const hasDecimalComma = ({ say }: Visit): boolean => say.number(0.5).includes(',');
-const numberFor = (visit: Visit, decimal: string): string =>
+const localiseDecimal = (visit: Visit, decimal: string): string =>
   hasDecimalComma(visit) ? decimal.replace('.', ',') : decimal;
 
-function textOf(visit: Visit, name: string, value: unknown): string {
+function formatCsvValue(visit: Visit, name: string, value: unknown): string {
   if (value === null || value === undefined) return '';
   if (typeof value === 'number' || (AMOUNTS.has(name) && typeof value === 'string' && DECIMAL.test(value)))
-    return numberFor(visit, String(value));
+    return localiseDecimal(visit, String(value));
   if (typeof value === 'boolean') return visit.words.readable[value ? 'yes' : 'no'];
   if (typeof value !== 'string') return JSON.stringify(value);
   if (INSTANT.test(value)) return visit.say.local(value).replace('T', ' ');
   return value.replace(FORMULA, "$1'");
 }
 
-const cell = (text: string, separator: string): string =>
+const quoteCell = (text: string, separator: string): string =>
   text.includes(separator) || /["\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 
 /** The rows' property names in order of first appearance, leaving out nested and always-empty ones. */
@@ -57,13 +57,13 @@ function plainProperties(rows: readonly Row[]): string[] {
  */
 function plainColumns(visit: Visit, shown: readonly Row[]): Omit<Column, 'kind'>[] {
   return plainProperties(shown).flatMap((name) => {
-    const heading = headingOf(name);
-    const of = (row: Row) => textOf(visit, name, row[name]);
+    const heading = propertyToHeading(name);
+    const of = (row: Row) => formatCsvValue(visit, name, row[name]);
     const isNamed = ({ [name]: value, names }: Row): boolean =>
       isUuid(value) ? visit.nameOf(value) !== undefined : value === '' && name in Object(names);
     if (!shown.some(isNamed)) return { heading, of };
     return [
-      { heading, of: (row: Row) => textOf(visit, name, visit.nameOf(String(row[name]))) },
+      { heading, of: (row: Row) => formatCsvValue(visit, name, visit.nameOf(String(row[name]))) },
       { heading: `${heading} (id)`, of },
     ];
   });
@@ -77,7 +77,7 @@ export interface CsvParts {
   readonly columns?: readonly Column[];
 }
 
-export function csv(visit: Visit, rows: readonly Row[], { plain = rows, columns = [] }: CsvParts = {}): string {
+export function toCsv(visit: Visit, rows: readonly Row[], { plain = rows, columns = [] }: CsvParts = {}): string {
   // In languages with a decimal comma, spreadsheets expect semicolons between columns.
   const separator = hasDecimalComma(visit) ? ';' : ',';
   const first = plainColumns(visit, plain);
@@ -86,10 +86,10 @@ export function csv(visit: Visit, rows: readonly Row[], { plain = rows, columns 
     ...rows.map((row, index) => [
       ...first.map(({ of }) => of(plain[index] ?? row)),
       ...columns.map(({ kind, of }) =>
-        kind === 'number' || kind === 'share' ? numberFor(visit, of(row)) : textOf(visit, '', of(row)),
+        kind === 'number' || kind === 'share' ? localiseDecimal(visit, of(row)) : formatCsvValue(visit, '', of(row)),
       ),
     ]),
   ];
   // The byte order mark makes spreadsheets read the file as UTF-8.
-  return `\uFEFF${lines.map((line) => line.map((text) => cell(text, separator)).join(separator)).join('\r\n')}\r\n`;
+  return `\uFEFF${lines.map((line) => line.map((text) => quoteCell(text, separator)).join(separator)).join('\r\n')}\r\n`;
 }

@@ -3,13 +3,13 @@ import { isMixed } from '#custody/heaps';
 import type { Balance, Balances } from '#custody';
 import { ACCOUNTED, INCOMING } from '#custody/ledger';
 import { add, type Quantity, type Unit } from '#kernel';
-import { exactAmount, unitName } from '../kit/amount.tsx';
+import { formatExactQuantity, unitName } from '../kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';
 import type { Column, Columns, Row } from './columns.ts';
 import type { ListSheets } from './list.ts';
 
 /** A heap has no single source or ticket. */
-function sourceOfLot({ text, visit, lookups: { heaps } }: Columns): Column[] {
+function lotSourceColumns({ text, visit, lookups: { heaps } }: Columns): Column[] {
   const isHeap = ({ key }: Row): boolean => isMixed(heaps, String(key));
   return [
     text('provenance', (row) => (isHeap(row) ? visit.words.custody.counts.sheet.heap : row['provenance'])),
@@ -17,7 +17,7 @@ function sourceOfLot({ text, visit, lookups: { heaps } }: Columns): Column[] {
   ];
 }
 
-function happened({ text, visit: { words } }: Columns): Column {
+function movementKindColumn({ text, visit: { words } }: Columns): Column {
   const { kinds, movements } = words.custody.ledger;
   const labels: Readonly<Record<string, string>> = { ...kinds, ...words.spreadsheets.happened };
   return text('happened', ({ kind, amount, corrects }) => {
@@ -27,7 +27,7 @@ function happened({ text, visit: { words } }: Columns): Column {
   });
 }
 
-function accounts(make: Columns): Column[] {
+function ledgerAccountColumns(make: Columns): Column[] {
   const { kinds } = make.visit.words.custody.ledger;
   return [
     make.material(),
@@ -39,7 +39,7 @@ function accounts(make: Columns): Column[] {
   ];
 }
 
-const share = (make: Columns): Column =>
+const shareColumn = (make: Columns): Column =>
   make.column('share', 'share', (row) => {
     const { n, d } = row['share'] as { readonly n: number; readonly d: number };
     return Number((n / d).toFixed(6));
@@ -54,9 +54,9 @@ interface RunLine {
 }
 
 /** For a run's inputs, outputs and losses: the total mass, and a text listing the lines. */
-function sidesOfRun(make: Columns): Column[] {
+function runBalanceColumns(make: Columns): Column[] {
   const inWords = ({ mass, material, quantity = mass, name }: RunLine): string =>
-    `${name ?? make.materialName(material)}: ${exactAmount(make.visit, quantity)}`;
+    `${name ?? make.materialName(material)}: ${formatExactQuantity(make.visit, quantity)}`;
   const NOTHING: Quantity = { amount: '0', unit: 'KGM' };
   return (['inputs', 'outputs', 'losses'] as const).flatMap((side) => {
     const linesOf = (row: Row) => row[side] as readonly RunLine[];
@@ -78,7 +78,7 @@ function flowRows(body: unknown): Row[] {
   ];
 }
 
-function flows(make: Columns): Column[] {
+function flowColumns(make: Columns): Column[] {
   const { otherSources, individuals } = make.visit.words.spreadsheets;
   const holder = make.name('custodian', 'holder');
   return [
@@ -91,7 +91,7 @@ function flows(make: Columns): Column[] {
   ];
 }
 
-const lots = (make: Columns): Column[] => [
+const lotColumns = (make: Columns): Column[] => [
   make.lot('lot', 'key'),
   make.material(),
   make.wasteCode(),
@@ -101,18 +101,18 @@ const lots = (make: Columns): Column[] => [
   make.name('custodian'),
   make.text('location'),
   make.date('heldFrom'),
-  ...sourceOfLot(make),
+  ...lotSourceColumns(make),
   make.name('offeredTo'),
   make.date('leaveBy'),
   make.materialCode(),
 ];
 
-const movements = (make: Columns): Column[] => [
+const movementColumns = (make: Columns): Column[] => [
   make.date('at'),
   make.lot(),
   make.material(),
   make.wasteCode(),
-  happened(make),
+  movementKindColumn(make),
   ...make.amount(),
   ...make.quantity('balance'),
   make.name('bookedTo'),
@@ -130,10 +130,10 @@ const movements = (make: Columns): Column[] => [
   make.date('recordedAt'),
 ];
 
-const weighedOnArrival = (make: Columns): Column[] =>
+const arrivalColumns = (make: Columns): Column[] =>
   ['arrived', 'accepted', 'refused'].flatMap((name) => make.quantity(name));
 
-const transfers = (make: Columns): Column[] => [
+const transferColumns = (make: Columns): Column[] => [
   make.date('offeredAt'),
   make.lot(),
   make.material(),
@@ -143,19 +143,19 @@ const transfers = (make: Columns): Column[] => [
   make.choice('passes', make.visit.words.spreadsheets.passes),
   make.choice('state', make.visit.words.spreadsheets.transfers),
   ...make.amount(),
-  ...weighedOnArrival(make),
+  ...arrivalColumns(make),
   make.text('reason'),
   make.name('offeredBy'),
   make.date('settledAt'),
 ];
 
 export const CUSTODY_LISTS: ListSheets = {
-  '/lots': { title: 'lots', columns: lots },
-  '/lots/overdue': { title: 'lots', columns: lots },
-  '/movements': { title: 'movements', columns: movements },
-  '/ledger': { title: 'ledger', columns: accounts },
-  '/transfers': { title: 'transfers', columns: transfers, nested: weighedOnArrival },
-  '/transfers/unexplained': { title: 'transfers', columns: transfers, nested: weighedOnArrival },
+  '/lots': { title: 'lots', columns: lotColumns },
+  '/lots/overdue': { title: 'lots', columns: lotColumns },
+  '/movements': { title: 'movements', columns: movementColumns },
+  '/ledger': { title: 'ledger', columns: ledgerAccountColumns },
+  '/transfers': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },
+  '/transfers/unexplained': { title: 'transfers', columns: transferColumns, nested: arrivalColumns },
   '/materials': {
     title: 'materials',
     columns: ({ text }) => [
@@ -187,13 +187,13 @@ export const CUSTODY_LISTS: ListSheets = {
     },
     columns: (make) => [make.material(), make.wasteCode(), ...make.amount(), make.number('lots'), make.materialCode()],
   },
-  '/flows': { title: 'flows', rowsIn: flowRows, columns: flows },
-  '/shares': { nested: (make) => [share(make)] },
+  '/flows': { title: 'flows', rowsIn: flowRows, columns: flowColumns },
+  '/shares': { nested: (make) => [shareColumn(make)] },
   '/yields': {
     nested: (make) => [
-      share(make),
+      shareColumn(make),
       make.text('materials', ({ materials }) => [materials].flat().map(make.materialName).join('; ')),
     ],
   },
-  '/facilities/:facility/runs': { nested: sidesOfRun },
+  '/facilities/:facility/runs': { nested: runBalanceColumns },
 };

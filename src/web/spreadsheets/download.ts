@@ -1,46 +1,46 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
 import { heapsView } from '#custody/heaps';
-import { materialCustody } from '#custody';
-import { protocolStatus } from '#governance';
+import { materialCustodyView } from '#custody';
+import { protocolStatusView } from '#governance';
 import type { SheetFile, WholeList } from '#http';
 import { withMaterialsNamed } from '#custody/ledger/pages/sheet.ts';
 import type { Visit } from '../visit.ts';
 import { WORDS, type Words } from '../words/index.ts';
 import { Columns, type Row } from './columns.ts';
 import { COMMUNITY_LISTS } from './community.lists.ts';
-import { csv } from './csv.ts';
+import { toCsv } from './csv.ts';
 import { CUSTODY_LISTS } from './custody.lists.ts';
-import { blank, columnsForPeople, nestedColumns, type ListSheet, type ListSheets } from './list.ts';
-import { workbook } from './workbook.ts';
+import { blankValueFor, columnsForPeople, nestedColumns, type ListSheet, type ListSheets } from './list.ts';
+import { buildWorkbook } from './workbook.ts';
 
 const LISTS: ListSheets = { ...CUSTODY_LISTS, ...COMMUNITY_LISTS };
 
 export const sheetFor = (route: string): ListSheet => LISTS[route] ?? {};
 
-async function columnsOf(visit: Visit, { rows, schema }: WholeList, headings: Words): Promise<Columns> {
+async function createColumnBuilder(visit: Visit, { rows, schema }: WholeList, headings: Words): Promise<Columns> {
   const [custody, heaps, governance] = await Promise.all([
-    visit.read(materialCustody),
+    visit.read(materialCustodyView),
     visit.read(heapsView),
-    visit.read(protocolStatus),
+    visit.read(protocolStatusView),
   ]);
-  const shapes = rows.length === 0 && schema ? [blank(schema) as Row] : rows;
+  const shapes = rows.length === 0 && schema ? [blankValueFor(schema) as Row] : rows;
   return new Columns(visit, { custody, heaps, governance }, shapes, headings);
 }
 
 export async function asWorkbook(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = sheetFor(list.route);
   const title = visit.words.spreadsheets.titles[sheet.title ?? 'list'];
-  const columns = columnsForPeople(await columnsOf(visit, list, visit.words), sheet);
+  const columns = columnsForPeople(await createColumnBuilder(visit, list, visit.words), sheet);
   const day = visit.say.local(visit.now).slice(0, 10);
-  return { name: `${title} ${day}`, content: await workbook(visit, title, columns, list.rows) };
+  return { name: `${title} ${day}`, content: await buildWorkbook(visit, title, columns, list.rows) };
 }
 
 /** CSV headings are always in English. */
 export async function asCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = sheetFor(list.route);
-  const make = await columnsOf(visit, list, WORDS.en);
+  const make = await createColumnBuilder(visit, list, WORDS.en);
   const parts = sheet.rowsIn
     ? { plain: [], columns: columnsForPeople(make, sheet) }
     : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: nestedColumns(make, sheet) };
-  return { content: csv(visit, list.rows, parts) };
+  return { content: toCsv(visit, list.rows, parts) };
 }

@@ -18,10 +18,11 @@ export interface ListSheet {
 export type ListSheets = Readonly<Record<string, ListSheet>>;
 
 /** Builds an empty value with the schema's shape. A blank row supplies the headings for an empty list. */
-export function blank({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name = ''): unknown {
+export function blankValueFor({ type, properties, anyOf, oneOf, $ref }: JsonSchema, name = ''): unknown {
   const [choice] = anyOf ?? oneOf ?? [];
-  if (choice) return blank(choice, name);
-  if (properties) return Object.fromEntries(Object.entries(properties).map(([key, of]) => [key, blank(of, key)]));
+  if (choice) return blankValueFor(choice, name);
+  if (properties)
+    return Object.fromEntries(Object.entries(properties).map(([key, of]) => [key, blankValueFor(of, key)]));
   const [first] = [type].flat();
   if (first === 'array' || first === 'object' || $ref !== undefined) return first === 'array' ? [] : {};
   return name === 'unit' ? 'KGM' : '';

@@ -1,6 +1,6 @@
 // Writes a list as an .xlsx file. Every cell has a type, so codes keep their zeros and user text never runs as a
 // formula.
-import { inTurns } from '#http';
+import { runInSteps } from '#http';
 import type { Instant } from '#kernel';
 import { writeWorkbook, type Worksheet } from '#runtime';
 import type { Visit } from '../visit.ts';
@@ -13,7 +13,7 @@ const ROWS_IN_A_TURN = 200;
 const WIDTH = { least: 8, date: 16, most: 50, margin: 2 };
 
 /** A proposal's text can be too long for one cell, so it continues in further columns. */
-function continued({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
+function splitLongTextColumn({ words }: Visit, column: Column, rows: readonly Row[]): Column[] {
   if (column.heading !== words.spreadsheets.headings.prose) return [column];
   const partsOf = (row: Row): readonly string[] => column.of(row).match(CELL_OF_TEXT) ?? [];
   const length = rows.reduce((most, row) => Math.max(most, partsOf(row).length), 1);
@@ -30,13 +30,13 @@ function continued({ words }: Visit, column: Column, rows: readonly Row[]): Colu
  */
 const localDate = (say: Visit['say'], at: Instant): Date => new Date(`${say.local(at)}:00.001Z`);
 
-function cellOf({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
+function toCellValue({ say }: Visit, kind: Column['kind'], value: string): string | number | Date | null {
   if (value === '') return null;
   if (kind === 'date') return localDate(say, value as Instant);
   return kind === 'text' ? value : Number(value);
 }
 
-function* worksheet(
+function* buildWorksheet(
   visit: Visit,
   title: string,
   columns: readonly Column[],
@@ -49,7 +49,7 @@ function* worksheet(
     const line = columns.map(({ kind, of }, index) => {
       const value = of(row);
       widths[index] = Math.max(widths[index] ?? 0, kind === 'date' ? WIDTH.date : value.length);
-      return cellOf(visit, kind, value);
+      return toCellValue(visit, kind, value);
     });
     if (lines.push(line) % ROWS_IN_A_TURN === 0) yield;
   }
@@ -65,12 +65,12 @@ function* worksheet(
   };
 }
 
-export async function workbook(
+export async function buildWorkbook(
   visit: Visit,
   title: string,
   chosen: readonly Column[],
   rows: readonly Row[],
 ): Promise<Buffer> {
-  const columns = chosen.flatMap((column) => continued(visit, column, rows));
-  return writeWorkbook(await inTurns(worksheet(visit, title, columns, rows)));
+  const columns = chosen.flatMap((column) => splitLongTextColumn(visit, column, rows));
+  return writeWorkbook(await runInSteps(buildWorksheet(visit, title, columns, rows)));
 }

@@ -1,10 +1,10 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { linkTo, Phrase } from '../kit/phrase.tsx';
-import { NoLetters } from '../kit/no-letters.tsx';
-import { Unconfirmed } from '../kit/unconfirmed.tsx';
+import { NoEmailWarning } from '../kit/no-letters.tsx';
+import { ConfirmEmailPrompt } from '../kit/unconfirmed.tsx';
 import type { Visit } from '../visit.ts';
 import { LastBackup, type BackupShown } from './backup.page.tsx';
-import { pathOf, type Runs } from '#personal/my-page';
+import { deadlinePathOf, type UpcomingDeadline } from '#personal/my-page';
 import type { DashboardShown } from './dashboard.ts';
 import { GateSection } from './gate.page.tsx';
 import { Guide } from './guide.page.tsx';
@@ -61,7 +61,7 @@ function Heading({ visit, shown, isWall }: Of & { readonly shown: DashboardShown
   );
 }
 
-export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readonly Runs[] }) {
+export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readonly UpcomingDeadline[] }) {
   const {
     words: { today, time },
     say,
@@ -82,7 +82,10 @@ export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readon
                 <small>{unit}</small>
               </b>
               <span>
-                <Phrase of={today.runsOut[what](linkTo(visit.to(pathOf(clock))), clock.title)} links={!isWall} />
+                <Phrase
+                  of={today.runsOut[what](linkTo(visit.to(deadlinePathOf(clock))), clock.title)}
+                  links={!isWall}
+                />
                 <br />
                 <span class="soft">{moment}</span>
               </span>
@@ -185,7 +188,7 @@ export function Dashboard({
     <>
       <Heading visit={visit} shown={shown} isWall={false} />
       {!ballot && <TaskList visit={visit} tasks={others} />}
-      {unconfirmed !== undefined && <Unconfirmed visit={visit} address={unconfirmed} />}
+      {unconfirmed !== undefined && <ConfirmEmailPrompt visit={visit} address={unconfirmed} />}
       <div class="two">
         <div>
           {shows(votes.length) && <Votes visit={visit} votes={votes} task={ballot} isWall={false} />}
@@ -211,7 +214,7 @@ export function Dashboard({
       {shows(news.decided.length) && <News visit={visit} news={news} />}
       {shows(gate.all) && <GateSection visit={visit} gate={gate} isWall={false} />}
       {shows(stock?.stock.kg ?? 0) && <StockSection visit={visit} {...stock} />}
-      {noLetters && <NoLetters visit={visit} />}
+      {noLetters && <NoEmailWarning visit={visit} />}
       {backup && <LastBackup visit={visit} {...backup} />}
     </>
   );

@@ -1,13 +1,20 @@
 // Members' first page as plain data: everything as of one moment.
-import { actsOf, SELF, type CommunityTables } from '#community';
-import { attemptsCounted, attemptsSince, type AttemptsCounted, type DefenceTables } from '#defence/defence-log';
-import { endings, underWay, type Clock, type mandatesView } from '#governance';
+import { listActsOfPerson, SELF, type CommunityTables } from '#community';
+import { attemptCountsFor, attemptCountsSince, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
+import { upcomingExpiries, proposalsUnderWay, type Clock, type mandatesView } from '#governance';
 import { after, type Instant } from '#kernel';
-import { clocksIn, pathOf, waitingFor, type MyPageTables, type Runs, type Task } from '#personal/my-page';
+import {
+  listUpcomingDeadlines,
+  deadlinePathOf,
+  listAwaitingAttention,
+  type MyPageTables,
+  type UpcomingDeadline,
+  type Task,
+} from '#personal/my-page';
 import type { ReaderOf } from '#runtime';
 import type { ProtocolRow } from '#governance/proposals/pages/protocol-status.page.tsx';
 import { recentRefusals, type RecentRefusals } from '#governance/proposals/pages/recent-refusals.ts';
-import { tasksOf } from '../features.ts';
+import { collectTasks } from '../features.ts';
 import type { Visit } from '../visit.ts';
 import { gateOf, type Gate } from './gate.ts';
 import { nextSteps, type NextStep } from './guide.ts';
@@ -25,7 +32,7 @@ export interface DashboardShown {
   /** Empty where the past is read: there is nothing to be done in it. */
   readonly tasks: readonly Task[];
   readonly votes: readonly VoteShown[];
-  readonly clocks: readonly Runs[];
+  readonly clocks: readonly UpcomingDeadline[];
   readonly gate: Gate;
   readonly guide: readonly NextStep[];
   readonly protocols: {
@@ -45,7 +52,7 @@ const LAST_DECIDED = 3;
 /** Of the reader's own acts so many are looked at for the last one before today. */
 const ACTS = 20;
 
-const sumOf = (attempts: readonly AttemptsCounted[]): number => attempts.reduce((sum, { all }) => sum + all, 0);
+const sumOf = (attempts: readonly AttemptCounts[]): number => attempts.reduce((sum, { all }) => sum + all, 0);
 
 /** Founders who have accepted the charter, until it is in force. */
 export function formingOf({ community, seat, invitation }: CommunityTables): Situation['forming'] {
@@ -71,7 +78,7 @@ async function emergenciesIn(
       return {
         decision,
         title: clock.title,
-        to: visit.to(pathOf(clock)),
+        to: visit.to(deadlinePathOf(clock)),
         until: clock.at,
         refused: since === undefined ? undefined : await refusedSince(since),
       };
@@ -93,7 +100,8 @@ function lastVisit({ viewer, say, now }: Visit, { acts }: DashboardTables): Inst
   const weekAgo = after(now, { days: -DAYS });
   if (viewer.person === undefined) return weekAgo;
   const last =
-    actsOf(acts, viewer.person, { limit: ACTS }).rows.find(({ at }) => say.daysFromNow(at) < 0)?.at ?? weekAgo;
+    listActsOfPerson(acts, viewer.person, { limit: ACTS }).rows.find(({ at }) => say.daysFromNow(at) < 0)?.at ??
+    weekAgo;
   return last < weekAgo ? last : weekAgo;
 }
 
@@ -108,14 +116,14 @@ export async function dashboard(
   const { viewer, now, people } = visit;
   const waiting =
     !visit.isPast && !isWall && viewer.person !== undefined
-      ? waitingFor(tables, { ...viewer, person: viewer.person }, now)
+      ? listAwaitingAttention(tables, { ...viewer, person: viewer.person }, now)
       : undefined;
   const materials = (code: string): string => custody.material.get(code)?.name ?? code;
-  const rows = underWay(governance, viewer);
-  const ends = endings(governance, mandates, now);
-  const refused = attemptsCounted(defence, viewer);
+  const rows = proposalsUnderWay(governance, viewer);
+  const ends = upcomingExpiries(governance, mandates, now);
+  const refused = attemptCountsFor(defence, viewer);
   const refusedSince = async (position: number): Promise<number> =>
-    sumOf(attemptsSince(refused, await lookups.refusedBefore(position, viewer)));
+    sumOf(attemptCountsSince(refused, await lookups.refusedBefore(position, viewer)));
   const [counted, days, emergencies] = await Promise.all([
     lookups.countsOf(rows, governance, delegations, people),
     lookups.lastDays(visit, DAYS),
@@ -143,9 +151,9 @@ export async function dashboard(
       sabotage: unwitnessed(visit, defence),
       refused: gate.all,
     },
-    tasks: waiting ? await tasksOf(visit, waiting) : [],
+    tasks: waiting ? await collectTasks(visit, waiting) : [],
     votes,
-    clocks: clocksIn(
+    clocks: listUpcomingDeadlines(
       { underWay: waitingRows, endings: ends, offers: waiting?.offers ?? [], materials },
       now,
       MOST_CLOCKS,

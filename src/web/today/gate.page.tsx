@@ -1,4 +1,4 @@
-import { summaryPath } from '#defence/siphoning/pages/naming.ts';
+import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import type { Visit } from '../visit.ts';
 import type { Gate } from './gate.ts';
 

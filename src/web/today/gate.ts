@@ -1,5 +1,5 @@
 // Refused at the gate: whose requests protocols refused on each of the last days.
-import { attemptsSince, type AttemptsCounted } from '#defence/defence-log';
+import { attemptCountsSince, type AttemptCounts } from '#defence/defence-log';
 
 export interface RefusedParty {
   readonly party: string;
@@ -19,16 +19,16 @@ export interface Gate {
 /** What had been counted when each day began, and by now. */
 export interface CountedBy {
   readonly begins: number;
-  readonly before: readonly AttemptsCounted[];
+  readonly before: readonly AttemptCounts[];
 }
 
-export function gateOf(days: readonly CountedBy[], now: readonly AttemptsCounted[]): Gate {
+export function gateOf(days: readonly CountedBy[], now: readonly AttemptCounts[]): Gate {
   const ends = [...days.slice(1).map(({ before }) => before), now];
   const byDay = days.map(
     ({ before }, i) =>
-      new Map(attemptsSince(ends[i] as readonly AttemptsCounted[], before).map(({ party, all }) => [party, all])),
+      new Map(attemptCountsSince(ends[i] as readonly AttemptCounts[], before).map(({ party, all }) => [party, all])),
   );
-  const total = attemptsSince(now, days[0]?.before ?? []);
+  const total = attemptCountsSince(now, days[0]?.before ?? []);
   return {
     days: days.map(({ begins }) => begins),
     parties: total

@@ -3,20 +3,20 @@
 import { Injectable } from '@nestjs/common';
 import { communityView, type CommunityTables } from '#community';
 import { maySee } from '#kernel';
-import { flows, stockSince, type CustodyTables } from '#custody';
-import { attemptsCounted, defenceLog, type AttemptsCounted, type DefenceTables } from '#defence/defence-log';
+import { stockFlows, lastStockChange, type CustodyTables } from '#custody';
+import { attemptCountsFor, defenceLogView, type AttemptCounts, type DefenceTables } from '#defence/defence-log';
 import {
-  delegated,
-  presentVote,
-  soFar,
+  snapshotDelegations,
+  currentVoteKey,
+  interimTallyOf,
   type DelegationTables,
   type GovernanceTables,
   type ProposalRow,
-  type SoFar,
+  type InterimTally,
 } from '#governance';
 import { LogReader, Views } from '#http';
 import { latestRefusals, type LatestRefusals } from '#governance/proposals/pages/recent-refusals.ts';
-import { instantOfLocal } from '../speech.ts';
+import { parseLocalTime } from '../formats.ts';
 import type { Visit } from '../visit.ts';
 import type { CountedBy } from './gate.ts';
 import { Remembered } from './remembered.ts';
@@ -35,10 +35,10 @@ export interface StockShown {
 @Injectable()
 export class Lookups {
   private readonly beginnings = new Remembered<{ readonly begins: number; readonly position: number }>(200);
-  private readonly counts = new Remembered<Promise<readonly AttemptsCounted[]>>(200);
+  private readonly counts = new Remembered<Promise<readonly AttemptCounts[]>>(200);
   private readonly refusals = new Remembered<LatestRefusals>(2);
   private readonly streams = new Remembered<StockShown>(8);
-  private readonly votes = new Remembered<Promise<SoFar | undefined>>(200);
+  private readonly votes = new Remembered<Promise<InterimTally | undefined>>(200);
 
   constructor(
     private readonly views: Views,
@@ -60,10 +60,10 @@ export class Lookups {
   }
 
   /** Refused requests up to a position, as far as the reader may know of them. */
-  async refusedBefore(position: number, viewer: Visit['viewer']): Promise<readonly AttemptsCounted[]> {
+  async refusedBefore(position: number, viewer: Visit['viewer']): Promise<readonly AttemptCounts[]> {
     if (position < 1) return [];
-    const find = async (): Promise<readonly AttemptsCounted[]> =>
-      attemptsCounted((await this.views.read(defenceLog, { asOf: position, waitFor: position })).tables, viewer);
+    const find = async (): Promise<readonly AttemptCounts[]> =>
+      attemptCountsFor((await this.views.read(defenceLogView, { asOf: position, waitFor: position })).tables, viewer);
     // Members all see the same; others see only their own.
     return maySee(viewer, ['community']) ? this.counts.get(String(position), find) : find();
   }
@@ -84,10 +84,10 @@ export class Lookups {
     community: string,
   ): StockShown | undefined {
     if (!maySee(viewer, ['community'])) return undefined;
-    return this.streams.get(String(stockSince(custody)), () => {
+    return this.streams.get(String(lastStockChange(custody)), () => {
       const parties = people.party.list({ limit: MOST }).rows;
       const outside = new Set(parties.filter(({ kind }) => kind === 'external').map(({ key }) => key));
-      const flowing = flows(custody, [community, ...parties.map(({ key }) => key)]);
+      const flowing = stockFlows(custody, [community, ...parties.map(({ key }) => key)]);
       const materials = new Map(custody.material.list({ limit: MOST }).rows.map(({ key, name }) => [key, name]));
       return { stock: streamOf(flowing, (party) => outside.has(party)), materials };
     });
@@ -99,11 +99,11 @@ export class Lookups {
     governance: GovernanceTables,
     delegations: DelegationTables,
     present: CommunityTables,
-  ): Promise<(row: ProposalRow) => SoFar | undefined> {
-    const all = delegated(delegations);
+  ): Promise<(row: ProposalRow) => InterimTally | undefined> {
+    const all = snapshotDelegations(delegations);
     const counts = await Promise.all(
-      rows.map(async (row): Promise<readonly [string, SoFar | undefined]> => {
-        const vote = presentVote(row);
+      rows.map(async (row): Promise<readonly [string, InterimTally | undefined]> => {
+        const vote = currentVoteKey(row);
         const tally = governance.tally.get(vote);
         if (!tally) return [row.key, undefined];
         if (row.delegation === null)
@@ -114,7 +114,10 @@ export class Lookups {
         return [
           row.key,
           await this.votes.get(name, async () =>
-            soFar(governance, row, all, { frozen: (await this.views.read(communityView, at)).tables, present }),
+            interimTallyOf(governance, row, all, {
+              frozen: (await this.views.read(communityView, at)).tables,
+              present,
+            }),
           ),
         ];
       }),
@@ -126,7 +129,7 @@ export class Lookups {
   /** When a day began, and after which entry. Only for days that have begun: their place in the log stays. */
   private beginningOf(date: string, timeZone: string): { readonly begins: number; readonly position: number } {
     return this.beginnings.get(`${date} ${timeZone}`, () => {
-      const begins = instantOfLocal(`${date}T00:00`, timeZone) ?? 0;
+      const begins = parseLocalTime(`${date}T00:00`, timeZone) ?? 0;
       return { begins, position: this.log.positionAt(begins - 1) };
     });
   }

@@ -1,7 +1,7 @@
 // What was decided lately: votes with what came of them, and what has ended by itself.
 import type { GovernanceTables, ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
-import { lineOf } from '#governance/proposals/pages/board.page.tsx';
+import { describeProposalStatus } from '#governance/proposals/pages/board.page.tsx';
 import type { Visit } from '../visit.ts';
 
 export interface Decided {
@@ -29,7 +29,12 @@ export function decidedSince(
     const vote = what === 'vote-decided' && !seen.has(about) ? tables.proposal.get(about) : undefined;
     if (!vote) continue;
     seen.add(about);
-    told.push({ to: `/proposals/${about}`, title: vote.title, line: lineOf(visit, vote, tables), vote });
+    told.push({
+      to: `/proposals/${about}`,
+      title: vote.title,
+      line: describeProposalStatus(visit, vote, tables),
+      vote,
+    });
   }
   return told;
 }

@@ -1,6 +1,12 @@
 // What a party from outside finds: its offers, its requests, and why something was refused.
-import { requests, type CustodyTables, type DecidingBarrier, type DecidingClause, type RequestState } from '#custody';
-import { refusedRequests, type DefenceTables } from '#defence/defence-log';
+import {
+  listRequests,
+  type CustodyTables,
+  type DecidingBarrier,
+  type DecidingClause,
+  type RequestState,
+} from '#custody';
+import { listRefusedRequests, type DefenceTables } from '#defence/defence-log';
 import type { Instant, Quantity, Unit } from '#kernel';
 import { hasLoads } from '#custody/lots/pages/requests.ts';
 import type { Visit } from '../visit.ts';
@@ -37,7 +43,7 @@ const MOST = 6;
 const newestFirst = <R extends { readonly at: Instant }>(rows: readonly R[]): R[] =>
   rows.toSorted((a, b) => (a.at < b.at ? 1 : -1)).slice(0, MOST);
 
-type Row = ReturnType<typeof refusedRequests>['rows'][number];
+type Row = ReturnType<typeof listRefusedRequests>['rows'][number];
 
 /** `materials`: a material's name by its code; `rules`: a rule's title. */
 export const refusedShown =
@@ -65,8 +71,8 @@ export function outsidePage(
   rules: (by: string) => string | undefined,
 ): OutsideShown {
   const { parties } = viewer;
-  const asked = parties.flatMap((party) => requests(custody, viewer, { party, limit: MOST }).rows);
-  const refused = parties.flatMap((party) => refusedRequests(defence, viewer, { party, limit: MOST }).rows);
+  const asked = parties.flatMap((party) => listRequests(custody, viewer, { party, limit: MOST }).rows);
+  const refused = parties.flatMap((party) => listRefusedRequests(defence, viewer, { party, limit: MOST }).rows);
   return {
     parties,
     asked: newestFirst(

@@ -1,6 +1,6 @@
 // The stock as a stream: from where it came, over what it is, to who holds it. Drawn once for all who look, until a lot moves.
 import { sankey, sankeyLinkHorizontal, type SankeyLink, type SankeyNode } from 'd3-sankey';
-import { massOfAll, type Flow, type Flows } from '#custody';
+import { totalMassOfFlows, type Flow, type Flows } from '#custody';
 
 type Side = 'source' | 'material' | 'holder';
 
@@ -37,7 +37,7 @@ export const TOGETHER = { members: 'members', outsiders: 'outsiders' } as const;
 /** Knots of each side; smaller ones are put together. */
 const MOST = 9;
 
-const kgOf = (some: readonly Flow[]): number => Number(massOfAll(some).amount);
+const kgOf = (some: readonly Flow[]): number => Number(totalMassOfFlows(some).amount);
 
 /** Flows by what a function gives, the largest sum first. */
 function grouped(

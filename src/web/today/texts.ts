@@ -1,10 +1,10 @@
 // Texts for Today, the home page.
 import { strong, type Link, type Sentence } from '../kit/phrase.tsx';
-import type { Left } from '../speech.ts';
+import type { TimeLeft } from '../formats.ts';
 import { count, first, spelled } from '../words/en/grammar.ts';
 
 /** The time left until something ends, such as `6 days` or `18 hours`. */
-const within = ({ days, hours, minutes }: Left): string =>
+const within = ({ days, hours, minutes }: TimeLeft): string =>
   days > 1
     ? `${days} days`
     : days * 24 + hours > 0
@@ -66,12 +66,12 @@ const situation = {
     );
     return [open, ` are open: as they stand, ${list(told)}.`];
   },
-  endsIfItFails: (it: Link, title: string, left: Left): Sentence => [
+  endsIfItFails: (it: Link, title: string, left: TimeLeft): Sentence => [
     'If it fails, ',
     it(`“${title}” ends in ${within(left)}`, 'strong'),
     '.',
   ],
-  endsUnlessRatified: (it: Link, title: string, left: Left): Sentence => [
+  endsUnlessRatified: (it: Link, title: string, left: TimeLeft): Sentence => [
     it(`“${title}” ends in ${within(left)}`, 'strong'),
     ' unless a vote ratifies it.',
   ],

@@ -3,8 +3,8 @@ import { Controller, Inject, Optional } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { actsView } from '#community';
 import { maySee } from '#kernel';
-import { accounts, materialCustody } from '#custody';
-import { defenceLog } from '#defence/defence-log';
+import { accountsView, materialCustodyView } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
 import {
   amendmentsView,
   commentsView,
@@ -12,17 +12,17 @@ import {
   disputesView,
   mandatesView,
   pollingView,
-  protocolStatus,
+  protocolStatusView,
   sessionsView,
   trusteesView,
 } from '#governance';
 import { Backups, ExampleCast, Post, type Html } from '#http';
-import { waitingFor } from '#personal/my-page';
-import { contactOf, noticesView, reachNobody } from '#personal/notices';
-import { tasksOf } from '../features.ts';
+import { listAwaitingAttention } from '#personal/my-page';
+import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
+import { collectTasks } from '../features.ts';
 import { gatheringsOnToday } from '#defence/gatherings/pages/list.page.tsx';
-import { ruleNamed } from '../kit/rules.ts';
-import { liveSection } from '#chronicle/live/pages/section.tsx';
+import { findRuleLink } from '../kit/rules.ts';
+import { runningLivePagesSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '../pages.ts';
 import { Page, Visiting } from '../routing.ts';
 import { storiesOnToday } from '#chronicle/stories/pages/list.page.tsx';
@@ -49,13 +49,13 @@ export class TodayPages {
   async today(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) return this.pages.show(visit, { title: '', section: 'today', main: NoCommunity({ visit }) });
     if (maySee(visit.viewer, ['community'])) return this.members(visit);
-    const [governance, mandates] = await Promise.all([visit.read(protocolStatus), visit.read(mandatesView)]);
+    const [governance, mandates] = await Promise.all([visit.read(protocolStatusView), visit.read(mandatesView)]);
     const shown = publicPage(visit, governance, mandates);
     const isWall = visit.query['wall'] !== undefined;
     const isOutside = visit.viewer.parties.length > 0 && !isWall;
     const gatherings = isWall
       ? null
-      : [await liveSection(visit), await gatheringsOnToday(visit), await storiesOnToday(visit)];
+      : [await runningLivePagesSection(visit), await gatheringsOnToday(visit), await storiesOnToday(visit)];
     const main = isOutside
       ? [await this.outside(visit, shown), gatherings]
       : Visitors({ visit, shown, isWall, gatherings });
@@ -73,12 +73,12 @@ export class TodayPages {
     const isWall = visit.query['wall'] !== undefined;
     const shown = await dashboard(visit, tables, this.lookups, isWall);
     const noLetters =
-      this.example === undefined && !visit.isPast && !isWall && reachNobody(this.post.means, visit.viewer);
+      this.example === undefined && !visit.isPast && !isWall && shouldWarnOfNoMail(this.post.means, visit.viewer);
     const unconfirmed = visit.isPast || isWall ? undefined : await this.unconfirmed(visit);
     const seesBackup = !visit.isPast && !isWall && visit.viewer.roles.includes('steward');
     const backup = seesBackup && this.backups ? { last: await this.backups.last() } : undefined;
     const gatherings = [
-      await liveSection(visit),
+      await runningLivePagesSection(visit),
       await gatheringsOnToday(visit),
       !isWall && (await storiesOnToday(visit)),
     ];
@@ -96,7 +96,7 @@ export class TodayPages {
   private async unconfirmed(visit: Visit): Promise<string | undefined> {
     const { person } = visit.viewer;
     if (person === undefined || this.post.means === 'file') return undefined;
-    return contactOf(await visit.read(noticesView), visit, person).awaiting?.address;
+    return readOwnContact(await visit.read(noticesView), visit, person).awaiting?.address;
   }
 
   private async outside(visit: Visit, shown: PublicShown): Promise<VNode> {
@@ -106,7 +106,7 @@ export class TodayPages {
     const tasks =
       visit.isPast || viewer.person === undefined
         ? []
-        : await tasksOf(visit, waitingFor(tables, { ...viewer, person: viewer.person }, visit.now));
+        : await collectTasks(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
     return Outside({
       visit,
       tasks,
@@ -116,7 +116,7 @@ export class TodayPages {
         tables.custody,
         tables.defence,
         materials,
-        (by) => ruleNamed(tables.governance, by)?.title,
+        (by) => findRuleLink(tables.governance, by)?.title,
       ),
     });
   }
@@ -137,10 +137,10 @@ export class TodayPages {
       disputes,
       held,
     ] = await Promise.all([
-      visit.read(protocolStatus),
+      visit.read(protocolStatusView),
       visit.read(mandatesView),
-      visit.read(defenceLog),
-      visit.read(materialCustody),
+      visit.read(defenceLogView),
+      visit.read(materialCustodyView),
       visit.read(delegationsView),
       visit.read(actsView),
       visit.read(commentsView),
@@ -149,7 +149,7 @@ export class TodayPages {
       visit.read(trusteesView),
       visit.read(pollingView),
       visit.read(disputesView),
-      visit.read(accounts),
+      visit.read(accountsView),
     ]);
     return {
       community: visit.people,

@@ -3,9 +3,9 @@ import type { Task } from '#personal/my-page';
 import { excerpt } from '../kit/excerpt.ts';
 import { Phrase } from '../kit/phrase.tsx';
 import { RollBar } from '../kit/roll.tsx';
-import { Written } from '../kit/written.tsx';
-import { AskLink } from '#custody/handovers/pages/ask-link.tsx';
-import { ownFacilityLinks } from '#custody/runs/pages/facilities/own.ts';
+import { UserText } from '../kit/written.tsx';
+import { RequestMaterialLink } from '#custody/handovers/pages/ask-link.tsx';
+import { ownFacilityLinks } from '#custody/runs/pages/facilities/own-facility-links.ts';
 import type { Visit } from '../visit.ts';
 import { Clocks } from './dashboard.page.tsx';
 import { type Decided } from './news.ts';
@@ -158,7 +158,7 @@ export function Visitors({
       <h1>
         <Phrase of={today.whatItIs(community?.name ?? '')} />
       </h1>
-      <Written class="big quote">{visit.words.people.said(excerpt(community?.charterText ?? '', 320))}</Written>
+      <UserText class="big quote">{visit.words.people.said(excerpt(community?.charterText ?? '', 320))}</UserText>
       <div class="two">
         <div>
           {gatherings}
@@ -219,7 +219,7 @@ export function Outside({
           ))}
         </p>
       )}
-      <AskLink visit={visit} />
+      <RequestMaterialLink visit={visit} />
       <div class="two">
         <div>
           <section>

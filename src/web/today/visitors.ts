@@ -1,10 +1,16 @@
 // What everybody may know: what the community is, what is in force, what is up for a vote, and how the last votes went.
-import { endings, underWay, type Certificate, type GovernanceTables, type mandatesView } from '#governance';
+import {
+  upcomingExpiries,
+  proposalsUnderWay,
+  type Certificate,
+  type GovernanceTables,
+  type mandatesView,
+} from '#governance';
 import type { Instant } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import type { RollShown } from '../kit/roll.tsx';
+import type { RollTally } from '../kit/roll.tsx';
 import type { Visit } from '../visit.ts';
-import { clocksIn, type Runs } from '#personal/my-page';
+import { listUpcomingDeadlines, type UpcomingDeadline } from '#personal/my-page';
 import { decidedSince, type Decided } from './news.ts';
 
 export interface InForce {
@@ -18,7 +24,7 @@ export interface PublicShown {
   readonly votes: readonly { readonly proposal: string; readonly title: string; readonly closesAt: Instant }[];
   readonly inForce: readonly InForce[];
   readonly decided: readonly Decided[];
-  readonly clocks: readonly Runs[];
+  readonly clocks: readonly UpcomingDeadline[];
 }
 
 const MOST = { votes: 5, inForce: 6, decided: 3, clocks: 5 } as const;
@@ -29,7 +35,7 @@ export function publicPage(
   mandates: ReaderOf<typeof mandatesView.tables>,
 ): PublicShown {
   const { viewer, now } = visit;
-  const rows = underWay(governance, viewer);
+  const rows = proposalsUnderWay(governance, viewer);
   const open = rows.flatMap(({ key, title, closesAt, state }) =>
     closesAt !== null && ['voting', 'override-voting'].includes(state) ? [{ proposal: key, title, closesAt }] : [],
   );
@@ -40,10 +46,10 @@ export function publicPage(
       .rows.map(({ key, title, prose, enactedAt }) => ({ protocol: key, title, prose, enactedAt })),
     decided: decidedSince(visit, governance, undefined, MOST.decided),
     // Votes stand beside with their close.
-    clocks: clocksIn(
+    clocks: listUpcomingDeadlines(
       {
         underWay: rows.filter(({ key }) => !open.some(({ proposal }) => proposal === key)),
-        endings: endings(governance, mandates, now),
+        endings: upcomingExpiries(governance, mandates, now),
         materials: (code) => code,
       },
       now,
@@ -53,7 +59,7 @@ export function publicPage(
 }
 
 /** What a certificate counted of yes and no; undefined for a choice between options, and for ballots that could not be opened. */
-export function certifiedBar({ vote }: Decided): RollShown | undefined {
+export function certifiedBar({ vote }: Decided): RollTally | undefined {
   const certificate = vote?.certificate as Certificate | null | undefined;
   return certificate && 'yes' in certificate
     ? { roll: certificate.roll, yes: certificate.yes, no: certificate.no, abstain: certificate.abstain }

@@ -2,7 +2,7 @@
 import type { Task } from '#personal/my-page';
 import { excerpt } from '../kit/excerpt.ts';
 import { Roll, RollBar, Turnout } from '../kit/roll.tsx';
-import { turningPoint } from '../kit/turning.ts';
+import { describeTurningPoint } from '../kit/turning.ts';
 import type { Visit } from '../visit.ts';
 import { TaskCard } from './tasks.page.tsx';
 import type { VoteShown } from './votes.ts';
@@ -24,7 +24,7 @@ function Standing({ visit, vote }: { readonly visit: Visit; readonly vote: VoteS
     return (
       <>
         <Roll visit={visit} vote={vote.bar} />
-        {vote.outlook && <p class="soft">{turningPoint(visit, vote.outlook)}</p>}
+        {vote.outlook && <p class="soft">{describeTurningPoint(visit, vote.outlook)}</p>}
       </>
     );
   return vote.turnout ? (

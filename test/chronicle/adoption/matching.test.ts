@@ -1,7 +1,7 @@
 // Carrying another community's clauses over to our materials and parties.
 import { randomUUID } from 'node:crypto';
 import { expect, test } from '@jest/globals';
-import { matched, modelProtocols, type Match, type ProtocolFile } from '#chronicle/adoption';
+import { applyMatches, modelProtocols, type Match, type ProtocolFile } from '#chronicle/adoption';
 import type { Clause, Untouchable } from '#community';
 
 const [smelter, barge, depot, ourSmelter] = [randomUUID(), randomUUID(), randomUUID(), randomUUID()];
@@ -22,7 +22,7 @@ const metals = [
 const nothingLost = { whole: false, materials: [], parties: [], protocols: [] };
 
 function adopting(clauses: readonly Clause[], materials: readonly Match[], parties: readonly Match[] = []) {
-  const { draft, leftOut } = matched({ ...model, clauses }, { materials, parties });
+  const { draft, leftOut } = applyMatches({ ...model, clauses }, { materials, parties });
   return { clauses: draft.measure.clauses, leftOut };
 }
 

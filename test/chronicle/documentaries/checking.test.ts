@@ -14,14 +14,14 @@ import {
   SUMS,
   type BundledFile,
 } from '#chronicle/documentaries/bundle';
-import { accountOf } from '#chronicle/documentaries/pages';
-import { keyIn, NotProven, signedNote, signerOf } from '#history/proofs';
+import { summariseBundle } from '#chronicle/documentaries/pages';
+import { parsePublicKey, NotProven, signNote, createSigner } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { unpack } from './town.ts';
 
 const SAMPLE = fileURLToPath(new URL('samples/documentary.zip', import.meta.url));
-const KEY = keyIn(readFileSync(new URL('samples/key', import.meta.url), 'utf8'));
+const KEY = parsePublicKey(readFileSync(new URL('samples/key', import.meta.url), 'utf8'));
 const ZIP = readFileSync(SAMPLE);
 const FILES = unzipSync(ZIP);
 const TEXT = Buffer.from('<p>Send us money.');
@@ -58,7 +58,7 @@ function flipped(bytes: Uint8Array, at: number): Buffer {
 test('the sample is genuine, and its proven entries are told apart from its signed figures', async () => {
   const checked = await checkBundle(await filesInZip(SAMPLE), KEY, catalogue);
   if ('alterations' in checked) throw new Error(JSON.stringify(checked));
-  const lists = Object.fromEntries(accountOf(checked).lists);
+  const lists = Object.fromEntries(summariseBundle(checked).lists);
   expect(lists['Proven entries']).toContainEqual(
     expect.stringContaining('3 yes, 0 no and 0 abstaining, with 6 on the roll. It passed.'),
   );
@@ -88,7 +88,7 @@ describe('the files', () => {
   });
 
   test('signing them again with another key of the same name does not help', async () => {
-    const note = signedNote(signedTextFor(FILES[SUMS] as Uint8Array), signerOf(KEY.name, Buffer.alloc(32)));
+    const note = signNote(signedTextFor(FILES[SUMS] as Uint8Array), createSigner(KEY.name, Buffer.alloc(32)));
     expect(await ofFiles({ ...FILES, [SIGNATURE]: Buffer.from(note) })).toBe('other-key');
   });
 

@@ -1,7 +1,7 @@
 // Who may publish, change and withdraw a documentary, and what it needs.
 import { expect, test } from '@jest/globals';
 import type { DocumentaryEvent } from '#chronicle/documentaries/documentary.events.ts';
-import { compiling, withdrawing } from '#chronicle/documentaries/documentary.ts';
+import { publishDocumentaryDecider, withdrawDocumentaryDecider } from '#chronicle/documentaries/documentary.ts';
 import { totalsBetween } from '#chronicle/documentaries';
 import { derivedId } from '#kernel';
 import { COMMAND, given } from '../../support/given.ts';
@@ -14,11 +14,11 @@ const withdrawn: DocumentaryEvent = { type: 'DocumentaryWithdrawn', data: { docu
 const WRITER = { mayWrite: true, areStoriesPublished: true };
 
 test('a chronicler publishes stories in an order they choose', () => {
-  given(compiling, WRITER).when('PublishDocumentary', contents).then(published);
+  given(publishDocumentaryDecider, WRITER).when('PublishDocumentary', contents).then(published);
 });
 
 test('a report needs no stories', () => {
-  given(compiling, published, WRITER)
+  given(publishDocumentaryDecider, published, WRITER)
     .when('ChangeDocumentary', { documentary, title: 'Report', ...year })
     .then({ type: 'DocumentaryChanged', data: { documentary, title: 'Report', stories: [], period: year } });
 });
@@ -31,17 +31,17 @@ test.each([
   ['PeriodUnclear', { ...contents, to: year.to }, {}],
   ['PeriodUnclear', { ...contents, from: year.to, to: year.from }, {}],
 ])('%s refuses %j', (name, command, context) => {
-  given(compiling, { ...WRITER, ...context })
+  given(publishDocumentaryDecider, { ...WRITER, ...context })
     .when('PublishDocumentary', command)
     .thenRefused(name);
 });
 
 test('only a chronicler withdraws one, and then it cannot be brought back', () => {
-  given(withdrawing, published, { mayWrite: false })
+  given(withdrawDocumentaryDecider, published, { mayWrite: false })
     .when('WithdrawDocumentary', { documentary })
     .thenRefused('NotAChronicler');
-  given(withdrawing, published, WRITER).when('WithdrawDocumentary', { documentary }).then(withdrawn);
-  given(compiling, published, withdrawn, WRITER)
+  given(withdrawDocumentaryDecider, published, WRITER).when('WithdrawDocumentary', { documentary }).then(withdrawn);
+  given(publishDocumentaryDecider, published, withdrawn, WRITER)
     .when('ChangeDocumentary', { documentary, ...contents })
     .thenRefused('NoSuchDocumentary');
 });

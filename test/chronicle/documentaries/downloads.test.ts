@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http';
 import { Readable } from 'node:stream';
 import { setImmediate as turn, setTimeout as sleep } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
-import { signedZip } from '#chronicle/documentaries/bundle';
+import { streamSignedZip } from '#chronicle/documentaries/bundle';
 import { Downloads } from '#chronicle/documentaries/pages/downloads.ts';
 import { until } from '../../support/until.ts';
 
@@ -73,7 +73,7 @@ test('a film is read no faster than its zip, and is closed when the download bre
       film.isClosed = true;
     }
   }
-  const zip = Readable.from(signedZip([{ path: 'film.mp4', content }], String), { objectMode: false });
+  const zip = Readable.from(streamSignedZip([{ path: 'film.mp4', content }], String), { objectMode: false });
   zip.read(0);
   await until(() => zip.readableLength >= zip.readableHighWaterMark);
   await sleep(100);
@@ -87,7 +87,7 @@ test('a missing file aborts the zip before anything is signed', async () => {
   async function* content() {
     yield await Promise.reject<Buffer>(new Error('withdrawn'));
   }
-  const zip = signedZip([{ path: 'picture.jpg', content }], (text) => String(signed.push(text)));
+  const zip = streamSignedZip([{ path: 'picture.jpg', content }], (text) => String(signed.push(text)));
   await expect(Readable.from(zip).toArray()).rejects.toThrow('withdrawn');
   expect(signed).toEqual([]);
 });

@@ -1,7 +1,7 @@
 // What becomes of a file before it is published.
 import { describe, expect, test } from '@jest/globals';
 import { Transformer } from '@napi-rs/image';
-import { rangeOf } from '#chronicle/media/byte-range.ts';
+import { parseRange } from '#chronicle/media/byte-range.ts';
 import { preparePicture } from '#chronicle/media/picture.ts';
 import { prepareRecording } from '#chronicle/media/recording.ts';
 import { EXIF, jpegSegment, POSITION, withPosition } from '../../support/photo.ts';
@@ -105,10 +105,10 @@ describe('in a file of 100 bytes, the range', () => {
     ['bytes=5-2', undefined],
     ['bytes=0-1,5-6', undefined],
   ])('%s is %j', (header, range) => {
-    expect(rangeOf(header, 100)).toEqual(range);
+    expect(parseRange(header, 100)).toEqual(range);
   });
 
   test.each(['bytes=100-', 'bytes=-0'])('%s is refused', (header) => {
-    expect(() => rangeOf(header, 100)).toThrow(refusal('RangeBeyondFile'));
+    expect(() => parseRange(header, 100)).toThrow(refusal('RangeBeyondFile'));
   });
 });

@@ -1,7 +1,7 @@
 // Who may add a medium, who may see it, and that a withdrawal is for good.
 import { describe, test } from '@jest/globals';
 import { NOTHING_PUBLIC } from '#community';
-import { mediaPlaced, mediaView, preparing, withdrawing, type MediumEvent } from '#chronicle/media';
+import { mediaPlaced, mediaView, mediumDecider, withdrawMediumDecider, type MediumEvent } from '#chronicle/media';
 import { given, NOON } from '../../support/given.ts';
 import { EVERYTHING_PUBLIC } from './pictures.ts';
 
@@ -14,9 +14,9 @@ const withdrawn: MediumEvent = { type: 'MediumWithdrawn', data: { medium } };
 const chronicler = { mayWrite: true, publicity: EVERYTHING_PUBLIC };
 
 test('a chronicler adds a file, and then records its description and consent', () => {
-  given(preparing, chronicler).when('AddMedium', { medium, file }).then(added);
-  given(preparing, chronicler, added).when('DescribeMedium', description).then(described);
-  given(preparing, chronicler).when('DescribeMedium', description).thenRefused('NoSuchMedium');
+  given(mediumDecider, chronicler).when('AddMedium', { medium, file }).then(added);
+  given(mediumDecider, chronicler, added).when('DescribeMedium', description).then(described);
+  given(mediumDecider, chronicler).when('DescribeMedium', description).thenRefused('NoSuchMedium');
 });
 
 test.each([
@@ -24,14 +24,16 @@ test.each([
   ['PicturesNotPublic', { ...chronicler, publicity: NOTHING_PUBLIC }, []],
   ['MediumIsWithdrawn', chronicler, [withdrawn]],
 ])('adding and describing are refused with %s', (refusal, writing, later) => {
-  given(preparing, writing, added, later).when('AddMedium', { medium, file }).thenRefused(refusal);
-  given(preparing, writing, added, later).when('DescribeMedium', description).thenRefused(refusal);
+  given(mediumDecider, writing, added, later).when('AddMedium', { medium, file }).thenRefused(refusal);
+  given(mediumDecider, writing, added, later).when('DescribeMedium', description).thenRefused(refusal);
 });
 
 test('withdrawing needs the link and nothing else', () => {
   const command = { medium, code: 'c' };
-  given(withdrawing, { hasLink: true }, added, described).when('WithdrawMedium', command).then(withdrawn);
-  given(withdrawing, { hasLink: false }, added, described).when('WithdrawMedium', command).thenRefused('NoSuchMedium');
+  given(withdrawMediumDecider, { hasLink: true }, added, described).when('WithdrawMedium', command).then(withdrawn);
+  given(withdrawMediumDecider, { hasLink: false }, added, described)
+    .when('WithdrawMedium', command)
+    .thenRefused('NoSuchMedium');
 });
 
 describe('the view', () => {

@@ -3,11 +3,11 @@ import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { keyText, originOf, signedCheckpoint, signerOf } from '#history/proofs';
+import { formatPublicKey, logOriginOf, signCheckpoint, createSigner } from '#history/proofs';
 
 export type Manner = (response: ServerResponse) => void;
 
-export const newSigner = () => signerOf(originOf(randomUUID()), randomBytes(32));
+export const newSigner = () => createSigner(logOriginOf(randomUUID()), randomBytes(32));
 
 export type OtherTown = Awaited<ReturnType<typeof openOtherTown>>;
 
@@ -21,8 +21,8 @@ export async function openOtherTown(news: object = {}) {
     asked: [] as string[],
   };
   const answers: Record<string, () => string> = {
-    '/record/key': () => JSON.stringify({ key: keyText(town.signer) }),
-    '/record/checkpoint': () => signedCheckpoint(town.head, town.signer),
+    '/record/key': () => JSON.stringify({ key: formatPublicKey(town.signer) }),
+    '/record/checkpoint': () => signCheckpoint(town.head, town.signer),
     '/bulletin': () => JSON.stringify(town.bulletin),
   };
   const server = createServer(({ url = '' }, response) => {

@@ -5,7 +5,7 @@ import type { LookupFunction } from 'node:net';
 import { mock } from 'node:test';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { readConfig } from '#app/config.ts';
-import { Outbound, webAddress, type OutboundSettings } from '#outbound';
+import { Outbound, parseWebAddress, type OutboundSettings } from '#outbound';
 import { openOtherTown, type Manner, type OtherTown } from './other-town.ts';
 
 const refusalOf = (asked: Promise<unknown>) => asked.then(String, ({ name }: Error) => name);
@@ -63,7 +63,7 @@ describe('an address', () => {
 
   test.each(['', 'North Quay', 'file:///notes', 'javascript:alert(1)', 'https://zara:secret@quay.example'])(
     'cannot be “%s”',
-    (typed) => expect(() => webAddress(typed)).toThrow('this is not a web address'),
+    (typed) => expect(() => parseWebAddress(typed)).toThrow('this is not a web address'),
   );
 });
 

@@ -7,7 +7,7 @@ import { pipeline } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { SimulatedClock } from '#kernel';
 import { Neighbourhood } from '#chronicle/neighbours/services';
-import { keyIn, openCheckpoint } from '#history/proofs';
+import { parsePublicKey, verifyCheckpoint } from '#history/proofs';
 import { Commons, Person, told } from '../../journeys/people.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
@@ -153,7 +153,7 @@ test('it accepts a history that has grown, and catches one that was rewritten', 
     await second.commons.zara.reads(`/neighbours/${neighbour}`, await second.commons.place.head())
   ).body;
   const [before, after] = [conflicts[0].before, conflicts[0].after].map(({ note }) =>
-    openCheckpoint(note, keyIn(publicKey)),
+    verifyCheckpoint(note, parsePublicKey(publicKey)),
   );
   expect(after?.size).toBeGreaterThan(before?.size ?? Infinity);
   expect(await nextDay()).toContain('Rivermouth has rewritten its history');

@@ -1,9 +1,9 @@
 // What of a visit to a neighbour goes on record, and what of its bulletin is believed.
 import { describe, expect, test } from '@jest/globals';
 import { after } from '#kernel';
-import { bulletinIn } from '#chronicle/neighbours/bulletin.ts';
+import { parseBulletin } from '#chronicle/neighbours/bulletin.ts';
 import type { NeighbourEvent } from '#chronicle/neighbours/neighbour.events.ts';
-import { visiting } from '#chronicle/neighbours/neighbour.ts';
+import { neighbourVisitDecider } from '#chronicle/neighbours/neighbour.ts';
 import type { Verdict } from '#history/proofs';
 import { given, NOON } from '../../support/given.ts';
 
@@ -34,7 +34,7 @@ const found = (verdict: Verdict) => ({
   seen: { verdict, checkpoint: later, compared: kept.note },
 });
 const silence = { neighbour, trouble: 'silent' } as const;
-const past = (...more: NeighbourEvent[]) => given(visiting, [...known, ...more]);
+const past = (...more: NeighbourEvent[]) => given(neighbourVisitDecider, [...known, ...more]);
 
 describe('a visit', () => {
   test.each(['unchanged', 'lagging'] as const)('records nothing if the log is %s', (verdict) => {
@@ -77,11 +77,11 @@ describe('a bulletin', () => {
 
   test('is cut down to five of each kind, and to what this version knows', () => {
     const rules = Array.from({ length: 9 }, () => ({ ...rule, url: 'https://elsewhere.example' }));
-    expect(bulletinIn({ ...bulletin, rules, songs: [] })).toEqual({ ...bulletin, rules: Array(5).fill(rule) });
+    expect(parseBulletin({ ...bulletin, rules, songs: [] })).toEqual({ ...bulletin, rules: Array(5).fill(rule) });
   });
 
   test('loses characters that would garble the page', () => {
-    expect(bulletinIn({ ...bulletin, name: 'North\u0000\u202eQuay\ud800' }).name).toBe('North Quay\ufffd');
+    expect(parseBulletin({ ...bulletin, name: 'North\u0000\u202eQuay\ud800' }).name).toBe('North Quay\ufffd');
   });
 
   test.each<[string, unknown]>([
@@ -93,6 +93,6 @@ describe('a bulletin', () => {
     ['no time', { ...bulletin, rules: [{ ...rule, at: 'soon' }] }],
     ['a time beyond the calendar', { ...bulletin, rules: [{ ...rule, at: '9999-12-31T23:59:59-23:00' }] }],
   ])('with %s is not understood', (_, json) => {
-    expect(() => bulletinIn(json)).toThrow('did not answer as a Biolithic community would');
+    expect(() => parseBulletin(json)).toThrow('did not answer as a Biolithic community would');
   });
 });

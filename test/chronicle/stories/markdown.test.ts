@@ -3,13 +3,13 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { passagesOf, rendered } from '#chronicle/stories/pages/markdown.tsx';
+import { parsePassages, renderPassage } from '#chronicle/stories/pages/markdown.tsx';
 import { SEED } from '../../support/seed.ts';
 
 const rendering = { marker: (n: number) => (n === 1 ? 'ONE' : undefined), link: (path: string) => `//here${path}` };
 const html = (text: string): string =>
-  passagesOf(text)
-    .map((passage) => renderToString(h('div', null, rendered(passage, rendering))).slice(5, -6))
+  parsePassages(text)
+    .map((passage) => renderToString(h('div', null, renderPassage(passage, rendering))).slice(5, -6))
     .join('');
 
 test.each([

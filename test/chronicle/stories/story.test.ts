@@ -3,7 +3,7 @@ import { describe, test } from '@jest/globals';
 import { derivedId } from '#kernel';
 import { mediaPlaced } from '#chronicle/media';
 import type { StoryEvent } from '#chronicle/stories';
-import { illustrating, quoting, telling } from '#chronicle/stories/story.ts';
+import { storyMediumDecider, quoteDecider, storyDecider } from '#chronicle/stories/story.ts';
 import { COMMAND, given, NOON } from '../../support/given.ts';
 
 const story = derivedId(COMMAND);
@@ -24,28 +24,28 @@ describe('quoting', () => {
   const onRecord = { ...writer, isOnRecord: true };
 
   test('can start a draft, and records only a reference and a moment', () => {
-    given(quoting, onRecord)
+    given(quoteDecider, onRecord)
       .when('DraftStory', { ...wording, quote: vote })
       .then(drafted, quoted(1));
   });
 
   test('never gives a removed quote’s number to another, since the text may still have it', () => {
-    given(quoting, drafted, quoted(1), removed, onRecord)
+    given(quoteDecider, drafted, quoted(1), removed, onRecord)
       .when('QuoteInStory', { story, ...vote })
       .then(quoted(2));
   });
 
   test('needs something that is on record, and room in the story', () => {
-    given(quoting, drafted, { ...writer, isOnRecord: false })
+    given(quoteDecider, drafted, { ...writer, isOnRecord: false })
       .when('QuoteInStory', { story, ...vote })
       .thenRefused('NothingToQuote');
-    given(quoting, drafted, ...Array.from({ length: 40 }, (_, n) => quoted(n + 1)), onRecord)
+    given(quoteDecider, drafted, ...Array.from({ length: 40 }, (_, n) => quoted(n + 1)), onRecord)
       .when('QuoteInStory', { story, ...vote })
       .thenRefused('StoryFull');
   });
 
   test('of totals and refusals needs the charter’s permission, and of votes does not', () => {
-    const draft = given(quoting, drafted, { ...discreet, isOnRecord: true });
+    const draft = given(quoteDecider, drafted, { ...discreet, isOnRecord: true });
     for (const kind of ['total', 'refusal'] as const)
       draft.when('QuoteInStory', { story, ...vote, kind }).thenRefused('TotalsNotPublic');
     draft.when('QuoteInStory', { story, ...vote }).then(quoted(1));
@@ -54,15 +54,15 @@ describe('quoting', () => {
 
 test('only writers draft and publish, and pictures need the charter’s permission', () => {
   const member = { ...writer, mayWrite: false, isOnRecord: false };
-  given(quoting, member).when('DraftStory', wording).thenRefused('NotAChronicler');
-  given(telling, drafted, member).when('PublishStory', { story }).thenRefused('NotAChronicler');
-  given(illustrating, drafted, { ...discreet, obstacle: undefined })
+  given(quoteDecider, member).when('DraftStory', wording).thenRefused('NotAChronicler');
+  given(storyDecider, drafted, member).when('PublishStory', { story }).thenRefused('NotAChronicler');
+  given(storyMediumDecider, drafted, { ...discreet, obstacle: undefined })
     .when('AddStoryMedium', { story, medium: 'a' })
     .thenRefused('PicturesNotPublic');
 });
 
 describe('publishing', () => {
-  const publishes = (...past: StoryEvent[]) => given(telling, ...past, writer).when('PublishStory', { story });
+  const publishes = (...past: StoryEvent[]) => given(storyDecider, ...past, writer).when('PublishStory', { story });
 
   test('happens once, and not to a discarded draft', () => {
     publishes(drafted).then(published);
@@ -76,7 +76,7 @@ describe('publishing', () => {
   });
 
   test('applies only to the draft that the writer has read', () => {
-    given(telling, drafted, saved({ text: 'Something else.' }), writer)
+    given(storyDecider, drafted, saved({ text: 'Something else.' }), writer)
       .when('PublishStory', { story, since: 1 })
       .thenRefused('StoryChangedMeanwhile');
   });
@@ -84,7 +84,8 @@ describe('publishing', () => {
 
 describe('a correction', () => {
   const note = 'We were wrong.';
-  const corrects = (...past: StoryEvent[]) => given(telling, ...past, writer).when('CorrectStory', { story, note });
+  const corrects = (...past: StoryEvent[]) =>
+    given(storyDecider, ...past, writer).when('CorrectStory', { story, note });
 
   test('publishes the changed story with its note', () => {
     const text = 'It went badly.';

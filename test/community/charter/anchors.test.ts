@@ -1,7 +1,7 @@
 // Rules by which others decide, held against ours. A row says what it comes to there and here and, where that is not the same, why.
 import { describe, expect, test } from '@jest/globals';
-import { faultOf, outcomeOf, type DecisionRule, type Outcome } from '#community';
-import { countOf, elect, type ChooseOne } from '#governance';
+import { findDecisionRuleFault, decideVoteOutcome, type DecisionRule, type Outcome } from '#community';
+import { countElection, decideElection, type ChooseOne } from '#governance';
 
 /** More yes than no, and nothing else, but for what is said. */
 function under(parts: Partial<DecisionRule> = {}): DecisionRule {
@@ -11,7 +11,7 @@ function under(parts: Partial<DecisionRule> = {}): DecisionRule {
     floor: { n: 0, d: 1 },
     ...parts,
   };
-  expect(faultOf(rule)).toBeUndefined();
+  expect(findDecisionRuleFault(rule)).toBeUndefined();
   return rule;
 }
 
@@ -26,7 +26,7 @@ type Vote = readonly [
 ];
 
 function decided(...[, rule, [yes, no, abstain, roll], there, here, because]: Vote): void {
-  expect(outcomeOf(under(rule), { yes, no, abstain, roll })).toBe(here);
+  expect(decideVoteOutcome(under(rule), { yes, no, abstain, roll })).toBe(here);
   expect((here === 'passed') === (there === 'passes')).toBe(because === undefined);
 }
 
@@ -159,7 +159,7 @@ const options = ['a', 'b'].map(
 const between: ChooseOne = { kind: 'choose-one', method: 'ranked', tie: 'status-quo', options };
 
 function ranked(...[, rule, ballots, there, here, because]: Ranking): void {
-  const { outcome, election } = elect(between, countOf(between, ballots), {
+  const { outcome, election } = decideElection(between, countElection(between, ballots), {
     rule: under(rule),
     roll: 100,
     rollRoot: 'root',

@@ -2,12 +2,12 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  evaluate,
-  partiesIn,
-  wordsOf,
+  evaluateClauses,
+  partiesNamedIn,
+  describeClause,
   type Binding,
   type Clause,
-  type Judged,
+  type EvaluationSubject,
   type Movement,
   type Untouchable,
 } from '#community';
@@ -41,7 +41,7 @@ const allowed = { allowed: true };
 
 describe('an untouchable clause', () => {
   test('denies its materials to external parties, and names the clause', () => {
-    expect(evaluate([protocol('moss', untouchable())], outsider())).toEqual({
+    expect(evaluateClauses([protocol('moss', untouchable())], outsider())).toEqual({
       allowed: false,
       denied: [
         {
@@ -55,20 +55,20 @@ describe('an untouchable clause', () => {
 
   test('an exception lifts only its own clause: another one still denies', () => {
     const carrier = untouchable({ exceptions: ['acme'] });
-    expect(evaluate([protocol('moss', carrier)], outsider())).toEqual(allowed);
-    expect(evaluate([protocol('moss', carrier, untouchable({ id: 'c2' }))], outsider())).toMatchObject({
+    expect(evaluateClauses([protocol('moss', carrier)], outsider())).toEqual(allowed);
+    expect(evaluateClauses([protocol('moss', carrier, untouchable({ id: 'c2' }))], outsider())).toMatchObject({
       denied: [{ clause: 'c2' }],
     });
-    expect(evaluate([protocol('moss', carrier), protocol('fern', untouchable())], outsider())).toMatchObject({
+    expect(evaluateClauses([protocol('moss', carrier), protocol('fern', untouchable())], outsider())).toMatchObject({
       denied: [{ protocol: 'fern' }],
     });
   });
 
   test('exempts a party with a mandate while the mandating protocol is in force, whatever that protocol’s clauses', () => {
     const moss = protocol('moss', untouchable({ mandates: [{ party: 'acme', protocol: 'big-move' }] }));
-    expect(evaluate([moss], outsider()).allowed).toBe(false);
-    expect(evaluate([moss, protocol('big-move')], outsider())).toEqual(allowed);
-    expect(evaluate([moss, protocol('big-move')], outsider({ party: 'other' })).allowed).toBe(false);
+    expect(evaluateClauses([moss], outsider()).allowed).toBe(false);
+    expect(evaluateClauses([moss, protocol('big-move')], outsider())).toEqual(allowed);
+    expect(evaluateClauses([moss, protocol('big-move')], outsider({ party: 'other' })).allowed).toBe(false);
   });
 });
 
@@ -127,7 +127,7 @@ const taken = (kg: string, at?: string) => ({
   ...(at === undefined ? {} : { at }),
 });
 
-const TABLE: readonly (readonly [rule: string, clause: Clause, judged: Judged, allowed: boolean])[] = [
+const TABLE: readonly (readonly [rule: string, clause: Clause, judged: EvaluationSubject, allowed: boolean])[] = [
   ['untouchable: other materials are free', untouchable(), outsider({ material: 'glass' }), true],
   ['untouchable: the community’s own are free', untouchable(), insider(), true],
   ['untouchable: all materials', untouchable({ materials: 'all' }), outsider({ material: 'glass' }), false],
@@ -214,24 +214,26 @@ const TABLE: readonly (readonly [rule: string, clause: Clause, judged: Judged, a
 ];
 
 test('an insufficient quota reports what is left, counting reservations', () => {
-  const verdict = evaluate(
+  const verdict = evaluateClauses(
     [protocol('p', quota)],
     outsider({ mass, takings: { acme: [taken('500.1', NOON), taken('100')] } }),
   );
   expect(verdict).toMatchObject({
-    denied: [{ words: `${wordsOf(quota, 'About p')} Of a quota of 1 TNE within 1 day, 0.3999 TNE are left.` }],
+    denied: [{ words: `${describeClause(quota, 'About p')} Of a quota of 1 TNE within 1 day, 0.3999 TNE are left.` }],
   });
 });
 
 describe('each kind of clause', () => {
   test.each(TABLE)('%s', (_, clause, judged, expected) => {
-    const verdict = evaluate([protocol('p', clause)], judged);
+    const verdict = evaluateClauses([protocol('p', clause)], judged);
     expect(verdict).toEqual(
       expected
         ? allowed
         : {
             allowed: false,
-            denied: [{ protocol: 'p', clause: clause.id, words: expect.stringContaining(wordsOf(clause, 'About p')) }],
+            denied: [
+              { protocol: 'p', clause: clause.id, words: expect.stringContaining(describeClause(clause, 'About p')) },
+            ],
           },
     );
   });
@@ -250,7 +252,7 @@ describe('each kind of clause', () => {
     ],
     [reporting, 'Who holds or gets moss reports every 7 days: what is in store (“T”, clause r).'],
   ] as const)('reads as a sentence: %#', (clause, words) => {
-    expect(wordsOf(clause, 'T')).toBe(words);
+    expect(describeClause(clause, 'T')).toBe(words);
   });
 
   test('says which parties it names', () => {
@@ -260,8 +262,8 @@ describe('each kind of clause', () => {
       carriers: ['c'],
       mandates: [{ party: 'd', protocol: 'p' }],
     });
-    expect(partiesIn(full)).toEqual(['a', 'b', 'c', 'd']);
-    expect([keepers, dwell, two, shares, barrier, reporting].map(partiesIn)).toEqual([
+    expect(partiesNamedIn(full)).toEqual(['a', 'b', 'c', 'd']);
+    expect([keepers, dwell, two, shares, barrier, reporting].map(partiesNamedIn)).toEqual([
       ['works'],
       ['works'],
       [],
@@ -332,15 +334,15 @@ describe('for any set of clauses', () => {
         .map(([name, clauses]) => protocol(name, ...clauses)),
       { maxLength: 3 },
     );
-  const names = (verdict: ReturnType<typeof evaluate>): string[] =>
+  const names = (verdict: ReturnType<typeof evaluateClauses>): string[] =>
     verdict.allowed ? [] : verdict.denied.map((denial) => JSON.stringify(denial)).toSorted();
 
   test('deny wins: together they deny what any one of them denies', () => {
     // Protocols that are nobody's mandate: what is in force besides frees nobody.
     fc.assert(
       fc.property(bindings('x', 'y'), bindings('x', 'y'), movement, (few, more, asked) => {
-        expect(names(evaluate([...few, ...more], asked))).toEqual(
-          [...names(evaluate(few, asked)), ...names(evaluate(more, asked))].toSorted(),
+        expect(names(evaluateClauses([...few, ...more], asked))).toEqual(
+          [...names(evaluateClauses(few, asked)), ...names(evaluateClauses(more, asked))].toSorted(),
         );
       }),
     );
@@ -350,7 +352,7 @@ describe('for any set of clauses', () => {
     fc.assert(
       fc.property(bindings('p', 'q', 'x'), movement, (protocols, asked) => {
         const turned = protocols.toReversed().map((one) => ({ ...one, clauses: one.clauses.toReversed() }));
-        expect(names(evaluate(turned, asked))).toEqual(names(evaluate(protocols, asked)));
+        expect(names(evaluateClauses(turned, asked))).toEqual(names(evaluateClauses(protocols, asked)));
       }),
     );
   });
@@ -360,7 +362,9 @@ describe('for any set of clauses', () => {
       fc.property(bindings('x', 'y'), movement, clause, (others, asked, one) => {
         if (one.kind !== 'untouchable' && one.kind !== 'certified-keeper') return;
         const excepting: Clause = { ...one, exceptions: [...(one.exceptions ?? []), asked.party] };
-        expect(names(evaluate([...others, protocol('z', excepting)], asked))).toEqual(names(evaluate(others, asked)));
+        expect(names(evaluateClauses([...others, protocol('z', excepting)], asked))).toEqual(
+          names(evaluateClauses(others, asked)),
+        );
       }),
     );
   });

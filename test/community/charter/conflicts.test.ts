@@ -1,6 +1,6 @@
 // Where a new text and the protocols in force undo each other's words.
 import { expect, test } from '@jest/globals';
-import { conflictsOf, type Binding, type Clause, type Untouchable } from '#community';
+import { findProtocolConflicts, type Binding, type Clause, type Untouchable } from '#community';
 import { NOON } from '../../support/given.ts';
 
 const untouchable = (more: Partial<Untouchable> = {}): Clause => ({
@@ -13,10 +13,9 @@ const untouchable = (more: Partial<Untouchable> = {}): Clause => ({
 });
 const text = (protocol: string, ...clauses: readonly Clause[]): Binding => ({ protocol, title: protocol, clauses });
 const conflicts = (draft: Clause, inForce: Clause, as = 'old') =>
-  conflictsOf(text('new', draft), [text(as, inForce)], (party) => party !== 'works', NOON).map(({ how, hits }) => [
-    how,
-    ...hits,
-  ]);
+  findProtocolConflicts(text('new', draft), [text(as, inForce)], (party) => party !== 'works', NOON).map(
+    ({ how, hits }) => [how, ...hits],
+  );
 const share = { n: 1, d: 2 };
 const sharing = (...to: readonly string[]): Clause => ({
   kind: 'allocation',
@@ -64,7 +63,7 @@ test.each<readonly [string, Clause, Clause, unknown]>([
 test('a text is not checked against the one it replaces, and a conflict names the other clause', () => {
   expect(conflicts(untouchable({ exceptions: ['museum'] }), untouchable(), 'new')).toEqual([]);
   expect(
-    conflictsOf(
+    findProtocolConflicts(
       text('new', untouchable({ id: 'a', exceptions: ['museum'] })),
       [text('old', untouchable({ id: 'b' }))],
       () => true,

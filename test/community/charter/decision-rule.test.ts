@@ -2,10 +2,10 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  faultOf,
+  findDecisionRuleFault,
   FOUNDING_RULES,
-  outcomeOf,
-  stricterOf,
+  decideVoteOutcome,
+  stricterDecisionRule,
   TIE_RULES,
   type Counts,
   type DecisionRule,
@@ -18,35 +18,35 @@ const counts = (yes: number, no: number, abstain: number, roll: number): Counts 
 
 describe('the usual rule', () => {
   test('passes when a third of the roll votes yes or no, with more yes than no', () => {
-    expect(outcomeOf(ordinary, counts(2, 1, 0, 9))).toBe('passed');
-    expect(outcomeOf(ordinary, counts(2, 0, 0, 7))).toBe('NoQuorum');
-    expect(outcomeOf(ordinary, counts(3, 3, 0, 6))).toBe('NotApproved');
+    expect(decideVoteOutcome(ordinary, counts(2, 1, 0, 9))).toBe('passed');
+    expect(decideVoteOutcome(ordinary, counts(2, 0, 0, 7))).toBe('NoQuorum');
+    expect(decideVoteOutcome(ordinary, counts(3, 3, 0, 6))).toBe('NotApproved');
   });
 
   test('counts abstentions neither towards the quorum nor against a proposal', () => {
-    expect(outcomeOf(ordinary, counts(2, 0, 7, 9))).toBe('NoQuorum');
-    expect(outcomeOf(ordinary, counts(2, 1, 6, 9))).toBe('passed');
+    expect(decideVoteOutcome(ordinary, counts(2, 0, 7, 9))).toBe('NoQuorum');
+    expect(decideVoteOutcome(ordinary, counts(2, 1, 6, 9))).toBe('passed');
   });
 });
 
 test('a vote without a yes or without a decisive ballot never passes, whatever the rule', () => {
   const lax: DecisionRule = { quorum: { n: 0, d: 1 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 0, d: 1 } };
-  expect(outcomeOf(lax, counts(0, 0, 5, 9))).toBe('NotApproved');
-  expect(outcomeOf(lax, counts(0, 1, 0, 9))).toBe('NotApproved');
-  expect(outcomeOf(lax, counts(1, 0, 0, 9))).toBe('passed');
+  expect(decideVoteOutcome(lax, counts(0, 0, 5, 9))).toBe('NotApproved');
+  expect(decideVoteOutcome(lax, counts(0, 1, 0, 9))).toBe('NotApproved');
+  expect(decideVoteOutcome(lax, counts(1, 0, 0, 9))).toBe('passed');
 });
 
 test('the floor is measured against the whole roll', () => {
   const rule: DecisionRule = { ...ordinary, floor: { n: 1, d: 2 } };
-  expect(outcomeOf(rule, counts(4, 0, 0, 9))).toBe('NotApproved');
-  expect(outcomeOf(rule, counts(5, 0, 0, 9))).toBe('passed');
-  expect(outcomeOf(rule, counts(5, 0, 0, 10))).toBe('passed');
+  expect(decideVoteOutcome(rule, counts(4, 0, 0, 9))).toBe('NotApproved');
+  expect(decideVoteOutcome(rule, counts(5, 0, 0, 9))).toBe('passed');
+  expect(decideVoteOutcome(rule, counts(5, 0, 0, 10))).toBe('passed');
 });
 
 test('“at least two thirds” and “more than two thirds” differ only at exactly two thirds', () => {
   const rule = (strict: boolean): DecisionRule => ({ ...ordinary, threshold: { n: 2, d: 3, strict } });
-  expect(outcomeOf(rule(false), counts(2, 1, 0, 3))).toBe('passed');
-  expect(outcomeOf(rule(true), counts(2, 1, 0, 3))).toBe('NotApproved');
+  expect(decideVoteOutcome(rule(false), counts(2, 1, 0, 3))).toBe('passed');
+  expect(decideVoteOutcome(rule(true), counts(2, 1, 0, 3))).toBe('NotApproved');
 });
 
 test.each([
@@ -60,33 +60,33 @@ test.each([
   ['no whole number', { ...ordinary, floor: { n: 0.5, d: 1 } }],
   ['a division by zero', { ...ordinary, quorum: { n: 0, d: 0 } }],
 ] satisfies [string, DecisionRule][])('a rule with %s is invalid', (_, rule) => {
-  expect(faultOf(rule)).toBeDefined();
+  expect(findDecisionRuleFault(rule)).toBeDefined();
 });
 
 test('the usual rule and a qualified majority are valid', () => {
-  expect(faultOf(ordinary)).toBeUndefined();
-  expect(faultOf({ ...ordinary, threshold: { n: 2, d: 3, strict: false } })).toBeUndefined();
+  expect(findDecisionRuleFault(ordinary)).toBeUndefined();
+  expect(findDecisionRuleFault({ ...ordinary, threshold: { n: 2, d: 3, strict: false } })).toBeUndefined();
   for (const tie of TIE_RULES)
-    expect(faultOf({ ...ordinary, threshold: { n: 2, d: 4, strict: false, tie } })).toBeUndefined();
+    expect(findDecisionRuleFault({ ...ordinary, threshold: { n: 2, d: 4, strict: false, tie } })).toBeUndefined();
 });
 
 test('the tie rule decides an even vote, which is reported as a tie if the status quo wins', () => {
   const atLeastHalf = (tie: TieRule): DecisionRule => ({ ...ordinary, threshold: { n: 1, d: 2, strict: false, tie } });
-  expect(outcomeOf(atLeastHalf('passes'), counts(3, 3, 0, 6))).toBe('passed');
-  expect(outcomeOf(atLeastHalf('status-quo'), counts(3, 3, 0, 6))).toBe('Tied');
+  expect(decideVoteOutcome(atLeastHalf('passes'), counts(3, 3, 0, 6))).toBe('passed');
+  expect(decideVoteOutcome(atLeastHalf('status-quo'), counts(3, 3, 0, 6))).toBe('Tied');
   for (const tie of TIE_RULES) {
-    expect(outcomeOf(atLeastHalf(tie), counts(4, 3, 0, 7))).toBe('passed');
-    expect(outcomeOf(atLeastHalf(tie), counts(3, 4, 0, 7))).toBe('NotApproved');
-    expect(outcomeOf({ ...atLeastHalf(tie), quorum: { n: 0, d: 1 } }, counts(0, 0, 5, 7))).toBe('NotApproved');
-    expect(outcomeOf({ ...atLeastHalf(tie), floor: { n: 2, d: 3 } }, counts(3, 3, 0, 6))).toBe('NotApproved');
+    expect(decideVoteOutcome(atLeastHalf(tie), counts(4, 3, 0, 7))).toBe('passed');
+    expect(decideVoteOutcome(atLeastHalf(tie), counts(3, 4, 0, 7))).toBe('NotApproved');
+    expect(decideVoteOutcome({ ...atLeastHalf(tie), quorum: { n: 0, d: 1 } }, counts(0, 0, 5, 7))).toBe('NotApproved');
+    expect(decideVoteOutcome({ ...atLeastHalf(tie), floor: { n: 2, d: 3 } }, counts(3, 3, 0, 6))).toBe('NotApproved');
   }
 });
 
 test('turnout includes abstentions, and does not replace the quorum', () => {
   const rule: DecisionRule = { ...ordinary, turnout: { n: 1, d: 2 } };
-  expect(outcomeOf(rule, counts(3, 1, 0, 9))).toBe('NoQuorum');
-  expect(outcomeOf(rule, counts(3, 1, 1, 9))).toBe('passed');
-  expect(outcomeOf(rule, counts(2, 0, 7, 9))).toBe('NoQuorum');
+  expect(decideVoteOutcome(rule, counts(3, 1, 0, 9))).toBe('NoQuorum');
+  expect(decideVoteOutcome(rule, counts(3, 1, 1, 9))).toBe('passed');
+  expect(decideVoteOutcome(rule, counts(2, 0, 7, 9))).toBe('NoQuorum');
 });
 
 // The law, told in another way: exact rational numbers as reduced fractions of BigInts.
@@ -149,7 +149,7 @@ describe('a valid rule', () => {
   test('gives the same result as exact rational arithmetic', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) =>
-        expect(outcomeOf(rule, counted)).toBe(outcomeByRationals(rule, counted)),
+        expect(decideVoteOutcome(rule, counted)).toBe(outcomeByRationals(rule, counted)),
       ),
       { numRuns: 2_000 },
     );
@@ -159,8 +159,8 @@ describe('a valid rule', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
         fc.pre(counted.yes + counted.no + counted.abstain < counted.roll);
-        if (outcomeOf(rule, counted) === 'passed')
-          expect(outcomeOf(rule, { ...counted, yes: counted.yes + 1 })).toBe('passed');
+        if (decideVoteOutcome(rule, counted) === 'passed')
+          expect(decideVoteOutcome(rule, { ...counted, yes: counted.yes + 1 })).toBe('passed');
       }),
     );
   });
@@ -168,8 +168,8 @@ describe('a valid rule', () => {
   test('never passes a proposal with more no than yes', () => {
     fc.assert(
       fc.property(anyRule, anyCounts, (rule, counted) => {
-        if (faultOf(rule) === undefined && counted.yes < counted.no)
-          expect(outcomeOf(rule, counted)).not.toBe('passed');
+        if (findDecisionRuleFault(rule) === undefined && counted.yes < counted.no)
+          expect(decideVoteOutcome(rule, counted)).not.toBe('passed');
       }),
     );
   });
@@ -178,9 +178,9 @@ describe('a valid rule', () => {
 test('combined with another passes exactly what passes under both', () => {
   fc.assert(
     fc.property(anyRule, anyRule, anyCounts, (a, b, counted) => {
-      const both = outcomeOf(a, counted) === 'passed' && outcomeOf(b, counted) === 'passed';
-      expect(outcomeOf(stricterOf(a, b), counted) === 'passed').toBe(both);
-      expect(outcomeOf(stricterOf(b, a), counted) === 'passed').toBe(both);
+      const both = decideVoteOutcome(a, counted) === 'passed' && decideVoteOutcome(b, counted) === 'passed';
+      expect(decideVoteOutcome(stricterDecisionRule(a, b), counted) === 'passed').toBe(both);
+      expect(decideVoteOutcome(stricterDecisionRule(b, a), counted) === 'passed').toBe(both);
     }),
     { numRuns: 2_000 },
   );
@@ -188,5 +188,7 @@ test('combined with another passes exactly what passes under both', () => {
     ...ordinary,
     threshold: { n: 2, d: 3, strict },
   })) as [DecisionRule, DecisionRule];
-  expect(stricterOf(atLeast, { ...more, threshold: { n: 4, d: 6, strict: true } }).threshold.strict).toBe(true);
+  expect(stricterDecisionRule(atLeast, { ...more, threshold: { n: 4, d: 6, strict: true } }).threshold.strict).toBe(
+    true,
+  );
 });

@@ -4,8 +4,8 @@ import * as fc from 'fast-check';
 import {
   charter,
   codeHash,
-  founderInvitations,
-  founding,
+  founderInvitationIds,
+  foundingDecider,
   FOUNDING_RULES,
   person,
   type CharterEvent,
@@ -66,8 +66,8 @@ describe('founding a community', () => {
   test('invites each other founder with a code, and stores only its hash', () => {
     const commandId = '10000000-0000-5000-8000-000000000000';
     const newId = (label?: string) => derivedId(commandId, label);
-    const seats = founderInvitations(3, newId);
-    given(founding, nobody)
+    const seats = founderInvitationIds(3, newId);
+    given(foundingDecider, nobody)
       .when('FoundCommunity', founding3, { actor: ZARA, commandId })
       .then({
         type: 'CommunityFounded',
@@ -87,18 +87,18 @@ describe('founding a community', () => {
   });
 
   test('happens once in a log', () => {
-    given(founding, nobody, founded())
+    given(foundingDecider, nobody, founded())
       .when('FoundCommunity', founding3, { actor: ZARA })
       .thenRefused('CommunityAlreadyFounded');
   });
 
   test('must be done by a person, not by the operator or anonymously', () => {
     for (const actor of ['operator', 'nobody', 'system'])
-      given(founding, nobody).when('FoundCommunity', founding3, { actor }).thenRefused('PersonRequired');
+      given(foundingDecider, nobody).when('FoundCommunity', founding3, { actor }).thenRefused('PersonRequired');
   });
 
   test('uses the default rules unless the founders give their own', () => {
-    const { state } = given(founding, nobody).when(
+    const { state } = given(foundingDecider, nobody).when(
       'FoundCommunity',
       { ...founding3, rules: { reading: { hours: 1 }, corroborations: 3 } },
       { actor: ZARA },
@@ -116,7 +116,7 @@ describe('founding a community', () => {
       { n: 1, d: 3, strict: true },
       { n: 1, d: 1, strict: true },
     ]) {
-      given(founding, nobody)
+      given(foundingDecider, nobody)
         .when(
           'FoundCommunity',
           { ...founding3, rules: { decision: { ordinary: { ...rule, threshold } } } },
@@ -133,7 +133,7 @@ describe('founding a community', () => {
       { invitation: { seconds: 1 } },
       { reading: { days: 91 } },
     ]) {
-      given(founding, nobody)
+      given(foundingDecider, nobody)
         .when('FoundCommunity', { ...founding3, rules }, { actor: ZARA })
         .thenRefused('InvalidRules');
     }
@@ -142,14 +142,14 @@ describe('founding a community', () => {
 
 describe('accepting the charter', () => {
   test('is a founder’s certificate no. 1, and the community keeps forming until the others accept', () => {
-    given(founding, founded(), nobody).when('AcceptCharter', {}, { actor: ZARA }).then(accepted(ZARA));
-    given(founding, founded(), invited('second'))
+    given(foundingDecider, founded(), nobody).when('AcceptCharter', {}, { actor: ZARA }).then(accepted(ZARA));
+    given(foundingDecider, founded(), invited('second'))
       .when('AcceptCharter', {}, { actor: ILMARI })
       .then(accepted(ILMARI, 'second'));
   });
 
   test('by the last founder puts the community in force in the same moment', () => {
-    given(founding, founded(), accepted(ZARA), accepted(ILMARI, 'second'), invited('third'))
+    given(foundingDecider, founded(), accepted(ZARA), accepted(ILMARI, 'second'), invited('third'))
       .when('AcceptCharter', {}, { actor: NOOR })
       .then(accepted(NOOR, 'third'), {
         type: 'CommunityInForce',
@@ -158,7 +158,7 @@ describe('accepting the charter', () => {
   });
 
   test('by the first founder may come last', () => {
-    given(founding, founded(), accepted(ILMARI, 'second'), accepted(NOOR, 'third'), nobody)
+    given(foundingDecider, founded(), accepted(ILMARI, 'second'), accepted(NOOR, 'third'), nobody)
       .when('AcceptCharter', {}, { actor: ZARA })
       .then(accepted(ZARA), {
         type: 'CommunityInForce',
@@ -167,16 +167,18 @@ describe('accepting the charter', () => {
   });
 
   test('is refused for anybody not invited as a founder', () => {
-    given(founding, founded(), nobody).when('AcceptCharter', {}, { actor: STRANGER }).thenRefused('NoFoundersSeat');
-    given(founding, nobody).when('AcceptCharter', {}, { actor: STRANGER }).thenRefused('CommunityNotFounded');
+    given(foundingDecider, founded(), nobody)
+      .when('AcceptCharter', {}, { actor: STRANGER })
+      .thenRefused('NoFoundersSeat');
+    given(foundingDecider, nobody).when('AcceptCharter', {}, { actor: STRANGER }).thenRefused('CommunityNotFounded');
   });
 
   test('happens once per founder, and one identity takes one seat only', () => {
-    given(founding, founded(), accepted(ZARA), nobody)
+    given(foundingDecider, founded(), accepted(ZARA), nobody)
       .when('AcceptCharter', {}, { actor: ZARA })
       .thenRefused('CharterAlreadyAccepted');
     const both = { codeHashOf, person: folded(person, linkedBy('second'), linkedBy('third')) };
-    given(founding, founded(), accepted(ILMARI, 'second'), both)
+    given(foundingDecider, founded(), accepted(ILMARI, 'second'), both)
       .when('AcceptCharter', {}, { actor: ILMARI })
       .thenRefused('CharterAlreadyAccepted');
   });
@@ -190,7 +192,7 @@ describe('accepting the charter', () => {
         for (const actor of order) {
           const link = links[actor];
           const { decision } = given(
-            founding,
+            foundingDecider,
             past,
             link ? { codeHashOf, person: folded(person, linkedBy(link, actor)) } : nobody,
           ).when('AcceptCharter', {}, { actor });
@@ -213,7 +215,7 @@ describe('a founder’s seat', () => {
   test('can be offered again by the first founder once its invitation has expired', () => {
     const commandId = '20000000-0000-5000-8000-000000000000';
     const invitation = derivedId(commandId);
-    given(founding, founded(), nobody)
+    given(foundingDecider, founded(), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'third' }, { actor: ZARA, now: later, commandId })
       .then({
         type: 'FounderInvitationReplaced',
@@ -227,10 +229,10 @@ describe('a founder’s seat', () => {
   });
 
   test('cannot be offered again before the invitation expires, or by anybody else', () => {
-    given(founding, founded(), nobody)
+    given(foundingDecider, founded(), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'third' }, { actor: ZARA })
       .thenRefused('SeatStillOffered');
-    given(founding, founded(), nobody)
+    given(foundingDecider, founded(), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'third' }, { actor: ILMARI, now: later })
       .thenRefused('FirstFounderOnly');
   });
@@ -238,13 +240,14 @@ describe('a founder’s seat', () => {
   test('can be offered again at once if the code was lost, unless somebody has used it', () => {
     const lost = { invitation: 'third', lost: true };
     expect(
-      given(founding, founded(), nobody).when('ReplaceFounderInvitation', lost, { actor: ZARA }).decision.accepted,
+      given(foundingDecider, founded(), nobody).when('ReplaceFounderInvitation', lost, { actor: ZARA }).decision
+        .accepted,
     ).toBe(true);
-    given(founding, founded(), nobody, { isTaken: true })
+    given(foundingDecider, founded(), nobody, { isTaken: true })
       .when('ReplaceFounderInvitation', lost, { actor: ZARA })
       .thenRefused('SeatStillOffered');
     expect(
-      given(founding, founded(), nobody, { isTaken: true }).when('ReplaceFounderInvitation', lost, {
+      given(foundingDecider, founded(), nobody, { isTaken: true }).when('ReplaceFounderInvitation', lost, {
         actor: ZARA,
         now: later,
       }).decision.accepted,
@@ -256,19 +259,24 @@ describe('a founder’s seat', () => {
       type: 'FounderInvitationReplaced',
       data: { ...seat('fourth'), replaces: 'second' },
     };
-    given(founding, founded(), replaced, invited('second'))
+    given(foundingDecider, founded(), replaced, invited('second'))
       .when('AcceptCharter', {}, { actor: ILMARI })
       .thenRefused('NoFoundersSeat');
-    given(founding, founded(), replaced, invited('fourth'))
+    given(foundingDecider, founded(), replaced, invited('fourth'))
       .when('AcceptCharter', {}, { actor: ILMARI })
       .then(accepted(ILMARI, 'fourth'));
   });
 
   test('cannot be offered again once it is taken, or once the community is in force', () => {
-    given(founding, founded(), accepted(ILMARI, 'second'), nobody)
+    given(foundingDecider, founded(), accepted(ILMARI, 'second'), nobody)
       .when('ReplaceFounderInvitation', { invitation: 'second' }, { actor: ZARA, now: later })
       .thenRefused('SeatStillOffered');
-    given(founding, founded(), { type: 'CommunityInForce', data: { community: 'mossgate', founders: [] } }, nobody)
+    given(
+      foundingDecider,
+      founded(),
+      { type: 'CommunityInForce', data: { community: 'mossgate', founders: [] } },
+      nobody,
+    )
       .when('ReplaceFounderInvitation', { invitation: 'third' }, { actor: ZARA, now: later })
       .thenRefused('CommunityInForceAlready');
   });

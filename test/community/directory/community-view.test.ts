@@ -1,20 +1,20 @@
 // The community as it is shown, and what it owes to who accepted something.
 import { describe, expect, test } from '@jest/globals';
 import {
-  actsOf,
+  listActsOfPerson,
   actsView,
-  applications,
-  appointments,
-  communityShown,
+  applicationProcess,
+  appointmentProcess,
+  readCommunity,
   communityView,
-  foundersAdmission,
+  founderAdmissionProcess,
   FOUNDING_RULES,
-  invitationsShown,
-  linkingPersons,
-  memberShown,
-  membersShown,
-  partiesShown,
-  partyShown,
+  listOpenInvitations,
+  personLinkingProcess,
+  readMember,
+  listMembers,
+  listParties,
+  readParty,
   PUBLIC,
   type CharterEvent,
   type InvitationEvent,
@@ -216,33 +216,31 @@ describe('visibility', () => {
   const representative: Viewer = { person: RHEA, linked: true, member: false, roles: [], parties: ['acme'] };
 
   test('the charter is public', () => {
-    expect(communityShown(tables)).toMatchObject({ name: 'Mossgate', status: 'in-force', rules: FOUNDING_RULES });
-    expect(communityShown(tablesAfter(communityView, []))).toBeUndefined();
+    expect(readCommunity(tables)).toMatchObject({ name: 'Mossgate', status: 'in-force', rules: FOUNDING_RULES });
+    expect(readCommunity(tablesAfter(communityView, []))).toBeUndefined();
   });
 
   test('members see members and applicants, with erased names left blank', () => {
     expect(
-      membersShown(tables, member, open, {}).rows.map(({ person, name, status }) => [person, name, status]),
+      listMembers(tables, member, open, {}).rows.map(({ person, name, status }) => [person, name, status]),
     ).toEqual([
       [ZARA, `name of ${ZARA}`, 'member'],
       [ILMARI, null, 'applied'],
     ]);
-    expect(membersShown(tables, member, open, { status: 'applied' }).rows.map(({ person }) => person)).toEqual([
-      ILMARI,
-    ]);
+    expect(listMembers(tables, member, open, { status: 'applied' }).rows.map(({ person }) => person)).toEqual([ILMARI]);
   });
 
   test('a non-member sees only their own membership', () => {
-    expect(membersShown(tables, applicant, open, {}).rows.map(({ person }) => person)).toEqual([ILMARI]);
-    expect(membersShown(tables, applicant, open, { status: 'member' }).rows).toEqual([]);
-    expect(membersShown(tables, representative, open, {}).rows).toEqual([]);
-    expect(membersShown(tables, PUBLIC, open, {}).rows).toEqual([]);
-    expect(memberShown(tables, applicant, open, ILMARI)).toMatchObject({ person: ILMARI, status: 'applied' });
-    expect(memberShown(tables, applicant, open, ZARA)).toBeUndefined();
+    expect(listMembers(tables, applicant, open, {}).rows.map(({ person }) => person)).toEqual([ILMARI]);
+    expect(listMembers(tables, applicant, open, { status: 'member' }).rows).toEqual([]);
+    expect(listMembers(tables, representative, open, {}).rows).toEqual([]);
+    expect(listMembers(tables, PUBLIC, open, {}).rows).toEqual([]);
+    expect(readMember(tables, applicant, open, ILMARI)).toMatchObject({ person: ILMARI, status: 'applied' });
+    expect(readMember(tables, applicant, open, ZARA)).toBeUndefined();
   });
 
   test('a party’s representatives are shown to members and to the party', () => {
-    expect(partyShown(tables, PUBLIC, open, 'acme')).toEqual({
+    expect(readParty(tables, PUBLIC, open, 'acme')).toEqual({
       party: 'acme',
       formerNames: [],
       kind: 'external',
@@ -252,18 +250,18 @@ describe('visibility', () => {
       affiliates: [],
     });
     for (const viewer of [member, representative]) {
-      expect(partyShown(tables, viewer, open, 'acme')?.representatives).toEqual([
+      expect(readParty(tables, viewer, open, 'acme')?.representatives).toEqual([
         { person: RHEA, name: `name of ${RHEA}`, scope: ['requests'], until: NEXT_MONTH },
       ]);
     }
-    expect(partiesShown(tables, applicant, open, { kind: 'external' }).rows).toEqual([
+    expect(listParties(tables, applicant, open, { kind: 'external' }).rows).toEqual([
       expect.not.objectContaining({ representatives: expect.anything() }),
     ]);
-    expect(partyShown(tables, member, open, 'nobody')).toBeUndefined();
+    expect(readParty(tables, member, open, 'nobody')).toBeUndefined();
   });
 
   test('officers see all open invitations, and others see the ones they issued', () => {
-    const ids = (viewer: Viewer) => invitationsShown(tables, viewer, {}).rows.map(({ invitation }) => invitation);
+    const ids = (viewer: Viewer) => listOpenInvitations(tables, viewer, {}).rows.map(({ invitation }) => invitation);
     expect(ids({ ...applicant, roles: ['steward'] })).toEqual(['second', 'i']);
     expect(ids(member)).toEqual(['i']);
     expect(ids(applicant)).toEqual([]);
@@ -284,7 +282,7 @@ test('a person’s acts include their own actions and tokens minted for them, bu
     at(applied(ILMARI), { actor: ILMARI }),
   ];
   const tables = tablesAfter(actsView, recorded<Event>(events));
-  expect(actsOf(tables, ZARA, {}).rows.map(({ what, by, onBehalfOf }) => [what, by, onBehalfOf])).toEqual([
+  expect(listActsOfPerson(tables, ZARA, {}).rows.map(({ what, by, onBehalfOf }) => [what, by, onBehalfOf])).toEqual([
     ['TokenMinted', 'operator', null],
     ['TokenMinted', ZARA, null],
     ['InvitationIssued', ZARA, 'acme'],
@@ -293,36 +291,45 @@ test('a person’s acts include their own actions and tokens minted for them, bu
 
 describe('the community’s obligations', () => {
   test('link the first founder and anybody who accepted an invitation', () => {
-    given(linkingPersons, founded).thenRuns('first-founder', { command: 'LinkPerson', body: { person: ZARA } }, NOON);
-    given(linkingPersons, founded, linked(ZARA, 'founder')).thenOwed();
-    given(linkingPersons, taken('i', ILMARI)).thenRuns('i', {
+    given(personLinkingProcess, founded).thenRuns(
+      'first-founder',
+      { command: 'LinkPerson', body: { person: ZARA } },
+      NOON,
+    );
+    given(personLinkingProcess, founded, linked(ZARA, 'founder')).thenOwed();
+    given(personLinkingProcess, taken('i', ILMARI)).thenRuns('i', {
       command: 'LinkPerson',
       body: { person: ILMARI, invitation: 'i' },
     });
-    given(linkingPersons, taken('i', ILMARI), linked(ILMARI, 'member', 'i')).thenOwed();
+    given(personLinkingProcess, taken('i', ILMARI), linked(ILMARI, 'member', 'i')).thenOwed();
   });
 
   test('file an application for an invited member, once', () => {
-    given(applications, linked(ILMARI, 'member', 'i')).thenRuns(ILMARI, {
+    given(applicationProcess, linked(ILMARI, 'member', 'i')).thenRuns(ILMARI, {
       command: 'ApplyForMembership',
       body: { person: ILMARI, invitation: 'i' },
     });
-    given(applications, linked(ILMARI, 'member', 'i'), applied(ILMARI), linked(ILMARI, 'member', 'j', true)).thenOwed();
-    given(applications, linked(ZARA, 'founder', 'i'), linked(RHEA, 'representative', 'r')).thenOwed();
+    given(
+      applicationProcess,
+      linked(ILMARI, 'member', 'i'),
+      applied(ILMARI),
+      linked(ILMARI, 'member', 'j', true),
+    ).thenOwed();
+    given(applicationProcess, linked(ZARA, 'founder', 'i'), linked(RHEA, 'representative', 'r')).thenOwed();
   });
 
   test('admit every founder once the community is in force', () => {
-    given(foundersAdmission, inForce)
+    given(founderAdmissionProcess, inForce)
       .thenOwed(ZARA, ILMARI)
       .thenRuns(ZARA, { command: 'AdmitFounder', body: { person: ZARA } });
-    given(foundersAdmission, inForce, admitted(ZARA, 'founder')).thenOwed(ILMARI);
+    given(founderAdmissionProcess, inForce, admitted(ZARA, 'founder')).thenOwed(ILMARI);
   });
 
   test('appoint an invited representative', () => {
-    given(appointments, linked(RHEA, 'representative', 'r')).thenRuns('r', {
+    given(appointmentProcess, linked(RHEA, 'representative', 'r')).thenRuns('r', {
       command: 'AppointRepresentative',
       body: { party: 'acme', person: RHEA, invitation: 'r' },
     });
-    given(appointments, linked(RHEA, 'representative', 'r'), appointed).thenOwed();
+    given(appointmentProcess, linked(RHEA, 'representative', 'r'), appointed).thenOwed();
   });
 });

@@ -5,7 +5,7 @@ import { connect } from 'node:net';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { evidence, isCleanable, membership } from '#community';
+import { evidenceDecider, canStripMetadata, membership } from '#community';
 import { folded, given } from '../../support/given.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { call, done, join as accepts, positionOf, showing, Town, type Townsperson } from '../../support/town.ts';
@@ -24,19 +24,21 @@ describe('a filing', () => {
   const filed = { type: 'EvidenceFiled', data: { ...file, by: 'someone' } } as const;
 
   test('needs a member, non-empty content and an accepted type, and happens once', () => {
-    given(evidence, member).when('FileEvidence', file).then(filed);
-    given(evidence, { membership: membership.initial }).when('FileEvidence', file).thenRefused('MayNotFileEvidence');
+    given(evidenceDecider, member).when('FileEvidence', file).then(filed);
+    given(evidenceDecider, { membership: membership.initial })
+      .when('FileEvidence', file)
+      .thenRefused('MayNotFileEvidence');
     const applicant = {
       membership: folded(membership, { type: 'MembershipApplied', data: { person: 'apollo', invitation: 'i' } }),
     };
-    given(evidence, applicant).when('FileEvidence', file).thenRefused('MayNotFileEvidence');
-    given(evidence, member)
+    given(evidenceDecider, applicant).when('FileEvidence', file).thenRefused('MayNotFileEvidence');
+    given(evidenceDecider, member)
       .when('FileEvidence', { ...file, size: 0 })
       .thenRefused('EvidenceEmpty');
-    given(evidence, member)
+    given(evidenceDecider, member)
       .when('FileEvidence', { ...file, mediaType: 'photo' })
       .thenRefused('MediaTypeNotTaken', { mediaType: 'photo' });
-    given(evidence, member, filed)
+    given(evidenceDecider, member, filed)
       .when('FileEvidence', file, { actor: 'another' })
       .thenRefused('EvidenceAlreadyFiled', { hash: file.hash });
   });
@@ -44,7 +46,7 @@ describe('a filing', () => {
   test('is shown as a picture only if every browser can display it and it cannot run code', () => {
     expect(
       ['image/jpeg', 'image/heic', 'image/tiff', 'image/svg+xml', 'video/mp4'].filter((mediaType) =>
-        isCleanable({ mediaType, size: 1 }),
+        canStripMetadata({ mediaType, size: 1 }),
       ),
     ).toEqual(['image/jpeg']);
   });

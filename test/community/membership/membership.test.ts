@@ -2,10 +2,10 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  admission,
+  admissionDecider,
   appointmentOf,
   charter,
-  faultOfRules,
+  findRulesFault,
   FOUNDING_RULES,
   invitation,
   isOnRoll,
@@ -14,7 +14,7 @@ import {
   party,
   person,
   PUBLIC,
-  representation,
+  representationDecider,
   viewerOf,
   type CharterEvent,
   type InvitationEvent,
@@ -76,38 +76,43 @@ describe('becoming a member', () => {
   const context = { charter: living, admitter: steward, invitation: folded(invitation, invited('member')) };
 
   test('begins with an accepted invitation, which counts as the application', () => {
-    given(admission, context).when('ApplyForMembership', { person: ILMARI, invitation: 'i' }).then(applied);
-    given(admission, { ...context, invitation: folded(invitation, invited('representative')) })
+    given(admissionDecider, context).when('ApplyForMembership', { person: ILMARI, invitation: 'i' }).then(applied);
+    given(admissionDecider, { ...context, invitation: folded(invitation, invited('representative')) })
       .when('ApplyForMembership', { person: ILMARI, invitation: 'i' })
       .thenRefused('InvitationNotAccepted');
-    given(admission, { ...context, invitation: folded(invitation, invited('member', ZARA)) })
+    given(admissionDecider, { ...context, invitation: folded(invitation, invited('member', ZARA)) })
       .when('ApplyForMembership', { person: ILMARI, invitation: 'i' })
       .thenRefused('InvitationNotAccepted');
-    given(admission, applied, context)
+    given(admissionDecider, applied, context)
       .when('ApplyForMembership', { person: ILMARI, invitation: 'i' })
       .thenRefused('AlreadyMember');
   });
 
   test('ends with admission by a steward, who can also make the person a keeper', () => {
-    given(admission, applied, context)
+    given(admissionDecider, applied, context)
       .when('AdmitMember', { person: ILMARI, roles: ['keeper'] })
       .then(admitted(ILMARI, ['member', 'keeper']));
-    given(admission, applied, context)
+    given(admissionDecider, applied, context)
       .when('AdmitMember', { person: ILMARI })
       .then(admitted(ILMARI, ['member']));
-    given(admission, applied, context)
+    given(admissionDecider, applied, context)
       .when('AdmitMember', { person: ILMARI, roles: ['member', 'keeper'] })
       .then(admitted(ILMARI, ['member', 'keeper']));
   });
 
   test('is refused without an application, a second time, from a non-steward, or before the community is in force', () => {
     const command = { person: ILMARI };
-    given(admission, context).when('AdmitMember', command).thenRefused('NotAnApplicant');
-    given(admission, applied, admitted(ILMARI), context).when('AdmitMember', command).thenRefused('NotAnApplicant');
-    given(admission, applied, { ...context, admitter: folded(membership, admitted(ZARA, ['member', 'auditor'])) })
+    given(admissionDecider, context).when('AdmitMember', command).thenRefused('NotAnApplicant');
+    given(admissionDecider, applied, admitted(ILMARI), context)
+      .when('AdmitMember', command)
+      .thenRefused('NotAnApplicant');
+    given(admissionDecider, applied, {
+      ...context,
+      admitter: folded(membership, admitted(ZARA, ['member', 'auditor'])),
+    })
       .when('AdmitMember', command)
       .thenRefused('StewardRequired');
-    given(admission, applied, { ...context, charter: forming })
+    given(admissionDecider, applied, { ...context, charter: forming })
       .when('AdmitMember', command)
       .thenRefused('CommunityNotInForce');
   });
@@ -129,29 +134,29 @@ describe('becoming a member', () => {
       type: 'AdmissionSupported',
       data: { person: ILMARI, by: ZARA, roles: ['member', 'keeper'] },
     };
-    given(admission, applied, two)
+    given(admissionDecider, applied, two)
       .when('AdmitMember', { person: ILMARI, roles: ['keeper'] }, { actor: ZARA })
       .then(supported);
-    given(admission, applied, supported, two)
+    given(admissionDecider, applied, supported, two)
       .when('AdmitMember', { person: ILMARI }, { actor: ZARA })
       .thenRefused('SupportedAdmission', { needed: 2 });
-    given(admission, applied, supported, two)
+    given(admissionDecider, applied, supported, two)
       .when('AdmitMember', { person: ILMARI, roles: ['keeper'] }, { actor: 'another' })
       .then(admitted(ILMARI, ['member', 'keeper']));
-    given(admission, applied, supported, two)
+    given(admissionDecider, applied, supported, two)
       .when('AdmitMember', { person: ILMARI }, { actor: 'another' })
       .then(admitted(ILMARI));
-    given(admission, applied, supported, applied, two)
+    given(admissionDecider, applied, supported, applied, two)
       .when('AdmitMember', { person: ILMARI }, { actor: ZARA })
       .then({ ...supported, data: { ...supported.data, roles: ['member'] } } as MembershipEvent);
-    expect(faultOfRules({ ...FOUNDING_RULES, admission: 2 })).toContain('roleMinimum');
-    expect(faultOfRules({ ...FOUNDING_RULES, admission: 2, roleMinimum: { steward: 2 } })).toBeUndefined();
+    expect(findRulesFault({ ...FOUNDING_RULES, admission: 2 })).toContain('roleMinimum');
+    expect(findRulesFault({ ...FOUNDING_RULES, admission: 2, roleMinimum: { steward: 2 } })).toBeUndefined();
   });
 
   test.each(['steward', 'guardian', 'arbiter', 'auditor', 'chronicler'] as const)(
     'a steward cannot make somebody a %s',
     (role) => {
-      given(admission, applied, context)
+      given(admissionDecider, applied, context)
         .when('AdmitMember', { person: ILMARI, roles: ['keeper', role] })
         .thenRefused('RoleNeedsDecision', { roles: [role] });
     },
@@ -159,20 +164,20 @@ describe('becoming a member', () => {
 
   test('founders are keepers too if the community was founded that way', () => {
     const withKeepers = { ...context.charter, foundersAreKeepers: true as const };
-    given(admission, { ...context, charter: withKeepers })
+    given(admissionDecider, { ...context, charter: withKeepers })
       .when('AdmitFounder', { person: ZARA })
       .then(admitted(ZARA, ['member', 'steward', 'keeper'], 'founder'));
   });
 
   test('founders are members and stewards when the community is in force', () => {
-    given(admission, context)
+    given(admissionDecider, context)
       .when('AdmitFounder', { person: ZARA })
       .then(admitted(ZARA, ['member', 'steward'], 'founder'));
-    given(admission, { ...context, charter: forming })
+    given(admissionDecider, { ...context, charter: forming })
       .when('AdmitFounder', { person: ZARA })
       .thenRefused('CommunityNotInForce');
-    given(admission, context).when('AdmitFounder', { person: ILMARI }).thenRefused('NoFoundersSeat');
-    given(admission, admitted(ZARA, ['member'], 'founder'), context)
+    given(admissionDecider, context).when('AdmitFounder', { person: ILMARI }).thenRefused('NoFoundersSeat');
+    given(admissionDecider, admitted(ZARA, ['member'], 'founder'), context)
       .when('AdmitFounder', { person: ZARA })
       .thenRefused('AlreadyMember');
   });
@@ -219,13 +224,13 @@ describe('parties', () => {
 
   test('are registered by a steward once the community is in force', () => {
     const commandId = '50000000-0000-5000-8000-000000000000';
-    given(representation, context)
+    given(representationDecider, context)
       .when('RegisterParty', { kind: 'external', name: 'Acme' }, { commandId })
       .then({ type: 'PartyRegistered', data: { party: derivedId(commandId), kind: 'external', name: 'Acme' } });
-    given(representation, { ...context, membership: membership.initial })
+    given(representationDecider, { ...context, membership: membership.initial })
       .when('RegisterParty', { kind: 'external', name: 'Acme' })
       .thenRefused('StewardRequired');
-    given(representation, { ...context, charter: forming })
+    given(representationDecider, { ...context, charter: forming })
       .when('RegisterParty', { kind: 'external', name: 'Acme' })
       .thenRefused('CommunityNotInForce');
   });
@@ -233,23 +238,25 @@ describe('parties', () => {
   test('a keeper registers a buyer, but neither a facility nor a carrier', () => {
     const commandId = '50000000-0000-5000-8000-000000000000';
     const byKeeper = { ...context, membership: folded(membership, admitted(ILMARI, ['member', 'keeper'])) };
-    given(representation, byKeeper)
+    given(representationDecider, byKeeper)
       .when('RegisterParty', { kind: 'external', name: 'Acme' }, { commandId })
       .then({ type: 'PartyRegistered', data: { party: derivedId(commandId), kind: 'external', name: 'Acme' } });
     for (const kind of ['facility', 'carrier'] as const)
-      given(representation, byKeeper).when('RegisterParty', { kind, name: 'Kiln' }).thenRefused('StewardRequired');
+      given(representationDecider, byKeeper)
+        .when('RegisterParty', { kind, name: 'Kiln' })
+        .thenRefused('StewardRequired');
   });
 
   test('are represented by the person who accepted the invitation, with its scope and term', () => {
     const appoint = { party: 'p', person: ILMARI, invitation: 'i' };
-    given(representation, registered, context).when('AppointRepresentative', appoint).then(appointed);
-    given(representation, registered, context)
+    given(representationDecider, registered, context).when('AppointRepresentative', appoint).then(appointed);
+    given(representationDecider, registered, context)
       .when('AppointRepresentative', { ...appoint, person: ZARA })
       .thenRefused('InvitationNotAccepted');
-    given(representation, registered, context)
+    given(representationDecider, registered, context)
       .when('AppointRepresentative', { ...appoint, party: 'q' })
       .thenRefused('InvitationNotAccepted');
-    given(representation, registered, { ...context, invitation: folded(invitation, invited('member')) })
+    given(representationDecider, registered, { ...context, invitation: folded(invitation, invited('member')) })
       .when('AppointRepresentative', appoint)
       .thenRefused('InvitationNotAccepted');
   });
@@ -262,13 +269,13 @@ describe('parties', () => {
     expect(appointmentOf(state, ILMARI, until)).toBeUndefined();
     expect(appointmentOf(state, ZARA, NOON)).toBeUndefined();
     expect(appointmentOf(folded(party, registered, appointed, removed), ILMARI, NOON)).toBeUndefined();
-    given(representation, registered, appointed, context)
+    given(representationDecider, registered, appointed, context)
       .when('RemoveRepresentative', { party: 'p', person: ILMARI })
       .then(removed);
-    given(representation, registered, context)
+    given(representationDecider, registered, context)
       .when('RemoveRepresentative', { party: 'p', person: ILMARI })
       .thenRefused('NotRepresented');
-    given(representation, registered, appointed, { ...context, membership: membership.initial })
+    given(representationDecider, registered, appointed, { ...context, membership: membership.initial })
       .when('RemoveRepresentative', { party: 'p', person: ILMARI })
       .thenRefused('StewardRequired');
   });

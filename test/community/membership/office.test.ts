@@ -2,22 +2,22 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import {
-  changed,
+  applyRulesChange,
   CHARTER_STREAM,
   communityView,
-  faultOfRules,
+  findRulesFault,
   FOUNDING_RULES,
   holdsRole,
   membership,
   memberStream,
-  minimumOf,
-  office,
-  officeholding,
-  officeKeeping,
+  minimumHoldersOf,
+  officeDecider,
+  officeholdingDecider,
+  officeKeepingProcess,
   OFFICES,
-  rolesShown,
-  sameRules,
-  termEnding,
+  listRoleHolders,
+  areRulesEquivalent,
+  termEndingProcess,
   type CharterEvent,
   type MembershipEvent,
   type Office,
@@ -26,11 +26,11 @@ import {
 import { communityBindings } from '#community/community.handlers.ts';
 import { EndRole, KeepOffice, LayDownRole } from '#community/membership/office.commands.ts';
 import { ConfirmSuspension, LeaveCommunity } from '#community/membership/standing.commands.ts';
-import { aftermathBindings } from '#governance/enactment/enactment.handlers.ts';
+import { enactmentBindings } from '#governance/enactment/enactment.handlers.ts';
 import { proposalStream } from '#governance';
 import { CarryOutOnPerson } from '#governance/proposals/proposal.commands.ts';
 import { after, SYSTEM_ACTOR, type Event, type Viewer } from '#kernel';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { catalogue } from '#registry.ts';
 import { inForce, passed } from '../../governance/village.ts';
 import { as, executorOver, settle } from '../../engine/runtime/service.ts';
@@ -81,19 +81,21 @@ describe('a role', () => {
 
   test('ends automatically, once, when its term is over and no earlier', () => {
     const end = { person: MARA, role: 'keeper', until: SUMMER } as const;
-    const keeper = given(officeholding, admitted(MARA), granted('keeper', SUMMER), { indispensable: [] });
+    const keeper = given(officeholdingDecider, admitted(MARA), granted('keeper', SUMMER), { indispensable: [] });
     keeper.when('EndRole', end, { now: SUMMER }).then(ended('keeper'));
     keeper.when('EndRole', end, { now: NOON }).thenRefused('TermNotOver', { until: SUMMER });
-    given(officeholding, admitted(MARA), granted('keeper', SUMMER), granted('keeper'), { indispensable: [] })
+    given(officeholdingDecider, admitted(MARA), granted('keeper', SUMMER), granted('keeper'), { indispensable: [] })
       .when('EndRole', end, { now: SUMMER })
       .thenRefused('RoleNotHeld');
-    given(officeholding, admitted(MARA), granted('keeper', SUMMER), ended('keeper'), { indispensable: [] })
+    given(officeholdingDecider, admitted(MARA), granted('keeper', SUMMER), ended('keeper'), { indispensable: [] })
       .when('EndRole', end, { now: SUMMER })
       .thenRefused('RoleNotHeld');
   });
 
   test('stays with an indispensable holder past its term, and they cannot resign', () => {
-    const needed = given(officeholding, admitted(MARA), granted('keeper', SUMMER), { indispensable: ['keeper'] });
+    const needed = given(officeholdingDecider, admitted(MARA), granted('keeper', SUMMER), {
+      indispensable: ['keeper'],
+    });
     needed
       .when('EndRole', { person: MARA, role: 'keeper', until: SUMMER }, { now: SUMMER })
       .thenRefused('RoleMinimum', { role: 'keeper' });
@@ -101,10 +103,10 @@ describe('a role', () => {
   });
 
   test('can be resigned by its holder', () => {
-    given(officeholding, admitted(MARA), granted('keeper'), { indispensable: [] })
+    given(officeholdingDecider, admitted(MARA), granted('keeper'), { indispensable: [] })
       .when('LayDownRole', { role: 'keeper' }, { actor: MARA })
       .then(laidDown('keeper'));
-    given(officeholding, admitted(MARA), { indispensable: [] })
+    given(officeholdingDecider, admitted(MARA), { indispensable: [] })
       .when('LayDownRole', { role: 'keeper' }, { actor: MARA })
       .thenRefused('RoleNotHeld');
   });
@@ -113,14 +115,14 @@ describe('a role', () => {
 describe('a role’s obligations', () => {
   test('the end of the term stays scheduled until the role is lost or gets a new term', () => {
     const key = `keeper/${MARA}`;
-    given(termEnding, granted('keeper', SUMMER))
+    given(termEndingProcess, granted('keeper', SUMMER))
       .thenOwed(key)
       .thenRuns(key, { command: 'EndRole', body: { person: MARA, role: 'keeper', until: SUMMER } }, SUMMER);
-    given(termEnding, granted('keeper')).thenOwed();
+    given(termEndingProcess, granted('keeper')).thenOwed();
     for (const over of [recalled('keeper'), ended('keeper'), laidDown('keeper'), granted('keeper')])
-      given(termEnding, granted('keeper', SUMMER), over).thenOwed();
+      given(termEndingProcess, granted('keeper', SUMMER), over).thenOwed();
     const later = after(SUMMER, { days: 1 });
-    given(termEnding, granted('keeper', SUMMER), granted('keeper', later)).thenRuns(
+    given(termEndingProcess, granted('keeper', SUMMER), granted('keeper', later)).thenRuns(
       key,
       { command: 'EndRole', body: { person: MARA, role: 'keeper', until: later } },
       later,
@@ -128,24 +130,27 @@ describe('a role’s obligations', () => {
   });
 
   test('every change is entered in the office’s register, including changes from before the register existed', () => {
-    given(officeKeeping, admitted(MARA, ['member', 'steward', 'keeper'])).thenOwed(`keeper/${MARA}`, `steward/${MARA}`);
-    given(officeKeeping, admitted(MARA)).thenOwed();
+    given(officeKeepingProcess, admitted(MARA, ['member', 'steward', 'keeper'])).thenOwed(
+      `keeper/${MARA}`,
+      `steward/${MARA}`,
+    );
+    given(officeKeepingProcess, admitted(MARA)).thenOwed();
     const entered: OfficeEvent = { type: 'OfficeEntered', data: { role: 'keeper', person: MARA } };
-    given(officeKeeping, granted('keeper'), entered).thenOwed();
+    given(officeKeepingProcess, granted('keeper'), entered).thenOwed();
     for (const change of [granted('keeper'), recalled('keeper'), ended('keeper'), laidDown('keeper')])
-      given(officeKeeping, granted('keeper'), entered, change).thenOwed(`keeper/${MARA}`);
+      given(officeKeepingProcess, granted('keeper'), entered, change).thenOwed(`keeper/${MARA}`);
   });
 
   test('the register records who holds the role at the time of writing', () => {
     const holder = folded(membership, admitted(MARA), granted('keeper'));
     const keep = { role: 'keeper', person: MARA } as const;
-    given(office, { holder }).when('KeepOffice', keep).then({ type: 'OfficeEntered', data: keep });
-    given(office, { holder: folded(membership, admitted(MARA)) })
+    given(officeDecider, { holder }).when('KeepOffice', keep).then({ type: 'OfficeEntered', data: keep });
+    given(officeDecider, { holder: folded(membership, admitted(MARA)) })
       .when('KeepOffice', keep)
       .then({ type: 'OfficeVacated', data: keep });
     const entered = (person: string): OfficeEvent => ({ type: 'OfficeEntered', data: { role: 'keeper', person } });
     expect(
-      folded(office, entered('a'), entered('b'), entered('a'), {
+      folded(officeDecider, entered('a'), entered('b'), entered('a'), {
         type: 'OfficeVacated',
         data: { role: 'keeper', person: 'b' },
       }),
@@ -155,17 +160,17 @@ describe('a role’s obligations', () => {
 
 describe('a role’s minimum number of holders', () => {
   test('comes from the charter, and is always at least one steward', () => {
-    expect(OFFICES.map((role) => minimumOf(FOUNDING_RULES, role))).toEqual([1, 0, 0, 0, 0, 0]);
-    expect(minimumOf({ ...FOUNDING_RULES, roleMinimum: { steward: 0, keeper: 3 } }, 'steward')).toBe(1);
-    expect(minimumOf({ ...FOUNDING_RULES, roleMinimum: { keeper: 3 } }, 'keeper')).toBe(3);
+    expect(OFFICES.map((role) => minimumHoldersOf(FOUNDING_RULES, role))).toEqual([1, 0, 0, 0, 0, 0]);
+    expect(minimumHoldersOf({ ...FOUNDING_RULES, roleMinimum: { steward: 0, keeper: 3 } }, 'steward')).toBe(1);
+    expect(minimumHoldersOf({ ...FOUNDING_RULES, roleMinimum: { keeper: 3 } }, 'keeper')).toBe(3);
   });
 
   test('is changed like any rule, within bounds', () => {
-    const three = changed(FOUNDING_RULES, { roleMinimum: { keeper: 3 } });
-    expect(faultOfRules(three)).toBeUndefined();
-    expect(faultOfRules({ ...three, roleMinimum: { keeper: 101 } })).toContain('at the least');
-    expect(sameRules(three, FOUNDING_RULES)).toBe(false);
-    expect(sameRules({ ...FOUNDING_RULES, roleMinimum: { keeper: 0 } }, FOUNDING_RULES)).toBe(true);
+    const three = applyRulesChange(FOUNDING_RULES, { roleMinimum: { keeper: 3 } });
+    expect(findRulesFault(three)).toBeUndefined();
+    expect(findRulesFault({ ...three, roleMinimum: { keeper: 101 } })).toContain('at the least');
+    expect(areRulesEquivalent(three, FOUNDING_RULES)).toBe(false);
+    expect(areRulesEquivalent({ ...FOUNDING_RULES, roleMinimum: { keeper: 0 } }, FOUNDING_RULES)).toBe(true);
   });
 });
 
@@ -181,7 +186,7 @@ describe('the view of roles', () => {
   const tables = tablesAfter(communityView, recorded<Event>(events));
   const member: Viewer = { person: 'zara', linked: true, member: true, roles: ['member'], parties: [] };
   const shown = (viewer: Viewer, role?: Office) =>
-    rolesShown(tables, viewer, () => undefined, role === undefined ? {} : { role }).rows.map((row) =>
+    listRoleHolders(tables, viewer, () => undefined, role === undefined ? {} : { role }).rows.map((row) =>
       `${row.role} ${row.person} ${row.until ?? ''}`.trim(),
     );
 
@@ -250,7 +255,7 @@ test('no interleaving of resignations, recalls, grants, ends, suspensions and de
           for (const role of steward ? (['steward', 'keeper'] as const) : (['keeper'] as const))
             await write(`office-${role}`, { type: 'OfficeEntered', data: { role, person } });
         }
-        const parts = { catalogue, bindings: [...communityBindings, ...aftermathBindings] };
+        const parts = { catalogue, bindings: [...communityBindings, ...enactmentBindings] };
         const replicas = [executorOver(log, parts), executorOver(log, parts)];
         const proposalOf = (nth: number) => `00000000-0000-5000-8000-${String(nth).padStart(12, '0')}`;
         for (const [nth, { person: n, role, how }] of steps.entries()) {
@@ -292,7 +297,7 @@ test('no interleaving of resignations, recalls, grants, ends, suspensions and de
         const holding = { steward: new Set(STEWARDS), keeper: new Set(PEOPLE) };
         const away = new Set<string>();
         for (const stored of log.readAll(1)) {
-          const event = recordedOf(catalogue, stored) as MembershipEvent | undefined;
+          const event = toRecordedEvent(catalogue, stored) as MembershipEvent | undefined;
           if (event?.type === 'RoleGranted' && !away.has(event.data.person))
             holding[event.data.role as 'steward' | 'keeper'].add(event.data.person);
           if (event?.type === 'MemberLeft' || event?.type === 'MemberSuspended') {

@@ -2,33 +2,33 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  admission,
+  admissionDecider,
   admissionsAfter,
   admissionsOf,
   communityView,
   isOnRoll,
-  judgesDrawing,
-  leaving,
-  lotOf,
+  judgeDrawingProcess,
+  leavingDecider,
+  drawOf,
   membership,
-  membersStriking,
-  officeholding,
-  officeKeeping,
-  rolesShown,
-  rollIn,
-  standsOnRoll,
-  strikingOff,
-  suspending,
-  suspensionsAwaiting,
-  suspensionShown,
-  suspensionTimes,
-  termEnding,
+  strikingOffProcess,
+  officeholdingDecider,
+  officeKeepingProcess,
+  listRoleHolders,
+  listRollAtFreeze,
+  qualifiesForRoll,
+  strikingOffDecider,
+  memberSuspensionDecider,
+  listSuspensionsAwaiting,
+  readMemberSuspension,
+  suspensionDeadlinesProcess,
+  termEndingProcess,
   viewerOf,
   type Admission,
   type MembershipEvent,
-  type Reinstating,
+  type ReinstatementReason,
 } from '#community';
-import { rollAt } from '#governance';
+import { readRoll } from '#governance';
 import { after, maySee, msOf, SYSTEM_ACTOR, type Recorded, type Role, type Viewer } from '#kernel';
 import type { WholeLog } from '#runtime';
 import { living } from '../../governance/village.ts';
@@ -78,7 +78,7 @@ const confirmed = (because: 'no-appeal' | 'upheld' = 'no-appeal'): MembershipEve
   type: 'SuspensionConfirmed',
   data: { person: MARA, because },
 });
-const reinstated = (because: Reinstating, roles: readonly Role[] = ['member']): MembershipEvent => ({
+const reinstated = (because: ReinstatementReason, roles: readonly Role[] = ['member']): MembershipEvent => ({
   type: 'MemberReinstated',
   data: { person: MARA, roles, because },
 });
@@ -91,27 +91,27 @@ describe('an application', () => {
   const refusal = { person: MARA, reasons: 'sealed' };
 
   test('is refused by a steward with reasons, and only a different steward can refuse the appeal', () => {
-    given(leaving, applied, context).when('RefuseApplication', refusal, { actor: ZARA }).then(refused(ZARA));
-    given(leaving, applied, { ...context, officer: anybody })
+    given(leavingDecider, applied, context).when('RefuseApplication', refusal, { actor: ZARA }).then(refused(ZARA));
+    given(leavingDecider, applied, { ...context, officer: anybody })
       .when('RefuseApplication', refusal, { actor: IVA })
       .thenRefused('StewardRequired');
-    given(leaving, admitted(MARA), context)
+    given(leavingDecider, admitted(MARA), context)
       .when('RefuseApplication', refusal, { actor: ZARA })
       .thenRefused('NotAnApplicant');
     const again: MembershipEvent = { type: 'RefusalAppealed', data: { person: MARA, statement: 'sealed' } };
-    given(suspending, applied, refused(ZARA), context)
+    given(memberSuspensionDecider, applied, refused(ZARA), context)
       .when('AppealDecision', { statement: 'sealed' }, { actor: MARA })
       .then(again);
-    given(leaving, applied, refused(ZARA), again, context)
+    given(leavingDecider, applied, refused(ZARA), again, context)
       .when('RefuseApplication', refusal, { actor: ZARA })
       .thenRefused('RefusedBefore');
-    given(leaving, applied, refused(ZARA), again, context)
+    given(leavingDecider, applied, refused(ZARA), again, context)
       .when('RefuseApplication', refusal, { actor: OREN })
       .then(refused(OREN));
-    given(suspending, applied, refused(ZARA), again, refused(OREN), context)
+    given(memberSuspensionDecider, applied, refused(ZARA), again, refused(OREN), context)
       .when('AppealDecision', { statement: 'sealed' }, { actor: MARA })
       .thenRefused('AppealedBefore');
-    given(admission, applied, refused(ZARA), again, {
+    given(admissionDecider, applied, refused(ZARA), again, {
       charter: living,
       admitter: steward,
       invitation: { status: 'absent' },
@@ -123,7 +123,7 @@ describe('an application', () => {
   test('can be repeated a month after a refusal, a year after an expulsion, and at once after leaving', () => {
     const anew: MembershipEvent = { type: 'MembershipApplied', data: { person: MARA } };
     const applies = (now: string, ...past: readonly MembershipEvent[]) =>
-      given(leaving, ...past, context).when('ApplyAnew', {}, { actor: MARA, now });
+      given(leavingDecider, ...past, context).when('ApplyAnew', {}, { actor: MARA, now });
     applies(after(NOON, { days: 29 }), applied, refused(ZARA)).thenRefused('AppliedTooEarly', { earliest: MONTH });
     applies(MONTH, applied, refused(ZARA)).then(anew);
     applies(MONTH, admitted(MARA), expelled).thenRefused('AppliedTooEarly');
@@ -140,7 +140,7 @@ describe('an application', () => {
 
   test('from a former member leads to an admission marked as a readmission', () => {
     given(
-      admission,
+      admissionDecider,
       admitted(MARA),
       left(),
       { type: 'MembershipApplied', data: { person: MARA } },
@@ -153,14 +153,16 @@ describe('an application', () => {
 
 describe('leaving', () => {
   test('is each person’s own choice, even a founder’s, and ends their roles', () => {
-    given(leaving, admitted(MARA, ['member', 'keeper']), context)
+    given(leavingDecider, admitted(MARA, ['member', 'keeper']), context)
       .when('LeaveCommunity', {}, { actor: MARA })
       .then(left(['member', 'keeper']));
-    given(leaving, admitted(MARA), suspended(), context).when('LeaveCommunity', {}, { actor: MARA }).then(left());
-    given(leaving, admitted(MARA), left(), context)
+    given(leavingDecider, admitted(MARA), suspended(), context)
+      .when('LeaveCommunity', {}, { actor: MARA })
+      .then(left());
+    given(leavingDecider, admitted(MARA), left(), context)
       .when('LeaveCommunity', {}, { actor: MARA })
       .thenRefused('NotAMember');
-    given(leaving, admitted(MARA), context)
+    given(leavingDecider, admitted(MARA), context)
       .when('LeaveCommunity', {}, { actor: MARA, onBehalfOf: 'party' })
       .thenRefused('PersonRequired');
     expect(folded(membership, admitted(MARA, ['member', 'keeper']), left(['member', 'keeper']))).toMatchObject({
@@ -171,11 +173,11 @@ describe('leaving', () => {
 
   test('waits for a successor if the person is indispensable', () => {
     const needed = { ...context, indispensable: ['steward'] as const };
-    given(leaving, admitted(MARA, ['member', 'steward']), needed)
+    given(leavingDecider, admitted(MARA, ['member', 'steward']), needed)
       .when('LeaveCommunity', {}, { actor: MARA })
       .thenRefused('RoleMinimum', { roles: ['steward'] });
     // Others do without the roles of who is suspended already.
-    given(leaving, admitted(MARA, ['member', 'keeper']), suspended(), needed)
+    given(leavingDecider, admitted(MARA, ['member', 'keeper']), suspended(), needed)
       .when('LeaveCommunity', {}, { actor: MARA })
       .then(left(['member', 'keeper']));
   });
@@ -194,34 +196,34 @@ describe('a member who has died or moved away', () => {
   };
 
   test('is struck off when two stewards agree and nobody stops it within two weeks', () => {
-    given(strikingOff, admitted(MARA), about)
+    given(strikingOffDecider, admitted(MARA), about)
       .when('MoveStriking', { person: MARA, because: 'moved-away' }, { actor: ZARA })
       .then(says);
-    given(strikingOff, about)
+    given(strikingOffDecider, about)
       .when('MoveStriking', { person: MARA, because: 'died' }, { actor: ZARA })
       .thenRefused('NotAMember');
-    given(strikingOff, { ...about, entered: { position: 1, time: 1 } })
+    given(strikingOffDecider, { ...about, entered: { position: 1, time: 1 } })
       .when('MoveStriking', { person: MARA, because: 'moved-away' }, { actor: ZARA })
       .then(says);
-    given(strikingOff, admitted(MARA), says, about)
+    given(strikingOffDecider, admitted(MARA), says, about)
       .when('ConfirmStriking', { person: MARA }, { actor: ZARA })
       .thenRefused('AnotherSteward');
-    given(strikingOff, admitted(MARA), says, about)
+    given(strikingOffDecider, admitted(MARA), says, about)
       .when('ConfirmStriking', { person: MARA }, { actor: OREN })
       .then(agreed);
-    const pending = given(strikingOff, admitted(MARA), says, agreed, { ...about, officer: anybody });
+    const pending = given(strikingOffDecider, admitted(MARA), says, agreed, { ...about, officer: anybody });
     pending
       .when('StopStriking', { person: MARA }, { actor: MARA })
       .then({ type: 'StrikingStopped', data: { person: MARA, by: MARA } });
     pending.when('StopStriking', { person: MARA }, { actor: IVA }).thenRefused('StewardRequired');
     pending.when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR }).thenRefused('NoStriking');
     pending.when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR, now: after(NOON, { days: 14 }) }).then(gone);
-    given(membersStriking, agreed).thenRuns(
+    given(strikingOffProcess, agreed).thenRuns(
       MARA,
       { command: 'StrikeMember', body: { person: MARA } },
       after(NOON, { days: 14 }),
     );
-    given(membersStriking, agreed, gone).thenOwed();
+    given(strikingOffProcess, agreed, gone).thenOwed();
   });
 
   test('is not struck off once two stewards have recognised and admitted them', () => {
@@ -230,10 +232,10 @@ describe('a member who has died or moved away', () => {
       type: 'MemberAdmitted',
       data: { person: MARA, roles: ['member'], as: 'admitted', entered },
     };
-    given(strikingOff, says, agreed, recognised, about)
+    given(strikingOffDecider, says, agreed, recognised, about)
       .when('StrikeMember', { person: MARA }, { actor: SYSTEM_ACTOR, now: after(NOON, { days: 14 }) })
       .thenRefused('NoStriking');
-    given(membersStriking, agreed, recognised).thenOwed();
+    given(strikingOffProcess, agreed, recognised).thenOwed();
     given(communityView, says, recognised).then('striking', {});
   });
 
@@ -251,29 +253,29 @@ describe('a suspension', () => {
   const confirm = { person: MARA, motion: 2 };
 
   test('needs two stewards, within three days', () => {
-    given(suspending, admitted(MARA), context).when('MoveSuspension', move, { actor: ZARA }).then(moved());
-    const waits = given(suspending, admitted(MARA), moved(), context);
+    given(memberSuspensionDecider, admitted(MARA), context).when('MoveSuspension', move, { actor: ZARA }).then(moved());
+    const waits = given(memberSuspensionDecider, admitted(MARA), moved(), context);
     waits.when('ConfirmSuspension', confirm, { actor: OREN }).then(suspended());
     waits.when('ConfirmSuspension', confirm, { actor: ZARA }).thenRefused('AnotherSteward');
     waits
       .when('ConfirmSuspension', confirm, { actor: OREN, now: after(NOON, { days: 3 }) })
       .thenRefused('NoSuspensionMoved');
-    given(suspending, admitted(MARA), context)
+    given(memberSuspensionDecider, admitted(MARA), context)
       .when('ConfirmSuspension', confirm, { actor: OREN })
       .thenRefused('NoSuspensionMoved');
-    given(suspending, admitted(MARA), { ...context, officer: anybody })
+    given(memberSuspensionDecider, admitted(MARA), { ...context, officer: anybody })
       .when('MoveSuspension', move, { actor: IVA })
       .thenRefused('StewardRequired');
-    given(suspending, admitted(MARA), moved(), suspended(), context)
+    given(memberSuspensionDecider, admitted(MARA), moved(), suspended(), context)
       .when('MoveSuspension', move, { actor: ZARA })
       .thenRefused('SuspendedAlready');
-    given(suspending, context).when('MoveSuspension', move, { actor: ZARA }).thenRefused('NotAMember');
+    given(memberSuspensionDecider, context).when('MoveSuspension', move, { actor: ZARA }).thenRefused('NotAMember');
   });
 
   test('is confirmed as the second steward read it, even if other motions are added or replace it', () => {
     const brief = after(NOON, { seconds: 36 });
     const confirms = (motion: number, ...motions: readonly MembershipEvent[]) =>
-      given(suspending, admitted(MARA), ...motions, context).when(
+      given(memberSuspensionDecider, admitted(MARA), ...motions, context).when(
         'ConfirmSuspension',
         { person: MARA, motion },
         { actor: OREN },
@@ -287,7 +289,7 @@ describe('a suspension', () => {
     const tables = (...more: readonly MembershipEvent[]) =>
       tablesAfter(communityView, recorded<MembershipEvent>([admitted(MARA), moved(), moved(brief, IVA), ...more]));
     const waits = (person: string, ...more: readonly MembershipEvent[]) =>
-      suspensionsAwaiting(
+      listSuspensionsAwaiting(
         tables(...more),
         { person, linked: true, member: true, roles: ['steward'], parties: [] },
         NOON,
@@ -295,7 +297,7 @@ describe('a suspension', () => {
       ).map(({ motion }) => motion);
     expect([waits(OREN), waits(IVA), waits(OREN, suspended())]).toEqual([[2, 3], [2], []]);
     expect(
-      suspensionShown(
+      readMemberSuspension(
         tables(),
         { person: MARA, linked: true, member: true, roles: [], parties: [] },
         () => 'in the clear',
@@ -309,29 +311,29 @@ describe('a suspension', () => {
 
   test('cannot apply to stewards, to those who oversee them, or to anybody indispensable', () => {
     for (const role of ['steward', 'guardian', 'arbiter', 'auditor'] as const) {
-      given(suspending, admitted(MARA, ['member', role]), context)
+      given(memberSuspensionDecider, admitted(MARA, ['member', role]), context)
         .when('MoveSuspension', move, { actor: ZARA })
         .thenRefused('RecalledByVoteOnly', { roles: [role] });
-      given(suspending, admitted(MARA, ['member', role]), moved(), context)
+      given(memberSuspensionDecider, admitted(MARA, ['member', role]), moved(), context)
         .when('ConfirmSuspension', confirm, { actor: OREN })
         .thenRefused('RecalledByVoteOnly');
     }
-    given(suspending, admitted(MARA, ['member', 'keeper']), { ...context, indispensable: ['keeper'] })
+    given(memberSuspensionDecider, admitted(MARA, ['member', 'keeper']), { ...context, indispensable: ['keeper'] })
       .when('MoveSuspension', move, { actor: ZARA })
       .thenRefused('RoleMinimum');
   });
 
   test('lasts at most thirty days in a year, however it is split up', () => {
     const until = after(NOON, { days: 31 });
-    given(suspending, admitted(MARA), context)
+    given(memberSuspensionDecider, admitted(MARA), context)
       .when('MoveSuspension', { ...move, until }, { actor: ZARA })
       .thenRefused('SuspensionLimit', { latest: MONTH });
-    given(suspending, admitted(MARA), context)
+    given(memberSuspensionDecider, admitted(MARA), context)
       .when('MoveSuspension', { ...move, until: NOON }, { actor: ZARA })
       .thenRefused('SuspensionLimit');
     const past = [admitted(MARA), suspended(), at(reinstated('overturned'), { time: msOf(NOON) + 20 * DAY })];
     const later = (days: number) =>
-      given(suspending, ...past, context).when(
+      given(memberSuspensionDecider, ...past, context).when(
         'MoveSuspension',
         { ...move, until: after(NOON, { days: days + 11 }) },
         { actor: ZARA, now: after(NOON, { days }) },
@@ -342,21 +344,21 @@ describe('a suspension', () => {
 
   test('can be lifted only by a steward who decided it', () => {
     const inForce = given(
-      suspending,
+      memberSuspensionDecider,
       admitted(MARA, ['member', 'keeper']),
       suspended(MONTH, ['member', 'keeper']),
       context,
     );
     inForce.when('LiftSuspension', { person: MARA }, { actor: OREN }).then(reinstated('lifted', ['member', 'keeper']));
     inForce.when('LiftSuspension', { person: MARA }, { actor: IVA }).thenRefused('NotTheirSuspension');
-    given(suspending, admitted(MARA), context)
+    given(memberSuspensionDecider, admitted(MARA), context)
       .when('LiftSuspension', { person: MARA }, { actor: OREN })
       .thenRefused('NotSuspended');
   });
 
   test('can be appealed once, within a week, and is judged by a majority of the drawn judges', () => {
     const appeals = (now: string, ...past: readonly MembershipEvent[]) =>
-      given(suspending, admitted(MARA), ...past, context).when(
+      given(memberSuspensionDecider, admitted(MARA), ...past, context).when(
         'AppealDecision',
         { statement: 'sealed' },
         { actor: MARA, now },
@@ -367,7 +369,7 @@ describe('a suspension', () => {
     appeals(NOON).thenRefused('NothingToAppeal');
     appeals(NOON, suspended(), appealed).thenRefused('AppealedBefore');
     const judges = (...opinions: readonly MembershipEvent[]) =>
-      given(suspending, admitted(MARA), suspended(), appealed, drawn('a', 'b', 'c'), ...opinions, {
+      given(memberSuspensionDecider, admitted(MARA), suspended(), appealed, drawn('a', 'b', 'c'), ...opinions, {
         ...context,
         officer: anybody,
       });
@@ -391,9 +393,12 @@ describe('a suspension', () => {
 
   test('is judged by an odd number of drawn judges, and ends if nobody can judge it', () => {
     const drawing = (...candidates: readonly string[]) =>
-      given(suspending, admitted(MARA), suspended(), appealed, { ...context, candidates }).when('DrawJudges', {
-        person: MARA,
-      });
+      given(memberSuspensionDecider, admitted(MARA), suspended(), appealed, { ...context, candidates }).when(
+        'DrawJudges',
+        {
+          person: MARA,
+        },
+      );
     const lot = (candidates: readonly string[]) => {
       const { decision } = drawing(...candidates);
       const [lots] = decision.accepted ? decision.events : [];
@@ -401,14 +406,14 @@ describe('a suspension', () => {
       return lots.data;
     };
     const { seed, judges } = lot(['d', 'c', 'b', 'a']);
-    expect(judges).toEqual(lotOf(seed, ['a', 'b', 'c', 'd'], 3));
+    expect(judges).toEqual(drawOf(seed, ['a', 'b', 'c', 'd'], 3));
     expect(lot(['a', 'b']).judges).toHaveLength(1);
     expect(drawing().state).toMatchObject({ status: 'member' });
   });
 
   test('ends automatically when it expires, or when its judges do not rule in time', () => {
     const settles = (now: string, ...past: readonly MembershipEvent[]) =>
-      given(suspending, admitted(MARA), ...past, context).when(
+      given(memberSuspensionDecider, admitted(MARA), ...past, context).when(
         'SettleSuspension',
         { person: MARA },
         { actor: SYSTEM_ACTOR, now },
@@ -419,21 +424,21 @@ describe('a suspension', () => {
     settles(MONTH, suspended()).then(reinstated('term-over'));
     settles(NOON, suspended()).thenRefused('NotSuspended');
     settles(WEEK, suspended(), confirmed()).thenRefused('NotSuspended');
-    given(suspending, admitted(MARA), suspended(), context)
+    given(memberSuspensionDecider, admitted(MARA), suspended(), context)
       .when('SettleSuspension', { person: MARA }, { actor: ZARA, now: MONTH })
       .thenRefused('NotSuspended');
   });
 
   test('keeps its end and the draw of its judges scheduled until they happen', () => {
-    given(suspensionTimes, suspended())
+    given(suspensionDeadlinesProcess, suspended())
       .thenOwed('appeal mara', 'term mara')
       .thenRuns('term mara', { command: 'SettleSuspension', body: { person: MARA } }, MONTH);
-    given(suspensionTimes, suspended(), appealed).thenOwed('ruling mara', 'term mara');
-    given(suspensionTimes, suspended(), appealed, confirmed('upheld')).thenOwed('term mara');
+    given(suspensionDeadlinesProcess, suspended(), appealed).thenOwed('ruling mara', 'term mara');
+    given(suspensionDeadlinesProcess, suspended(), appealed, confirmed('upheld')).thenOwed('term mara');
     for (const over of [reinstated('lifted'), left(), expelled])
-      given(suspensionTimes, suspended(), appealed, over).thenOwed();
-    given(judgesDrawing, appealed).thenRuns(MARA, { command: 'DrawJudges', body: { person: MARA } });
-    given(judgesDrawing, appealed, drawn('a')).thenOwed();
+      given(suspensionDeadlinesProcess, suspended(), appealed, over).thenOwed();
+    given(judgeDrawingProcess, appealed).thenRuns(MARA, { command: 'DrawJudges', body: { person: MARA } });
+    given(judgeDrawingProcess, appealed, drawn('a')).thenOwed();
   });
 
   test('pauses the member’s roles: their terms keep running, and the registers are updated', () => {
@@ -443,14 +448,14 @@ describe('a suspension', () => {
       data: { person: MARA, role: 'keeper', until: WEEK, proposal: 'p' },
     };
     const over: MembershipEvent = { type: 'RoleEnded', data: { person: MARA, role: 'keeper', until: WEEK } };
-    given(officeholding, admitted(MARA), granted, suspended(MONTH, keeper), { indispensable: ['keeper'] })
+    given(officeholdingDecider, admitted(MARA), granted, suspended(MONTH, keeper), { indispensable: ['keeper'] })
       .when('EndRole', { person: MARA, role: 'keeper', until: WEEK }, { now: WEEK })
       .then(over);
-    given(termEnding, granted, suspended(MONTH, keeper)).thenOwed('keeper/mara');
-    given(termEnding, granted, left(keeper)).thenOwed();
+    given(termEndingProcess, granted, suspended(MONTH, keeper)).thenOwed('keeper/mara');
+    given(termEndingProcess, granted, left(keeper)).thenOwed();
     const entered = { type: 'OfficeEntered', data: { role: 'keeper', person: MARA } } as const;
     for (const event of [suspended(MONTH, keeper), reinstated('lifted', keeper), left(keeper)])
-      given(officeKeeping, granted, entered, event).thenOwed('keeper/mara');
+      given(officeKeepingProcess, granted, entered, event).thenOwed('keeper/mara');
   });
 });
 
@@ -473,7 +478,7 @@ describe('visibility', () => {
   const tables = tablesAfter(communityView, recorded<MembershipEvent>(past));
 
   test('the reasons and the statement are shown to the person, officers and judges', () => {
-    const seen = (who: Viewer) => suspensionShown(tables, who, () => 'in the clear', MARA)?.reasons;
+    const seen = (who: Viewer) => readMemberSuspension(tables, who, () => 'in the clear', MARA)?.reasons;
     for (const who of [
       viewer({ person: MARA, member: false }),
       viewer({ roles: ['steward'] }),
@@ -484,8 +489,8 @@ describe('visibility', () => {
     expect(seen(viewer({}))).toBeNull();
     expect(seen(viewer({ member: false }))).toBeUndefined();
     const motion = tablesAfter(communityView, recorded<MembershipEvent>([admitted(MARA), moved()]));
-    expect(suspensionShown(motion, viewer({}), () => '', MARA)).toBeUndefined();
-    expect(suspensionShown(motion, viewer({ person: MARA }), () => '', MARA)).toMatchObject({
+    expect(readMemberSuspension(motion, viewer({}), () => '', MARA)).toBeUndefined();
+    expect(readMemberSuspension(motion, viewer({ person: MARA }), () => '', MARA)).toMatchObject({
       state: 'moved',
       by: [ZARA],
     });
@@ -493,9 +498,12 @@ describe('visibility', () => {
 
   test('roles are paused while their holder is suspended, and end with the membership', () => {
     const roles = (...more: readonly MembershipEvent[]) =>
-      rolesShown(tablesAfter(communityView, recorded([...past, ...more])), viewer({}), () => undefined, {}).rows.map(
-        ({ resting }) => resting,
-      );
+      listRoleHolders(
+        tablesAfter(communityView, recorded([...past, ...more])),
+        viewer({}),
+        () => undefined,
+        {},
+      ).rows.map(({ resting }) => resting);
     expect([roles(), roles(reinstated('overturned', ['member', 'keeper'])), roles(left(['member', 'keeper']))]).toEqual(
       [[true], [false], []],
     );
@@ -592,14 +600,14 @@ describe('the roll', () => {
         const tables = tablesAfter(communityView, upTo);
         const log = { events: () => upTo } as unknown as WholeLog;
         const expected = isOnRoll(folded(membership, ...past.slice(0, cut)), freeze, rule) ? [MARA] : [];
-        expect(rollIn(tables, freeze, rule)).toEqual(expected);
-        expect(rollAt({ at: freeze, membershipBeforeFreeze: rule } as Parameters<typeof rollAt>[0], log)).toEqual(
+        expect(listRollAtFreeze(tables, freeze, rule)).toEqual(expected);
+        expect(readRoll({ at: freeze, membershipBeforeFreeze: rule } as Parameters<typeof readRoll>[0], log)).toEqual(
           expected,
         );
         // Later on, a vote by that roll is lost by leaving alone.
         const now = events.reduce<readonly Admission[]>(admissionsAfter, []);
         const hasLeft = events.slice(cut).some(({ type }) => type === 'MemberLeft');
-        expect(now.some((one) => standsOnRoll(one, freeze, rule))).toBe(expected.length > 0 && !hasLeft);
+        expect(now.some((one) => qualifiesForRoll(one, freeze, rule))).toBe(expected.length > 0 && !hasLeft);
         expect(admissionsOf(tablesAfter(communityView, events), MARA)).toEqual(now);
       }),
     );

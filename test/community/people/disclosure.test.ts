@@ -1,6 +1,12 @@
 // Who has read what is not open to every member: once a day for each reader, matter and person, so that reading a lot fills no log.
 import { expect, test } from '@jest/globals';
-import { disclosure, disclosuresView, disclosureStream, type DisclosureEvent, type DisclosedMatter } from '#community';
+import {
+  disclosureDecider,
+  disclosuresView,
+  disclosureStream,
+  type DisclosureEvent,
+  type DisclosedMatter,
+} from '#community';
 import { given, NOON } from '../../support/given.ts';
 
 const read = (matter: DisclosedMatter, ...persons: readonly string[]): DisclosureEvent => ({
@@ -11,22 +17,22 @@ const reading = (matter: DisclosedMatter, ...persons: readonly string[]) =>
   ['RecordDisclosure', read(matter, ...persons).data] as const;
 
 test('a second read on the same day is not recorded again', () => {
-  given(disclosure)
+  given(disclosureDecider)
     .when(...reading('claim', 'mara', 'nils', 'mara'))
     .then(read('claim', 'mara', 'nils'));
-  given(disclosure, read('claim', 'mara'))
+  given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('claim', 'mara', 'nils'))
     .then(read('claim', 'nils'));
-  given(disclosure, read('claim', 'mara'))
+  given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('claim', 'mara'))
     .then();
-  given(disclosure, read('claim', 'mara'))
+  given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('suspension', 'mara'))
     .then(read('suspension', 'mara'));
-  given(disclosure, read('claim', 'mara'))
+  given(disclosureDecider, read('claim', 'mara'))
     .when(...reading('log'))
     .then(read('log'));
-  given(disclosure, read('log'))
+  given(disclosureDecider, read('log'))
     .when(...reading('log'))
     .then();
 });

@@ -1,16 +1,16 @@
 // How a person comes to be known to the community.
 import { describe, expect, test } from '@jest/globals';
 import {
-  accepting,
+  invitationAcceptanceDecider,
   charter,
   codeHash,
   FOUNDING_RULES,
   invitation,
   invitationCode,
-  inviting,
-  linking,
+  invitationDecider,
+  personLinkingDecider,
   membership,
-  minting,
+  tokenDecider,
   party,
   person,
   type CharterEvent,
@@ -18,7 +18,7 @@ import {
   type MembershipEvent,
   type PartyEvent,
   type PersonEvent,
-  type Terms,
+  type InvitationTerms,
 } from '#community';
 import { after, derivedId } from '#kernel';
 import { folded, given, NOON } from '../../support/given.ts';
@@ -59,9 +59,14 @@ const steward = folded(membership, admitted(['member', 'steward']));
 const member = folded(membership, admitted(['member']));
 const registered: PartyEvent = { type: 'PartyRegistered', data: { party: 'p', kind: 'external', name: 'Acme' } };
 
-const MEMBER: Terms = { purpose: 'member' };
-const REPRESENTATIVE: Terms = { purpose: 'representative', party: 'p', scope: ['requests'], until: NEXT_YEAR };
-const issued = (terms: Terms): InvitationEvent => ({
+const MEMBER: InvitationTerms = { purpose: 'member' };
+const REPRESENTATIVE: InvitationTerms = {
+  purpose: 'representative',
+  party: 'p',
+  scope: ['requests'],
+  until: NEXT_YEAR,
+};
+const issued = (terms: InvitationTerms): InvitationEvent => ({
   type: 'InvitationIssued',
   data: { invitation: INVITATION, codeHash: codeHash(CODE), expiresAt: LATER, ...terms },
 });
@@ -69,7 +74,7 @@ const issuedForPoster = (): InvitationEvent => ({
   type: 'InvitationIssued',
   data: { invitation: INVITATION, codeHash: codeHash(CODE), expiresAt: LATER, purpose: 'member', several: true },
 });
-const acceptedBy = (by: string, terms: Terms): InvitationEvent => ({
+const acceptedBy = (by: string, terms: InvitationTerms): InvitationEvent => ({
   type: 'InvitationAccepted',
   data: { invitation: INVITATION, person: by, name: 'sealed.ilmari', ...terms },
 });
@@ -96,7 +101,7 @@ describe('inviting', () => {
   test('is done by a steward; the invitation expires as the charter says and stores no code', () => {
     const commandId = '30000000-0000-5000-8000-000000000000';
     const id = derivedId(commandId);
-    given(inviting, context)
+    given(invitationDecider, context)
       .when('InviteMember', {}, { actor: ZARA, commandId })
       .then({
         type: 'InvitationIssued',
@@ -105,15 +110,15 @@ describe('inviting', () => {
   });
 
   test('by poster lasts a year, whatever the charter says about other invitations', () => {
-    const { decision } = given(inviting, context).when('InviteMember', { several: true }, { actor: ZARA });
+    const { decision } = given(invitationDecider, context).when('InviteMember', { several: true }, { actor: ZARA });
     expect(decision).toMatchObject({ events: [{ data: { several: true, expiresAt: NEXT_YEAR } }] });
   });
 
   test('is refused for non-stewards, and while the community is forming', () => {
-    given(inviting, { ...context, membership: member })
+    given(invitationDecider, { ...context, membership: member })
       .when('InviteMember', {})
       .thenRefused('StewardRequired');
-    given(inviting, { ...context, charter: forming })
+    given(invitationDecider, { ...context, charter: forming })
       .when('InviteMember', {})
       .thenRefused('CommunityNotInForce');
   });
@@ -121,7 +126,7 @@ describe('inviting', () => {
   test('a representative requires a registered party and a term with an end date', () => {
     const command = { party: 'p', scope: ['requests'] as const, until: NEXT_YEAR };
     const withParty = { ...context, party: folded(party, registered) };
-    const { decision } = given(inviting, withParty).when('InviteRepresentative', {
+    const { decision } = given(invitationDecider, withParty).when('InviteRepresentative', {
       ...command,
       until: '2027-01-01T00:00:00+02:00',
     });
@@ -130,25 +135,25 @@ describe('inviting', () => {
         { data: { purpose: 'representative', party: 'p', scope: ['requests'], until: '2026-12-31T22:00:00.000Z' } },
       ],
     });
-    given(inviting, context).when('InviteRepresentative', command).thenRefused('PartyNotRegistered');
-    given(inviting, withParty)
+    given(invitationDecider, context).when('InviteRepresentative', command).thenRefused('PartyNotRegistered');
+    given(invitationDecider, withParty)
       .when('InviteRepresentative', { ...command, until: NOON })
       .thenRefused('InvalidTerm');
-    given(inviting, withParty)
+    given(invitationDecider, withParty)
       .when('InviteRepresentative', { ...command, until: after(NOON, { days: 1096 }) })
       .thenRefused('InvalidTerm');
   });
 
   test('can be revoked until the invitation is accepted', () => {
     const revoke = { invitation: INVITATION };
-    given(inviting, issued(MEMBER), context)
+    given(invitationDecider, issued(MEMBER), context)
       .when('RevokeInvitation', revoke)
       .then({ type: 'InvitationRevoked', data: revoke });
-    given(inviting, issued(MEMBER), acceptedBy(ILMARI, MEMBER), context)
+    given(invitationDecider, issued(MEMBER), acceptedBy(ILMARI, MEMBER), context)
       .when('RevokeInvitation', revoke)
       .thenRefused('InvitationNotOpen');
-    given(inviting, context).when('RevokeInvitation', revoke).thenRefused('InvitationNotOpen');
-    given(inviting, issued(MEMBER), { ...context, membership: member })
+    given(invitationDecider, context).when('RevokeInvitation', revoke).thenRefused('InvitationNotOpen');
+    given(invitationDecider, issued(MEMBER), { ...context, membership: member })
       .when('RevokeInvitation', revoke)
       .thenRefused('StewardRequired');
   });
@@ -168,52 +173,59 @@ describe('accepting an invitation', () => {
 
   test('names the person who accepts, and the terms', () => {
     for (const terms of [MEMBER, REPRESENTATIVE]) {
-      given(accepting, issued(terms), context)
+      given(invitationAcceptanceDecider, issued(terms), context)
         .when('AcceptInvitation', accept, asIlmari)
         .then(acceptedBy(ILMARI, terms));
     }
   });
 
   test('takes a founder’s seat using the invitation recorded in the charter', () => {
-    given(accepting, { ...context, charter: forming })
+    given(invitationAcceptanceDecider, { ...context, charter: forming })
       .when('AcceptInvitation', accept, asIlmari)
       .then(acceptedBy(ILMARI, { purpose: 'founder' }));
   });
 
   test('needs the code', () => {
-    given(accepting, issued(MEMBER), context)
+    given(invitationAcceptanceDecider, issued(MEMBER), context)
       .when('AcceptInvitation', { ...accept, code: 'guess' }, asIlmari)
       .thenRefused('InvitationNotValid');
-    given(accepting, { ...context, charter: folded(charter) })
+    given(invitationAcceptanceDecider, { ...context, charter: folded(charter) })
       .when('AcceptInvitation', accept, asIlmari)
       .thenRefused('InvitationNotValid');
-    given(accepting, { ...context, charter: forming })
+    given(invitationAcceptanceDecider, { ...context, charter: forming })
       .when('AcceptInvitation', { ...accept, code: 'guess' }, asIlmari)
       .thenRefused('InvitationNotValid');
   });
 
   test('works only once, whoever tries', () => {
     for (const actor of [ILMARI, NOOR]) {
-      given(accepting, issued(MEMBER), acceptedBy(ILMARI, MEMBER), context)
+      given(invitationAcceptanceDecider, issued(MEMBER), acceptedBy(ILMARI, MEMBER), context)
         .when('AcceptInvitation', accept, { actor })
         .thenRefused('InvitationSpent');
     }
   });
 
   test('is refused from the deadline on, to the millisecond', () => {
-    given(accepting, issued(MEMBER), context)
+    given(invitationAcceptanceDecider, issued(MEMBER), context)
       .when('AcceptInvitation', accept, { ...asIlmari, now: LATER })
       .thenRefused('InvitationExpired');
     const justBefore = new Date(Date.parse(LATER) - 1).toISOString();
-    given(accepting, issued(MEMBER), context)
+    given(invitationAcceptanceDecider, issued(MEMBER), context)
       .when('AcceptInvitation', accept, { ...asIlmari, now: justBefore })
       .then(acceptedBy(ILMARI, MEMBER));
     const over = issued({ ...REPRESENTATIVE, until: NOON });
-    given(accepting, over, context).when('AcceptInvitation', accept, asIlmari).thenRefused('InvitationExpired');
+    given(invitationAcceptanceDecider, over, context)
+      .when('AcceptInvitation', accept, asIlmari)
+      .thenRefused('InvitationExpired');
   });
 
   test('is refused once it was revoked', () => {
-    given(accepting, issued(MEMBER), { type: 'InvitationRevoked', data: { invitation: INVITATION } }, context)
+    given(
+      invitationAcceptanceDecider,
+      issued(MEMBER),
+      { type: 'InvitationRevoked', data: { invitation: INVITATION } },
+      context,
+    )
       .when('AcceptInvitation', accept, asIlmari)
       .thenRefused('InvitationRevoked');
   });
@@ -229,42 +241,44 @@ describe('accepting an invitation', () => {
       purpose: 'member',
       poster: INVITATION,
     } as const;
-    given(accepting, { ...context, poster })
+    given(invitationAcceptanceDecider, { ...context, poster })
       .when('AnswerPoster', answer, asIlmari)
       .then({ type: 'InvitationAccepted', data: accepted });
-    given(accepting, { ...context, poster })
+    given(invitationAcceptanceDecider, { ...context, poster })
       .when('AnswerPoster', { ...answer, code: 'guess' }, asIlmari)
       .thenRefused('InvitationNotValid');
-    given(accepting, { ...context, poster })
+    given(invitationAcceptanceDecider, { ...context, poster })
       .when('AnswerPoster', answer, { ...asIlmari, now: LATER })
       .thenRefused('InvitationExpired');
     const takenDown = folded(invitation, hung, { type: 'InvitationRevoked', data: { invitation: INVITATION } });
-    given(accepting, { ...context, poster: takenDown })
+    given(invitationAcceptanceDecider, { ...context, poster: takenDown })
       .when('AnswerPoster', answer, asIlmari)
       .thenRefused('InvitationRevoked');
     // Nobody makes a poster of an invitation that is for one.
-    given(accepting, { ...context, poster: folded(invitation, issued(MEMBER)) })
+    given(invitationAcceptanceDecider, { ...context, poster: folded(invitation, issued(MEMBER)) })
       .when('AnswerPoster', answer, asIlmari)
       .thenRefused('InvitationNotValid');
   });
 
   test('makes nobody a founder or member twice', () => {
     const founder = { ...context, person: folded(person, linked('founder', 'other')) };
-    given(accepting, issued(MEMBER), founder).when('AcceptInvitation', accept, asIlmari).thenRefused('AlreadyLinked');
-    given(accepting, { ...founder, charter: forming })
+    given(invitationAcceptanceDecider, issued(MEMBER), founder)
       .when('AcceptInvitation', accept, asIlmari)
       .thenRefused('AlreadyLinked');
-    given(accepting, { ...context, charter: forming })
+    given(invitationAcceptanceDecider, { ...founder, charter: forming })
+      .when('AcceptInvitation', accept, asIlmari)
+      .thenRefused('AlreadyLinked');
+    given(invitationAcceptanceDecider, { ...context, charter: forming })
       .when('AcceptInvitation', accept, { actor: ZARA })
       .thenRefused('AlreadyLinked');
     const applicant = folded(membership, { type: 'MembershipApplied', data: { person: ILMARI, invitation: 'other' } });
-    given(accepting, issued(MEMBER), { ...context, membership: applicant })
+    given(invitationAcceptanceDecider, issued(MEMBER), { ...context, membership: applicant })
       .when('AcceptInvitation', accept, asIlmari)
       .thenRefused('AlreadyLinked');
   });
 
   test('lets a person represent parties in addition to their existing roles', () => {
-    given(accepting, issued(REPRESENTATIVE), {
+    given(invitationAcceptanceDecider, issued(REPRESENTATIVE), {
       ...context,
       membership: member,
       person: folded(person, linked('founder', 'other')),
@@ -275,44 +289,48 @@ describe('accepting an invitation', () => {
 
   test('is done by a person', () => {
     for (const actor of ['nobody', 'operator', 'system'])
-      given(accepting, issued(MEMBER), context)
+      given(invitationAcceptanceDecider, issued(MEMBER), context)
         .when('AcceptInvitation', accept, { actor })
         .thenRefused('PersonRequired');
   });
 });
 
 describe('linking a person', () => {
-  const context = (terms: Terms) => ({
+  const context = (terms: InvitationTerms) => ({
     charter: living,
     invitation: folded(invitation, issued(terms), acceptedBy(ILMARI, terms)),
   });
   const link = { person: ILMARI, invitation: INVITATION };
 
   test('requires the invitation that this person accepted', () => {
-    given(linking, context(MEMBER)).when('LinkPerson', link).then(linked('member', INVITATION));
-    given(linking, context(REPRESENTATIVE)).when('LinkPerson', link).then(linked('representative', INVITATION));
-    given(linking, context(MEMBER))
+    given(personLinkingDecider, context(MEMBER)).when('LinkPerson', link).then(linked('member', INVITATION));
+    given(personLinkingDecider, context(REPRESENTATIVE))
+      .when('LinkPerson', link)
+      .then(linked('representative', INVITATION));
+    given(personLinkingDecider, context(MEMBER))
       .when('LinkPerson', { ...link, person: NOOR })
       .thenRefused('InvitationNotAccepted');
-    given(linking, { charter: living, invitation: folded(invitation, issued(MEMBER)) })
+    given(personLinkingDecider, { charter: living, invitation: folded(invitation, issued(MEMBER)) })
       .when('LinkPerson', link)
       .thenRefused('InvitationNotAccepted');
   });
 
   test('needs no invitation for the first founder', () => {
     const none = { charter: forming, invitation: invitation.initial };
-    given(linking, none)
+    given(personLinkingDecider, none)
       .when('LinkPerson', { person: ZARA })
       .then({ type: 'PersonLinked', data: { person: ZARA, purpose: 'founder', name: 'sealed.zara', again: false } });
-    given(linking, none).when('LinkPerson', { person: ILMARI }).thenRefused('InvitationNotAccepted');
+    given(personLinkingDecider, none).when('LinkPerson', { person: ILMARI }).thenRefused('InvitationNotAccepted');
   });
 
   test('is done once per invitation', () => {
-    given(linking, linked('member', INVITATION), context(MEMBER)).when('LinkPerson', link).thenRefused('AlreadyLinked');
+    given(personLinkingDecider, linked('member', INVITATION), context(MEMBER))
+      .when('LinkPerson', link)
+      .thenRefused('AlreadyLinked');
   });
 
   test('marks a second member invitation, accepted at the same moment, as a repeat', () => {
-    given(linking, linked('member', 'other'), context(MEMBER))
+    given(personLinkingDecider, linked('member', 'other'), context(MEMBER))
       .when('LinkPerson', link)
       .then(linked('member', INVITATION, true));
   });
@@ -326,7 +344,7 @@ describe('a token', () => {
   test('is minted for a linked person by that person or the operator, and records who minted it', () => {
     for (const actor of [ILMARI, 'operator']) {
       const commandId = '40000000-0000-5000-8000-000000000000';
-      given(minting, known, context)
+      given(tokenDecider, known, context)
         .when('MintToken', mint, { actor, commandId })
         .then({
           type: 'TokenMinted',
@@ -336,8 +354,8 @@ describe('a token', () => {
   });
 
   test('cannot be minted for another person, or for somebody who is not linked', () => {
-    given(minting, known, context).when('MintToken', mint, { actor: NOOR }).thenRefused('NotOwnToken');
-    given(minting, context).when('MintToken', mint, { actor: ILMARI }).thenRefused('PersonNotLinked');
-    given(minting, context).when('MintToken', mint, { actor: 'operator' }).thenRefused('PersonNotLinked');
+    given(tokenDecider, known, context).when('MintToken', mint, { actor: NOOR }).thenRefused('NotOwnToken');
+    given(tokenDecider, context).when('MintToken', mint, { actor: ILMARI }).thenRefused('PersonNotLinked');
+    given(tokenDecider, context).when('MintToken', mint, { actor: 'operator' }).thenRefused('PersonNotLinked');
   });
 });

@@ -2,9 +2,9 @@
 import { describe, test } from '@jest/globals';
 import {
   membership,
-  naming,
-  partyRenaming,
-  partyRetiring,
+  nameCorrectionDecider,
+  partyRenamingDecider,
+  partyRetirementDecider,
   type Membership,
   type PartyEvent,
   type PersonEvent,
@@ -27,18 +27,22 @@ describe('a person’s name', () => {
   const corrected: PersonEvent = { type: 'NameCorrected', data: command };
 
   test('is corrected by that person, and not by a steward', () => {
-    given(naming, [linked], { officer: member, isOnRecord: true })
+    given(nameCorrectionDecider, [linked], { officer: member, isOnRecord: true })
       .when('CorrectName', command, { actor: OREN })
       .then(corrected);
-    given(naming, [linked], { officer: steward, isOnRecord: true })
+    given(nameCorrectionDecider, [linked], { officer: steward, isOnRecord: true })
       .when('CorrectName', command, { actor: ZARA })
       .thenRefused('NotYourName');
   });
 
   test('is corrected by a steward if the person has no account', () => {
-    given(naming, [], { officer: steward, isOnRecord: true }).when('CorrectName', command).then(corrected);
-    given(naming, [], { officer: keeper, isOnRecord: true }).when('CorrectName', command).thenRefused('NotYourName');
-    given(naming, [], { officer: steward, isOnRecord: false })
+    given(nameCorrectionDecider, [], { officer: steward, isOnRecord: true })
+      .when('CorrectName', command)
+      .then(corrected);
+    given(nameCorrectionDecider, [], { officer: keeper, isOnRecord: true })
+      .when('CorrectName', command)
+      .thenRefused('NotYourName');
+    given(nameCorrectionDecider, [], { officer: steward, isOnRecord: false })
       .when('CorrectName', command)
       .thenRefused('PersonNotLinked');
   });
@@ -52,38 +56,38 @@ describe('a party’s name', () => {
   const named = { ...free, isNamedByProtocol: true };
 
   test('is corrected at once by whoever could have entered the party', () => {
-    given(partyRenaming, [kiln], free).when('RenameParty', command).then(renamed);
-    given(partyRenaming, [buyer], { ...free, officer: keeper })
+    given(partyRenamingDecider, [kiln], free).when('RenameParty', command).then(renamed);
+    given(partyRenamingDecider, [buyer], { ...free, officer: keeper })
       .when('RenameParty', command)
       .then(renamed);
-    given(partyRenaming, [kiln], { ...free, officer: keeper })
+    given(partyRenamingDecider, [kiln], { ...free, officer: keeper })
       .when('RenameParty', command)
       .thenRefused('StewardRequired');
-    given(partyRenaming, [buyer, renamed], free).when('RenameParty', command).thenRefused('NameUnchanged');
+    given(partyRenamingDecider, [buyer, renamed], free).when('RenameParty', command).thenRefused('NameUnchanged');
   });
 
   test('takes two stewards if a protocol names the party', () => {
-    given(partyRenaming, [buyer], named).when('RenameParty', command, { actor: ZARA }).then(proposed);
-    given(partyRenaming, [buyer, proposed], named)
+    given(partyRenamingDecider, [buyer], named).when('RenameParty', command, { actor: ZARA }).then(proposed);
+    given(partyRenamingDecider, [buyer, proposed], named)
       .when('RenameParty', command, { actor: ZARA })
       .thenRefused('AnotherSteward');
-    given(partyRenaming, [buyer, proposed], { ...named, officer: keeper })
+    given(partyRenamingDecider, [buyer, proposed], { ...named, officer: keeper })
       .when('RenameParty', command, { actor: OREN })
       .thenRefused('StewardRequired');
-    given(partyRenaming, [buyer, proposed], named).when('RenameParty', command, { actor: OREN }).then(renamed);
+    given(partyRenamingDecider, [buyer, proposed], named).when('RenameParty', command, { actor: OREN }).then(renamed);
   });
 
   test('waits again if the second steward wants another name, and is unchanged if they want the current one', () => {
-    given(partyRenaming, [buyer, proposed], named)
+    given(partyRenamingDecider, [buyer, proposed], named)
       .when('RenameParty', { party: 'p', name: 'Apex' }, { actor: OREN })
       .then({ type: 'PartyNameProposed', data: { party: 'p', name: 'Apex', by: OREN } });
-    given(partyRenaming, [buyer, proposed], named)
+    given(partyRenamingDecider, [buyer, proposed], named)
       .when('RenameParty', { party: 'p', name: 'Acne' }, { actor: OREN })
       .then({ type: 'PartyNameKept', data: { party: 'p' } });
   });
 
   test('is corrected at once if there is only one steward', () => {
-    given(partyRenaming, [buyer], { ...named, hasOtherSteward: false })
+    given(partyRenamingDecider, [buyer], { ...named, hasOtherSteward: false })
       .when('RenameParty', command)
       .then(renamed);
   });
@@ -95,29 +99,29 @@ describe('retiring a party', () => {
   const unused = { officer: steward, isNamedByProtocol: false, isUsed: false };
 
   test('is possible once, for whoever could have entered it', () => {
-    given(partyRetiring, [buyer], { ...unused, officer: keeper })
+    given(partyRetirementDecider, [buyer], { ...unused, officer: keeper })
       .when('RetireParty', command)
       .then(retired);
-    given(partyRetiring, [buyer], { ...unused, officer: member })
+    given(partyRetirementDecider, [buyer], { ...unused, officer: member })
       .when('RetireParty', command)
       .thenRefused('StewardRequired');
-    given(partyRetiring, [buyer, retired], unused).when('RetireParty', command).thenRefused('PartyRetired');
+    given(partyRetirementDecider, [buyer, retired], unused).when('RetireParty', command).thenRefused('PartyRetired');
   });
 
   test('is refused once it was used, named by a protocol or voted on', () => {
     const expelled: PartyEvent = { type: 'PartyExpelled', data: { party: 'p', proposal: 'x' } };
-    given(partyRetiring, [buyer], { ...unused, isUsed: true })
+    given(partyRetirementDecider, [buyer], { ...unused, isUsed: true })
       .when('RetireParty', command)
       .thenRefused('PartyInUse');
-    given(partyRetiring, [buyer], { ...unused, isNamedByProtocol: true })
+    given(partyRetirementDecider, [buyer], { ...unused, isNamedByProtocol: true })
       .when('RetireParty', command)
       .thenRefused('PartyInUse');
-    given(partyRetiring, [buyer, expelled], unused).when('RetireParty', command).thenRefused('PartyInUse');
+    given(partyRetirementDecider, [buyer, expelled], unused).when('RetireParty', command).thenRefused('PartyInUse');
   });
 
   test('is refused while somebody represents it', () => {
     const data = { party: 'p', person: OREN, scope: [], until: after(NOON, { days: 1 }), invitation: 'i' };
-    given(partyRetiring, [buyer, { type: 'RepresentativeAppointed', data }], unused)
+    given(partyRetirementDecider, [buyer, { type: 'RepresentativeAppointed', data }], unused)
       .when('RetireParty', command)
       .thenRefused('PartyStillTied');
   });

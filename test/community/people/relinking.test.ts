@@ -2,20 +2,20 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
-  accepting,
-  admission,
+  invitationAcceptanceDecider,
+  admissionDecider,
   admissionsAfter,
   codeHash,
-  identityReplacing,
+  identityReplacementProcess,
   invitation,
   isLinked,
   membership,
-  minting,
+  tokenDecider,
   person,
-  personBehind,
+  resolvePersonOfIdentity,
   personStream,
-  registeredAdmission,
-  relinking,
+  importedMemberAdmissionProcess,
+  relinkingDecider,
   type MembershipEvent,
   type Person,
   type PersonEvent,
@@ -76,23 +76,31 @@ const withOther = (...past: readonly PersonEvent[]): RelinkingContext => ({
 
 describe('a relinking', () => {
   test('is proposed by a steward, for a known person other than themselves, one at a time', () => {
-    given(relinking, linked, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
-    given(relinking, linked, moved, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
-    given(relinking, linked, context)
+    given(relinkingDecider, linked, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
+    given(relinkingDecider, linked, moved, context)
+      .when('MoveRelinking', { person: MARA }, { actor: ZARA })
+      .then(moved);
+    given(relinkingDecider, linked, context)
       .when('MoveRelinking', { person: MARA }, { actor: MARA })
       .thenRefused('StewardRequired');
-    given(relinking, linked, { ...context, officer: standing(['member']) })
+    given(relinkingDecider, linked, { ...context, officer: standing(['member']) })
       .when('MoveRelinking', { person: MARA }, { actor: ZARA })
       .thenRefused('StewardRequired');
-    given(relinking, context).when('MoveRelinking', { person: MARA }, { actor: ZARA }).thenRefused('PersonNotLinked');
-    given(relinking, linked, moved, confirmed, context)
+    given(relinkingDecider, context)
+      .when('MoveRelinking', { person: MARA }, { actor: ZARA })
+      .thenRefused('PersonNotLinked');
+    given(relinkingDecider, linked, moved, confirmed, context)
       .when('MoveRelinking', { person: MARA }, { actor: ZARA })
       .thenRefused('RelinkingUnderWay');
   });
 
   test('is claimed with its code, in time, by an identity that belongs to nobody yet', () => {
     const claims = (past: readonly PersonEvent[], own: readonly PersonEvent[] = [], act: object = {}, code = CODE) =>
-      given(relinking, ...own, withOther(...past)).when('ClaimPerson', { person: MARA, code }, { actor: NEW, ...act });
+      given(relinkingDecider, ...own, withOther(...past)).when(
+        'ClaimPerson',
+        { person: MARA, code },
+        { actor: NEW, ...act },
+      );
     claims([linked, moved]).then(claimed());
     claims([linked, moved], [], {}, 'b'.repeat(43)).thenRefused('RelinkingNotValid');
     claims([linked, moved], [], { now: WEEK }).thenRefused('RelinkingNotValid');
@@ -111,11 +119,10 @@ describe('a relinking', () => {
       data: { person: nils, relinking: another, by: ZARA, codeHash: codeHash(CODE), expiresAt: WEEK },
     };
     const claimsNils = (...ofMara: readonly PersonEvent[]) =>
-      given(relinking, claimed(), { ...withOther(nilsMoved), claimed: folded(person, linked, moved, ...ofMara) }).when(
-        'ClaimPerson',
-        { person: nils, code: CODE },
-        { actor: NEW },
-      );
+      given(relinkingDecider, claimed(), {
+        ...withOther(nilsMoved),
+        claimed: folded(person, linked, moved, ...ofMara),
+      }).when('ClaimPerson', { person: nils, code: CODE }, { actor: NEW });
     for (const free of [[], [confirmed, stopped(MARA)]])
       claimsNils(...free).then({ type: 'PersonClaimed', data: { identity: NEW, person: nils, relinking: another } });
     for (const known of [[confirmed], [confirmed, replaced()], [replaced(), replaced(OREN)]])
@@ -124,7 +131,7 @@ describe('a relinking', () => {
 
   test('is confirmed by another steward, for an identity that has claimed it', () => {
     const confirm = (other: readonly PersonEvent[], actor = OREN, now = NOON) =>
-      given(relinking, linked, moved, withOther(...other)).when(
+      given(relinkingDecider, linked, moved, withOther(...other)).when(
         'ConfirmRelinking',
         { person: MARA, identity: NEW },
         { actor, now },
@@ -137,7 +144,7 @@ describe('a relinking', () => {
   });
 
   test('can be stopped by the person or a steward, and takes effect after a week if nobody stops it', () => {
-    const pending = (more: object = {}) => given(relinking, linked, moved, confirmed, { ...context, ...more });
+    const pending = (more: object = {}) => given(relinkingDecider, linked, moved, confirmed, { ...context, ...more });
     const nobody = { officer: standing(['member']) };
     pending(nobody).when('StopRelinking', { person: MARA }, { actor: MARA }).then(stopped(MARA));
     pending().when('StopRelinking', { person: MARA }, { actor: OREN }).then(stopped(OREN));
@@ -159,17 +166,22 @@ describe('a relinking', () => {
     pending().when('ReplaceIdentity', { person: MARA }, { actor: SYSTEM_ACTOR, now: WEEK }).then(replaced());
     pending().when('ReplaceIdentity', { person: MARA }, { actor: SYSTEM_ACTOR }).thenRefused('NoRelinking');
     pending().when('ReplaceIdentity', { person: MARA }, { actor: ZARA, now: WEEK }).thenRefused('NoRelinking');
-    given(relinking, linked, moved, confirmed, stopped(MARA), context)
+    given(relinkingDecider, linked, moved, confirmed, stopped(MARA), context)
       .when('ReplaceIdentity', { person: MARA }, { actor: SYSTEM_ACTOR, now: WEEK })
       .thenRefused('NoRelinking');
-    given(identityReplacing, confirmed).thenRuns(MARA, { command: 'ReplaceIdentity', body: { person: MARA } }, WEEK);
-    for (const over of [stopped(MARA), replaced()]) given(identityReplacing, confirmed, over).thenOwed();
+    given(identityReplacementProcess, confirmed).thenRuns(
+      MARA,
+      { command: 'ReplaceIdentity', body: { person: MARA } },
+      WEEK,
+    );
+    for (const over of [stopped(MARA), replaced()]) given(identityReplacementProcess, confirmed, over).thenOwed();
   });
 });
 
 describe('a person on a register who has no identity', () => {
   const entered = { position: 4, time: 77 };
-  const unlinked = (...past: readonly PersonEvent[]) => given(relinking, ...past, { ...withOther(claimed()), entered });
+  const unlinked = (...past: readonly PersonEvent[]) =>
+    given(relinkingDecider, ...past, { ...withOther(claimed()), entered });
 
   test('gets their first identity the same way, but at once, since there is nobody to warn', () => {
     unlinked().when('MoveRelinking', { person: MARA }, { actor: ZARA }).then(moved);
@@ -181,8 +193,11 @@ describe('a person on a register who has no identity', () => {
     const first: PersonEvent = { type: 'IdentityReplaced', data: { person: MARA, identity: NEW, entered } };
     unlinked(moved, now).when('ReplaceIdentity', { person: MARA }, { actor: SYSTEM_ACTOR }).then(first);
     expect(isLinked(folded(person, moved, now, first))).toBe(true);
-    given(registeredAdmission, first).thenRuns(MARA, { command: 'AdmitRegistered', body: { person: MARA, entered } });
-    given(registeredAdmission, replaced()).thenOwed();
+    given(importedMemberAdmissionProcess, first).thenRuns(MARA, {
+      command: 'AdmitRegistered',
+      body: { person: MARA, entered },
+    });
+    given(importedMemberAdmissionProcess, replaced()).thenOwed();
   });
 
   test('is a member once, from the register’s entry, on every roll since, and votes online once they have an identity', () => {
@@ -190,7 +205,7 @@ describe('a person on a register who has no identity', () => {
       type: 'MemberAdmitted',
       data: { person: MARA, roles: ['member'], as: 'admitted', entered, onPaper: true },
     };
-    given(admission, { charter: living, admitter: membership.initial, invitation: invitation.initial })
+    given(admissionDecider, { charter: living, admitter: membership.initial, invitation: invitation.initial })
       .when('AdmitRegistered', { person: MARA, entered }, { actor: SYSTEM_ACTOR })
       .then(admitted);
     const own = folded(membership, at(admitted, { position: 99 }));
@@ -205,7 +220,7 @@ describe('an identity', () => {
   test('that claims to be one person cannot become another, and that person is told about its token', () => {
     const invited = { terms: { purpose: 'member' }, codeHash: codeHash(CODE), expiresAt: WEEK } as const;
     const accepts = given(
-      accepting,
+      invitationAcceptanceDecider,
       {
         type: 'InvitationIssued',
         data: { invitation: 'i', purpose: 'member', codeHash: invited.codeHash, expiresAt: WEEK },
@@ -220,7 +235,7 @@ describe('an identity', () => {
       .when('AcceptInvitation', { invitation: 'i', code: CODE, name: 'sealed' }, { actor: NEW })
       .thenRefused('AlreadyLinked');
     const minted = (past: readonly PersonEvent[], of: string) => {
-      const { decision } = given(minting, ...past, { charter: living }).when(
+      const { decision } = given(tokenDecider, ...past, { charter: living }).when(
         'MintToken',
         { person: of },
         { actor: of },
@@ -245,12 +260,12 @@ describe('an identity', () => {
           recorded([...own].find(([id]) => personStream(id) === stream)?.[1] ?? []).reduce(
             (state, event) => fold.evolve(state, event as Recorded<PersonEvent>),
             fold.initial,
-          )) as Parameters<typeof personBehind>[1];
-        const proving = [MARA, NEW, OTHER, OREN].filter((identity) => personBehind(identity, load) === MARA);
+          )) as Parameters<typeof resolvePersonOfIdentity>[1];
+        const proving = [MARA, NEW, OTHER, OREN].filter((identity) => resolvePersonOfIdentity(identity, load) === MARA);
         expect(proving).toEqual([identities.at(-1) ?? MARA]);
         // Whoever holds a token of an identity from before is refused, and no stranger either.
         for (const former of new Set([MARA, ...identities]))
-          if (former !== proving[0]) expect(personBehind(former, load)).toBeUndefined();
+          if (former !== proving[0]) expect(resolvePersonOfIdentity(former, load)).toBeUndefined();
         expect(isLinked(load(person, personStream(MARA)))).toBe(true);
       }),
     );

@@ -8,7 +8,7 @@ import {
   readSignInPath,
   signInLinkCode,
   signInPath,
-  signIns,
+  signInDecider,
   type CharterEvent,
   type PersonEvent,
   type SignInEvent,
@@ -64,14 +64,14 @@ const replaced: PersonEvent = {
 
 describe('signing in', () => {
   test('is only possible as yourself', () => {
-    given(signIns, [], context)
+    given(signInDecider, [], context)
       .when('SignIn', { person: ZARA }, { actor: ZARA })
       .then(signedIn(derivedId(COMMAND)));
-    given(signIns, [], context).when('SignIn', { person: ZARA }, { actor: OREN }).thenRefused('NotOnesSignIn');
+    given(signInDecider, [], context).when('SignIn', { person: ZARA }, { actor: OREN }).thenRefused('NotOnesSignIn');
   });
 
   test('proves the person’s current identity', () => {
-    given(signIns, [], { ...context, of: folded(person, replaced) })
+    given(signInDecider, [], { ...context, of: folded(person, replaced) })
       .when('SignIn', { person: ZARA }, { actor: ZARA })
       .then(signedIn(derivedId(COMMAND), { identity: STOLEN }));
   });
@@ -82,17 +82,17 @@ describe('renewing a sign-in', () => {
 
   test('gives it the full term again', () => {
     const [now, expiresAt] = [after(NOON, { days: 10 }), after(NOON, { days: 100 })];
-    const { state } = given(signIns, [signedIn('a'), signedIn('b')], { ...context, ...inTown })
+    const { state } = given(signInDecider, [signedIn('a'), signedIn('b')], { ...context, ...inTown })
       .when('RenewSignIn', command, { now })
       .then({ type: 'SignInRenewed', data: { ...command, expiresAt } });
     expect(state.devices.map((device) => device.expiresAt)).toEqual([expiresAt, MONTH]);
   });
 
   test('does not revive one that has expired or was signed out', () => {
-    given(signIns, [signedIn('a')], context)
+    given(signInDecider, [signedIn('a')], context)
       .when('RenewSignIn', command, { now: MONTH })
       .thenRefused('NotSignedIn');
-    given(signIns, [signedIn('a'), { type: 'SignedOut', data: command }], context)
+    given(signInDecider, [signedIn('a'), { type: 'SignedOut', data: command }], context)
       .when('RenewSignIn', command)
       .thenRefused('NotSignedIn');
   });
@@ -103,19 +103,19 @@ describe('a link', () => {
   const used = { ...LINK, code };
 
   test('signs in whoever opens it, once', () => {
-    const first = given(signIns, [], context)
+    const first = given(signInDecider, [], context)
       .when('SignInByLink', used)
       .then(signedIn(derivedId(COMMAND), { link: OREN }));
     expect(first.state.devices).toHaveLength(1);
-    given(signIns, [signedIn('a', { link: OREN })], context)
+    given(signInDecider, [signedIn('a', { link: OREN })], context)
       .when('SignInByLink', used)
       .thenRefused('SignInLinkUsed');
   });
 
   test('is valid until it expires, and only if unaltered', () => {
-    given(signIns, [], context).when('SignInByLink', used, { now: LINK.until }).thenRefused('SignInLinkExpired');
+    given(signInDecider, [], context).when('SignInByLink', used, { now: LINK.until }).thenRefused('SignInLinkExpired');
     for (const altered of [{ person: OREN }, { until: MONTH }, { link: ZARA }, { code: `x${code.slice(1)}` }]) {
-      given(signIns, [], context)
+      given(signInDecider, [], context)
         .when('SignInByLink', { ...used, ...altered })
         .thenRefused('SignInLinkNotValid');
     }
@@ -124,15 +124,15 @@ describe('a link', () => {
   test('for founding stops working once there is a community, even if unused', () => {
     const link = foundingLink(ZARA, LINK.until);
     const command = { ...link, code: signInLinkCode(KEY, link) };
-    expect(given(signIns, [], context).when('SignInByLink', command).decision.accepted).toBe(true);
-    given(signIns, [], { ...context, ...inTown })
+    expect(given(signInDecider, [], context).when('SignInByLink', command).decision.accepted).toBe(true);
+    given(signInDecider, [], { ...context, ...inTown })
       .when('SignInByLink', command)
       .thenRefused('SignInLinkUsed');
   });
 
   test('gives no identity to a person who is only on a register', () => {
-    expect(given(signIns, [], { ...context, ...inTown }).when('SignInByLink', used).decision.accepted).toBe(true);
-    given(signIns, [], { ...context, ...inTown, of: person.initial })
+    expect(given(signInDecider, [], { ...context, ...inTown }).when('SignInByLink', used).decision.accepted).toBe(true);
+    given(signInDecider, [], { ...context, ...inTown, of: person.initial })
       .when('SignInByLink', used)
       .thenRefused('SignInLinkNotValid');
   });
@@ -147,9 +147,9 @@ describe('a link', () => {
 
 test('signing out affects only one browser', () => {
   const two = [signedIn('a'), signedIn('b')];
-  const out = given(signIns, two, context)
+  const out = given(signInDecider, two, context)
     .when('SignOut', { signIn: 'a' }, { actor: ZARA })
     .then({ type: 'SignedOut', data: { person: ZARA, signIn: 'a' } });
   expect(out.state.devices.map(({ signIn }) => signIn)).toEqual(['b']);
-  given(signIns, two, context).when('SignOut', { signIn: 'c' }, { actor: ZARA }).thenRefused('NotSignedIn');
+  given(signInDecider, two, context).when('SignOut', { signIn: 'c' }, { actor: ZARA }).thenRefused('NotSignedIn');
 });

@@ -1,11 +1,11 @@
 // How a number that somebody types is looked up.
 import { expect, test } from '@jest/globals';
-import { storedForms } from '#community/register/card-number.ts';
+import { possibleStoredNumbers } from '#community/register/card-number.ts';
 
 test('a number is looked up as typed first, then with the zeros that an early import may have kept', () => {
-  expect(storedForms('47 11').slice(0, 4)).toEqual(['47 11', '4711', '04711', '004711']);
+  expect(possibleStoredNumbers('47 11').slice(0, 4)).toEqual(['47 11', '4711', '04711', '004711']);
 });
 
 test('a number with letters is not padded', () => {
-  expect(storedForms('a-7')).toEqual(['a-7', 'A7']);
+  expect(possibleStoredNumbers('a-7')).toEqual(['a-7', 'A7']);
 });

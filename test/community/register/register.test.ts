@@ -5,20 +5,20 @@ import * as fc from 'fast-check';
 import {
   charter,
   communityView,
-  enteringMembers,
+  memberImportProcess,
   isBeingEntered,
   membership,
-  personNumbered,
-  register,
-  registering,
-  type Registered,
+  personIdForNumber,
+  registerFold,
+  registerImportDecider,
+  type StagedRow,
   type RegisterEvent,
 } from '#community';
 import { Namesakes } from '#community/register/namesakes.ts';
 import { readRegister, REGISTER_UPLOAD } from '#community/register/register-file.ts';
 import { openRegister } from '#community/register/register-table.ts';
-import { bytesOf } from '#community/sheets';
-import { deliberation } from '#governance';
+import { readUploadBytes } from '#community/sheets';
+import { deliberationDecider } from '#governance';
 import { after, SYSTEM_ACTOR } from '#kernel';
 import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
@@ -37,7 +37,7 @@ const confirmed = (entersAt = NOON): RegisterEvent => ({
 });
 const supported = (by: string): RegisterEvent => ({ type: 'ImportSupported', data: { import: I, by } });
 const rejected: RegisterEvent = { type: 'ImportRejected', data: { import: I, by: NOOR, reason: 'r' } };
-const rows: readonly Registered[] = [{ person: ILMARI, name: 'sealed' }];
+const rows: readonly StagedRow[] = [{ person: ILMARI, name: 'sealed' }];
 const entered = (part: number, left: number): RegisterEvent => ({
   type: 'MembersEntered',
   data: { import: I, part, left, members: rows },
@@ -53,7 +53,7 @@ const context = (more: object = {}) => ({
 });
 
 describe('an import', () => {
-  const on = (past: readonly RegisterEvent[], more: object = {}) => given(registering, past, context(more));
+  const on = (past: readonly RegisterEvent[], more: object = {}) => given(registerImportDecider, past, context(more));
 
   test('is proposed by the steward who uploaded it, one at a time', () => {
     const propose = ['ProposeImport', { import: I, persons: 2, parts: 2 }] as const;
@@ -157,16 +157,16 @@ describe('an import', () => {
       .when(...enter)
       .then(known);
     given(communityView, proposed, known).thenRow('registered', 'numbered', { member: ZARA });
-    given(enteringMembers, proposed, confirmed(), entered(0, 1)).thenOwed(I);
-    given(enteringMembers, proposed, confirmed(), entered(0, 1), entered(1, 0)).thenOwed();
+    given(memberImportProcess, proposed, confirmed(), entered(0, 1)).thenOwed(I);
+    given(memberImportProcess, proposed, confirmed(), entered(0, 1), entered(1, 0)).thenOwed();
   });
 
   test('is never half entered when a roll is fixed', () => {
     const freeze = (past: readonly RegisterEvent[], now = NOON) =>
-      given(deliberation, inDeliberation, {
+      given(deliberationDecider, inDeliberation, {
         charter: living,
         membership: steward,
-        register: folded(register, ...past),
+        register: folded(registerFold, ...past),
         unregistered: [],
         uncatalogued: [],
         concerned: { persons: {}, parties: {} },
@@ -192,7 +192,7 @@ test('a partly entered import stops rolls from being fixed, whatever is decided 
     fc.property(fc.array(deed, { maxLength: 40 }), (deeds) => {
       let past: readonly RegisterEvent[] = [];
       for (const [command, actor] of deeds) {
-        const { decision } = given(registering, past, context()).when(
+        const { decision } = given(registerImportDecider, past, context()).when(
           command,
           { import: I, persons: 3, parts: 3, reason: 'r' } as never,
           { actor },
@@ -201,7 +201,7 @@ test('a partly entered import stops rolls from being fixed, whatever is decided 
         const parts = past
           .slice(past.findLastIndex(({ type }) => type === 'ImportProposed'))
           .filter(({ type }) => type === 'MembersEntered').length;
-        if (parts > 0 && parts < 3) expect(isBeingEntered(folded(register, ...past), NOON)).toBe(true);
+        if (parts > 0 && parts < 3) expect(isBeingEntered(folded(registerFold, ...past), NOON)).toBe(true);
       }
     }),
   );
@@ -234,10 +234,10 @@ test('an applicant is checked against every name from a register, and each name 
     renamed,
   ] as Past[]);
   const asOf = (position: number) => ({ position, tables: new RememberedView(communityView, past).at(position) });
-  expect(await namesakes.registered('a', asOf(5))).toEqual(['ola']);
-  expect(await namesakes.registered('b', asOf(5))).toEqual([]);
+  expect(await namesakes.findImportedNamesakes('a', asOf(5))).toEqual(['ola']);
+  expect(await namesakes.findImportedNamesakes('b', asOf(5))).toEqual([]);
   const { length } = read;
-  expect(await namesakes.registered('b', asOf(6))).toEqual(['pia', 'other']);
+  expect(await namesakes.findImportedNamesakes('b', asOf(6))).toEqual(['pia', 'other']);
   expect(read.slice(length).filter((name) => name.includes('Ola'))).toEqual([]);
   // Whoever brings another register is asked by the names of the day.
   const on = (person: string, name: string, line: number, member?: string) => ({
@@ -254,7 +254,7 @@ test('an applicant is checked against every name from a register, and each name 
     on('n5', 'erased', 6),
     on('n6', 'Pia Lind', 7),
   ];
-  expect(await namesakes.unclearIn(file, asOf(7))).toEqual([
+  expect(await namesakes.findAmbiguousLines(file, asOf(7))).toEqual([
     { line: 2, fault: 'namesake', persons: ['a', 'ola'], text: 'Ola Berg' },
     { line: 3, fault: 'namesake', persons: ['other'], text: 'Uma Ek' },
     { line: 7, fault: 'namesake', persons: ['b'], text: 'Pia Lind' },
@@ -279,11 +279,11 @@ test.each([
     () => Promise.resolve(undefined),
   );
   const now = { position: 2, tables: new RememberedView(communityView, past).at(2) };
-  expect(await namesakes.unclearIn([{ person: 'r', name: onRegister, line: 2 }], now)).toEqual([
+  expect(await namesakes.findAmbiguousLines([{ person: 'r', name: onRegister, line: 2 }], now)).toEqual([
     { line: 2, fault: 'namesake', persons: ['m'], text: onRegister },
   ]);
   expect(
-    await namesakes.unclearIn(
+    await namesakes.findAmbiguousLines(
       [
         { person: 'r', name: 'Luis Berg', line: 2 },
         { person: 's', name: 'Vega', line: 3 },
@@ -307,7 +307,7 @@ test('an applicant with only a first name is queried, unless the name is very co
   const lines = async (zaras: number) => {
     const rows = Array.from({ length: zaras }, (_, n) => ({ person: `r${n}`, name: `Zara Person ${n}`, line: n + 2 }));
     return (
-      await namesakes.unclearIn([...rows, { person: 'o', name: 'Ola Berg', line: 99 }], {
+      await namesakes.findAmbiguousLines([...rows, { person: 'o', name: 'Ola Berg', line: 99 }], {
         position: 2,
         tables: new RememberedView(communityView, past).at(2),
       })
@@ -321,7 +321,7 @@ describe('the file', () => {
   const read = async (csv: string, size = 7) =>
     readRegister(
       await openRegister(
-        await bytesOf(
+        await readUploadBytes(
           Readable.from(
             Buffer.from(csv)
               .toString('latin1')
@@ -337,8 +337,8 @@ describe('the file', () => {
   test('is read the same in any chunk size and column order, and with the extras that spreadsheets add', async () => {
     const expected = {
       rows: [
-        { person: personNumbered(KEY, '7'), name: 'Zoë, of the Quay' },
-        { person: personNumbered(KEY, '8'), name: 'Bo' },
+        { person: personIdForNumber(KEY, '7'), name: 'Zoë, of the Quay' },
+        { person: personIdForNumber(KEY, '8'), name: 'Bo' },
       ],
     };
     for (const size of [1, 3, 1_000]) {

@@ -1,6 +1,6 @@
 // A heap's book stays small, and says so when it no longer reaches back to a count.
 import { expect, test } from '@jest/globals';
-import { lotAsOf, lotBook, MOST_CHANGES, type LotBook } from '#custody/counts/lot-book.ts';
+import { lotAsOf, lotBookFold, MOST_CHANGES, type LotBook } from '#custody/counts/lot-book.ts';
 import type { HeldLot } from '#custody';
 import { instantOf } from '#kernel';
 
@@ -23,7 +23,7 @@ test('a count is compared as far back as the lot’s book goes, and refused if i
   };
   for (let n = 1; n <= MOST_CHANGES + 10; n += 1) {
     const recorded = { position: n, time: n, revision: n, stream: 'lot-heap', actor: 'kim', commandId: `find-${n}` };
-    book = lotBook.evolve(book, {
+    book = lotBookFold.evolve(book, {
       ...recorded,
       type: 'QuantityBooked',
       data: { ...on, cause: 'found', change: kg(1), left: kg(n) },

@@ -5,7 +5,13 @@ import type { Viewer } from '#kernel';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { attemptStream } from '#custody';
-import { CALLED, defenceLog, deniedOffers, refusedRequest, refusedRequests } from '#defence/defence-log';
+import {
+  ATTEMPT_LABEL,
+  defenceLogView,
+  listDeniedOffers,
+  findRefusedRequest,
+  listRefusedRequests,
+} from '#defence/defence-log';
 import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
 
 let commons: Commons;
@@ -21,7 +27,7 @@ beforeEach(async () => {
   lot = await commons.lot();
 });
 
-const tables = () => commons.tables(defenceLog);
+const tables = () => commons.tables(defenceLogView);
 const ask = (party = 'meridian', key?: string) =>
   refusal(
     commons.does(
@@ -33,7 +39,7 @@ const ask = (party = 'meridian', key?: string) =>
   );
 const offer = (to: string, by = 'kaito') =>
   commons.makes(by, OfferCustody, { lot, to, passes: 'ownership-and-custody' });
-const seenBy = (viewer: Viewer) => refusedRequests(tables(), viewer).rows.map(({ party }) => party);
+const seenBy = (viewer: Viewer) => listRefusedRequests(tables(), viewer).rows.map(({ party }) => party);
 
 describe('a party’s own act that a protocol denies', () => {
   test('is recorded as the party’s attempt if it is a request, with its subject and every clause that denied it', async () => {
@@ -41,7 +47,7 @@ describe('a party’s own act that a protocol denies', () => {
     await commons.enact('all-stays', silkStays({ id: 'all', materials: 'all' }));
     const refused = await ask();
     const attempt = refused.details['attempt'] as string;
-    expect(refusedRequest(tables(), commons.viewer('zara'), attempt)).toEqual({
+    expect(findRefusedRequest(tables(), commons.viewer('zara'), attempt)).toEqual({
       key: attempt,
       since: expect.any(Number),
       called: 'refused request',
@@ -77,7 +83,7 @@ describe('a party’s own act that a protocol denies', () => {
     const transfer = await offer(meridian);
     await commons.enact('silk-stays', silkStays());
     const refused = await refusal(commons.does('meridian-agent', AcceptOffer, { lot, transfer }));
-    expect(refusedRequests(tables(), commons.viewer('zara')).rows).toMatchObject([
+    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows).toMatchObject([
       {
         key: refused.details['attempt'],
         act: 'acceptance',
@@ -108,9 +114,9 @@ describe('a party’s own act that a protocol denies', () => {
   test('is only called a refused request as long as nobody has upheld it', async () => {
     await commons.enact('silk-stays', silkStays());
     await ask();
-    const shown = refusedRequests(tables(), commons.viewer('meridian-agent'));
-    expect(shown.rows.map(({ called }) => called)).toEqual([CALLED]);
-    expect(CALLED).toBe('refused request');
+    const shown = listRefusedRequests(tables(), commons.viewer('meridian-agent'));
+    expect(shown.rows.map(({ called }) => called)).toEqual([ATTEMPT_LABEL]);
+    expect(ATTEMPT_LABEL).toBe('refused request');
     expect(JSON.stringify(shown)).not.toMatch(/siphon|attempt|thef|steal/i);
   });
 });
@@ -119,7 +125,7 @@ describe('a holder’s denied offer', () => {
   test('is not the outsider’s attempt, and names them only as the intended receiver', async () => {
     await commons.enact('silk-stays', silkStays());
     const refused = await refusal(offer(meridian));
-    expect(deniedOffers(tables(), commons.viewer('zara')).rows).toEqual([
+    expect(listDeniedOffers(tables(), commons.viewer('zara')).rows).toEqual([
       {
         key: refused.details['attempt'],
         since: expect.any(Number),
@@ -138,25 +144,25 @@ describe('a holder’s denied offer', () => {
         at: MIDSUMMER,
       },
     ]);
-    expect(refusedRequests(tables(), commons.viewer('zara')).rows).toEqual([]);
-    expect(refusedRequests(tables(), commons.viewer('zara'), { party: meridian }).rows).toEqual([]);
-    expect(refusedRequest(tables(), commons.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
+    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows).toEqual([]);
+    expect(listRefusedRequests(tables(), commons.viewer('zara'), { party: meridian }).rows).toEqual([]);
+    expect(findRefusedRequest(tables(), commons.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
   });
 
   test('is listed separately from refused requests', async () => {
     await commons.enact('silk-stays', silkStays());
     await ask();
     await refusal(offer(aurelia));
-    expect(refusedRequests(tables(), commons.viewer('zara')).rows.map(({ party }) => party)).toEqual([meridian]);
-    expect(deniedOffers(tables(), commons.viewer('zara')).rows.map(({ intendedReceiver }) => intendedReceiver)).toEqual(
-      [aurelia],
-    );
+    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows.map(({ party }) => party)).toEqual([meridian]);
+    expect(
+      listDeniedOffers(tables(), commons.viewer('zara')).rows.map(({ intendedReceiver }) => intendedReceiver),
+    ).toEqual([aurelia]);
   });
 
   test('is shown to members and auditors, but not to its intended receiver or any other outsider', async () => {
     await commons.enact('silk-stays', silkStays());
     await refusal(offer(meridian));
-    const sees = (viewer: Viewer) => deniedOffers(tables(), viewer).rows.length > 0;
+    const sees = (viewer: Viewer) => listDeniedOffers(tables(), viewer).rows.length > 0;
     expect([commons.viewer('zara'), commons.viewer('kaito'), commons.viewer('anke')].map(sees)).toEqual([
       true,
       true,
@@ -182,18 +188,18 @@ describe('a refused request is shown', () => {
   test('to the party concerned, which sees only its own', () => {
     expect(seenBy(commons.viewer('meridian-agent'))).toEqual([meridian]);
     expect(seenBy(commons.viewer('aurelia-agent'))).toEqual([aurelia]);
-    expect(refusedRequests(tables(), commons.viewer('meridian-agent'), { party: aurelia }).rows).toEqual([]);
-    expect(refusedRequests(tables(), commons.viewer('meridian-agent'), { lot }).rows.map(({ party }) => party)).toEqual(
-      [meridian],
-    );
+    expect(listRefusedRequests(tables(), commons.viewer('meridian-agent'), { party: aurelia }).rows).toEqual([]);
+    expect(
+      listRefusedRequests(tables(), commons.viewer('meridian-agent'), { lot }).rows.map(({ party }) => party),
+    ).toEqual([meridian]);
   });
 
   test('to nobody else, not even by its id', () => {
     for (const viewer of [PUBLIC, commons.viewer('nobody')]) expect(seenBy(viewer)).toEqual([]);
     const [own, others] = [meridian, aurelia].map(
-      (of) => refusedRequests(tables(), commons.viewer('zara'), { party: of }).rows[0]?.key ?? '',
+      (of) => listRefusedRequests(tables(), commons.viewer('zara'), { party: of }).rows[0]?.key ?? '',
     );
-    const by = (name: string, id = '') => refusedRequest(tables(), commons.viewer(name), id)?.party;
+    const by = (name: string, id = '') => findRefusedRequest(tables(), commons.viewer(name), id)?.party;
     expect([
       by('meridian-agent', own),
       by('meridian-agent', others),
@@ -202,8 +208,8 @@ describe('a refused request is shown', () => {
       by('zara', own),
       by('anke', others),
     ]).toEqual([meridian, undefined, undefined, undefined, meridian, aurelia]);
-    expect(refusedRequest(tables(), PUBLIC, own ?? '')).toBeUndefined();
-    expect(refusedRequest(tables(), commons.viewer('zara'), idOf('no attempt'))).toBeUndefined();
+    expect(findRefusedRequest(tables(), PUBLIC, own ?? '')).toBeUndefined();
+    expect(findRefusedRequest(tables(), commons.viewer('zara'), idOf('no attempt'))).toBeUndefined();
   });
 
   test('no longer to a former representative of the party', async () => {

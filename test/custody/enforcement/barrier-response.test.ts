@@ -1,8 +1,8 @@
 // What refused requests and barriers lead to, where a clause says so.
 import { beforeEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { CHARTER_STREAM, evaluate, type CharterEvent, type Clause } from '#community';
-import { accountFold, notingAttempts, type AccountEvent } from '#custody';
+import { CHARTER_STREAM, evaluateClauses, type CharterEvent, type Clause } from '#community';
+import { accountFold, attemptCountingProcess, type AccountEvent } from '#custody';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { after, instantOf, type Duration } from '#kernel';
@@ -26,7 +26,7 @@ beforeEach(async () => {
 
 async function passes(time: Duration): Promise<void> {
   commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(notingAttempts);
+  await commons.settle(attemptCountingProcess);
 }
 async function asks(material: string, party = 'meridian'): Promise<string> {
   const lot = await commons.lot({ material });
@@ -88,7 +88,7 @@ test('an account keeps only the attempts a clause can still count, with the same
           })),
         );
         const verdict = (counted: readonly string[]) =>
-          evaluate(protocols, {
+          evaluateClauses(protocols, {
             act: 'request',
             material: 'biosilk',
             party: meridian,

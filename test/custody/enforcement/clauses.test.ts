@@ -1,7 +1,7 @@
 // What the clauses of protocols do to material on its way: who may carry it, who may take it over, and who has to confirm it.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, RegisterLot, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { Commons, idOf, refusal, silkStays } from '../commons.ts';
@@ -35,7 +35,7 @@ describe('an untouchable clause with a listed carrier', () => {
     expect(await deniedBy(offer(carts, { passes: 'ownership-and-custody' }))).toEqual(['silk']);
     await commons.does('carts-agent', RequestMaterial, { party: carts, lot, purpose: 'To the looms' });
     await taking('carts-agent', await offer(carts));
-    expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({ owner: zara, custodian: carts });
+    expect(commons.tables(materialCustodyView).lot.get(lot)).toMatchObject({ owner: zara, custodian: carts });
   });
 
   test('does not let the carrier register itself as owner', async () => {
@@ -111,7 +111,7 @@ describe('a two-person clause', () => {
     expect(await deniedBy(taking('mo', transfer))).toEqual(['two']);
     await confirming('kaito', transfer);
     await taking('mo', transfer);
-    expect(commons.tables(materialCustody).transfer.get(transfer)).toMatchObject({
+    expect(commons.tables(materialCustodyView).transfer.get(transfer)).toMatchObject({
       state: 'accepted',
       confirmedBy: [idOf('kaito')],
     });

@@ -2,11 +2,11 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent, type Clause } from '#community';
 import {
-  grandfathered,
+  grandfatheredView,
   grandfatheredHoldings,
-  lapsingForbidden,
-  materialCustody,
-  reviewingEnactments,
+  lapseForbiddenProcess,
+  materialCustodyView,
+  enactmentReviewProcess,
   type GrandfatheringEvent,
 } from '#custody';
 import {
@@ -35,7 +35,7 @@ const COMMANDS = { ReviewEnactment, LapseForbiddenOffer, LapseForbiddenRequest }
 /** Carries out what is owed, until nothing is. */
 async function settle(): Promise<void> {
   for (;;) {
-    const owed = [reviewingEnactments, lapsingForbidden].flatMap((process) =>
+    const owed = [enactmentReviewProcess, lapseForbiddenProcess].flatMap((process) =>
       [...given(process, commons.events()).owed.values()].map((one) => process.run(one)),
     );
     if (owed.length === 0) return;
@@ -78,7 +78,7 @@ describe('an enactment', () => {
       },
     ]);
     const rows = (name: string, filter = {}) =>
-      grandfatheredHoldings(commons.tables(grandfathered), commons.viewer(name), filter).rows.map(({ lot }) => lot);
+      grandfatheredHoldings(commons.tables(grandfatheredView), commons.viewer(name), filter).rows.map(({ lot }) => lot);
     expect(rows('zara')).toEqual([theirs, lent, owned, carried]);
     expect(rows('museum-agent', { protocol: 'silk-stays' })).toEqual([theirs, lent, owned, carried]);
     expect(rows('carts-agent')).toEqual([]);
@@ -104,7 +104,7 @@ describe('an enactment', () => {
       purpose: 'A show',
     });
     await enacts(silkStays());
-    const { transfer, request: requests, lot: lots } = commons.tables(materialCustody);
+    const { transfer, request: requests, lot: lots } = commons.tables(materialCustodyView);
     expect(transfer.get(forbidden)).toMatchObject({ state: 'lapsed', because });
     expect(transfer.get(allowed)).toMatchObject({ state: 'offered', because: null });
     expect(requests.get(request)).toMatchObject({ state: 'lapsed', because });
@@ -116,7 +116,7 @@ describe('an enactment', () => {
       commons.makes('museum-agent', RequestMaterial, { party: museum, material, quantity: kg(5), purpose: 'A show' });
     const requests = [await ask('biosilk'), await ask('pet-flakes')];
     await enacts(silkStays());
-    expect(requests.map((id) => commons.tables(materialCustody).request.get(id))).toMatchObject([
+    expect(requests.map((id) => commons.tables(materialCustodyView).request.get(id))).toMatchObject([
       { state: 'lapsed', because },
       { state: 'open' },
     ]);
@@ -135,7 +135,7 @@ describe('an enactment', () => {
     const request = await commons.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     const transfer = await commons.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request });
     await enacts(silkStays());
-    const tables = commons.tables(materialCustody);
+    const tables = commons.tables(materialCustodyView);
     expect([tables.transfer.get(transfer)?.state, tables.request.get(request)?.state]).toEqual(['lapsed', 'lapsed']);
     expect(
       commons

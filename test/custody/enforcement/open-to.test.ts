@@ -1,8 +1,8 @@
 // What a party from outside could ask for, by what is in force.
 import { expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent } from '#community';
-import { openTo } from '#custody';
-import { mandatesView, protocolStatus } from '#governance';
+import { requestableMaterials } from '#custody';
+import { mandatesView, protocolStatusView } from '#governance';
 import { after } from '#kernel';
 import { Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
 
@@ -10,10 +10,10 @@ test('a party can get the materials that no protocol or barrier keeps from it', 
   const commons = await Commons.found();
   for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
   const open = (party: string, days = 0) =>
-    openTo(
+    requestableMaterials(
       idOf(party),
       ['biosilk', 'pet-flakes'],
-      commons.tables(protocolStatus),
+      commons.tables(protocolStatusView),
       commons.tables(mandatesView),
       after(MIDSUMMER, { days }),
     );

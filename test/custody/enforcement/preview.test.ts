@@ -1,12 +1,12 @@
 // What a proposal's clauses would have refused of what has moved, told from the log.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
-import { preview } from '#custody';
+import { previewInquiry } from '#custody';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';
 import { after, Rejection } from '#kernel';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { catalogue, Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
 
 let commons: Commons;
@@ -30,7 +30,7 @@ async function proposed(measure: object, name = 'draft'): Promise<string> {
 
 const adopting = (...clauses: readonly Clause[]) => ({ kind: 'adopt-protocol', protocol: 'silk-stays', clauses });
 const asks = (proposal: string, since = MIDSUMMER, more: object = {}) =>
-  preview.answer(wholeLog(commons.log, catalogue, commons.log.head().position), { proposal, since, ...more });
+  previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), { proposal, since, ...more });
 
 async function passes(lot: string, to: string, by: string, ...confirmed: readonly string[]): Promise<void> {
   const transfer = await commons.makes('zara', OfferCustody, { lot, to, passes: 'custody' });

@@ -2,7 +2,7 @@
 import { beforeEach, expect, test } from '@jest/globals';
 import { AcceptOffer, OfferCustody } from '#custody/commands';
 import { AddArrivalPhotos } from '#custody/handovers';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { Commons, refusal } from '../commons.ts';
 
@@ -28,7 +28,7 @@ test('only the receiver can add a photo, and only after accepting', async () => 
   await accept();
   expect((await refusal(add('zara', [SECOND]))).name).toBe('NotYourArrival');
   await add('mo', [FIRST, SECOND]);
-  expect(commons.tables(materialCustody).transfer.get(offer.transfer)).toMatchObject({ evidence: [FIRST, SECOND] });
+  expect(commons.tables(materialCustodyView).transfer.get(offer.transfer)).toMatchObject({ evidence: [FIRST, SECOND] });
 });
 
 test('a photo must be on file and new, and a handover has at most ten', async () => {

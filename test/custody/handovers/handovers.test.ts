@@ -1,7 +1,14 @@
 // What arrives is what counts: against quotas, shares and clauses.
 import { beforeEach, expect, test } from '@jest/globals';
-import { weighedIn } from '#custody/handovers/arrival.ts';
-import { accounts, enteringYields, lotStream, reviewingEnactments, settlingTakings, type LotPacked } from '#custody';
+import { checkArrivalAmounts } from '#custody/handovers/arrival.ts';
+import {
+  accountsView,
+  yieldEntryProcess,
+  lotStream,
+  enactmentReviewProcess,
+  takingSettlementProcess,
+  type LotPacked,
+} from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { quantity } from '#kernel';
 import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
@@ -20,13 +27,13 @@ const quotaOfTen = () =>
 
 async function offered(amount: number, passes: OfferCustody['passes'] = 'custody') {
   const lot = await commons.lot({ quantity: kg(amount) });
-  await commons.settle(reviewingEnactments, enteringYields);
+  await commons.settle(enactmentReviewProcess, yieldEntryProcess);
   return { lot, transfer: await commons.makes('kaito', OfferCustody, { lot, to: museum, passes }) };
 }
 
 async function taken() {
-  await commons.settle(settlingTakings);
-  return [...commons.tables(accounts).taking.scan()].map(({ amount, at }) => (at === null ? 'reserved' : amount));
+  await commons.settle(takingSettlementProcess);
+  return [...commons.tables(accountsView).taking.scan()].map(({ amount, at }) => (at === null ? 'reserved' : amount));
 }
 
 test.each([
@@ -37,7 +44,7 @@ test.each([
   ['1000.0', 'KGM', undefined],
   ['999', 'H87', 'open'],
 ])('when %s of 1000 %s arrive, the difference is %s', (amount, unit, difference) => {
-  expect(weighedIn(quantity('1000', unit), { arrived: quantity(amount, unit) }).difference).toBe(difference);
+  expect(checkArrivalAmounts(quantity('1000', unit), { arrived: quantity(amount, unit) }).difference).toBe(difference);
 });
 
 test('a load heavier than the quota can be accepted by refusing the excess', async () => {

@@ -5,7 +5,7 @@ import * as fc from 'fast-check';
 import type { HeldLot } from '#custody';
 import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { interleave } from '../../support/interleaving.ts';
 import { kg, openYard, type Somebody, type Yard } from '../../support/yard.ts';
 import { foldInto, lotsNamedBy, randomActs } from '../random-acts.ts';
@@ -21,7 +21,7 @@ const answers: { act: string; status: number; name: unknown }[] = [];
 
 function follow(): void {
   const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
-  for (const event of stored.flatMap((one) => recordedOf(catalogue, one) ?? [])) {
+  for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
     history.push(event);
     foldInto(lots, event);
   }

@@ -1,10 +1,10 @@
 // The arithmetic of the trace, and the check that the books add up.
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { checkCustody, ledgerAccounts, ledgerView, tracing, type TraceSide } from '#custody/ledger';
+import { checkCustody, ledgerAccounts, ledgerView, traceLot, type TraceSide } from '#custody/ledger';
 import type { Viewer, Event } from '#kernel';
-import { outline, summed } from '#custody/ledger/pages/outline.ts';
-import { inTurns } from '#runtime';
+import { buildOutline, sumParts } from '#custody/ledger/pages/outline.ts';
+import { runInSteps } from '#runtime';
 import { recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import { History, kg } from './history.ts';
@@ -13,7 +13,7 @@ const member: Viewer = { person: 'kim', linked: true, member: true, roles: ['mem
 const buyer: Viewer = { person: 'rana', linked: true, member: false, roles: [], parties: ['buyer'] };
 
 async function traceOf({ events }: History, lot: string, viewer = member) {
-  const trace = await inTurns(tracing(tablesAfter(ledgerView, recorded(events)), viewer, lot));
+  const trace = await runInSteps(traceLot(tablesAfter(ledgerView, recorded(events)), viewer, lot));
   if (!trace) throw new Error('no trace');
   return trace;
 }
@@ -93,9 +93,9 @@ describe('the trace', () => {
     const history = new History();
     history.load('heap', 1);
     for (let n = 1; n <= 1000; n += 1) history.load(`load ${n}`, n, 'heap');
-    const { branches, rest } = outline('heap', (await traceOf(history, 'heap')).up.steps, 'up');
+    const { branches, rest } = buildOutline('heap', (await traceOf(history, 'heap')).up.steps, 'up');
     expect(branches.map(({ step }) => step.share.amount)).toEqual(['1000', '999', '998', '997', '996']);
-    expect(summed(rest)).toMatchObject([{ share: kg((995 * 996) / 2) }]);
+    expect(sumParts(rest)).toMatchObject([{ share: kg((995 * 996) / 2) }]);
   });
 
   test('gives the same amounts forwards and backwards, whatever was split and merged', async () => {

@@ -1,11 +1,18 @@
 // Shares: what the community gives away of what comes in, to whom and for what; exactly, and whatever is tried at once.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
-import { accounts, enteringYields, preview, reviewingEnactments, settlingTakings, sharesShown } from '#custody';
+import {
+  accountsView,
+  yieldEntryProcess,
+  previewInquiry,
+  enactmentReviewProcess,
+  takingSettlementProcess,
+  listVisibleShares,
+} from '#custody';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';
 import { after, instantOf, type Duration } from '#kernel';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { catalogue, Commons, idOf, refusal } from '../commons.ts';
 
 const [north, south, mo] = ['north', 'south', 'mo'].map(idOf) as [string, string, string];
@@ -31,7 +38,7 @@ beforeEach(async () => {
 
 async function passes(time: Duration = {}): Promise<void> {
   commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(reviewingEnactments, enteringYields, settlingTakings);
+  await commons.settle(enactmentReviewProcess, yieldEntryProcess, takingSettlementProcess);
 }
 async function enacts(...clauses: readonly Clause[]): Promise<void> {
   await commons.enact('harvests', ...clauses);
@@ -123,9 +130,12 @@ test('the remainder of each share is shown to members and to the share’s owner
   await gives(ten, north);
   const protocols = [{ protocol: 'harvests', title: 'harvests', clauses: [shared()] }];
   const left = (name: string) =>
-    sharesShown(commons.tables(accounts), protocols, commons.viewer(name), instantOf(commons.clock.now())).map(
-      ({ to, taken, left: rest }) => [to, taken.amount, rest.amount],
-    );
+    listVisibleShares(
+      commons.tables(accountsView),
+      protocols,
+      commons.viewer(name),
+      instantOf(commons.clock.now()),
+    ).map(({ to, taken, left: rest }) => [to, taken.amount, rest.amount]);
   expect(left('mo')).toEqual([
     [north, '10', '23.333333333'],
     [south, '0', '33.333333333'],
@@ -144,7 +154,7 @@ test('a preview shows what would have exceeded a share of the stock and the inta
   const measure = { kind: 'adopt-protocol' as const, protocol: 'harvests', clauses: [shared()] };
   const data = { proposal: idOf('draft'), proposer: mo, writtenAgainst: 1, title: 'Harvests', prose: '', measure };
   await commons.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
-  const found = preview.answer(wholeLog(commons.log, catalogue, commons.log.head().position), {
+  const found = previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), {
     proposal: idOf('draft'),
     since,
   });

@@ -9,7 +9,14 @@ import {
   type Clause,
   type PartyEvent,
 } from '#community';
-import { accounts, accountStream, materialCustody, quotasShown, settlingTakings, type LotEvent } from '#custody';
+import {
+  accountsView,
+  accountStream,
+  materialCustodyView,
+  listVisibleQuotas,
+  takingSettlementProcess,
+  type LotEvent,
+} from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { after, instantOf, msOfDuration, Rejection, type Duration, type Quantity, type Recorded } from '#kernel';
@@ -69,10 +76,10 @@ describe('a quota', () => {
   test('frees up over time: an amount counts only for the length of the window', async () => {
     await commons.enact('silk-stays', quota());
     await takes('6');
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     passes({ days: 20 });
     await takes('4');
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     passes({ days: 10 });
     expect((await refusal(takes('6.1'))).name).toBe('DeniedByProtocol');
     await takes('6');
@@ -142,19 +149,19 @@ describe('a quota', () => {
     });
     await commons.enact('silk-stays', clause);
     await takes('6', 'annex');
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     passes({ minutes: 1 });
     await tells('AffiliateStruckOff');
     expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
     // What it takes from then on is its own.
     passes({ minutes: 1 });
     await takes('4', 'annex');
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     await takes('4');
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     expect((await refusal(takes('0.1'))).name).toBe('DeniedByProtocol');
-    const shown = quotasShown(
-      commons.tables(accounts),
+    const shown = listVisibleQuotas(
+      commons.tables(accountsView),
       commons.tables(communityView),
       [{ protocol: 'silk-stays', title: '', clauses: [clause] }],
       commons.viewer('kaito'),
@@ -219,7 +226,7 @@ describe('an account', () => {
     ).toEqual(['TakingReserved']);
     const [accepted] = commons.events('OfferAccepted');
     passes({ hours: 1 });
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     expect(commons.events('TakingSettled')).toMatchObject([
       { data: { party: museum, at: instantOf(accepted?.time ?? 0) } },
     ]);
@@ -237,7 +244,7 @@ describe('an account', () => {
     const other = await lotOf('1');
     expect((await refusal(offered(other))).name).toBe('DeniedByProtocol');
     passes({ minutes: 1 });
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     expect(commons.events('TakingSettled').map(({ data }) => data)).toEqual([{ party: museum, lot, transfer }]);
     await commons.does('museum-agent', AcceptOffer, await offered(other));
     expect((await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('DeniedByProtocol');
@@ -317,7 +324,7 @@ describe('with concurrent commands on two services', () => {
         for (const [turn, one] of acts.entries()) {
           if (one.do === 'pass') passes(one.time);
           else if (one.do === 'enact') await commons.enact(`silk-stays-${turn}`, quota());
-          else if (one.do === 'settle') await commons.settle(settlingTakings);
+          else if (one.do === 'settle') await commons.settle(takingSettlementProcess);
           else if (one.do === 'accept') {
             const sent = one.lots.flatMap((n) => {
               const { to, lot, transfer } = offers[n] as (typeof offers)[number];
@@ -337,7 +344,7 @@ describe('with concurrent commands on two services', () => {
             );
           }
         }
-        const lots = commons.tables(materialCustody).lot;
+        const lots = commons.tables(materialCustodyView).lot;
         const taken = (commons.events('OfferAccepted') as Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>[]).map(
           ({ time, data }) => ({ time, grams: Number(lots.get(data.lot)?.amount) * 1000 }),
         );
@@ -347,7 +354,7 @@ describe('with concurrent commands on two services', () => {
         }
         // Nothing is kept from a party by what it never took: when all is settled, what is left of the quota can be had.
         passes({ minutes: 2 });
-        await commons.settle(settlingTakings);
+        await commons.settle(takingSettlementProcess);
         const now = commons.clock.now();
         const left =
           QUOTA -

@@ -1,7 +1,13 @@
 // Reports: who holds or gets what a clause is about owes one by a deadline, again and again; what does not come is on record, and may close.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
-import { accounts, askingReports, dutiesShown, reportsShown, reviewingEnactments } from '#custody';
+import {
+  accountsView,
+  reportDeadlineProcess,
+  listDueReports,
+  listFiledReports,
+  enactmentReviewProcess,
+} from '#custody';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { FileReport } from '#custody/limits/report.commands.ts';
 import { after, instantOf, type Duration } from '#kernel';
@@ -35,7 +41,7 @@ beforeEach(async () => {
 
 async function passes(time: Duration = {}): Promise<void> {
   commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(reviewingEnactments, askingReports);
+  await commons.settle(enactmentReviewProcess, reportDeadlineProcess);
 }
 const enacts = async (...clauses: readonly Clause[]): Promise<void> => {
   await commons.enact('open-books', ...clauses);
@@ -55,14 +61,16 @@ const reports = (by = 'carts-agent', party = carts) =>
     clause: 'weekly',
     statement: 'All of it is in the loom.',
   });
-const due = (name = 'mo') => dutiesShown(commons.tables(accounts), commons.viewer(name), 10);
+const due = (name = 'mo') => listDueReports(commons.tables(accountsView), commons.viewer(name), 10);
 
 test('a party finds its due report, however many others are due earlier', async () => {
   await enacts(weekly());
   await hands(await commons.lot(), idOf('mo'), 'mo');
   await passes({ days: 1 });
   await hands(await commons.lot(), carts, 'carts-agent');
-  expect(dutiesShown(commons.tables(accounts), commons.viewer('carts-agent'), 1)).toMatchObject([{ party: carts }]);
+  expect(listDueReports(commons.tables(accountsView), commons.viewer('carts-agent'), 1)).toMatchObject([
+    { party: carts },
+  ]);
 });
 
 describe('a party that receives a material under a reporting clause', () => {
@@ -75,7 +83,7 @@ describe('a party that receives a material under a reporting clause', () => {
     await reports();
     await passes({ days: 6 });
     expect(due()).toMatchObject([owes(carts, day(12))]);
-    expect(reportsShown(commons.tables(accounts), commons.viewer('mo'), { party: carts }).rows).toMatchObject([
+    expect(listFiledReports(commons.tables(accountsView), commons.viewer('mo'), { party: carts }).rows).toMatchObject([
       { statement: 'All of it is in the loom.', late: false, at: day(5) },
     ]);
   });
@@ -95,7 +103,9 @@ describe('a party that receives a material under a reporting clause', () => {
     ]);
     await reports();
     await hands(next, carts, 'carts-agent');
-    expect(reportsShown(commons.tables(accounts), commons.viewer('mo'), {}).rows).toMatchObject([{ late: true }]);
+    expect(listFiledReports(commons.tables(accountsView), commons.viewer('mo'), {}).rows).toMatchObject([
+      { late: true },
+    ]);
   });
 
   test('is only recorded as overdue if the clause sets no consequence', async () => {
@@ -154,7 +164,7 @@ test('a new text with the identical clause does not forgive a missed report, but
   await enacts(closing, { kind: 'two-person', id: 'two', materials: ['pet-flakes'], second: 'keeper' });
   expect(due()).toMatchObject([owes(carts, day(7), true)]);
   expect((await refusal(hands(next, carts, 'carts-agent'))).name).toBe('DeniedByProtocol');
-  given(askingReports, ...commons.events()).thenOwed();
+  given(reportDeadlineProcess, ...commons.events()).thenOwed();
   await enacts(weekly({ closes: true, every: { days: 3 } }));
   expect(due()).toMatchObject([owes(carts, day(10))]);
   await hands(next, carts, 'carts-agent');

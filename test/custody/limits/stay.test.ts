@@ -1,13 +1,20 @@
 // How long a material may stay with somebody: what falls due, what is on record, and what it closes.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { CHARTER_STREAM, type CharterEvent, type Clause } from '#community';
-import { judgingStays, materialCustody, notingOverdue, overdueLots, preview, reviewingEnactments } from '#custody';
+import {
+  stayDeadlineProcess,
+  materialCustodyView,
+  overdueNotingProcess,
+  overdueLots,
+  previewInquiry,
+  enactmentReviewProcess,
+} from '#custody';
 import { MergeLots, SplitLot } from '#custody/heaps';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';
 import { after, instantOf, type Duration } from '#kernel';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { given } from '../../support/given.ts';
 import { catalogue, COMMUNITY, Commons, idOf, MIDSUMMER, refusal } from '../commons.ts';
 
@@ -31,7 +38,7 @@ beforeEach(async () => {
 
 async function passes(time: Duration): Promise<void> {
   commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(reviewingEnactments, judgingStays, notingOverdue);
+  await commons.settle(enactmentReviewProcess, stayDeadlineProcess, overdueNotingProcess);
 }
 const enacts = async (...clauses: readonly Clause[]): Promise<void> => {
   await commons.enact('on-the-move', ...clauses);
@@ -44,7 +51,7 @@ const hands = async (lot: string, to: string, by: string, from = 'kaito'): Promi
   }));
 const judged = () => commons.events('StayJudged').map(({ data }) => data);
 const overdue = (name = 'kaito') =>
-  overdueLots(commons.tables(materialCustody), commons.viewer(name), 10).map(({ key }) => key);
+  overdueLots(commons.tables(materialCustodyView), commons.viewer(name), 10).map(({ key }) => key);
 
 describe('a lot held until a clause’s time limit', () => {
   test('becomes overdue at that instant, is recorded with the clause, and is listed as overdue', async () => {
@@ -116,7 +123,7 @@ describe('a lot held until a clause’s time limit', () => {
     await passes({ days: 6 });
     const heap = await commons.lot({ custodian: carts });
     await passes({ days: 4 });
-    const takeMore = () => commons.settle(notingOverdue).then(() => commons.lot({ custodian: carts }));
+    const takeMore = () => commons.settle(overdueNotingProcess).then(() => commons.lot({ custodian: carts }));
 
     await commons.does('carts-agent', MergeLots, { lot: heap, lots: [old] });
     expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
@@ -135,7 +142,7 @@ describe('a lot held until a clause’s time limit', () => {
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     const found = (name: string, ...custodians: readonly string[][]) =>
-      overdueLots(commons.tables(materialCustody), commons.viewer(name), 1, ...custodians).map(({ key }) => key);
+      overdueLots(commons.tables(materialCustodyView), commons.viewer(name), 1, ...custodians).map(({ key }) => key);
     expect([found('carts-agent'), found('kaito', [carts])]).toEqual([[lot], [lot]]);
   });
 
@@ -189,7 +196,7 @@ describe('a new text', () => {
     await hands(next, carts, 'carts-agent');
     await passes({ days: 20 });
     expect(overdue()).toEqual([lot, next]);
-    given(judgingStays, ...commons.events()).thenOwed();
+    given(stayDeadlineProcess, ...commons.events()).thenOwed();
   });
 
   test('that drops the limit lets the lot stay', async () => {
@@ -232,7 +239,7 @@ test('a preview shows which lots would have stayed too long, whether or not they
   const measure = { kind: 'adopt-protocol' as const, protocol: 'on-the-move', clauses: [moving()] };
   const data = { proposal: idOf('draft'), proposer: mo, writtenAgainst: 1, title: 'On the move', prose: '', measure };
   await commons.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
-  const found = preview.answer(wholeLog(commons.log, catalogue, commons.log.head().position), {
+  const found = previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), {
     proposal: idOf('draft'),
     since: MIDSUMMER,
     until: in_({ days: 11 }),

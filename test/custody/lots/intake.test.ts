@@ -1,6 +1,6 @@
 // Materials and lots come onto the books.
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import { lotStream, materialCustody } from '#custody';
+import { lotStream, materialCustodyView } from '#custody';
 import { RegisterLot } from '#custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
@@ -30,7 +30,7 @@ describe('the catalogue', () => {
     const oil = { material: 'waste-oil', name: 'Waste oil', wasteCode: '130205*' };
     expect((await refusal(commons.does('zara', RegisterMaterial, oil))).name).toBe('NotACataloguer');
     await commons.does('iva', RegisterMaterial, oil);
-    expect(commons.tables(materialCustody).material.get('waste-oil')).toMatchObject({
+    expect(commons.tables(materialCustodyView).material.get('waste-oil')).toMatchObject({
       name: 'Waste oil',
       wasteCode: '130205*',
       productClass: null,

@@ -1,6 +1,13 @@
 // The stock: lots by words and by whose they are, and the chain of hands that each came through.
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import { balances, chainOf, lotsFound, lotTold, materialCustody, type LotsAsked } from '#custody';
+import {
+  sumBalancesSync,
+  chainOfCustody,
+  searchLots,
+  publicLotFactsOf,
+  materialCustodyView,
+  type LotSearch,
+} from '#custody';
 import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
@@ -14,8 +21,8 @@ beforeEach(async () => {
   await commons.party('meridian', 'external');
 });
 
-const found = (name: string, asked: LotsAsked & { readonly after?: string; readonly limit?: number } = {}) =>
-  lotsFound(commons.tables(materialCustody), commons.viewer(name), asked);
+const found = (name: string, asked: LotSearch & { readonly after?: string; readonly limit?: number } = {}) =>
+  searchLots(commons.tables(materialCustodyView), commons.viewer(name), asked);
 const keys = (...of: Parameters<typeof found>): string[] => found(...of).rows.map(({ key }) => key);
 
 describe('lots are found', () => {
@@ -59,7 +66,7 @@ describe('lots are found', () => {
     expect([...first.rows.map(({ key }) => key), ...keys('zara', { ...asked, after: first.next as string })]).toEqual(
       wanted,
     );
-    expect(balances(commons.tables(materialCustody), commons.viewer('zara'), asked)).toEqual({
+    expect(sumBalancesSync(commons.tables(materialCustodyView), commons.viewer('zara'), asked)).toEqual({
       balanced: [{ material: 'biosilk', quantity: { amount: '50', unit: 'KGM' }, lots: 4 }],
       unbalanced: [],
     });
@@ -78,14 +85,17 @@ describe('lots are found', () => {
     ).toEqual(keys('meridian-agent'));
     expect(found('meridian-agent', { limit: 2 }).next).toBeUndefined();
     expect(
-      balances(commons.tables(materialCustody), commons.viewer('meridian-agent')).balanced.map(({ lots }) => lots),
+      sumBalancesSync(commons.tables(materialCustodyView), commons.viewer('meridian-agent')).balanced.map(
+        ({ lots }) => lots,
+      ),
     ).toEqual([1, 1]);
     expect(keys('works-agent')).toEqual([]);
   });
 });
 
 describe('the chain of custody', () => {
-  const chain = (lot: string, name: string) => chainOf(commons.tables(materialCustody), commons.viewer(name), lot);
+  const chain = (lot: string, name: string) =>
+    chainOfCustody(commons.tables(materialCustodyView), commons.viewer(name), lot);
 
   test('lists the intake and every handover with who signed, but no unaccepted offers', async () => {
     const lot = await commons.lot();
@@ -158,6 +168,9 @@ describe('the chain of custody', () => {
 
 test('a label tells anybody who owns a lot and who is responsible for it', async () => {
   const lot = await commons.lot({ owner: idOf('zara'), custodian: idOf('works') });
-  expect(lotTold(commons.tables(materialCustody), lot)).toEqual({ owner: idOf('zara'), custodian: idOf('works') });
-  expect(lotTold(commons.tables(materialCustody), idOf('no lot'))).toBeUndefined();
+  expect(publicLotFactsOf(commons.tables(materialCustodyView), lot)).toEqual({
+    owner: idOf('zara'),
+    custodian: idOf('works'),
+  });
+  expect(publicLotFactsOf(commons.tables(materialCustodyView), idOf('no lot'))).toBeUndefined();
 });

@@ -3,17 +3,17 @@ import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } fr
 import * as fc from 'fast-check';
 import { PUBLIC } from '#community';
 import {
-  balances,
-  flows,
+  sumBalancesSync,
+  stockFlows,
   lotById,
-  lots,
-  massOfAll,
-  materialCustody,
-  materials,
+  listLots,
+  totalMassOfFlows,
+  materialCustodyView,
+  listMaterials,
   requestById,
-  requests,
+  listRequests,
   transferById,
-  transfers,
+  listTransfers,
   type Balances,
   type CustodyTables,
   type LotFilter,
@@ -26,12 +26,12 @@ import { onDisk, type ViewOnDisk } from '../../defence/defence-log/view-files.ts
 import { catalogue, COMMUNITY, Commons, idOf, MIDSUMMER } from '../commons.ts';
 import { agentOf, History, HOLDERS, totalsOf, type World } from '../histories.ts';
 
-const views: ViewOnDisk<typeof materialCustody.tables>[] = [];
+const views: ViewOnDisk<typeof materialCustodyView.tables>[] = [];
 afterEach(() => views.splice(0).forEach((view) => view.remove()));
 
 /** The view as it stands on disk after all that has happened so far. */
-function built(commons: Commons): ViewOnDisk<typeof materialCustody.tables> {
-  const view = onDisk(materialCustody, commons.log, catalogue);
+function built(commons: Commons): ViewOnDisk<typeof materialCustodyView.tables> {
+  const view = onDisk(materialCustodyView, commons.log, catalogue);
   views.push(view);
   return view;
 }
@@ -124,7 +124,7 @@ describe('a lot', () => {
     ]);
     expect(view.tables((heads[0] as number) - 1).lot.get(lot)).toBeUndefined();
     const held = (who: string, head: number | undefined) =>
-      lots(view.tables(head), commons.viewer('zara'), { custodian: idOf(who) }).rows.map(({ key }) => key);
+      listLots(view.tables(head), commons.viewer('zara'), { custodian: idOf(who) }).rows.map(({ key }) => key);
     expect([held('carts', heads[1]), held('carts', heads[2]), held('carts', heads[3]), held('mo', heads[4])]).toEqual([
       [],
       [lot],
@@ -135,7 +135,7 @@ describe('a lot', () => {
 
   test('is shown to members and auditors, and to others while they own it, hold it or are offered it', async () => {
     const sees = (name: string): boolean =>
-      lotById(commons.tables(materialCustody), commons.viewer(name), lot) !== undefined;
+      lotById(commons.tables(materialCustodyView), commons.viewer(name), lot) !== undefined;
     const who = (): string[] =>
       ['zara', 'mo', 'anke', 'works-agent', 'carts-agent', 'meridian-agent', 'nobody'].filter(sees);
     const members = ['zara', 'mo', 'anke'];
@@ -149,8 +149,8 @@ describe('a lot', () => {
     expect(who()).toEqual([...members, 'carts-agent']);
     await commons.remove('carts-agent', 'carts');
     expect(who()).toEqual(members);
-    expect(lotById(commons.tables(materialCustody), PUBLIC, lot)).toBeUndefined();
-    expect(lotById(commons.tables(materialCustody), commons.viewer('zara'), idOf('no lot'))).toBeUndefined();
+    expect(lotById(commons.tables(materialCustodyView), PUBLIC, lot)).toBeUndefined();
+    expect(lotById(commons.tables(materialCustodyView), commons.viewer('zara'), idOf('no lot'))).toBeUndefined();
   });
 
   test('shows its transfers and requests only to members and the parties involved', async () => {
@@ -162,10 +162,10 @@ describe('a lot', () => {
     const transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
     await commons.does('kaito', WithdrawOffer, { lot, transfer });
     await commons.does('kaito', DeclineRequest, { request });
-    const tables = commons.tables(materialCustody);
+    const tables = commons.tables(materialCustodyView);
     const seen = (name: string) => {
       const viewer = commons.viewer(name);
-      const found = [transfers(tables, viewer, { lot }), requests(tables, viewer, { lot })].map(
+      const found = [listTransfers(tables, viewer, { lot }), listRequests(tables, viewer, { lot })].map(
         ({ rows }) => rows.length,
       );
       expect(
@@ -189,7 +189,7 @@ describe('a lot', () => {
       'works-agent': [0, 0],
       nobody: [0, 0],
     });
-    expect(transfers(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
+    expect(listTransfers(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
       {
         key: transfer,
         from: COMMUNITY,
@@ -201,7 +201,7 @@ describe('a lot', () => {
         settledBy: idOf('kaito'),
       },
     ]);
-    expect(requests(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
+    expect(listRequests(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
       {
         key: request,
         party: idOf('meridian'),
@@ -215,7 +215,7 @@ describe('a lot', () => {
 
 describe('lists of a full store', () => {
   let commons: Commons;
-  let view: ViewOnDisk<typeof materialCustody.tables>;
+  let view: ViewOnDisk<typeof materialCustodyView.tables>;
   let tables: CustodyTables;
   const stored: {
     readonly key: string;
@@ -233,7 +233,7 @@ describe('lists of a full store', () => {
       const material = ['biosilk', 'pet-flakes'][Math.trunc(n / 6) % 2] as string;
       stored.push({ key: await commons.lot({ owner, custodian, material }), owner, custodian, material });
     }
-    view = onDisk(materialCustody, commons.log, catalogue);
+    view = onDisk(materialCustodyView, commons.log, catalogue);
     tables = view.tables();
   });
   afterAll(() => view.remove());
@@ -260,7 +260,7 @@ describe('lists of a full store', () => {
     'filter by holder, owner and material in any combination: each lot once, in intake order, %i at a time',
     (limit) => {
       for (const filter of filters) {
-        expect(all((after) => lots(tables, commons.viewer('zara'), { ...filter, after, limit }))).toEqual(
+        expect(all((after) => listLots(tables, commons.viewer('zara'), { ...filter, after, limit }))).toEqual(
           wanted(filter),
         );
       }
@@ -269,7 +269,7 @@ describe('lists of a full store', () => {
 
   test('with a single filter come in full pages', () => {
     for (const filter of filters.slice(0, 4)) {
-      const page = lots(tables, commons.viewer('zara'), { ...filter, limit: 9 });
+      const page = listLots(tables, commons.viewer('zara'), { ...filter, limit: 9 });
       expect([page.rows.length, page.next === undefined]).toEqual([9, false]);
     }
   });
@@ -279,35 +279,35 @@ describe('lists of a full store', () => {
     for (const upTo of [0, 1, 13, 59]) {
       const then = view.tables((intake[upTo] as number) - 1);
       for (const filter of filters) {
-        expect(all((after) => lots(then, commons.viewer('zara'), { ...filter, after, limit: 7 }))).toEqual(
+        expect(all((after) => listLots(then, commons.viewer('zara'), { ...filter, after, limit: 7 }))).toEqual(
           wanted(filter, upTo),
         );
-        expect(balances(then, commons.viewer('zara'), filter).balanced.reduce((sum, { lots: n }) => sum + n, 0)).toBe(
-          wanted(filter, upTo).length,
-        );
+        expect(
+          sumBalancesSync(then, commons.viewer('zara'), filter).balanced.reduce((sum, { lots: n }) => sum + n, 0),
+        ).toBe(wanted(filter, upTo).length);
       }
     }
   });
 
   test('show a non-member only what they hold or own, whatever the filter', () => {
     const agent = commons.viewer('works-agent');
-    expect(all((after) => lots(tables, agent, { after, limit: 5 }))).toEqual(wanted({ custodian: idOf('works') }));
-    expect(all((after) => lots(tables, agent, { owner: COMMUNITY, after, limit: 5 }))).toEqual(
+    expect(all((after) => listLots(tables, agent, { after, limit: 5 }))).toEqual(wanted({ custodian: idOf('works') }));
+    expect(all((after) => listLots(tables, agent, { owner: COMMUNITY, after, limit: 5 }))).toEqual(
       wanted({ custodian: idOf('works'), owner: COMMUNITY }),
     );
-    expect(all((after) => lots(tables, agent, { custodian: idOf('mo'), after, limit: 5 }))).toEqual([]);
-    expect(balances(tables, agent).balanced.map(({ material, lots: n }) => [material, n])).toEqual([
+    expect(all((after) => listLots(tables, agent, { custodian: idOf('mo'), after, limit: 5 }))).toEqual([]);
+    expect(sumBalancesSync(tables, agent).balanced.map(({ material, lots: n }) => [material, n])).toEqual([
       ['biosilk', 10],
       ['pet-flakes', 10],
     ]);
     for (const viewer of [PUBLIC, commons.viewer('nobody'), commons.viewer('meridian-agent')]) {
-      expect(all((after) => lots(tables, viewer, { after, limit: 500 }))).toEqual([]);
-      expect(balances(tables, viewer)).toEqual({ balanced: [], unbalanced: [] });
+      expect(all((after) => listLots(tables, viewer, { after, limit: 500 }))).toEqual([]);
+      expect(sumBalancesSync(tables, viewer)).toEqual({ balanced: [], unbalanced: [] });
     }
   });
 
   test('of the catalogue are public', () => {
-    expect(materials(tables).rows).toMatchObject([
+    expect(listMaterials(tables).rows).toMatchObject([
       { key: 'biosilk', name: 'Biosilk', wasteCode: null, productClass: 'grown textile' },
       { key: 'pet-flakes', name: 'PET flakes', wasteCode: '150102', productClass: null },
     ]);
@@ -323,7 +323,7 @@ describe('totals', () => {
     const commons = await people();
     for (const [amount, unit, material = 'biosilk'] of quantities)
       await commons.lot({ quantity: { amount, unit }, method: method(unit), material });
-    return balances(built(commons).tables(), commons.viewer('zara'));
+    return sumBalancesSync(built(commons).tables(), commons.viewer('zara'));
   }
 
   test('are exact, in kilograms, whatever unit was used for weighing', async () => {
@@ -372,12 +372,12 @@ describe('for any history', () => {
       fc.asyncProperty(History.acts, async (acts) => {
         const history = await History.play(acts);
         const { commons, moments } = history;
-        const view = onDisk(materialCustody, commons.log, catalogue);
+        const view = onDisk(materialCustodyView, commons.log, catalogue);
         try {
           const member = commons.viewer('zara');
           for (const { position, world } of moments) {
             const tables = view.tables(position);
-            const { rows } = lots(tables, member, { limit: 500 });
+            const { rows } = listLots(tables, member, { limit: 500 });
             expect(
               rows.map((row) => [
                 row.key,
@@ -407,7 +407,7 @@ describe('for any history', () => {
             expect(
               [...tables.request.scan()].map(({ key, party, holder, state }) => [key, party, holder, state]),
             ).toEqual(world.requests.map(({ id, party, holder, state }) => [id, party, holder, state]));
-            expect(quantities(balances(tables, member))).toEqual(totalsOf(world.lots));
+            expect(quantities(sumBalancesSync(tables, member))).toEqual(totalsOf(world.lots));
             inStock(tables, world.lots);
             for (const holder of position % 3 === 0 ? HOLDERS : []) {
               for (const filter of [
@@ -415,7 +415,7 @@ describe('for any history', () => {
                 { owner: holder.id },
                 { custodian: holder.id, material: 'biosilk' },
               ]) {
-                expect(quantities(balances(tables, member, filter))).toEqual(
+                expect(quantities(sumBalancesSync(tables, member, filter))).toEqual(
                   totalsOf(
                     world.lots.filter((lot) =>
                       Object.entries(filter).every(([column, value]) => lot[column as 'owner'] === value),
@@ -459,13 +459,13 @@ describe('for any history', () => {
       );
     // Members have no running sums, so their balances are checked through the query.
     for (const { id } of HOLDERS) {
-      const balanced = quantities(balances(tables, { ...PUBLIC, member: true }, { custodian: id }));
+      const balanced = quantities(sumBalancesSync(tables, { ...PUBLIC, member: true }, { custodian: id }));
       expect(balanced.map(({ material, quantity }) => [material, quantity])).toEqual(
         totalsOf(of.filter(({ custodian }) => custodian === id)).map(({ material, quantity }) => [material, quantity]),
       );
     }
-    const { sources, holders } = flows(tables, parties);
-    expect(massOfAll(holders)).toEqual(massOfAll(sources));
+    const { sources, holders } = stockFlows(tables, parties);
+    expect(totalMassOfFlows(holders)).toEqual(totalMassOfFlows(sources));
   }
 
   /** What all holders have together is what was taken in, and so is what all owners own. */
@@ -476,7 +476,7 @@ describe('for any history', () => {
   ): void {
     const member = commons.viewer('zara');
     for (const side of ['custodian', 'owner'] as const) {
-      const parts = HOLDERS.flatMap(({ id }) => quantities(balances(tables, member, { [side]: id })));
+      const parts = HOLDERS.flatMap(({ id }) => quantities(sumBalancesSync(tables, member, { [side]: id })));
       const again = totalsOf(parts.map(({ material, quantity }) => ({ material, ...quantity })));
       const intake = totalsOf(taken.map(({ material, quantity }) => ({ material, ...quantity })));
       expect(again.map(({ material, quantity }) => [material, quantity])).toEqual(
@@ -493,13 +493,13 @@ describe('for any history', () => {
     for (const { id, kind, name } of HOLDERS) {
       if (kind === 'community' || kind === 'member') continue;
       const viewer = commons.viewer(agentOf(name));
-      expect(keys(lots(tables, viewer, { limit: 500 }))).toEqual(
+      expect(keys(listLots(tables, viewer, { limit: 500 }))).toEqual(
         ids(world.lots.filter(({ owner, custodian, offer }) => [owner, custodian, offer?.to].includes(id))),
       );
-      expect(keys(transfers(tables, viewer, { limit: 500 }))).toEqual(
+      expect(keys(listTransfers(tables, viewer, { limit: 500 }))).toEqual(
         ids(world.transfers.filter(({ ends }) => ends.includes(id))).toReversed(),
       );
-      expect(keys(requests(tables, viewer, { limit: 500 }))).toEqual(
+      expect(keys(listRequests(tables, viewer, { limit: 500 }))).toEqual(
         ids(world.requests.filter(({ party, holder }) => [party, holder].includes(id))).toReversed(),
       );
     }

@@ -2,17 +2,17 @@
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { communityView, type Clause } from '#community';
 import {
-  closedTo,
-  materialCustody,
-  mayTakeBack,
-  mayWith,
-  secondsAwaited,
+  partiesBarredFrom,
+  materialCustodyView,
+  mayWithdrawRequest,
+  lotActionsFor,
+  offersAwaitingConfirmation,
   type LotMay,
   type RequestRow,
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import { COMMUNITY, Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
 
 const SECOND: Clause = { kind: 'two-person', id: 'pairs', materials: ['biosilk'], second: 'keeper' };
@@ -32,10 +32,11 @@ beforeEach(async () => {
 const asking = (name: string) => ({
   viewer: commons.viewer(name),
   people: commons.tables(communityView),
-  governance: commons.tables(protocolStatus),
+  governance: commons.tables(protocolStatusView),
   now: MIDSUMMER,
 });
-const may = (name: string, id = lot): LotMay => mayWith(commons.tables(materialCustody), asking(name), id) as LotMay;
+const may = (name: string, id = lot): LotMay =>
+  lotActionsFor(commons.tables(materialCustodyView), asking(name), id) as LotMay;
 const who = (act: keyof LotMay): string[] =>
   ['zara', 'kaito', 'works-agent', 'meridian-agent', 'aurelia-agent'].filter((name) => may(name)[act].may);
 
@@ -69,7 +70,7 @@ describe('a lot that nobody has offered', () => {
       purpose: 'Samples',
     });
     const takesBack = (name: string) =>
-      mayTakeBack(asking(name), commons.tables(materialCustody).request.get(request) as RequestRow);
+      mayWithdrawRequest(asking(name), commons.tables(materialCustodyView).request.get(request) as RequestRow);
     expect(['meridian-agent', 'aurelia-agent', 'kaito'].map(takesBack)).toEqual([
       { may: true, as: idOf('meridian') },
       { may: false, why: 'MayNotRequest' },
@@ -119,7 +120,7 @@ describe('a lot on offer', () => {
       'works-agent': { may: false, why: 'MayNotConfirm' },
     });
     const awaited = (name: string) =>
-      secondsAwaited(commons.tables(materialCustody), asking(name), 10).map(({ key }) => key);
+      offersAwaitingConfirmation(commons.tables(materialCustodyView), asking(name), 10).map(({ key }) => key);
     expect(['ama', 'kaito', 'zara'].map(awaited)).toEqual([[transfer], [], []]);
     await commons.does('ama', ConfirmTransfer, { lot, transfer });
     expect(awaited('emre')).toEqual([]);
@@ -148,7 +149,7 @@ test('rules keep a material from outside parties, except those with a quota for 
   await commons.party('carts', 'carrier');
   await commons.party('deepwell', 'external');
   const closed = (material: string) =>
-    closedTo({ ...asking('kaito'), people: commons.tables(communityView) }, material);
+    partiesBarredFrom({ ...asking('kaito'), people: commons.tables(communityView) }, material);
   expect(closed('biosilk').size).toBe(0);
   await commons.enact(
     'silk-stays',

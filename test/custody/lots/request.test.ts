@@ -1,6 +1,6 @@
 // Parties ask for lots; holders answer; protocols may forbid the asking itself.
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import { attemptStream, materialCustody } from '#custody';
+import { attemptStream, materialCustodyView } from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from '#custody/lots/request.commands.ts';
 import { after } from '#kernel';
@@ -20,12 +20,12 @@ const ask = (by = 'meridian-agent', rest: Partial<RequestMaterial> = {}): Promis
   commons.makes(by, RequestMaterial, { party: meridian, lot, purpose: 'Samples', ...rest });
 const offer = (request: string, rest: Partial<OfferCustody> = {}): Promise<string> =>
   commons.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'ownership-and-custody', request, ...rest });
-const state = (request: string) => commons.tables(materialCustody).request.get(request)?.state;
+const state = (request: string) => commons.tables(materialCustodyView).request.get(request)?.state;
 
 describe('before a protocol forbids it', () => {
   test('a representative asks, the holder offers, the representative accepts', async () => {
     const request = await ask();
-    expect(commons.tables(materialCustody).request.get(request)).toMatchObject({
+    expect(commons.tables(materialCustodyView).request.get(request)).toMatchObject({
       party: meridian,
       lot,
       holder: COMMUNITY,
@@ -36,7 +36,7 @@ describe('before a protocol forbids it', () => {
     expect(state(request)).toBe('offered');
     await commons.does('meridian-agent', AcceptOffer, { lot, transfer });
     expect(state(request)).toBe('met');
-    expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({
+    expect(commons.tables(materialCustodyView).lot.get(lot)).toMatchObject({
       owner: meridian,
       custodian: meridian,
       requests: [],
@@ -108,7 +108,7 @@ describe('before a protocol forbids it', () => {
     expect((await refusal(commons.does('kaito', WithdrawRequest, { request: withdrawn }))).name).toBe('MayNotRequest');
     await commons.does('meridian-agent', WithdrawRequest, { request: withdrawn });
     expect([state(declined), state(withdrawn)]).toEqual(['declined', 'withdrawn']);
-    expect(commons.tables(materialCustody).lot.get(lot)?.requests).toEqual([]);
+    expect(commons.tables(materialCustodyView).lot.get(lot)?.requests).toEqual([]);
     expect((await refusal(commons.does('kaito', DeclineRequest, { request: idOf('no request') }))).name).toBe(
       'NoSuchRequest',
     );
@@ -128,7 +128,7 @@ describe('before a protocol forbids it', () => {
     const zara = idOf('zara');
     const transfer = await commons.makes('kaito', OfferCustody, { lot, to: zara, passes: 'custody' });
     await commons.does('zara', AcceptOffer, { lot, transfer });
-    expect(commons.tables(materialCustody).request.get(request)?.holder).toBe(zara);
+    expect(commons.tables(materialCustodyView).request.get(request)?.holder).toBe(zara);
     expect((await refusal(commons.does('kaito', DeclineRequest, { request }))).name).toBe('NotTheCustodian');
     await commons.does('zara', DeclineRequest, { request });
   });

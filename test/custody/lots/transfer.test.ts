@@ -1,6 +1,13 @@
 // Lots pass from hand to hand by offer and acceptance, and by nothing else.
 import { beforeEach, describe, expect, test } from '@jest/globals';
-import { answering, attemptStream, lapsingOffers, lotStream, materialCustody, type LotEvent } from '#custody';
+import {
+  offerAnswerDecider,
+  attemptStream,
+  offerExpiryProcess,
+  lotStream,
+  materialCustodyView,
+  type LotEvent,
+} from '#custody';
 import { AcceptOffer, DeclineOffer, LapseOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { after } from '#kernel';
 import { given } from '../../support/given.ts';
@@ -19,7 +26,7 @@ beforeEach(async () => {
 
 const offer = (to: string, rest: Partial<OfferCustody> = {}, by = 'zara'): Promise<string> =>
   commons.makes(by, OfferCustody, { lot, to, passes: 'custody', ...rest });
-const held = () => commons.tables(materialCustody).lot.get(lot);
+const held = () => commons.tables(materialCustodyView).lot.get(lot);
 const whole = 'ownership-and-custody' as const;
 
 describe('an accepted offer', () => {
@@ -153,7 +160,7 @@ describe('an offer', () => {
     await commons.does('zara', WithdrawOffer, { lot, transfer: withdrawn });
     expect((await refusal(commons.does('mo', AcceptOffer, { lot, transfer: withdrawn }))).name).toBe('NoSuchOffer');
     expect(held()).toMatchObject({ owner: zara, custodian: zara, transfer: null });
-    expect([...commons.tables(materialCustody).transfer.scan()].map(({ state }) => state)).toEqual([
+    expect([...commons.tables(materialCustodyView).transfer.scan()].map(({ state }) => state)).toEqual([
       'declined',
       'withdrawn',
     ]);
@@ -162,7 +169,7 @@ describe('an offer', () => {
   test('must be settled before its deadline, which is in the future and stored in UTC', async () => {
     expect((await refusal(offer(mo, { expiresAt: MIDSUMMER }))).name).toBe('OfferEndsInThePast');
     const transfer = await offer(mo, { expiresAt: '2147-06-21T15:00:00+02:00' });
-    expect(commons.tables(materialCustody).transfer.get(transfer)?.expiresAt).toBe('2147-06-21T13:00:00.000Z');
+    expect(commons.tables(materialCustodyView).transfer.get(transfer)?.expiresAt).toBe('2147-06-21T13:00:00.000Z');
     commons.clock.advanceTo('2147-06-21T13:00:00.000Z');
     expect((await refusal(commons.does('mo', AcceptOffer, { lot, transfer }))).name).toBe('OfferExpired');
   });
@@ -171,24 +178,24 @@ describe('an offer', () => {
     const expiresAt = after(MIDSUMMER, { hours: 1 });
     const transfer = await offer(mo, { expiresAt });
     const made = commons.events('CustodyOffered');
-    given(lapsingOffers, ...made)
+    given(offerExpiryProcess, ...made)
       .thenOwed(transfer)
       .thenRuns(transfer, { command: 'LapseOffer', body: { lot, transfer } }, expiresAt);
     expect((await refusal(commons.does('system', LapseOffer, { lot, transfer }))).name).toBe('OnlyTheServiceLapses');
     commons.clock.advanceTo(expiresAt);
     expect((await refusal(commons.does('zara', LapseOffer, { lot, transfer }))).name).toBe('OnlyTheServiceLapses');
     await commons.does('system', LapseOffer, { lot, transfer });
-    given(lapsingOffers, ...made, ...commons.events('OfferLapsed')).thenOwed();
+    given(offerExpiryProcess, ...made, ...commons.events('OfferLapsed')).thenOwed();
     await offer(mo);
   });
 
   test('schedules no lapse if it has no deadline or is already settled', async () => {
     const open = await offer(mo);
-    given(lapsingOffers, ...commons.events('CustodyOffered')).thenOwed();
+    given(offerExpiryProcess, ...commons.events('CustodyOffered')).thenOwed();
     await commons.does('mo', DeclineOffer, { lot, transfer: open });
     const dated = await offer(mo, { expiresAt: after(MIDSUMMER, { hours: 1 }) });
     await commons.does('mo', AcceptOffer, { lot, transfer: dated });
-    given(lapsingOffers, ...commons.events()).thenOwed();
+    given(offerExpiryProcess, ...commons.events()).thenOwed();
   });
 
   test('is accepted only while its recipient is still appointed', async () => {
@@ -232,7 +239,7 @@ describe('an offer', () => {
       owner: { kind: 'community' as const, id: COMMUNITY },
       recipient: { kind: 'member' as const, id: mo },
     };
-    given(answering, past, context)
+    given(offerAnswerDecider, past, context)
       .when('AcceptOffer', { lot, transfer: 't' }, { actor: mo })
       .thenRefused('CustodyHasMoved');
   });

@@ -1,7 +1,13 @@
 // A keeper records sales, gifts and returns for outside parties that have no account.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import type { Clause } from '#community';
-import { anyLot, enteringYields, materialCustody, reviewingEnactments, settlingTakings } from '#custody';
+import {
+  findLotUnchecked,
+  yieldEntryProcess,
+  materialCustodyView,
+  enactmentReviewProcess,
+  takingSettlementProcess,
+} from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RecordAcceptance, RecordHandover } from '#custody/sales';
 import { after, quantity } from '#kernel';
@@ -25,8 +31,8 @@ beforeEach(async () => {
 
 const record = (terms: Partial<RecordHandover> = {}, by = 'kaito') =>
   commons.makes(by, RecordHandover, { lot, to: dealer, passes: 'ownership-and-custody', ...terms });
-const lotRow = (id = lot) => anyLot(commons.tables(materialCustody), id);
-const transferRow = (id: string) => commons.tables(materialCustody).transfer.get(id);
+const lotRow = (id = lot) => findLotUnchecked(commons.tables(materialCustodyView), id);
+const transferRow = (id: string) => commons.tables(materialCustodyView).transfer.get(id);
 const quotaOf = (amount: number) =>
   commons.enact('silk-stays', silkStays({ quotas: [{ party: dealer, quantity: kg(amount), window: { days: 30 } }] }));
 
@@ -81,7 +87,7 @@ describe('a sale', () => {
     await quotaOf(50);
     await record({ quantity: kg(30) });
     commons.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
-    await commons.settle(settlingTakings);
+    await commons.settle(takingSettlementProcess);
     expect((await refusal(record({ quantity: kg(21) }))).name).toBe('DeniedByProtocol');
     await record({ quantity: kg(20) });
     expect(lotRow()?.amount).toBe('50');
@@ -103,7 +109,7 @@ describe('a sale', () => {
       days: 30,
       shares,
     });
-    await commons.settle(reviewingEnactments, enteringYields);
+    await commons.settle(enactmentReviewProcess, yieldEntryProcess);
     await record({ quantity: kg(25) });
     expect((await refusal(record({ quantity: kg(1) }))).name).toBe('DeniedByProtocol');
   });

@@ -1,13 +1,13 @@
 // Which column of a ticket file is read as what, which lines count, and when the keeper is asked.
 import { describe, expect, test } from '@jest/globals';
 import { NO_MEMORY, type ColumnAnswers, type Layout } from '#community/sheets';
-import { byReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
+import { groupByReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
 import { readTickets } from '#custody/tickets/reading/read-tickets.ts';
-import { inTurns } from '#runtime';
+import { runInSteps } from '#runtime';
 
 async function read(lines: readonly string[], answers: Notation & ColumnAnswers = {}, earlier?: Layout) {
   const findings = new Findings();
-  const tickets = await inTurns(
+  const tickets = await runInSteps(
     readTickets(Buffer.from(lines.join('\n')), answers, findings, {
       layouts: { ...NO_MEMORY, recall: (key) => (key === earlier?.key ? earlier : undefined) },
       isMaterial: (name) => ['Reed', 'Clay'].includes(name),
@@ -21,7 +21,7 @@ async function read(lines: readonly string[], answers: Notation & ColumnAnswers 
     loads: tickets
       .filter(({ state }) => state === 'incoming')
       .map(({ material, quantity }) => `${material} ${quantity.amount} ${quantity.unit}`.trim()),
-    skipped: Object.fromEntries(byReason(findings.skipped).map(({ reason, lines: some }) => [reason, some])),
+    skipped: Object.fromEntries(groupByReason(findings.skipped).map(({ reason, lines: some }) => [reason, some])),
     asked: open.map(({ heading, column, meaning }) => `${heading || column}: ${meaning ?? '?'}`),
   };
 }

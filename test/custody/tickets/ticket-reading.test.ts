@@ -1,18 +1,18 @@
 // Reading files of tickets as weighbridges and spreadsheets write them.
 import { expect, test } from '@jest/globals';
-import { clockIn } from '#custody/tickets/reading/dates.ts';
-import { byReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
+import { localTimeConverter } from '#custody/tickets/reading/dates.ts';
+import { groupByReason, Findings, type Notation } from '#custody/tickets/reading/findings.ts';
 import { readTickets } from '#custody/tickets/reading/read-tickets.ts';
-import { inTurns } from '#runtime';
+import { runInSteps } from '#runtime';
 
 async function read(lines: readonly string[], notation: Notation = {}, encoding: BufferEncoding = 'utf8') {
   const findings = new Findings();
-  const all = await inTurns(readTickets(Buffer.from(lines.join('\r\n'), encoding), notation, findings));
+  const all = await runInSteps(readTickets(Buffer.from(lines.join('\r\n'), encoding), notation, findings));
   const tickets = all.filter(({ state }) => state === 'incoming');
   return {
     tickets,
     amounts: tickets.map(({ quantity }) => `${quantity.amount} ${quantity.unit}`),
-    skipped: Object.fromEntries(byReason(findings.skipped).map(({ reason, lines: skipped }) => [reason, skipped])),
+    skipped: Object.fromEntries(groupByReason(findings.skipped).map(({ reason, lines: skipped }) => [reason, skipped])),
     faults: findings.faults.map(({ line, fault }) => `${line} ${fault}`),
     questions: findings.questions,
   };
@@ -45,7 +45,7 @@ test.each([
 );
 
 test('times are local, summer time included, unless they have an offset', () => {
-  const clock = clockIn('Europe/Berlin');
+  const clock = localTimeConverter('Europe/Berlin');
   const times = ['01:30', '03:30', '', '08:00-05:00'].map((time) =>
     new Date(clock('2024-03-31', time)).toISOString().slice(11, 16),
   );

@@ -3,12 +3,12 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { memberStream, type MembershipEvent } from '#community';
 import {
-  balances,
-  holdingsOf,
-  listing,
+  sumBalancesSync,
+  listAffectedLots,
+  holdingsListingDecider,
   lotFold,
   lotStream,
-  materialCustody,
+  materialCustodyView,
   trustProcesses,
   type HeldLot,
   type HoldingsEvent,
@@ -69,7 +69,7 @@ describe('when a holder leaves', () => {
     await commons.settle(...trustProcesses);
     expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, trust: { for: mara, ended: true } });
     expect([lot, asked].map((one) => lotOf(commons, one).offer)).toEqual([undefined, undefined]);
-    const tables = commons.tables(materialCustody);
+    const tables = commons.tables(materialCustodyView);
     expect(tables.lot.get(lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, inTrustFor: mara, transfer: null });
     expect([...tables.transfer.scan()].map(({ state }) => state)).toEqual(['lapsed', 'lapsed']);
   });
@@ -113,7 +113,7 @@ describe('when a holder is suspended', () => {
     await commons.settle(...trustProcesses);
     expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: mara });
     expect(lotOf(commons, lot).trust).toBeUndefined();
-    expect(commons.tables(materialCustody).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
+    expect(commons.tables(materialCustodyView).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
   });
 
   test('and then leaves, the lot is no longer kept for their return', async () => {
@@ -150,10 +150,10 @@ test('two services with the same obligation carry it out once', async () => {
 test('holdings are listed in batches, each lot once', async () => {
   const { commons, mara } = await withMara();
   for (let n = 0; n < 4; n += 1) await commons.lot({ owner: mara, custodian: mara });
-  const tables = commons.tables(materialCustody);
-  const all = holdingsOf(tables, mara).lots;
+  const tables = commons.tables(materialCustodyView);
+  const all = listAffectedLots(tables, mara).lots;
   expect(all).toHaveLength(5);
-  expect(holdingsOf(tables, mara, all[1]).lots).toEqual(all.slice(2));
+  expect(listAffectedLots(tables, mara, all[1]).lots).toEqual(all.slice(2));
 });
 
 test('a listing overtaken by a later change of standing stops, and the later listing covers the rest', () => {
@@ -161,7 +161,7 @@ test('a listing overtaken by a later change of standing stops, and the later lis
     type: 'HoldingsListed',
     data: { person: 'mara', changedAt, lots, ...(next === undefined ? {} : { next }) },
   });
-  const lists = given(listing, part(7, ['a'], 'a'), part(9, ['a'], 'a'), { holdings: { lots: ['b'] } });
+  const lists = given(holdingsListingDecider, part(7, ['a'], 'a'), part(9, ['a'], 'a'), { holdings: { lots: ['b'] } });
   const overtaken = lists
     .when('ListHoldings', { person: 'mara', changedAt: 7, after: 'a' }, { actor: SYSTEM_ACTOR })
     .then(part(7, []));
@@ -233,7 +233,7 @@ test('in any order of leaving, suspension and return: nothing is lost, no absent
         if (offer) expect(mayHave).toContain(offer.to);
         if (trust) expect(here).not.toContain(trust.for);
       }
-      expect(balances(commons.tables(materialCustody), commons.viewer('kaito')).balanced).toEqual([
+      expect(sumBalancesSync(commons.tables(materialCustodyView), commons.viewer('kaito')).balanced).toEqual([
         { material: 'biosilk', quantity: { amount: '50', unit: 'KGM' }, lots: 4 },
       ]);
     }),

@@ -1,8 +1,8 @@
 // Who may pledge what to a call for help, and what its organisers may do.
 import { describe, expect, test } from '@jest/globals';
-import { organising } from '#defence/calls-for-help/calling.ts';
-import { tally, type CallEvent, type Need, type Pledge } from '#defence/calls-for-help';
-import { pledging, withdrawing } from '#defence/calls-for-help/pledging.ts';
+import { organiseCallDecider } from '#defence/calls-for-help/call.decider.ts';
+import { tallyNeed, type CallEvent, type Need, type Pledge } from '#defence/calls-for-help';
+import { pledgeDecider, withdrawPledgeDecider } from '#defence/calls-for-help/pledge.decider.ts';
 import { after, derivedId, type Role } from '#kernel';
 import { COMMAND, given, NOON } from '../../support/given.ts';
 
@@ -29,8 +29,8 @@ test('a pledge counts as on its way until it is due, and then as missing', () =>
     { need: 1, amount: 50, dueAt: SOON, state: 'on-its-way' },
     { need: 2, amount: 1, dueAt: SOON, state: 'here' },
   ];
-  expect(tally(ice, pledges, SOON)).toMatchObject({ here: 30, onItsWay: 50, missing: 20 });
-  expect(tally(ice, pledges, LATER)).toMatchObject({ here: 30, onItsWay: 0, missing: 70 });
+  expect(tallyNeed(ice, pledges, SOON)).toMatchObject({ here: 30, onItsWay: 50, missing: 20 });
+  expect(tallyNeed(ice, pledges, LATER)).toMatchObject({ here: 30, onItsWay: 0, missing: 70 });
 });
 
 describe('pledging', () => {
@@ -44,13 +44,13 @@ describe('pledging', () => {
     ['PledgeNotInTime', { dueAt: after(UNTIL, { seconds: 1 }) }],
     ['HelperNeedsName', {}],
   ])('is refused with %s for %j', (refusal, fault) => {
-    given(pledging, stranger, opened)
+    given(pledgeDecider, stranger, opened)
       .when('PledgeHelp', { ...pledge, ...fault })
       .thenRefused(refusal);
   });
 
   test('stops when there is enough, resumes when somebody is late, and ends with the call', () => {
-    const full = given(pledging, stranger, opened, pledged('first', 100));
+    const full = given(pledgeDecider, stranger, opened, pledged('first', 100));
     const late = { ...pledge, name: 'Bo', dueAt: UNTIL };
     full.when('PledgeHelp', late).thenRefused('EnoughPledged');
     full.when('PledgeHelp', late, { now: LATER }).then(pledged(derivedId(COMMAND), 40, UNTIL));
@@ -58,7 +58,7 @@ describe('pledging', () => {
   });
 
   test('cannot be undone once the help has arrived', () => {
-    given(withdrawing, { hasLink: true, pledge: 'first' }, opened, pledged('first', 100), arrived)
+    given(withdrawPledgeDecider, { hasLink: true, pledge: 'first' }, opened, pledged('first', 100), arrived)
       .when('WithdrawPledge', { call, code: 'code', receipt: 'receipt' })
       .thenRefused('PledgeArrivedAlready');
   });
@@ -73,8 +73,8 @@ describe('organising', () => {
   test('is for the member who called, and for stewards and keepers', () => {
     const ended: CallEvent = { type: 'CallForHelpEnded', data: { call, by: 'someone' } };
     for (const organiser of [as('mara'), as('zara', 'steward'), as('kim', 'keeper')])
-      given(organising, organiser, opened).when('EndCallForHelp', { call }, { actor: 'someone' }).then(ended);
-    given(organising, as('olu'), opened).when('EndCallForHelp', { call }).thenRefused('NotAnOrganiser');
+      given(organiseCallDecider, organiser, opened).when('EndCallForHelp', { call }, { actor: 'someone' }).then(ended);
+    given(organiseCallDecider, as('olu'), opened).when('EndCallForHelp', { call }).thenRefused('NotAnOrganiser');
   });
 
   test('never reuses the number of a dropped need', () => {
@@ -83,7 +83,7 @@ describe('organising', () => {
       data: { call, by: 'mara', ...appeal, needs },
     });
     const cooks = { kind: 'hands', what: 'Cooks', amount: 2 } as const;
-    given(organising, as('mara'), opened, changed(ice))
+    given(organiseCallDecider, as('mara'), opened, changed(ice))
       .when('ChangeCallForHelp', { call, ...appeal, needs: [ice, cooks] }, { actor: 'mara' })
       .then(changed(ice, { ...cooks, need: 3 }));
   });

@@ -4,15 +4,15 @@ import type { Viewer } from '#kernel';
 import { OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import {
-  attemptsCounted,
-  attemptsSince,
-  defenceLog,
-  deniedOffers,
-  evidenceOnFile,
-  refusedRequestCount,
-  refusedRequests,
-  sabotageReport,
-  sabotageReports,
+  attemptCountsFor,
+  attemptCountsSince,
+  defenceLogView,
+  listDeniedOffers,
+  findEvidence,
+  countRefusedRequests,
+  listRefusedRequests,
+  findSabotageReport,
+  listSabotageReports,
   type DefenceTables,
 } from '#defence/defence-log';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
@@ -28,7 +28,7 @@ const FACILITIES = ['works', 'mill'];
 const WITNESSES = ['oren', 'iva'];
 
 let commons: Commons;
-let view: ViewOnDisk<typeof defenceLog.tables>;
+let view: ViewOnDisk<typeof defenceLogView.tables>;
 let tables: DefenceTables;
 let member: Viewer;
 const lots: string[] = [];
@@ -71,7 +71,7 @@ beforeAll(async () => {
     }
     reports.push({ facility, sabotage, confirmed });
   }
-  view = onDisk(defenceLog, commons.log, catalogue);
+  view = onDisk(defenceLogView, commons.log, catalogue);
   tables = view.tables();
   member = commons.viewer('zara');
 });
@@ -112,7 +112,7 @@ const reportKeys = (holds: (one: (typeof reports)[number]) => boolean): string[]
 describe('refused requests', () => {
   test.each([1, 5, 7, 50])('are paged newest first, %i at a time', (limit) => {
     expectPaged(
-      pages((after) => refusedRequests(tables, member, { after, limit })),
+      pages((after) => listRefusedRequests(tables, member, { after, limit })),
       limit,
       attemptKeys(() => true),
     );
@@ -121,12 +121,12 @@ describe('refused requests', () => {
   test('are listed by party, and by lot', () => {
     const [party, lot] = [idOf('aurelia'), lots[1] as string];
     expectPaged(
-      pages((after) => refusedRequests(tables, member, { party, after, limit: 10 })),
+      pages((after) => listRefusedRequests(tables, member, { party, after, limit: 10 })),
       10,
       attemptKeys((one) => one.party === party),
     );
     expectPaged(
-      pages((after) => refusedRequests(tables, member, { lot, after, limit: 10 })),
+      pages((after) => listRefusedRequests(tables, member, { lot, after, limit: 10 })),
       10,
       attemptKeys((one) => one.lot === lot),
     );
@@ -137,7 +137,7 @@ describe('refused requests', () => {
     const wanted = attemptKeys((one) => one.party === party && one.lot === lot);
     expect(wanted).toHaveLength(12);
     expectPaged(
-      pages((after) => refusedRequests(tables, member, { party, lot, after, limit })),
+      pages((after) => listRefusedRequests(tables, member, { party, lot, after, limit })),
       limit,
       wanted,
     );
@@ -148,8 +148,8 @@ describe('refused requests', () => {
     const outsider = { ...member, member: false, roles: [], parties: [party] };
     for (const viewer of [member, outsider]) {
       for (const filter of [{}, { party }, { lot: lots[2] }, { party, lot: lots[2] }]) {
-        expect(refusedRequestCount(tables, viewer, filter)).toBe(
-          refusedRequests(tables, viewer, { ...filter, limit: 500 }).rows.length,
+        expect(countRefusedRequests(tables, viewer, filter)).toBe(
+          listRefusedRequests(tables, viewer, { ...filter, limit: 500 }).rows.length,
         );
       }
     }
@@ -161,7 +161,7 @@ describe('refused requests', () => {
       { lot: idOf('no lot') },
       { party: idOf('meridian'), lot: idOf('no lot') },
     ]) {
-      expect(refusedRequests(tables, member, filter)).toEqual({ rows: [] });
+      expect(listRefusedRequests(tables, member, filter)).toEqual({ rows: [] });
     }
   });
 
@@ -169,13 +169,13 @@ describe('refused requests', () => {
     for (const at of [0, 1, 35, 71]) {
       const then = view.tables((attempts[at] as { head: number }).head);
       expect(
-        pages((after) => refusedRequests(then, member, { after, limit: 20 }))
+        pages((after) => listRefusedRequests(then, member, { after, limit: 20 }))
           .flat()
           .map(({ key }) => key),
       ).toEqual(attemptKeys((_, n) => n <= at));
       const party = idOf('aurelia');
       expect(
-        pages((after) => refusedRequests(then, member, { party, after, limit: 20 }))
+        pages((after) => listRefusedRequests(then, member, { party, after, limit: 20 }))
           .flat()
           .map(({ key }) => key),
       ).toEqual(attemptKeys((one, n) => one.party === party && n <= at));
@@ -183,7 +183,7 @@ describe('refused requests', () => {
   });
 
   test('are counted between any two moments, by party and by what denied them', () => {
-    const counted = (at: number) => attemptsCounted(view.tables((attempts[at] as { head: number }).head), member);
+    const counted = (at: number) => attemptCountsFor(view.tables((attempts[at] as { head: number }).head), member);
     for (const [from, to] of [
       [0, 71],
       [10, 11],
@@ -195,29 +195,29 @@ describe('refused requests', () => {
         party: idOf(name),
         all: between.filter(({ party }) => party === idOf(name)).length,
       })).filter(({ all }) => all > 0);
-      expect(attemptsSince(counted(to), counted(from))).toEqual(
+      expect(attemptCountsSince(counted(to), counted(from))).toEqual(
         expected.map(({ party, all }) => ({ party, all, under: { 'silk-stays': all } })),
       );
     }
-    expect(attemptsCounted(tables, commons.viewer('meridian-agent')).map(({ party, all }) => [party, all])).toEqual([
+    expect(attemptCountsFor(tables, commons.viewer('meridian-agent')).map(({ party, all }) => [party, all])).toEqual([
       [idOf('meridian'), 36],
     ]);
-    expect(attemptsCounted(tables, commons.viewer('nobody'))).toEqual([]);
+    expect(attemptCountsFor(tables, commons.viewer('nobody'))).toEqual([]);
   });
 
   test('a cursor works only for the list that issued it', () => {
-    const { next } = refusedRequests(tables, member, { party: idOf('meridian'), limit: 5 });
-    expect(() => refusedRequests(tables, member, { party: idOf('aurelia'), after: next, limit: 5 })).toThrow(
+    const { next } = listRefusedRequests(tables, member, { party: idOf('meridian'), limit: 5 });
+    expect(() => listRefusedRequests(tables, member, { party: idOf('aurelia'), after: next, limit: 5 })).toThrow(
       expect.objectContaining({ name: 'InvalidCursor' }),
     );
     expect(() =>
-      refusedRequests(tables, member, { party: idOf('meridian'), lot: lots[0], after: next, limit: 5 }),
+      listRefusedRequests(tables, member, { party: idOf('meridian'), lot: lots[0], after: next, limit: 5 }),
     ).toThrow(expect.objectContaining({ name: 'InvalidCursor' }));
   });
 
   test('a party pages through its own refused requests, skipping those of others', () => {
     const own = pages((after) =>
-      refusedRequests(tables, commons.viewer('meridian-agent'), { after, limit: 10 }),
+      listRefusedRequests(tables, commons.viewer('meridian-agent'), { after, limit: 10 }),
     ).flat();
     expect(own.map(({ key }) => key)).toEqual(attemptKeys((one) => one.party === idOf('meridian')));
   });
@@ -226,28 +226,28 @@ describe('refused requests', () => {
 test('denied offers are paged separately, newest first', () => {
   const keys = commons.events('OfferDenied').map(({ data }) => (data as { attempt: string }).attempt);
   expectPaged(
-    pages((after) => deniedOffers(tables, member, { after, limit: 2 })),
+    pages((after) => listDeniedOffers(tables, member, { after, limit: 2 })),
     2,
     keys.toReversed(),
   );
-  expect(deniedOffers(view.tables(attempts.at(-1)?.head), member)).toEqual({ rows: [] });
+  expect(listDeniedOffers(view.tables(attempts.at(-1)?.head), member)).toEqual({ rows: [] });
 });
 
 describe('reports of sabotage', () => {
   test('are paged newest first, and listed by facility, and by state', () => {
     const facility = idOf('mill');
     expectPaged(
-      pages((after) => sabotageReports(tables, member, commons.secrets, { after, limit: 25 })),
+      pages((after) => listSabotageReports(tables, member, commons.secrets, { after, limit: 25 })),
       25,
       reportKeys(() => true),
     );
     expectPaged(
-      pages((after) => sabotageReports(tables, member, commons.secrets, { facility, after, limit: 7 })),
+      pages((after) => listSabotageReports(tables, member, commons.secrets, { facility, after, limit: 7 })),
       7,
       reportKeys((one) => one.facility === facility),
     );
     expectPaged(
-      pages((after) => sabotageReports(tables, member, commons.secrets, { state: 'confirmed', after, limit: 7 })),
+      pages((after) => listSabotageReports(tables, member, commons.secrets, { state: 'confirmed', after, limit: 7 })),
       7,
       reportKeys(({ confirmed }) => confirmed),
     );
@@ -259,7 +259,7 @@ describe('reports of sabotage', () => {
       const wanted = reportKeys((one) => one.facility === facility && one.confirmed === (state === 'confirmed'));
       expect(wanted).toHaveLength(state === 'confirmed' ? 10 : 20);
       expectPaged(
-        pages((after) => sabotageReports(tables, member, commons.secrets, { facility, state, after, limit })),
+        pages((after) => listSabotageReports(tables, member, commons.secrets, { facility, state, after, limit })),
         limit,
         wanted,
       );
@@ -269,7 +269,7 @@ describe('reports of sabotage', () => {
   test('can be read as they were at any past moment', () => {
     const [before, reported, once, confirmed] = life;
     const first = reports[0]?.sabotage ?? '';
-    const then = (at: number | undefined) => sabotageReport(view.tables(at), member, commons.secrets, first);
+    const then = (at: number | undefined) => findSabotageReport(view.tables(at), member, commons.secrets, first);
     expect(then(before)).toBeUndefined();
     expect(then(reported)).toMatchObject({
       state: 'reported',
@@ -289,16 +289,16 @@ describe('reports of sabotage', () => {
       corroborators: { rows: [{ by: idOf('oren') }, { by: idOf('iva') }] },
     });
     const listed = (state: string, at: number | undefined) =>
-      sabotageReports(view.tables(at), member, commons.secrets, { state }).rows.map(({ key }) => key);
+      listSabotageReports(view.tables(at), member, commons.secrets, { state }).rows.map(({ key }) => key);
     expect([listed('reported', once), listed('confirmed', once)]).toEqual([[first], []]);
     expect([listed('reported', confirmed), listed('confirmed', confirmed)]).toEqual([[], [first]]);
   });
 
   test('show who corroborates them page by page', () => {
     const first = reports[0]?.sabotage ?? '';
-    const { corroborators } = sabotageReport(tables, member, commons.secrets, first, { limit: 1 }) ?? {};
+    const { corroborators } = findSabotageReport(tables, member, commons.secrets, first, { limit: 1 }) ?? {};
     expect(corroborators?.rows.map(({ by }) => by)).toEqual([idOf('oren')]);
-    const second = sabotageReport(tables, member, commons.secrets, first, {
+    const second = findSabotageReport(tables, member, commons.secrets, first, {
       limit: 1,
       after: corroborators?.next,
     })?.corroborators;
@@ -308,16 +308,16 @@ describe('reports of sabotage', () => {
 
 test('members can see evidence from the moment it is filed', () => {
   const filed = commons.events('EvidenceFiled')[0]?.position as number;
-  expect(evidenceOnFile(tables, member, HASH)).toMatchObject({
+  expect(findEvidence(tables, member, HASH)).toMatchObject({
     key: HASH,
     since: filed,
     size: 3,
     mediaType: 'text/plain',
     by: idOf('zara'),
   });
-  expect(evidenceOnFile(view.tables(filed - 1), member, HASH)).toBeUndefined();
+  expect(findEvidence(view.tables(filed - 1), member, HASH)).toBeUndefined();
   for (const outsider of ['works-agent', 'meridian-agent', 'nobody'])
-    expect(evidenceOnFile(tables, commons.viewer(outsider), HASH)).toBeUndefined();
+    expect(findEvidence(tables, commons.viewer(outsider), HASH)).toBeUndefined();
 });
 
 test('an attempt that a clause counts is shown like any other', () => {
@@ -334,5 +334,5 @@ test('an attempt that a clause counts is shown like any other', () => {
     party: 'meridian',
     counts: true,
   } as const;
-  given(defenceLog, { type: 'SiphonAttempted', data }).thenRow('attempt', 'a', { party: 'meridian', amount: '1' });
+  given(defenceLogView, { type: 'SiphonAttempted', data }).thenRow('attempt', 'a', { party: 'meridian', amount: '1' });
 });

@@ -9,7 +9,7 @@ import {
   RaiseAlarm,
   SaveAlarmPlan,
 } from '#defence/incidents/commands';
-import { alertedBy, incidentsView, type Alarm } from '#defence/incidents';
+import { peopleToAlert, incidentsView, type Alarm } from '#defence/incidents';
 import { after } from '#kernel';
 import { Commons, idOf, MIDSUMMER, refusal, type SentOn } from '../../custody/commons.ts';
 
@@ -29,7 +29,7 @@ async function raises(by: string, alarm: Partial<RaiseAlarm> = {}, on?: SentOn) 
 }
 
 const incidents = () => [...commons.tables(incidentsView).incident.scan()];
-const alerted = (alarm: Alarm) => alertedBy(alarm, commons.tables(communityView)).toSorted();
+const alerted = (alarm: Alarm) => peopleToAlert(alarm, commons.tables(communityView)).toSorted();
 const people = (...names: string[]) => names.map(idOf).toSorted();
 const refused = async (sent: Promise<unknown>) => (await refusal(sent)).name;
 

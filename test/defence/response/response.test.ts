@@ -2,9 +2,9 @@
 import { describe, test } from '@jest/globals';
 import { FOUNDING_RULES, membership, type CharterEvent, type Office, type Rules } from '#community';
 import { incidentFold, type Site } from '#defence/incidents';
-import { ordering } from '#defence/response/holding.ts';
+import { orderHoldDecider } from '#defence/response/hold.decider.ts';
 import type { TaskEvent } from '#defence/response';
-import { responding } from '#defence/response/response.ts';
+import { responseDecider } from '#defence/response/response.ts';
 import { after, derivedId, SYSTEM_ACTOR } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
 
@@ -34,7 +34,7 @@ describe('a hold', () => {
 
   test('is ordered by a guardian, for the incident’s place', () => {
     const data = { hold: derivedId(COMMAND), incident, ...SHED, by: 'someone', until: after(NOON, { hours: 72 }) };
-    given(ordering, allowed, as('guardian'), openAt(SHED))
+    given(orderHoldDecider, allowed, as('guardian'), openAt(SHED))
       .when(...order)
       .then({ type: 'HoldOrdered', data });
   });
@@ -44,7 +44,7 @@ describe('a hold', () => {
     ['to a steward', allowed, 'steward', SHED, 'MayNotOrderHold'],
     ['for an incident without a place', allowed, 'keeper', {}, 'HoldNeedsPlace'],
   ] as const)('is refused %s', (_, charter, role, site, refusal) => {
-    given(ordering, charter, as(role), openAt(site))
+    given(orderHoldDecider, charter, as(role), openAt(site))
       .when(...order)
       .thenRefused(refusal);
   });
@@ -60,13 +60,13 @@ describe('with several tasks', () => {
   const reopen = ['ReopenOverdueTasks', { incident }, { actor: SYSTEM_ACTOR, now: ice.data.reportBy }] as const;
 
   test('only the overdue one opens again, and the next report is still awaited', () => {
-    given(responding, ice, door, openAt(SHED))
+    given(responseDecider, ice, door, openAt(SHED))
       .when(...reopen)
       .then(overdue);
   });
 
   test('none opens twice', () => {
-    given(responding, ice, door, overdue, openAt(SHED))
+    given(responseDecider, ice, door, overdue, openAt(SHED))
       .when(...reopen)
       .thenRefused('NoTaskOverdue');
   });

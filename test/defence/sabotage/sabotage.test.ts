@@ -3,8 +3,8 @@ import { beforeEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, party, PUBLIC, type CharterEvent } from '#community';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
-import { awaitingCorroborationBy, defenceLog, sabotageReport, sabotageReports } from '#defence/defence-log';
-import { corroborating, reporting, type SabotageEvent } from '#defence/sabotage';
+import { reportsToCorroborate, defenceLogView, findSabotageReport, listSabotageReports } from '#defence/defence-log';
+import { corroborationDecider, reportSabotageDecider, type SabotageEvent } from '#defence/sabotage';
 import { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from '#defence/sabotage/sabotage.commands.ts';
 import { after, Rejection, type Viewer } from '#kernel';
 import { Commons, idOf, MIDSUMMER, refusal } from '../../custody/commons.ts';
@@ -28,7 +28,7 @@ const report = (rest: Partial<ReportSabotage> = {}, by = 'zara') =>
   commons.makes(by, ReportSabotage, { facility: works, statement: SAID, evidence: [HASH], ...rest });
 const corroborate = (sabotage: string, by: string, statement?: string) =>
   commons.does(by, CorroborateSabotage, { sabotage, ...(statement === undefined ? {} : { statement }) });
-const tables = () => commons.tables(defenceLog);
+const tables = () => commons.tables(defenceLogView);
 const row = (sabotage: string) => tables().sabotage.get(sabotage);
 
 describe('a report', () => {
@@ -153,7 +153,7 @@ describe('corroboration', () => {
             },
           ];
           for (const actor of tries) {
-            const { decision } = given(corroborating, past, { membership: standing }).when(
+            const { decision } = given(corroborationDecider, past, { membership: standing }).when(
               'CorroborateSabotage',
               { sabotage: 's' },
               { actor },
@@ -190,7 +190,7 @@ describe('corroboration', () => {
           rules: { ...FOUNDING_RULES, corroborations },
         },
       };
-      const { decision } = given(reporting, {
+      const { decision } = given(reportSabotageDecider, {
         membership: standing,
         charter: folded(charter, founded),
         facility,
@@ -212,7 +212,7 @@ describe('reports are shown', () => {
     await corroborate(mine, 'iva', 'I saw it too.');
   });
   const said = (viewer: Viewer) =>
-    sabotageReports(tables(), viewer, commons.secrets).rows.map(({ statement }) => statement);
+    listSabotageReports(tables(), viewer, commons.secrets).rows.map(({ statement }) => statement);
 
   test('to members and auditors with their statements, newest first', () => {
     for (const name of ['mo', 'kaito', 'anke'])
@@ -222,21 +222,21 @@ describe('reports are shown', () => {
   test('to a facility’s representative, for that facility only', () => {
     expect(said(commons.viewer('works-agent'))).toEqual([SAID]);
     expect(
-      sabotageReports(tables(), commons.viewer('works-agent'), commons.secrets, { facility: idOf('mill') }).rows,
+      listSabotageReports(tables(), commons.viewer('works-agent'), commons.secrets, { facility: idOf('mill') }).rows,
     ).toEqual([]);
   });
 
   test('to nobody else, not even by its id', () => {
     for (const viewer of [PUBLIC, commons.viewer('meridian-agent'), commons.viewer('nobody')]) {
       expect(said(viewer)).toEqual([]);
-      expect(sabotageReport(tables(), viewer, commons.secrets, mine)).toBeUndefined();
+      expect(findSabotageReport(tables(), viewer, commons.secrets, mine)).toBeUndefined();
     }
-    expect(sabotageReport(tables(), commons.viewer('mill-agent'), commons.secrets, mine)).toBeUndefined();
+    expect(findSabotageReport(tables(), commons.viewer('mill-agent'), commons.secrets, mine)).toBeUndefined();
   });
 
   test('with their corroborators in order, and with a blank statement where the key was destroyed', async () => {
     await corroborate(mine, 'mo');
-    const shown = sabotageReport(tables(), commons.viewer('kaito'), commons.secrets, mine);
+    const shown = findSabotageReport(tables(), commons.viewer('kaito'), commons.secrets, mine);
     expect(shown?.corroborators.rows.map(({ by, statement }) => [by, statement])).toEqual([
       [idOf('iva'), 'I saw it too.'],
       [idOf('mo'), null],
@@ -244,7 +244,7 @@ describe('reports are shown', () => {
     const forgotten = {
       open: (sealed: string) => (sealed.includes(idOf('iva')) ? undefined : commons.secrets.open(sealed)),
     };
-    expect(sabotageReport(tables(), commons.viewer('kaito'), forgotten, mine)).toMatchObject({
+    expect(findSabotageReport(tables(), commons.viewer('kaito'), forgotten, mine)).toMatchObject({
       statement: SAID,
       corroborators: { rows: [{ statement: null }, { statement: null }] },
     });
@@ -252,12 +252,12 @@ describe('reports are shown', () => {
 
   test('as pending to members who can still corroborate them', async () => {
     const waitsFor = (name: string) =>
-      awaitingCorroborationBy(tables(), commons.viewer(name), 10).map(({ reporter }) => reporter);
+      reportsToCorroborate(tables(), commons.viewer(name), 10).map(({ reporter }) => reporter);
     expect(waitsFor('mo')).toEqual([idOf('zara'), idOf('oren')]);
     expect(waitsFor('zara')).toEqual([idOf('oren')]);
     expect(waitsFor('iva')).toEqual([idOf('oren')]);
     expect(waitsFor('works-agent')).toEqual([]);
-    expect(awaitingCorroborationBy(tables(), commons.viewer('mo'), 1)).toHaveLength(1);
+    expect(reportsToCorroborate(tables(), commons.viewer('mo'), 1)).toHaveLength(1);
     await corroborate(mine, 'mo');
     expect(waitsFor('kaito')).toEqual([idOf('oren')]);
   });

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { EventStoreDBClient } from '@eventstore/db-client';
-import { collect, connect, disconnect } from '#engine/event-log/eventstoredb/connection.ts';
+import { collectEvents, connect, disconnect } from '#engine/event-log/eventstoredb/connection.ts';
 import { SimulatedClock } from '#kernel';
 import { Store, TestServer } from '../../support/eventstoredb-server/index.ts';
 import { Place, request } from './eventstoredb-place.ts';
@@ -22,7 +22,7 @@ afterAll(async () => {
 
 /** 'read', or why not. */
 const read = (): Promise<string> =>
-  collect(client.readAll({ maxCount: 1 }), 10_000).then(
+  collectEvents(client.readAll({ maxCount: 1 }), 10_000).then(
     () => 'read',
     ({ message }: Error) => message,
   );

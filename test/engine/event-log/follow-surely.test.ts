@@ -1,7 +1,7 @@
 // A subscription that fails is taken up again: no view, feed or deadline stops for one read that did not work.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { followSurely, openSqliteLog, type EventLog } from '#event-log';
+import { followWithRetry, openSqliteLog, type EventLog } from '#event-log';
 import { systemClock } from '#kernel';
 import { replaced } from '../../support/faulty-log.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../../support/temporary.ts';
@@ -22,7 +22,7 @@ test('a failing handler gets the same events again after a pause, and all later 
   const seen: number[] = [];
   const failures: string[] = [];
   let fails = 2;
-  const following = followSurely(
+  const following = followWithRetry(
     log,
     0,
     (events) => {
@@ -50,7 +50,7 @@ test('a failing handler gets the same events again after a pause, and all later 
 test('a subscription closed while waiting to retry is not resumed', async () => {
   let subscribed = 0;
   const counted = replaced(log, { subscribe: (after, handler) => ((subscribed += 1), log.subscribe(after, handler)) });
-  const following = followSurely(counted, 0, () => {
+  const following = followWithRetry(counted, 0, () => {
     throw new Error('disk I/O error');
   });
   await sleep(100);

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { randomUUID } from 'node:crypto';
 import { join } from 'node:path';
 import { LogDiverged, openLogReader, type Guard, type StoredEvent } from '#event-log';
-import { follow } from '#engine/event-log/sqlite/following.ts';
+import { storeFollowedRows } from '#engine/event-log/sqlite/following.ts';
 import { openLocalCopy, type FollowedEvent, type LocalCopy } from '#engine/event-log/sqlite/local-copy.ts';
 import { readOperations, writeFollow, type FollowOperation } from '#engine/event-log/sqlite/protocol.ts';
 import { LogRows } from '#engine/event-log/sqlite/rows.ts';
@@ -45,7 +45,7 @@ function copyOf(
     for (let batch = 0; batch < 3; batch++, n++) {
       const next = at + (sizes[n % sizes.length] ?? 1);
       db.exec('BEGIN');
-      const reply = follow(rows, operationOf(events.slice(Math.max(0, at - repeat), next)));
+      const reply = storeFollowedRows(rows, operationOf(events.slice(Math.max(0, at - repeat), next)));
       db.exec('COMMIT');
       expect(reply.kind).toBe('followed');
       at = next;
@@ -148,15 +148,15 @@ describe('numbering', () => {
     createTables(file, NAMESPACE, 'copy');
     const db = openForWriting(file);
     const log = new LogRows(db, NAMESPACE);
-    expect(follow(log, operationOf(events.slice(0, 2)))).toMatchObject({ kind: 'followed', last: 2 });
+    expect(storeFollowedRows(log, operationOf(events.slice(0, 2)))).toMatchObject({ kind: 'followed', last: 2 });
     const overtaking = operationOf(events.slice(4), events[3]?.sourcePosition);
-    expect(follow(log, overtaking)).toMatchObject({ kind: 'unavailable', outcome: 'none' });
+    expect(storeFollowedRows(log, overtaking)).toMatchObject({ kind: 'unavailable', outcome: 'none' });
     expect(log.end.position).toBe(2);
-    expect(follow(log, operationOf(events.slice(2, 4), events[1]?.sourcePosition))).toMatchObject({
+    expect(storeFollowedRows(log, operationOf(events.slice(2, 4), events[1]?.sourcePosition))).toMatchObject({
       kind: 'followed',
       last: 4,
     });
-    expect(follow(log, overtaking)).toMatchObject({ kind: 'followed', last: events.length });
+    expect(storeFollowedRows(log, overtaking)).toMatchObject({ kind: 'followed', last: events.length });
     db.close();
   });
 

@@ -3,7 +3,7 @@ import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import { randomUUID } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import { openEventStoreDbLog, restoreToCluster } from '#engine/event-log/eventstoredb';
-import { followedOf } from '#engine/event-log/eventstoredb/wire.ts';
+import { toFollowedEvent } from '#engine/event-log/eventstoredb/wire.ts';
 import {
   APPEND_LIMIT,
   backupLog,
@@ -170,6 +170,9 @@ test('an event written by an early version of restore keeps its command, time an
   const command = '6a7e73b0-f1af-5f62-92bd-0fa25ffdaf2f';
   const stored = `{"actor":"system","restored":{"command":"${command}","recordedAt":1000,"void":true},"attempt":1,"index":0}`;
   const event = { isJson: true, revision: 0n, created: new Date(), metadata: JSON.parse(stored) };
-  const { commandId, recordedAt, wasVoid, metadata } = followedOf(event as never, 'notes', { commit: 1n, prepare: 1n });
+  const { commandId, recordedAt, wasVoid, metadata } = toFollowedEvent(event as never, 'notes', {
+    commit: 1n,
+    prepare: 1n,
+  });
   expect([commandId, recordedAt, wasVoid, metadata]).toEqual([command, 1000, true, { actor: 'system' }]);
 });

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { afterAll, expect, test } from '@jest/globals';
 import { encodeAppend } from '#engine/event-log/append-encoding.ts';
-import { wireEvents } from '#engine/event-log/eventstoredb/wire.ts';
+import { toWireEvents } from '#engine/event-log/eventstoredb/wire.ts';
 import { openSqliteLog, verifyLog, type AppendRequest } from '#event-log';
 import { systemClock } from '#kernel';
 import { movement, request } from '../../contract/requests.ts';
@@ -49,7 +49,7 @@ test.each([
 
 test('on a cluster, the events of a touching append omit the command field that older replicas need to continue', () => {
   const hasCommand = (append: AppendRequest) =>
-    wireEvents(encodeAppend(append), systemClock).map(({ metadata }) => 'command' in JSON.parse(metadata));
+    toWireEvents(encodeAppend(append), systemClock).map(({ metadata }) => 'command' in JSON.parse(metadata));
   expect(hasCommand(request())).toEqual([true]);
   expect(hasCommand(touch())).toEqual([false, false]);
 });

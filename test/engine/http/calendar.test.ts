@@ -1,7 +1,7 @@
 // Calendars as iCalendar: what others' programs make of our deadlines.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { calendarOf, type CalendarEntry } from '#http';
+import { renderCalendar, type CalendarEntry } from '#http';
 import { instantOf } from '#kernel';
 
 const MARCH = '2147-03-01T09:00:00.000Z';
@@ -14,7 +14,7 @@ const entry: CalendarEntry = {
   since: 7,
 };
 const calendar = (entries: readonly CalendarEntry[], rest: object = {}) =>
-  calendarOf({
+  renderCalendar({
     name: 'Mossgate',
     timeZone: 'Europe/Lisbon',
     language: 'pt',

@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http';
 import { setImmediate as turn } from 'node:timers/promises';
 import { expect, test } from '@jest/globals';
 import { Feed } from '#engine/http/feed/feed.ts';
-import { FeedReader, type Sight } from '#engine/http/feed/feed-reader.ts';
+import { FeedReader, type FeedAccess } from '#engine/http/feed/feed-reader.ts';
 import { commandIdOfRequest } from '#kernel';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { until } from '../../support/until.ts';
@@ -49,9 +49,9 @@ interface Reading {
   readonly reader: FeedReader;
 }
 
-const SEES: Sight = { maySee: () => true, isOnRecord: () => true, isOver: () => false };
+const SEES: FeedAccess = { maySee: () => true, isOnRecord: () => true, isOver: () => false };
 
-function reading(sight: () => Sight): Reading {
+function reading(sight: () => FeedAccess): Reading {
   const log = new MemoryLog();
   const feed = new Feed(log, catalogue, () => undefined);
   const socket = new Socket();

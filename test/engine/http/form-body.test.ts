@@ -1,8 +1,8 @@
 // Forms of pages become the bodies that commands are made of.
 import { expect, test } from '@jest/globals';
-import { bodyOf } from '#engine/http/requests/form-body.ts';
+import { formToBody } from '#engine/http/requests/form-body.ts';
 
-const body = (text: string) => bodyOf([...new URLSearchParams(text)]);
+const body = (text: string) => formToBody([...new URLSearchParams(text)]);
 
 test('a field’s name gives the value’s path and type', () => {
   expect(

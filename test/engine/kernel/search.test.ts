@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { matching } from '#engine/kernel/search';
+import { matchesSearch } from '#engine/kernel/search';
 
 test.each([
   ['TOMAS', 'Tomás Vega'],
@@ -18,7 +18,7 @@ test.each([
   ['17.05', 'Soil, 170503*'],
   ['12.03.', 'Collection of 12.03.2026'],
   [' ', 'anything'],
-])('“%s” finds “%s”', (typed, text) => expect(matching(typed)(text)).toBe(true));
+])('“%s” finds “%s”', (typed, text) => expect(matchesSearch(typed)(text)).toBe(true));
 
 test.each([
   ['tomas lind', 'Tomás Vega'],
@@ -26,4 +26,4 @@ test.each([
   ['503', 'Soil, 170503*'],
   ['15 01 01', 'Glass, 150107, collected on 01.02.2026'],
   ['*', 'Soil, 170503*'],
-])('“%s” does not find “%s”', (typed, text) => expect(matching(typed)(text)).toBe(false));
+])('“%s” does not find “%s”', (typed, text) => expect(matchesSearch(typed)(text)).toBe(false));

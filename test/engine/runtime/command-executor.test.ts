@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { LogUnavailable, type EventLog, type StoredEvent } from '#event-log';
 import { commandIdOfRequest, keyedHash, Rejection, type Event, type Fold } from '#kernel';
-import { recordedOf, type Acknowledgement } from '#runtime';
+import { toRecordedEvent, type Acknowledgement } from '#runtime';
 import { replaced } from '../../support/faulty-log.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { as, executorOver, secrets, settle, SteeredClock } from './service.ts';
@@ -27,7 +27,7 @@ function village(parts: Parameters<typeof executorOver>[1] = {}) {
   return { log, executor, zara: as(executor, 'zara'), ines: as(executor, 'ines') };
 }
 
-const eventsOf = (log: MemoryLog) => log.readAll(1).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+const eventsOf = (log: MemoryLog) => log.readAll(1).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
 
 /** A replica that shows what was there when it last caught up. */
 function replicaOf(log: MemoryLog) {

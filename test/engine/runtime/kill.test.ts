@@ -12,7 +12,7 @@ import {
   ObligationsRunner,
   openSecretsDirectory,
   openViews,
-  recordedOf,
+  toRecordedEvent,
   verifyViews,
   type CommandExecutor,
   type Secrets,
@@ -164,7 +164,7 @@ function expectNothingHalfDone(log: EventLog, secrets: Secrets): void {
   const polls = new Set<string>();
   let [forbidden, revision] = [false, 0];
   for (const stored of allOf(log)) {
-    const event = recordedOf(catalogue, stored);
+    const event = toRecordedEvent(catalogue, stored);
     if (!event) continue;
     const { poll, voter = '', votes: tallied, under, text } = event.data as Facts;
     if (poll !== undefined) polls.add(poll);

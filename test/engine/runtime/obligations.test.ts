@@ -7,7 +7,7 @@ import {
   ClockWatch,
   ObligationsRunner,
   passTime,
-  recordedOf,
+  toRecordedEvent,
   type CommandExecutor,
   type ObligationsObserver,
 } from '#runtime';
@@ -50,7 +50,7 @@ function runnerOver({ log, clock, executor, observer = {} }: RunnerOptions): Obl
 
 const told = (log: Pick<EventLog, 'readAll'>): string[] =>
   log.readAll(1).flatMap((stored) => {
-    const event = recordedOf(catalogue, stored);
+    const event = toRecordedEvent(catalogue, stored);
     return event ? [`${event.type} ${(event.data as { poll: string }).poll}`] : [];
   });
 

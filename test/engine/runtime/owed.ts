@@ -1,7 +1,13 @@
 // What the to-do list view holds, worked out anew from the log: for tests of the runner alone.
 import type { EventLog, StoredEvent } from '#event-log';
 import { instantOf, type EventCatalogue } from '#kernel';
-import { owedChanges, recordedOf, type OpenObligation, type Process, type ReadOwed } from '#runtime';
+import {
+  obligationChangesOf,
+  toRecordedEvent,
+  type OpenObligation,
+  type Process,
+  type ReadOpenObligations,
+} from '#runtime';
 import * as village from './village.ts';
 
 /** All events of a log, page by page. */
@@ -13,14 +19,14 @@ export const owedIn =
   (
     log: Pick<EventLog, 'readAll' | 'head'>,
     { catalogue, processes }: { readonly catalogue: EventCatalogue; readonly processes: readonly Process[] } = village,
-  ): ReadOwed =>
+  ): ReadOpenObligations =>
   async () => {
     const owed = new Map<string, OpenObligation>();
     const { position } = log.head();
     for (const stored of allOf(log)) {
-      const event = recordedOf(catalogue, stored);
+      const event = toRecordedEvent(catalogue, stored);
       for (const process of event ? processes : []) {
-        const { discharged, opened } = owedChanges(process, event as NonNullable<typeof event>);
+        const { discharged, opened } = obligationChangesOf(process, event as NonNullable<typeof event>);
         for (const key of discharged) owed.delete(`${process.name} ${key}`);
         for (const { key, due = instantOf(stored.time), data } of opened) {
           owed.set(`${process.name} ${key}`, { process: process.name, key, openedAt: stored.position, due, data });

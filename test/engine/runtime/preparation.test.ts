@@ -7,14 +7,14 @@ import {
   defineRejections,
   describeEvents,
   EventCatalogue,
-  owes,
+  commandToRun,
   refuse,
   SYSTEM_ACTOR,
   type Act,
   type Event,
   type Recorded,
 } from '#kernel';
-import { handles, recordedOf, type CommandExecutor } from '#runtime';
+import { handles, toRecordedEvent, type CommandExecutor } from '#runtime';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { as, executorOver } from './service.ts';
 
@@ -59,7 +59,7 @@ const guest = decider<GuestEvent, boolean>()({
       return guests.includes(command.guest)
         ? accept(seated)
         : acceptAfter(
-            { command: owes<TakeSeat>('TakeSeat', { ...command }), orElse: rejections.VillageTableFull() },
+            { command: commandToRun<TakeSeat>('TakeSeat', { ...command }), orElse: rejections.VillageTableFull() },
             seated,
           );
     },
@@ -83,7 +83,7 @@ beforeEach(() => {
 const events = () =>
   log
     .readAll(1)
-    .flatMap((stored) => recordedOf(catalogue, stored) ?? [])
+    .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? [])
     .map(({ type, actor, data }) => `${type} ${actor} ${(data as { guest: string }).guest}`);
 const sits = (who: string, at = 0, key?: string) =>
   as(services[at] as CommandExecutor, who)(SitDown, { table: 't', guest: who }, key);

@@ -2,7 +2,7 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import type { EventLog, StoredEvent } from '#event-log';
-import { recordedOf, type ExecutorObserver } from '#runtime';
+import { toRecordedEvent, type ExecutorObserver } from '#runtime';
 import { faultyLog, replaced, type Fault } from '../../support/faulty-log.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
 import { as, executorOver, openLogFile, settle } from './service.ts';
@@ -19,7 +19,7 @@ import {
 
 const past = '2020-01-01T00:00:00.000Z';
 const eventsOf = (log: Pick<EventLog, 'readAll'>) =>
-  log.readAll(1).flatMap((stored: StoredEvent) => recordedOf(catalogue, stored) ?? []);
+  log.readAll(1).flatMap((stored: StoredEvent) => toRecordedEvent(catalogue, stored) ?? []);
 const turns = async (n: number): Promise<void> => {
   for (let turn = 0; turn < n; turn += 1) await new Promise((done) => setImmediate(done));
 };

@@ -23,7 +23,7 @@ test('the next item is always the earliest due among those that are open and not
           expect(list.discharge('p', key)).toBe(known);
           model.delete(key);
         } else if (known && one.do === 'aside') list.putAside(known, 'refused');
-        else if (known) list.takeUp(known);
+        else if (known) list.resume(known);
         const expected = [...model.values()]
           .filter(({ aside }) => !aside)
           .toSorted((a, b) => a.dueMs - b.dueMs || a.openedAt - b.openedAt);

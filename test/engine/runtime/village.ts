@@ -11,7 +11,7 @@ import {
 } from '#kernel';
 import {
   handles,
-  owes,
+  commandToRun,
   Personal,
   process,
   temporal,
@@ -263,14 +263,14 @@ const closing = process<PollEvent>()({
   version: 1,
   opens: { PollOpened: (event) => ({ key: event.data.poll, due: event.data.closesAt }) },
   discharges: { PollClosed: (event) => event.data.poll },
-  run: ({ key }) => owes<ClosePoll>('ClosePoll', { poll: key }),
+  run: ({ key }) => commandToRun<ClosePoll>('ClosePoll', { poll: key }),
 });
 const counting = process<PollEvent>()({
   name: 'village-counting',
   version: 1,
   opens: { PollClosed: (event) => ({ key: event.data.poll }) },
   discharges: { PollCounted: (event) => event.data.poll },
-  run: ({ key }) => owes<CountPoll>('CountPoll', { poll: key }),
+  run: ({ key }) => commandToRun<CountPoll>('CountPoll', { poll: key }),
 });
 export const processes: readonly Process[] = [closing, counting];
 

@@ -9,7 +9,7 @@ import {
   ClockWatch,
   ObligationsRunner,
   openViews,
-  recordedOf,
+  toRecordedEvent,
   type CommandExecutor,
   type LiveViews,
   type ViewsParts,
@@ -69,7 +69,7 @@ async function start(parts: Partial<ViewsParts> = {}): Promise<Village> {
 
 const closedIn = (log: EventLog): string[] =>
   [...allOf(log)].flatMap((stored) => {
-    const event = recordedOf(catalogue, stored);
+    const event = toRecordedEvent(catalogue, stored);
     return event?.type === 'PollClosed' ? [(event.data as { poll: string }).poll] : [];
   });
 

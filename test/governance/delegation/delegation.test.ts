@@ -11,37 +11,37 @@ import {
 } from '#community';
 import {
   ballotStream,
-  carriedBy,
-  chainOf,
-  count,
-  delegated,
-  delegates,
-  delegatesShown,
-  delegation,
+  countCarriedVotes,
+  followChain,
+  ballotCountInquiry,
+  snapshotDelegations,
+  delegateLoadsInquiry,
+  listDelegates,
+  delegationDecider,
   delegationEvents,
   delegationsView,
   delegationStream,
-  loadsOf,
+  summariseDelegatedVotes,
   newPrivateKey,
-  proposal,
+  proposalFold,
   proposalStream,
-  protocolStatus,
+  protocolStatusView,
   publicKeyOf,
-  recount,
+  recountInquiry,
   sealBallot,
-  soFar,
-  unseal,
-  voting,
+  interimTallyOf,
+  unsealInquiry,
+  votingDecider,
   type DelegatedVotes,
   type DelegationEvent,
   type DelegationScope,
-  type Load,
+  type DelegateLoad,
   type ProposalEvent,
-  type SoFar,
+  type InterimTally,
 } from '#governance';
 import { SimulatedClock, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { wholeLog, type Page, type WholeLog } from '#runtime';
+import { readLogAsOf, type Page, type WholeLog } from '#runtime';
 import { at, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { append, logOf } from '../../support/log-of.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
@@ -88,14 +88,14 @@ describe('a delegation', () => {
     charter: folded(charter, ...inForce, delegating),
     membership: folded(membership, admitted(ILMARI)),
     delegate: folded(membership, admitted(ZARA)),
-    proposal: folded(proposal, ...inDeliberation),
+    proposal: folded(proposalFold, ...inDeliberation),
   };
   const give = (
     body: { scope?: string; to?: string; named?: boolean } = {},
     past: readonly DelegationEvent[] = [],
     more: object = {},
   ) =>
-    given(delegation, ...past, { ...context, ...more }).when(
+    given(delegationDecider, ...past, { ...context, ...more }).when(
       'GiveDelegation',
       { scope: 'all', to: ZARA, named: false, ...body },
       { actor: ILMARI },
@@ -106,7 +106,7 @@ describe('a delegation', () => {
     give({ scope: 'topic.trade', named: true }).then(gives(ILMARI, ZARA, 'topic.trade', true));
     give({ scope: `proposal.${P}` }).then(gives(ILMARI, ZARA, `proposal.${P}`));
     give({ scope: 'topic.art' }).thenRefused('NoSuchTopic', { topics: ['trade'] });
-    give({ scope: `proposal.${P}` }, [], { proposal: proposal.initial }).thenRefused('NoSuchProposal');
+    give({ scope: `proposal.${P}` }, [], { proposal: proposalFold.initial }).thenRefused('NoSuchProposal');
     give({ to: ILMARI }).thenRefused('OwnDelegate');
     give({}, [], { delegate: outsider }).thenRefused('DelegateNoMember');
     give({}, [], { membership: outsider }).thenRefused('MembersOnly');
@@ -114,11 +114,11 @@ describe('a delegation', () => {
 
   test('needs a charter that allows it, or a vote that was frozen under one that did', () => {
     give({}, [], { charter: living }).thenRefused('DelegationOff');
-    const voted = folded(proposal, ...inDeliberation, freezes({}), sealed(), opened);
+    const voted = folded(proposalFold, ...inDeliberation, freezes({}), sealed(), opened);
     const scope = `proposal.${P}`;
     give({ scope }, [], { charter: living, proposal: voted }).then(gives(ILMARI, ZARA, `proposal.${P}`));
     give({ scope }, [], { charter: living }).thenRefused('DelegationOff');
-    give({ scope }, [], { charter: living, proposal: folded(proposal, ...inDeliberation, frozen()) }).thenRefused(
+    give({ scope }, [], { charter: living, proposal: folded(proposalFold, ...inDeliberation, frozen()) }).thenRefused(
       'DelegationOff',
     );
   });
@@ -128,7 +128,7 @@ describe('a delegation', () => {
     give({ named: true }, [gives(ILMARI, ZARA)]).then(gives(ILMARI, ZARA, 'all', true));
     give({ to: NOOR }, [gives(ILMARI, ZARA)]).then(gives(ILMARI, NOOR));
     const revoke = (past: readonly DelegationEvent[]) =>
-      given(delegation, ...past, context).when('RevokeDelegation', { scope: 'all' }, { actor: ILMARI });
+      given(delegationDecider, ...past, context).when('RevokeDelegation', { scope: 'all' }, { actor: ILMARI });
     revoke([gives(ILMARI, ZARA, 'all', true)]).then(revokes(ILMARI, ZARA, 'all', true));
     revoke([]).thenRefused('NoDelegation');
     revoke([gives(ILMARI, ZARA), revokes(ILMARI, ZARA)]).thenRefused('NoDelegation');
@@ -165,7 +165,7 @@ describe('a delegation', () => {
         ...owners.slice(0, given_).map((one) => gives(one, ZARA)),
         ...owners.slice(0, left).map((one) => revokes(one, ZARA)),
       ];
-      return delegatesShown(tablesAfter(delegationsView, recorded<DelegationEvent>([gives(ILMARI, NOOR), ...past])), {
+      return listDelegates(tablesAfter(delegationsView, recorded<DelegationEvent>([gives(ILMARI, NOOR), ...past])), {
         scope,
       }).rows.map(({ direct }) => direct);
     };
@@ -199,7 +199,7 @@ function scene(text: string) {
 }
 
 describe('carrying delegated votes', () => {
-  const carried = (text: string) => Object.fromEntries(carriedBy(scene(text)));
+  const carried = (text: string) => Object.fromEntries(countCarriedVotes(scene(text)));
 
   test('a chain stops at the first person with a ballot', () => {
     expect(carried('a>b b>C C>D')).toEqual({ C: 2 });
@@ -252,12 +252,12 @@ describe('carrying delegated votes', () => {
           ),
           made(drawn, order),
         ];
-        const result = carriedBy(forwards);
-        expect([...carriedBy(mixed)].toSorted()).toEqual([...result].toSorted());
+        const result = countCarriedVotes(forwards);
+        expect([...countCarriedVotes(mixed)].toSorted()).toEqual([...result].toSorted());
         const ends = [...forwards.roll].map((person) =>
           forwards.hasBallot(person)
             ? 'own'
-            : chainOf(person, { ...forwards, roll: (who) => forwards.roll.has(who) }, 99).end,
+            : followChain(person, { ...forwards, roll: (who) => forwards.roll.has(who) }, 99).end,
         );
         const carriedVotes = [...result.values()].reduce((sum, number) => sum + number, 0);
         expect(carriedVotes).toBe(ends.filter((end) => end === 'ballot').length);
@@ -289,15 +289,15 @@ const freezes = (fixed: { topic?: string; cap?: number }): ProposalEvent =>
 const voteOn = (fixed: { topic?: string; cap?: number }): [string, Event][] =>
   [...inDeliberation, freezes(fixed), sealed(), opened].map((event) => [proposalStream(P), event]);
 
-const loadsIn = (whole: WholeLog) => (delegates.answer(whole, { proposal: P }) as Page<Load>).rows;
+const loadsIn = (whole: WholeLog) => (delegateLoadsInquiry.answer(whole, { proposal: P }) as Page<DelegateLoad>).rows;
 
 describe('the count', () => {
   const PEOPLE = ['a', 'b', 'c', 'd', 'e', 'f'];
 
   async function counted(fixed: { topic?: string; cap?: number }, ...events: readonly (readonly [string, Event])[]) {
     const past = [...PEOPLE.map(joins), ...voteOn(fixed), joins('late'), ...events];
-    const whole = wholeLog(await told(...past), catalogue, 1_000);
-    const tally = count.answer(whole, { proposal: P });
+    const whole = readLogAsOf(await told(...past), catalogue, 1_000);
+    const tally = ballotCountInquiry.answer(whole, { proposal: P });
     // Views say the same while the vote is on.
     const { carried, ...counts } = byViews(past.map(([, event]) => event)) ?? {};
     expect(tally).toMatchObject(counts);
@@ -305,14 +305,17 @@ describe('the count', () => {
     return { tally, loads: loadsIn(whole) };
   }
 
-  function byViews(events: readonly Event[]): SoFar | undefined {
+  function byViews(events: readonly Event[]): InterimTally | undefined {
     const past = recorded(events);
-    const status = tablesAfter(protocolStatus, past);
+    const status = tablesAfter(protocolStatusView, past);
     const row = status.proposal.get(P);
-    const all = delegated(tablesAfter(delegationsView, past));
+    const all = snapshotDelegations(tablesAfter(delegationsView, past));
     if (!row || !all) return undefined;
     const members = new RememberedView(communityView, past);
-    return soFar(status, row, all, { frozen: members.at(row.frozenAt ?? 0), present: members.at(past.length) });
+    return interimTallyOf(status, row, all, {
+      frozen: members.at(row.frozenAt ?? 0),
+      present: members.at(past.length),
+    });
   }
 
   test('includes the votes that delegates carry, which also count towards the quorum', async () => {
@@ -403,7 +406,7 @@ describe('the count', () => {
       ...voteOn({}),
       votes('b', 'yes'),
     );
-    expect(count.answer(wholeLog(before, catalogue, 1_000), { proposal: P })).toMatchObject({ yes: 1 });
+    expect(ballotCountInquiry.answer(readLogAsOf(before, catalogue, 1_000), { proposal: P })).toMatchObject({ yes: 1 });
   });
 
   test('ignores changes to delegations from the closing time on, however late the polls are closed', async () => {
@@ -426,7 +429,7 @@ describe('the count', () => {
       { type: 'MemberLeft', data: { person: 'a', roles: ['member'] } },
     ]);
     await happen([proposalStream(P), pollsClosed]);
-    expect(count.answer(wholeLog(box, catalogue, box.head().position), { proposal: P })).toMatchObject({
+    expect(ballotCountInquiry.answer(readLogAsOf(box, catalogue, box.head().position), { proposal: P })).toMatchObject({
       yes: 2,
       no: 2,
       delegation: { delegates: 2, carried: 2 },
@@ -453,20 +456,22 @@ describe('the count', () => {
 
   test('lists each delegate’s votes page by page, largest first, so that anybody can hash the whole list', async () => {
     const given = [gives('a', 'f'), gives('b', 'f'), gives('c', 'e')].map(ofDelegation);
-    const whole = wholeLog(
+    const whole = readLogAsOf(
       await told(...PEOPLE.map(joins), ...voteOn({}), ...given, ...['d', 'e', 'f'].map((one) => votes(one, 'yes'))),
       catalogue,
       1_000,
     );
     const page = (after?: string) =>
-      delegates.answer(whole, { proposal: P, limit: 1, ...(after === undefined ? {} : { after }) });
+      delegateLoadsInquiry.answer(whole, { proposal: P, limit: 1, ...(after === undefined ? {} : { after }) });
     expect([page(), page('f')]).toEqual([
       { rows: [{ person: 'f', carried: 2 }], next: 'f' },
       { rows: [{ person: 'e', carried: 1 }] },
     ]);
     expect(() => page('d')).toThrow(expect.objectContaining({ name: 'InvalidCursor' }));
-    const { delegation } = count.answer(whole, { proposal: P }) as { readonly delegation: DelegatedVotes };
-    expect(delegation.hash).toBe(loadsOf(new Map(loadsIn(whole).map(({ person, carried }) => [person, carried]))).hash);
+    const { delegation } = ballotCountInquiry.answer(whole, { proposal: P }) as { readonly delegation: DelegatedVotes };
+    expect(delegation.hash).toBe(
+      summariseDelegatedVotes(new Map(loadsIn(whole).map(({ person, carried }) => [person, carried]))).hash,
+    );
   });
 
   test('of a sealed vote includes delegations once it is opened, and votes carried by a spoiled ballot do not count', async () => {
@@ -493,13 +498,13 @@ describe('the count', () => {
       await seals('c', 'perhaps'),
       [proposalStream(P), pollsClosed],
     );
-    const found = await unseal.answer(wholeLog(box, catalogue, box.head().position), {
+    const found = await unsealInquiry.answer(readLogAsOf(box, catalogue, box.head().position), {
       proposal: P,
       after: 0,
       keys: [[0, privateKey]],
     });
     await append(box, 'unsealing', { type: 'BallotsUnsealed', data: { proposal: P, round: 1, ...found } });
-    expect(count.answer(wholeLog(box, catalogue, 1_000), { proposal: P })).toMatchObject({
+    expect(ballotCountInquiry.answer(readLogAsOf(box, catalogue, 1_000), { proposal: P })).toMatchObject({
       yes: 2,
       no: 0,
       abstain: 0,
@@ -518,7 +523,7 @@ describe('the count', () => {
       votes('d', 'no'),
     ];
     const before = await told(...events);
-    const tally = count.answer(wholeLog(before, catalogue, 1_000), { proposal: P });
+    const tally = ballotCountInquiry.answer(readLogAsOf(before, catalogue, 1_000), { proposal: P });
     const pollsClosedAt = before.head().position + 1;
     await before.shutdown();
     const past: Past<ProposalEvent>[] = [
@@ -529,20 +534,23 @@ describe('the count', () => {
       at(pollsClosed, { position: pollsClosedAt }),
       votingClosed(pollsClosedAt),
     ];
-    const certified = given(voting, ...past, { roll: undefined, swing: undefined, tally }).when('CertifyProposal', {
-      proposal: P,
-    }).decision;
+    const certified = given(votingDecider, ...past, { roll: undefined, swing: undefined, tally }).when(
+      'CertifyProposal',
+      {
+        proposal: P,
+      },
+    ).decision;
     if (!certified.accepted) throw certified.rejection;
     const after = [pollsClosed, votingClosed(pollsClosedAt), certified.events[0] as ProposalEvent].map(
       (event): [string, Event] => [proposalStream(P), event],
     );
     // Given after the close: it changes nothing.
-    const whole = wholeLog(
+    const whole = readLogAsOf(
       await told(...events, after[0] as [string, Event], ofDelegation(gives('e', 'd')), ...after.slice(1)),
       catalogue,
       1_000,
     );
-    expect(await recount.answer(whole, { proposal: P, under: {} })).toMatchObject({
+    expect(await recountInquiry.answer(whole, { proposal: P, under: {} })).toMatchObject({
       agrees: true,
       certificate: { yes: 3, no: 1, delegation: { carried: 1 } },
       recounted: { yes: 3, no: 1, delegation: { carried: 1 } },
@@ -556,9 +564,9 @@ test('an unknown id is not a delegate', () => {
     charter: folded(charter, ...inForce, delegating),
     membership: folded(membership, admitted(ILMARI)),
     delegate: membership.initial,
-    proposal: proposal.initial,
+    proposal: proposalFold.initial,
   };
-  given(delegation, context)
+  given(delegationDecider, context)
     .when('GiveDelegation', { scope: 'all', to: STRANGER, named: false }, { actor: ILMARI })
     .thenRefused('DelegateNoMember', { delegate: STRANGER });
 });

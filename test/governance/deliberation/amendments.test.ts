@@ -2,15 +2,15 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter } from '#community';
 import {
-  accepting,
-  amending,
+  acceptAmendmentDecider,
+  amendmentDecider,
   amendment,
-  amendmentOf,
+  findAmendmentWithDiff,
   amendmentsAwaiting,
-  amendmentsOf,
+  listAmendments,
   amendmentsView,
-  proposal,
-  protocolStatus,
+  proposalFold,
+  protocolStatusView,
   textsView,
   type AmendmentEvent,
   type ProposalEvent,
@@ -66,7 +66,7 @@ const drafting = {
 };
 const on = (events: readonly Past<ProposalEvent>[] = inDeliberation) => ({
   ...drafting,
-  proposal: folded(proposal, ...events),
+  proposal: folded(proposalFold, ...events),
 });
 const asNoor = { actor: NOOR };
 const asIlmari = { actor: ILMARI };
@@ -74,64 +74,64 @@ const propose = (of: ProposedText = better, against = 1) => ({ proposal: P, agai
 
 describe('an amendment', () => {
   test('is proposed by another member, against the current text, during deliberation', () => {
-    given(amending, on()).when('ProposeAmendment', propose(), asNoor).then(proposed);
-    given(amending, on()).when('ProposeAmendment', propose(), asIlmari).thenRefused('OwnProposal');
-    given(amending, { ...on(), membership: outsider })
+    given(amendmentDecider, on()).when('ProposeAmendment', propose(), asNoor).then(proposed);
+    given(amendmentDecider, on()).when('ProposeAmendment', propose(), asIlmari).thenRefused('OwnProposal');
+    given(amendmentDecider, { ...on(), membership: outsider })
       .when('ProposeAmendment', propose(), asNoor)
       .thenRefused('MembersOnly');
-    given(amending, on([])).when('ProposeAmendment', propose(), asNoor).thenRefused('NoSuchProposal');
-    given(amending, on([drafted(), submitted]))
+    given(amendmentDecider, on([])).when('ProposeAmendment', propose(), asNoor).thenRefused('NoSuchProposal');
+    given(amendmentDecider, on([drafted(), submitted]))
       .when('ProposeAmendment', propose(), asNoor)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(amending, on(inVoting))
+    given(amendmentDecider, on(inVoting))
       .when('ProposeAmendment', propose(), asNoor)
       .thenRefused('WrongPhase', { phase: 'voting' });
-    given(amending, on([...inDeliberation, accepted]))
+    given(amendmentDecider, on([...inDeliberation, accepted]))
       .when('ProposeAmendment', propose(text), asNoor)
       .thenRefused('AmendmentOutdated', { against: 1, textRevision: 2 });
   });
 
   test('must be a different text on the same matter, and valid as a draft', () => {
-    given(amending, on()).when('ProposeAmendment', propose(text), asNoor).thenRefused('TextUnchanged');
-    given(amending, on())
+    given(amendmentDecider, on()).when('ProposeAmendment', propose(text), asNoor).thenRefused('TextUnchanged');
+    given(amendmentDecider, on())
       .when('ProposeAmendment', propose({ ...text, measure: { kind: 'resolution' } }), asNoor)
       .thenRefused('AnotherMatter');
-    given(amending, on())
+    given(amendmentDecider, on())
       .when('ProposeAmendment', propose({ ...text, measure: { ...measure, clauses: [clause, clause] } }), asNoor)
       .thenRefused('ClauseIdTwice');
     const moved = { ...on(), charter: folded(charter, ...inForce, enacted('rival', 2)) };
-    given(amending, moved).when('ProposeAmendment', propose(), asNoor).thenRefused('NeedsRebase');
+    given(amendmentDecider, moved).when('ProposeAmendment', propose(), asNoor).thenRefused('NeedsRebase');
   });
 
   test('can be withdrawn by its author or rejected by the proposer, once', () => {
-    given(amending, proposed, on()).when('WithdrawAmendment', it, asNoor).then(withdrawn);
-    given(amending, proposed, on()).when('WithdrawAmendment', it, asIlmari).thenRefused('NotTheAmender');
-    given(amending, proposed, on())
+    given(amendmentDecider, proposed, on()).when('WithdrawAmendment', it, asNoor).then(withdrawn);
+    given(amendmentDecider, proposed, on()).when('WithdrawAmendment', it, asIlmari).thenRefused('NotTheAmender');
+    given(amendmentDecider, proposed, on())
       .when('RejectAmendment', { ...it, reason: 'sealed' }, asIlmari)
       .then(rejected);
-    given(amending, proposed, on())
+    given(amendmentDecider, proposed, on())
       .when('RejectAmendment', { ...it, reason: 'sealed' }, asNoor)
       .thenRefused('NotTheProposer');
-    given(amending, proposed, withdrawn, on())
+    given(amendmentDecider, proposed, withdrawn, on())
       .when('RejectAmendment', { ...it, reason: 'sealed' }, asIlmari)
       .thenRefused('AmendmentSettled', { state: 'withdrawn' });
-    given(amending, proposed, rejected, on())
+    given(amendmentDecider, proposed, rejected, on())
       .when('WithdrawAmendment', it, asNoor)
       .thenRefused('AmendmentSettled', { state: 'rejected' });
-    given(amending, on()).when('WithdrawAmendment', it, asNoor).thenRefused('NoSuchAmendment');
-    given(amending, proposed, on())
+    given(amendmentDecider, on()).when('WithdrawAmendment', it, asNoor).thenRefused('NoSuchAmendment');
+    given(amendmentDecider, proposed, on())
       .when('WithdrawAmendment', { ...it, proposal: 'another' }, asNoor)
       .thenRefused('NoSuchAmendment');
   });
 
   test('lapses once the text changes or is frozen, and later actions on it are refused', () => {
-    given(amending, proposed, on([...inDeliberation, accepted]))
+    given(amendmentDecider, proposed, on([...inDeliberation, accepted]))
       .when('WithdrawAmendment', it, asNoor)
       .thenRefused('AmendmentOutdated');
-    given(amending, proposed, on([...inDeliberation, accepted]))
+    given(amendmentDecider, proposed, on([...inDeliberation, accepted]))
       .when('RejectAmendment', { ...it, reason: 'x' }, asIlmari)
       .thenRefused('AmendmentOutdated');
-    given(amending, proposed, on([...inDeliberation, frozen()]))
+    given(amendmentDecider, proposed, on([...inDeliberation, frozen()]))
       .when('RejectAmendment', { ...it, reason: 'x' }, asIlmari)
       .thenRefused('WrongPhase');
   });
@@ -141,35 +141,42 @@ describe('accepting an amendment', () => {
   const open = { ...drafting, amendment: folded(amendment, proposed) };
 
   test('makes it the next revision of the text, credited to its author', () => {
-    given(accepting, inDeliberation, open).when('AcceptAmendment', it, asIlmari).then(accepted);
+    given(acceptAmendmentDecider, inDeliberation, open).when('AcceptAmendment', it, asIlmari).then(accepted);
   });
 
   test('is done by the proposer, and only while the amendment is open', () => {
-    given(accepting, inDeliberation, open).when('AcceptAmendment', it, { actor: ZARA }).thenRefused('NotTheProposer');
-    given(accepting, inDeliberation, { ...open, membership: outsider })
+    given(acceptAmendmentDecider, inDeliberation, open)
+      .when('AcceptAmendment', it, { actor: ZARA })
+      .thenRefused('NotTheProposer');
+    given(acceptAmendmentDecider, inDeliberation, { ...open, membership: outsider })
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('MembersOnly');
-    given(accepting, inDeliberation, { ...open, amendment: folded(amendment, proposed, withdrawn) })
+    given(acceptAmendmentDecider, inDeliberation, { ...open, amendment: folded(amendment, proposed, withdrawn) })
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('AmendmentSettled');
-    given(accepting, inDeliberation, { ...open, amendment: amendment.initial })
+    given(acceptAmendmentDecider, inDeliberation, { ...open, amendment: amendment.initial })
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('NoSuchAmendment');
-    given(accepting, inDeliberation, open)
+    given(acceptAmendmentDecider, inDeliberation, open)
       .when('AcceptAmendment', { ...it, proposal: 'another' }, asIlmari)
       .thenRefused('NoSuchAmendment');
-    given(accepting, open).when('AcceptAmendment', it, asIlmari).thenRefused('NoSuchProposal');
+    given(acceptAmendmentDecider, open).when('AcceptAmendment', it, asIlmari).thenRefused('NoSuchProposal');
   });
 
   test('happens once, and not after the freeze', () => {
-    given(accepting, inDeliberation, accepted, open)
+    given(acceptAmendmentDecider, inDeliberation, accepted, open)
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('AmendmentOutdated', { against: 1, textRevision: 2 });
-    given(accepting, inDeliberation, frozen(), open).when('AcceptAmendment', it, asIlmari).thenRefused('WrongPhase');
+    given(acceptAmendmentDecider, inDeliberation, frozen(), open)
+      .when('AcceptAmendment', it, asIlmari)
+      .thenRefused('WrongPhase');
   });
 
   test('requires a rebase if the charter has changed since', () => {
-    given(accepting, inDeliberation, { ...open, charter: folded(charter, ...inForce, enacted('rival', 2)) })
+    given(acceptAmendmentDecider, inDeliberation, {
+      ...open,
+      charter: folded(charter, ...inForce, enacted('rival', 2)),
+    })
       .when('AcceptAmendment', it, asIlmari)
       .thenRefused('NeedsRebase');
   });
@@ -180,13 +187,13 @@ describe('an amendment’s record', () => {
   const shown = (...past: readonly Past<Event>[]) => {
     const [amendments, proposals, texts] = [
       tablesAfter(amendmentsView, recorded(past)),
-      tablesAfter(protocolStatus, recorded(past)),
+      tablesAfter(protocolStatusView, recorded(past)),
       tablesAfter(textsView, recorded(past)),
     ];
-    const [row] = amendmentsOf(amendments, proposals, secrets, P, {}).rows;
+    const [row] = listAmendments(amendments, proposals, secrets, P, {}).rows;
     return {
       row,
-      one: amendmentOf(amendments, proposals, texts, secrets, it),
+      one: findAmendmentWithDiff(amendments, proposals, texts, secrets, it),
       waiting: amendmentsAwaiting(amendments, proposals, ILMARI, 10).length,
     };
   };

@@ -4,11 +4,11 @@ import { membership, PUBLIC } from '#community';
 import {
   appealsAwaiting,
   comment,
-  commenting,
-  commentOn,
-  commentsOn,
+  commentDecider,
+  findCommentWithHistory,
+  listComments,
   commentsView,
-  proposal,
+  proposalFold,
   type CommentEvent,
   type ProposalEvent,
 } from '#governance';
@@ -35,7 +35,7 @@ const C = derivedId(COMMAND);
 const PETRA = '00000005-0000-5000-8000-000000000000';
 const on = (events: readonly ProposalEvent[] = inDeliberation, as = member) => ({
   membership: as,
-  proposal: folded(proposal, ...events),
+  proposal: folded(proposalFold, ...events),
   representatives: [],
   answered: comment.initial,
 });
@@ -54,19 +54,19 @@ const it = { proposal: P, comment: C };
 
 describe('a comment', () => {
   test('can be made by a member on any proposal, and is shown to everybody who can see the proposal', () => {
-    given(commenting, on()).when('MakeComment', { proposal: P, text: 'sealed' }, asNoor).then(made);
-    given(commenting, on(inVoting as readonly ProposalEvent[]))
+    given(commentDecider, on()).when('MakeComment', { proposal: P, text: 'sealed' }, asNoor).then(made);
+    given(commentDecider, on(inVoting as readonly ProposalEvent[]))
       .when('MakeComment', { proposal: P, text: 'sealed' }, asNoor)
       .then(made);
     for (const early of [[drafted()], [drafted(), submitted]]) {
-      given(commenting, on(early))
+      given(commentDecider, on(early))
         .when('MakeComment', { proposal: P, text: 'sealed' }, asNoor)
         .then({ type: 'CommentMade', data: { ...said, shown: 'community', text: 'sealed' } });
     }
-    given(commenting, on([]))
+    given(commentDecider, on([]))
       .when('MakeComment', { proposal: P, text: 'sealed' }, asNoor)
       .thenRefused('NoSuchProposal');
-    given(commenting, on(inDeliberation, outsider))
+    given(commentDecider, on(inDeliberation, outsider))
       .when('MakeComment', { proposal: P, text: 'sealed' }, asNoor)
       .thenRefused('MembersOnly');
   });
@@ -78,34 +78,34 @@ describe('a comment', () => {
         type: 'CommentMade',
         data: { ...said, comment: 'first', proposal: of, text: 'x' },
       } as CommentEvent);
-    given(commenting, { ...on(), answered: first(P) })
+    given(commentDecider, { ...on(), answered: first(P) })
       .when('MakeComment', answer, asNoor)
       .then({ type: 'CommentMade', data: { ...said, text: 'sealed', replyTo: 'first' } });
-    given(commenting, { ...on(), answered: first('another') })
+    given(commentDecider, { ...on(), answered: first('another') })
       .when('MakeComment', answer, asNoor)
       .thenRefused('NoSuchComment');
-    given(commenting, on()).when('MakeComment', answer, asNoor).thenRefused('NoSuchComment');
+    given(commentDecider, on()).when('MakeComment', answer, asNoor).thenRefused('NoSuchComment');
   });
 
   test('can be edited or withdrawn by its author, until it is withdrawn', () => {
-    given(commenting, made, on())
+    given(commentDecider, made, on())
       .when('EditComment', { ...it, text: 'sealed anew' }, asNoor)
       .then(edited);
-    given(commenting, made, on()).when('WithdrawComment', it, asNoor).then(withdrawn);
-    given(commenting, made, on())
+    given(commentDecider, made, on()).when('WithdrawComment', it, asNoor).then(withdrawn);
+    given(commentDecider, made, on())
       .when('EditComment', { ...it, text: 'x' }, { actor: ILMARI })
       .thenRefused('NotTheAuthor');
-    given(commenting, made, on()).when('WithdrawComment', it, { actor: ILMARI }).thenRefused('NotTheAuthor');
-    given(commenting, made, on(inDeliberation, outsider))
+    given(commentDecider, made, on()).when('WithdrawComment', it, { actor: ILMARI }).thenRefused('NotTheAuthor');
+    given(commentDecider, made, on(inDeliberation, outsider))
       .when('EditComment', { ...it, text: 'x' }, asNoor)
       .thenRefused('MembersOnly');
-    given(commenting, made, withdrawn, on())
+    given(commentDecider, made, withdrawn, on())
       .when('EditComment', { ...it, text: 'x' }, asNoor)
       .thenRefused('CommentIsWithdrawn');
-    given(commenting, made, on())
+    given(commentDecider, made, on())
       .when('WithdrawComment', { ...it, proposal: 'another' }, asNoor)
       .thenRefused('NoSuchComment');
-    given(commenting, on()).when('WithdrawComment', it, asNoor).thenRefused('NoSuchComment');
+    given(commentDecider, on()).when('WithdrawComment', it, asNoor).thenRefused('NoSuchComment');
   });
 });
 
@@ -113,34 +113,40 @@ describe('hiding a comment', () => {
   const hide = { ...it, reason: 'Unkind.' };
 
   test('is done by an uninvolved steward, with a reason', () => {
-    given(commenting, made, bySteward).when('HideComment', hide, asZara).then(hidden);
-    given(commenting, made, on()).when('HideComment', hide, { actor: ILMARI }).thenRefused('StewardRequired');
-    given(commenting, made, bySteward).when('HideComment', hide, asNoor).thenRefused('NotImpartial');
-    given(commenting, made, on([drafted(ZARA)], steward))
+    given(commentDecider, made, bySteward).when('HideComment', hide, asZara).then(hidden);
+    given(commentDecider, made, on()).when('HideComment', hide, { actor: ILMARI }).thenRefused('StewardRequired');
+    given(commentDecider, made, bySteward).when('HideComment', hide, asNoor).thenRefused('NotImpartial');
+    given(commentDecider, made, on([drafted(ZARA)], steward))
       .when('HideComment', hide, asZara)
       .thenRefused('NotImpartial');
     const aboutZara = drafted(ILMARI, 1, { ...text, measure: { kind: 'recall-role', person: ZARA, role: 'steward' } });
-    given(commenting, made, on([aboutZara], steward))
+    given(commentDecider, made, on([aboutZara], steward))
       .when('HideComment', hide, asZara)
       .thenRefused('NotImpartial');
-    given(commenting, made, hidden, bySteward).when('HideComment', hide, asZara).thenRefused('CommentIsHidden');
-    given(commenting, made, withdrawn, bySteward).when('HideComment', hide, asZara).thenRefused('CommentIsWithdrawn');
+    given(commentDecider, made, hidden, bySteward).when('HideComment', hide, asZara).thenRefused('CommentIsHidden');
+    given(commentDecider, made, withdrawn, bySteward)
+      .when('HideComment', hide, asZara)
+      .thenRefused('CommentIsWithdrawn');
   });
 
   test('stops the comment from being edited, though it can still be withdrawn', () => {
-    given(commenting, made, hidden, on())
+    given(commentDecider, made, hidden, on())
       .when('EditComment', { ...it, text: 'x' }, asNoor)
       .thenRefused('CommentIsHidden');
-    given(commenting, made, hidden, on()).when('WithdrawComment', it, asNoor).then(withdrawn);
+    given(commentDecider, made, hidden, on()).when('WithdrawComment', it, asNoor).then(withdrawn);
   });
 
   test('can be appealed once, by the author', () => {
     const appeal = { ...it, statement: 'sealed' };
-    given(commenting, made, hidden, on()).when('AppealHiding', appeal, asNoor).then(appealed);
-    given(commenting, made, hidden, on()).when('AppealHiding', appeal, { actor: ILMARI }).thenRefused('NotTheAuthor');
-    given(commenting, made, on()).when('AppealHiding', appeal, asNoor).thenRefused('CommentNotHidden');
-    given(commenting, made, hidden, appealed, on()).when('AppealHiding', appeal, asNoor).thenRefused('AppealedAlready');
-    given(commenting, made, hidden, appealed, upheld, on())
+    given(commentDecider, made, hidden, on()).when('AppealHiding', appeal, asNoor).then(appealed);
+    given(commentDecider, made, hidden, on())
+      .when('AppealHiding', appeal, { actor: ILMARI })
+      .thenRefused('NotTheAuthor');
+    given(commentDecider, made, on()).when('AppealHiding', appeal, asNoor).thenRefused('CommentNotHidden');
+    given(commentDecider, made, hidden, appealed, on())
+      .when('AppealHiding', appeal, asNoor)
+      .thenRefused('AppealedAlready');
+    given(commentDecider, made, hidden, appealed, upheld, on())
       .when('AppealHiding', appeal, asNoor)
       .thenRefused('AppealedAlready');
   });
@@ -148,31 +154,31 @@ describe('hiding a comment', () => {
   test('is reviewed by another steward, who restores the comment or upholds the hiding for good', () => {
     const decide = (restore: boolean, reason: string) => ({ ...it, restore, reason });
     const byPetra = { ...bySteward, membership: folded(membership, admitted(PETRA, ['member', 'steward'])) };
-    given(commenting, made, hidden, appealed, byPetra)
+    given(commentDecider, made, hidden, appealed, byPetra)
       .when('DecideAppeal', decide(true, 'Plain, not unkind.'), { actor: PETRA })
       .then(restored);
-    given(commenting, made, hidden, appealed, byPetra)
+    given(commentDecider, made, hidden, appealed, byPetra)
       .when('DecideAppeal', decide(false, 'Unkind.'), { actor: PETRA })
       .then(upheld);
-    given(commenting, made, hidden, appealed, bySteward)
+    given(commentDecider, made, hidden, appealed, bySteward)
       .when('DecideAppeal', decide(false, 'x'), asZara)
       .thenRefused('NotImpartial');
-    given(commenting, made, hidden, appealed, on())
+    given(commentDecider, made, hidden, appealed, on())
       .when('DecideAppeal', decide(true, 'x'), { actor: ILMARI })
       .thenRefused('StewardRequired');
-    given(commenting, made, hidden, byPetra)
+    given(commentDecider, made, hidden, byPetra)
       .when('DecideAppeal', decide(true, 'x'), { actor: PETRA })
       .thenRefused('NoAppeal');
-    given(commenting, made, hidden, appealed, upheld, byPetra)
+    given(commentDecider, made, hidden, appealed, upheld, byPetra)
       .when('DecideAppeal', decide(true, 'x'), { actor: PETRA })
       .thenRefused('NoAppeal');
   });
 
   test('cannot be repeated for a restored comment, unless its text has changed', () => {
-    given(commenting, made, hidden, appealed, restored, bySteward)
+    given(commentDecider, made, hidden, appealed, restored, bySteward)
       .when('HideComment', hide, asZara)
       .thenRefused('RestoredOnAppeal');
-    given(commenting, made, hidden, appealed, restored, edited, bySteward)
+    given(commentDecider, made, hidden, appealed, restored, edited, bySteward)
       .when('HideComment', hide, asZara)
       .then(hidden);
   });
@@ -196,18 +202,20 @@ describe('reading a comment', () => {
     secrets,
   });
   const texts = (upTo: readonly CommentEvent[], ever = upTo, ...who: readonly Viewer[]) =>
-    who.map((one) => commentsOn(at(upTo, ever, one), P, {}).rows.map(({ text }) => text)[0]);
+    who.map((one) => listComments(at(upTo, ever, one), P, {}).rows.map(({ text }) => text)[0]);
   const all = [PUBLIC, MERA, viewer(NOOR), viewer(ZARA, 'steward'), viewer('anke', 'auditor')];
 
   test('shows its text and earlier versions to everybody who can see the proposal', () => {
     expect(texts([made, edited], [made, edited], ...all)).toEqual(Array.from({ length: 5 }, () => '(sealed anew)'));
     expect(
-      commentOn(at([made, edited], [made, edited], PUBLIC), P, C, {})?.history.rows.map(({ text }) => text),
+      findCommentWithHistory(at([made, edited], [made, edited], PUBLIC), P, C, {})?.history.rows.map(
+        ({ text }) => text,
+      ),
     ).toEqual(['(sealed)', '(sealed anew)']);
     const early: CommentEvent = { type: 'CommentMade', data: { ...said, shown: 'community', text: 'sealed' } };
-    expect(commentsOn(at([early], [early], PUBLIC), P, {}).rows).toEqual([]);
-    expect(commentOn(at([early], [early], PUBLIC), P, C, {})).toBeUndefined();
-    expect(commentOn(at([made], [made], PUBLIC), 'another', C, {})).toBeUndefined();
+    expect(listComments(at([early], [early], PUBLIC), P, {}).rows).toEqual([]);
+    expect(findCommentWithHistory(at([early], [early], PUBLIC), P, C, {})).toBeUndefined();
+    expect(findCommentWithHistory(at([made], [made], PUBLIC), 'another', C, {})).toBeUndefined();
   });
 
   test('that is hidden shows who hid it and why, but shows the text only to its author, stewards and auditors', () => {
@@ -217,17 +225,19 @@ describe('reading a comment', () => {
       [made, hidden, appealed, upheld],
     ]) {
       expect(texts(past, past, ...all).map((text) => text !== null)).toEqual([false, false, true, true, true]);
-      expect(commentsOn(at(past, past, PUBLIC), P, {}).rows).toMatchObject([
+      expect(listComments(at(past, past, PUBLIC), P, {}).rows).toMatchObject([
         { hiddenBy: ZARA, reason: 'Unkind.', appeal: null },
       ]);
-      expect(commentOn(at(past, past, MERA), P, C, {})?.history.rows.every(({ text }) => text === null)).toBe(true);
+      expect(
+        findCommentWithHistory(at(past, past, MERA), P, C, {})?.history.rows.every(({ text }) => text === null),
+      ).toBe(true);
     }
     expect(texts([made, hidden, appealed, restored], undefined, ...all).every((text) => text === '(sealed)')).toBe(
       true,
     );
-    expect(commentsOn(at([made, hidden, appealed], [made, hidden, appealed], viewer(NOOR)), P, {}).rows).toMatchObject([
-      { appeal: '(sealed)' },
-    ]);
+    expect(
+      listComments(at([made, hidden, appealed], [made, hidden, appealed], viewer(NOOR)), P, {}).rows,
+    ).toMatchObject([{ appeal: '(sealed)' }]);
   });
 
   test('as of a past moment applies its current visibility', () => {
@@ -253,7 +263,7 @@ describe('reading a comment', () => {
 
   test('shows nothing if the author’s key was destroyed', () => {
     const erased = { ...at([made], [made], MERA), secrets: { open: () => undefined } };
-    expect(commentsOn(erased, P, {}).rows).toMatchObject([{ author: NOOR, text: null }]);
+    expect(listComments(erased, P, {}).rows).toMatchObject([{ author: NOOR, text: null }]);
   });
 });
 

@@ -2,10 +2,10 @@
 import { expect, test } from '@jest/globals';
 import {
   comment,
-  commenting,
+  commentDecider,
   contributions,
-  entering,
-  proposal,
+  contributionDecider,
+  proposalFold,
   type Contribution,
   type ContributionEvent,
 } from '#governance';
@@ -21,7 +21,7 @@ const comments = (count: number) => Array.from({ length: count }, (_, n) => ente
 const amendments = (count: number, against = 1) =>
   Array.from({ length: count }, (_, n) => enters({ kind: 'amendment', id: `a${against}.${n}`, against }));
 const enter = (past: readonly ContributionEvent[], one: Contribution, actor: string = SYSTEM_ACTOR) =>
-  given(entering, past).when('EnterContribution', { proposal: P, person: NOOR, ...one }, { actor });
+  given(contributionDecider, past).when('EnterContribution', { proposal: P, person: NOOR, ...one }, { actor });
 
 test('a member can make a hundred comments on a proposal, and ten amendments to each of its texts', () => {
   const [said, amended] = [
@@ -41,9 +41,9 @@ test('a contribution is entered once, by the service, before the comment is made
   enter([enters(one)], one).thenRefused('NothingToCarryOut');
   enter([], one, ILMARI).thenRefused('NothingToCarryOut');
   const make = (...past: readonly ContributionEvent[]) =>
-    given(commenting, {
+    given(commentDecider, {
       membership: member,
-      proposal: folded(proposal, ...inDeliberation),
+      proposal: folded(proposalFold, ...inDeliberation),
       answered: comment.initial,
       contributions: folded(contributions, ...past),
     }).when('MakeComment', { proposal: P, text: 'sealed' }, { actor: NOOR }).decision;

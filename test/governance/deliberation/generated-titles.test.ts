@@ -1,6 +1,6 @@
 // Titles that name a member are kept without the name.
 import { expect, test } from '@jest/globals';
-import { retitled, withoutNames } from '#governance';
+import { regenerateTitles, withoutNames } from '#governance';
 import { NOOR } from '../village.ts';
 
 const recall = { kind: 'recall-role', person: NOOR, role: 'steward' };
@@ -12,11 +12,11 @@ test.each([
 ])('“%s” is stored without its name, which is restored from the id', (title, unnamed) => {
   const stored = withoutNames({ title, measure: recall });
   expect(stored.title).toBe(unnamed);
-  expect(retitled(stored, (person) => (person === NOOR ? 'Noor' : undefined)).title).toBe(title);
+  expect(regenerateTitles(stored, (person) => (person === NOOR ? 'Noor' : undefined)).title).toBe(title);
 });
 
 test('a reader gets it in their own language', () => {
-  const { title } = retitled({ title: 'A member is no longer a steward', measure: recall }, () => 'Noor', 'pt');
+  const { title } = regenerateTitles({ title: 'A member is no longer a steward', measure: recall }, () => 'Noor', 'pt');
   expect(title).toBe('Noor deixa o cargo de administrador');
 });
 

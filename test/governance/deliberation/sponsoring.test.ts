@@ -1,14 +1,14 @@
 // Sponsors: enough members admit a proposal, whatever a steward found of it; a proposer never judges the own one.
 import { describe, expect, test } from '@jest/globals';
-import { charter, faultOfRules, FOUNDING_RULES, sameRules, type CharterEvent } from '#community';
+import { charter, findRulesFault, FOUNDING_RULES, areRulesEquivalent, type CharterEvent } from '#community';
 import {
-  admissibility,
-  admittingSponsored,
-  deliberation,
-  proposal,
-  protocolStatus,
-  sponsoredAdmission,
-  sponsoring,
+  inadmissibilityDecider,
+  sponsoredAdmissionProcess,
+  deliberationDecider,
+  proposalFold,
+  protocolStatusView,
+  sponsoredAdmissionDecider,
+  sponsorshipDecider,
   sponsors,
   sponsorsView,
   type ProposalEvent,
@@ -40,7 +40,7 @@ const asking = (sponsors: number): CharterEvent => ({
 const around = (...events: readonly ProposalEvent[]) => ({
   charter: folded(charter, ...inForce, asking(2)),
   membership: member,
-  proposal: folded(proposal, ...events),
+  proposal: folded(proposalFold, ...events),
 });
 const waiting = around(drafted(), submitted);
 const found: ProposalEvent = {
@@ -67,33 +67,35 @@ const sponsor = { proposal: P, textRevision: 1 };
 
 describe('a sponsor', () => {
   test('is a member other than the proposer, and supports a proposal awaiting admission', () => {
-    given(sponsoring, waiting).when('SponsorProposal', sponsor, { actor: NOOR }).then(sponsored(NOOR));
-    given(sponsoring, waiting).when('SponsorProposal', sponsor, { actor: ILMARI }).thenRefused('OwnProposal');
-    given(sponsoring, { ...waiting, membership: outsider })
+    given(sponsorshipDecider, waiting).when('SponsorProposal', sponsor, { actor: NOOR }).then(sponsored(NOOR));
+    given(sponsorshipDecider, waiting).when('SponsorProposal', sponsor, { actor: ILMARI }).thenRefused('OwnProposal');
+    given(sponsorshipDecider, { ...waiting, membership: outsider })
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .thenRefused('MembersOnly');
     const ofBefore = { ...waiting, charter: folded(charter, ...inForce, asking(0)) };
-    given(sponsoring, sponsored(ZARA), ofBefore)
+    given(sponsorshipDecider, sponsored(ZARA), ofBefore)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR), reached(2));
-    given(sponsoring, around()).when('SponsorProposal', sponsor, { actor: NOOR }).thenRefused('NoSuchProposal');
-    given(sponsoring, around(drafted()))
+    given(sponsorshipDecider, around()).when('SponsorProposal', sponsor, { actor: NOOR }).thenRefused('NoSuchProposal');
+    given(sponsorshipDecider, around(drafted()))
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .thenRefused('WrongPhase', { phase: 'draft' });
-    given(sponsoring, around(...inDeliberation))
+    given(sponsorshipDecider, around(...inDeliberation))
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .thenRefused('WrongPhase', { phase: 'deliberation' });
   });
 
   test('sponsors a text once, and may take it back', () => {
-    given(sponsoring, sponsored(NOOR), waiting)
+    given(sponsorshipDecider, sponsored(NOOR), waiting)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .thenRefused('SponsoredAlready');
-    given(sponsoring, sponsored(NOOR), waiting)
+    given(sponsorshipDecider, sponsored(NOOR), waiting)
       .when('WithdrawSponsorship', sponsor, { actor: NOOR })
       .then(takenBack(NOOR));
-    given(sponsoring, waiting).when('WithdrawSponsorship', sponsor, { actor: NOOR }).thenRefused('NoSponsorship');
-    given(sponsoring, sponsored(NOOR), takenBack(NOOR), waiting)
+    given(sponsorshipDecider, waiting)
+      .when('WithdrawSponsorship', sponsor, { actor: NOOR })
+      .thenRefused('NoSponsorship');
+    given(sponsorshipDecider, sponsored(NOOR), takenBack(NOOR), waiting)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR));
   });
@@ -101,27 +103,31 @@ describe('a sponsor', () => {
   test('supports only the current text, so a revision needs new support', () => {
     const anew = around(drafted(), submitted, revised);
     const other = { ...sponsor, textRevision: 2 };
-    given(sponsoring, sponsored(NOOR), anew)
+    given(sponsorshipDecider, sponsored(NOOR), anew)
       .when('SponsorProposal', sponsor, { actor: ZARA })
       .thenRefused('TextChanged', { textRevision: 2 });
-    given(sponsoring, sponsored(NOOR), anew).when('SponsorProposal', other, { actor: ZARA }).then(sponsored(ZARA, 2));
-    given(sponsoring, sponsored(NOOR), anew).when('SponsorProposal', other, { actor: NOOR }).then(sponsored(NOOR, 2));
-    given(sponsoring, sponsored(NOOR), anew)
+    given(sponsorshipDecider, sponsored(NOOR), anew)
+      .when('SponsorProposal', other, { actor: ZARA })
+      .then(sponsored(ZARA, 2));
+    given(sponsorshipDecider, sponsored(NOOR), anew)
+      .when('SponsorProposal', other, { actor: NOOR })
+      .then(sponsored(NOOR, 2));
+    given(sponsorshipDecider, sponsored(NOOR), anew)
       .when('WithdrawSponsorship', sponsor, { actor: NOOR })
       .thenRefused('NoSponsorship');
-    given(sponsoring, sponsored(NOOR), sponsored(ZARA, 2), anew)
+    given(sponsorshipDecider, sponsored(NOOR), sponsored(ZARA, 2), anew)
       .when('SponsorProposal', other, { actor: NOOR })
       .then(sponsored(NOOR, 2), reached(2, 2));
   });
 
   test('completes the support, recorded once, when the charter’s number of distinct members is reached', () => {
-    given(sponsoring, sponsored(ZARA), waiting)
+    given(sponsorshipDecider, sponsored(ZARA), waiting)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR), reached(2));
-    given(sponsoring, sponsored(ZARA), takenBack(ZARA), waiting)
+    given(sponsorshipDecider, sponsored(ZARA), takenBack(ZARA), waiting)
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR));
-    given(sponsoring, sponsored(ZARA), sponsored(NOOR), reached(2), waiting)
+    given(sponsorshipDecider, sponsored(ZARA), sponsored(NOOR), reached(2), waiting)
       .when('SponsorProposal', sponsor, { actor: 'another' })
       .then(sponsored('another'));
   });
@@ -132,36 +138,38 @@ describe('a steward', () => {
   const find = { ...sponsor, reason: 'Not ours to decide.' };
 
   test('can rule a submitted proposal inadmissible, with a reason, unless it is their own', () => {
-    given(admissibility, drafted(), submitted, bySteward).when('FindInadmissible', find, { actor: ZARA }).then(found);
-    given(admissibility, drafted(ZARA), submitted, bySteward)
+    given(inadmissibilityDecider, drafted(), submitted, bySteward)
+      .when('FindInadmissible', find, { actor: ZARA })
+      .then(found);
+    given(inadmissibilityDecider, drafted(ZARA), submitted, bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
       .thenRefused('OwnProposal');
-    given(admissibility, drafted(), submitted, { membership: member })
+    given(inadmissibilityDecider, drafted(), submitted, { membership: member })
       .when('FindInadmissible', find, { actor: NOOR })
       .thenRefused('StewardRequired');
-    given(admissibility, drafted(), bySteward)
+    given(inadmissibilityDecider, drafted(), bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
       .thenRefused('WrongPhase');
-    given(admissibility, inDeliberation, bySteward)
+    given(inadmissibilityDecider, inDeliberation, bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
       .thenRefused('WrongPhase');
   });
 
   test('rules only on the text that they read', () => {
-    given(admissibility, drafted(), submitted, revised, bySteward)
+    given(inadmissibilityDecider, drafted(), submitted, revised, bySteward)
       .when('FindInadmissible', find, { actor: ZARA })
       .thenRefused('TextChanged', { textRevision: 2 });
   });
 
   test('can be overruled only by sponsors, and the proposer may withdraw the proposal', () => {
     const context = { charter: living, membership: steward, unregistered: [], uncatalogued: [] };
-    given(deliberation, drafted(), submitted, found, context)
+    given(deliberationDecider, drafted(), submitted, found, context)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('WrongPhase', { phase: 'inadmissible' });
-    given(sponsoring, sponsored(ZARA), around(drafted(), submitted, found))
+    given(sponsorshipDecider, sponsored(ZARA), around(drafted(), submitted, found))
       .when('SponsorProposal', sponsor, { actor: NOOR })
       .then(sponsored(NOOR), reached(2));
-    given(deliberation, drafted(), submitted, found, { ...context, membership: member })
+    given(deliberationDecider, drafted(), submitted, found, { ...context, membership: member })
       .when('WithdrawProposal', { proposal: P }, { actor: ILMARI })
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: false } });
   });
@@ -173,56 +181,56 @@ describe('an admission by sponsors', () => {
 
   test('is scheduled once there are enough sponsors, and dropped if it becomes unnecessary', () => {
     const past = [drafted(), submitted, sponsored(ZARA), sponsored(NOOR)];
-    given(admittingSponsored, past).thenOwed();
-    given(admittingSponsored, past, reached(2))
+    given(sponsoredAdmissionProcess, past).thenOwed();
+    given(sponsoredAdmissionProcess, past, reached(2))
       .thenOwed(P)
       .thenRuns(P, { command: 'AdmitSponsored', body: { proposal: P } });
-    given(admittingSponsored, past, reached(2), found).thenOwed(P);
+    given(sponsoredAdmissionProcess, past, reached(2), found).thenOwed(P);
     for (const settled of [
       admission,
       admittedBy(),
       revised,
       { type: 'ProposalWithdrawn', data: { proposal: P, admitted: false } } as ProposalEvent,
     ]) {
-      given(admittingSponsored, past, reached(2), settled).thenOwed();
+      given(sponsoredAdmissionProcess, past, reached(2), settled).thenOwed();
     }
   });
 
   test('happens once, even if a steward ruled against it or a sponsor has left since', () => {
-    given(sponsoredAdmission, drafted(), submitted, { sponsors: enough })
+    given(sponsoredAdmissionDecider, drafted(), submitted, { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .then(admission);
-    given(sponsoredAdmission, drafted(), submitted, found, { sponsors: enough })
+    given(sponsoredAdmissionDecider, drafted(), submitted, found, { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .then(admission);
-    given(sponsoredAdmission, drafted(), submitted, {
+    given(sponsoredAdmissionDecider, drafted(), submitted, {
       sponsors: folded(sponsors, sponsored(ZARA), sponsored(NOOR), reached(2), takenBack(NOOR)),
     })
       .when('AdmitSponsored', sponsor)
       .then(admission);
-    given(sponsoredAdmission, drafted(), submitted, admittedBy(), { sponsors: enough })
+    given(sponsoredAdmissionDecider, drafted(), submitted, admittedBy(), { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .thenRefused('WrongPhase');
   });
 
   test('applies only to the text that was sponsored', () => {
-    given(sponsoredAdmission, drafted(), submitted, revised, { sponsors: enough })
+    given(sponsoredAdmissionDecider, drafted(), submitted, revised, { sponsors: enough })
       .when('AdmitSponsored', sponsor)
       .thenRefused('NotYetDue');
-    given(sponsoredAdmission, drafted(), submitted, { sponsors: folded(sponsors, sponsored(ZARA)) })
+    given(sponsoredAdmissionDecider, drafted(), submitted, { sponsors: folded(sponsors, sponsored(ZARA)) })
       .when('AdmitSponsored', sponsor)
       .thenRefused('NotYetDue');
   });
 });
 
 test('sponsors are shown, with the number supporting the current text', () => {
-  given(protocolStatus, drafted(), submitted, sponsored(ZARA), sponsored(NOOR), takenBack(ZARA)).thenRow(
+  given(protocolStatusView, drafted(), submitted, sponsored(ZARA), sponsored(NOOR), takenBack(ZARA)).thenRow(
     'proposal',
     P,
     { sponsors: 1 },
   );
-  given(protocolStatus, drafted(), submitted, sponsored(ZARA), revised).thenRow('proposal', P, { sponsors: 0 });
-  given(protocolStatus, drafted(), submitted, found).thenRow('proposal', P, {
+  given(protocolStatusView, drafted(), submitted, sponsored(ZARA), revised).thenRow('proposal', P, { sponsors: 0 });
+  given(protocolStatusView, drafted(), submitted, found).thenRow('proposal', P, {
     state: 'inadmissible',
     inadmissible: { by: ZARA, reason: 'Not ours to decide.' },
   });
@@ -237,9 +245,10 @@ test('sponsors are shown, with the number supporting the current text', () => {
 });
 
 test('a charter requires at most ten thousand sponsors, and zero means the default, so the last steward can always be recalled', () => {
-  for (const asked of [0, 1, 10_000]) expect(faultOfRules({ ...FOUNDING_RULES, sponsors: asked })).toBeUndefined();
-  for (const asked of [-1, 1.5, 10_001]) expect(faultOfRules({ ...FOUNDING_RULES, sponsors: asked })).toBeDefined();
+  for (const asked of [0, 1, 10_000]) expect(findRulesFault({ ...FOUNDING_RULES, sponsors: asked })).toBeUndefined();
+  for (const asked of [-1, 1.5, 10_001]) expect(findRulesFault({ ...FOUNDING_RULES, sponsors: asked })).toBeDefined();
   const { sponsors: _, ...silent } = FOUNDING_RULES;
-  for (const before of [silent, { ...silent, sponsors: 0 }]) expect(sameRules(FOUNDING_RULES, before)).toBe(true);
-  expect(sameRules(FOUNDING_RULES, { ...FOUNDING_RULES, sponsors: 1 })).toBe(false);
+  for (const before of [silent, { ...silent, sponsors: 0 }])
+    expect(areRulesEquivalent(FOUNDING_RULES, before)).toBe(true);
+  expect(areRulesEquivalent(FOUNDING_RULES, { ...FOUNDING_RULES, sponsors: 1 })).toBe(false);
 });

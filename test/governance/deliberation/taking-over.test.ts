@@ -1,7 +1,14 @@
 // Taking over: a proposal that was admitted outlives the membership of its proposer.
 import { describe, expect, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
-import { awaitingProposer, deliberation, protocolStatus, revising, takingOver, type ProposalEvent } from '#governance';
+import {
+  proposalsAwaitingTakeover,
+  deliberationDecider,
+  protocolStatusView,
+  revisionDecider,
+  takeoverDecider,
+  type ProposalEvent,
+} from '#governance';
 import { after } from '#kernel';
 import { folded, given, NOON, recorded, type Past } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
@@ -41,7 +48,7 @@ const around = {
   isSponsored: false,
 };
 const takes = (past: readonly Past<ProposalEvent>[], more: Partial<typeof around> = {}, actor = NOOR, now = NOON) =>
-  given(takingOver, ...past, { ...around, ...more }).when('TakeOverProposal', { proposal: P }, { actor, now });
+  given(takeoverDecider, ...past, { ...around, ...more }).when('TakeOverProposal', { proposal: P }, { actor, now });
 
 describe('a proposal whose proposer is gone', () => {
   test('can be taken over by a member while it is in deliberation or needs a new text', () => {
@@ -68,10 +75,10 @@ describe('a proposal whose proposer is gone', () => {
   });
 
   test('cannot be withdrawn by the person who took it over, only by its original author', () => {
-    given(deliberation, ...inDeliberation, takenOver())
+    given(deliberationDecider, ...inDeliberation, takenOver())
       .when('WithdrawProposal', { proposal: P }, { actor: NOOR })
       .thenRefused('NotOnesOwn');
-    given(deliberation, ...inDeliberation)
+    given(deliberationDecider, ...inDeliberation)
       .when('WithdrawProposal', { proposal: P }, { actor: ILMARI })
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });
@@ -87,7 +94,7 @@ describe('a proposal whose proposer is gone', () => {
       required: {},
     };
     const revises = (actor: string) =>
-      given(revising, ...inDeliberation, takenOver(), context).when(
+      given(revisionDecider, ...inDeliberation, takenOver(), context).when(
         'ReviseProposal',
         { proposal: P, ...anew },
         { actor },
@@ -95,8 +102,8 @@ describe('a proposal whose proposer is gone', () => {
     revises(ILMARI).thenRefused('NotTheProposer');
     expect(revises(NOOR).decision).toMatchObject({ accepted: true });
     const waiting = (...events: readonly ProposalEvent[]) =>
-      awaitingProposer(
-        tablesAfter(protocolStatus, recorded<ProposalEvent>(events)),
+      proposalsAwaitingTakeover(
+        tablesAfter(protocolStatusView, recorded<ProposalEvent>(events)),
         { person: ZARA, parties: [] },
         (person) => person !== ILMARI,
         9,

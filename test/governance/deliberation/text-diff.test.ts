@@ -1,10 +1,10 @@
 // How a text became another one, word by word.
 import { describe, expect, test } from '@jest/globals';
-import { passages } from '#governance';
+import { diffPassages } from '#governance';
 
 /** `[gone]` and `{new}`. */
 const told = (from: string, to: string): string =>
-  passages(from, to)
+  diffPassages(from, to)
     .map(({ text, how }) => ({ kept: text, lost: `[${text}]`, gained: `{${text}}` })[how])
     .join('');
 
@@ -22,7 +22,7 @@ describe('a reader sees', () => {
   test('both texts whole, whatever has changed', () => {
     const [from, to] = ['One two  three.\nFour, five: six!\n\n7 eight', 'Two one three.\n\nFour; fünf, six? eight 7'];
     const kept = (how: string): string =>
-      passages(from, to)
+      diffPassages(from, to)
         .filter((one) => one.how !== how)
         .map(({ text }) => text)
         .join('')
@@ -34,6 +34,6 @@ describe('a reader sees', () => {
     const [from, to] = ['a', 'b'].map((letter) =>
       Array.from({ length: 20_000 }, (_, i) => `${letter}${i}`).join(' '),
     ) as [string, string];
-    expect(passages(from, to).map(({ how }) => how)).toEqual(['lost', 'gained']);
+    expect(diffPassages(from, to).map(({ how }) => how)).toEqual(['lost', 'gained']);
   });
 });

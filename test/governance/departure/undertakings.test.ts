@@ -2,23 +2,23 @@
 import { describe, expect, test } from '@jest/globals';
 import { memberStream, type MembershipEvent, type Office, type OfficeEvent } from '#community';
 import {
-  abandonedWithdrawing,
-  abandoning,
-  arbitersReplacing,
-  delegationsEnding,
+  withdrawAbandonedProcess,
+  withdrawAbandonedDecider,
+  replaceArbitersProcess,
+  endDelegationsProcess,
   delegationsLeftBy,
   delegationStream,
   delegationsView,
   departureProcesses,
   disputesView,
-  endingDelegation,
-  hearingsListed,
-  hearingsListing,
+  endDelegationDecider,
+  hearingsDecider,
+  listHearingsProcess,
   hearingsOf,
   proposalsLeftBy,
-  protocolStatus,
-  undertakings,
-  undertakingsListing,
+  protocolStatusView,
+  undertakingsDecider,
+  listUndertakingsProcess,
   type DelegationEvent,
   type DelegationScope,
   type DisputeEvent,
@@ -63,31 +63,31 @@ const otherwise = (undertaking: string): UndertakingEvent => ({ type: 'Undertaki
 describe('when a membership ends', () => {
   test('the person’s unfinished business is listed once, in batches if there is a lot', () => {
     const key = `${ILMARI} 7`;
-    given(undertakingsListing, at(left, { position: 7 })).thenRuns(key, {
+    given(listUndertakingsProcess, at(left, { position: 7 })).thenRuns(key, {
       command: 'ListUndertakings',
       body: { person: ILMARI, endedAt: 7, left: true },
     });
-    given(undertakingsListing, at(left, { position: 7 }), listed({ next: 'x' })).thenRuns(key, {
+    given(listUndertakingsProcess, at(left, { position: 7 }), listed({ next: 'x' })).thenRuns(key, {
       command: 'ListUndertakings',
       body: { person: ILMARI, endedAt: 7, left: true, after: 'x' },
     });
-    given(undertakingsListing, at(left, { position: 7 }), listed()).thenOwed();
+    given(listUndertakingsProcess, at(left, { position: 7 }), listed()).thenOwed();
     const found = { proposals: [P], delegations: [{ person: NOOR, scope: 'all', to: ILMARI, keeps: true }] };
     const list = { person: ILMARI, endedAt: 7, left: true };
-    given(undertakings, { found }).when('ListUndertakings', list, bySystem).then(listed());
-    given(undertakings, listed(), { found })
+    given(undertakingsDecider, { found }).when('ListUndertakings', list, bySystem).then(listed());
+    given(undertakingsDecider, listed(), { found })
       .when('ListUndertakings', list, bySystem)
       .thenRefused('UndertakingsListedAlready');
-    given(undertakings, listed({ next: 'x' }), { found })
+    given(undertakingsDecider, listed({ next: 'x' }), { found })
       .when('ListUndertakings', { ...list, after: 'x' }, bySystem)
       .then(listed());
     // Ended once more before all of it was listed: the later list has the rest, and the earlier one its end.
     const nothing = { proposals: [], delegations: [] };
-    const twice = given(undertakings, listed({ next: 'x' }), listed({ endedAt: 9, next: 'y' }), { found })
+    const twice = given(undertakingsDecider, listed({ next: 'x' }), listed({ endedAt: 9, next: 'y' }), { found })
       .when('ListUndertakings', { ...list, after: 'x' }, bySystem)
       .then(listed(nothing));
     expect(twice.state).toEqual({ endedAt: 9, upTo: 'y' });
-    given(undertakings, { found })
+    given(undertakingsDecider, { found })
       .when('ListUndertakings', list, { actor: ZARA })
       .thenRefused('UndertakingsListedAlready');
   });
@@ -104,17 +104,17 @@ describe('when a membership ends', () => {
     ]);
     expect(found(false)[0]).toMatchObject({ keeps: true });
     const ends = { person: NOOR, scope: 'all', to: ILMARI, keeps: true };
-    given(endingDelegation, gives(NOOR, ILMARI)).when('EndDelegation', ends, bySystem).then(revoked);
-    given(delegationsEnding, listed()).thenOwed(`${NOOR} all`);
+    given(endDelegationDecider, gives(NOOR, ILMARI)).when('EndDelegation', ends, bySystem).then(revoked);
+    given(endDelegationsProcess, listed()).thenOwed(`${NOOR} all`);
     for (const event of [revoked, gives(NOOR, ZARA), otherwise(`${NOOR} all`)])
-      given(delegationsEnding, listed(), event).thenOwed();
+      given(endDelegationsProcess, listed(), event).thenOwed();
     // Before it was listed: what was given to somebody else since stands, and nothing is owed any more.
     for (const past of [[], [gives(NOOR, ZARA)]])
-      given(endingDelegation, ...past)
+      given(endDelegationDecider, ...past)
         .when('EndDelegation', ends, bySystem)
         .thenRefused('NoDelegation')
         .leaving(otherwise(`${NOOR} all`));
-    given(endingDelegation, gives(NOOR, ILMARI))
+    given(endDelegationDecider, gives(NOOR, ILMARI))
       .when('EndDelegation', ends, { actor: ZARA })
       .thenRefused('NoDelegation')
       .leaving();
@@ -122,26 +122,28 @@ describe('when a membership ends', () => {
 
   test('proposals that are not public yet are withdrawn, and the others continue', () => {
     const leftWith = (...events: readonly ProposalEvent[]) =>
-      proposalsLeftBy(tablesAfter(protocolStatus, recorded<ProposalEvent>(events)), { person: ILMARI }).proposals;
+      proposalsLeftBy(tablesAfter(protocolStatusView, recorded<ProposalEvent>(events)), { person: ILMARI }).proposals;
     expect([
       leftWith(drafted()),
       leftWith(drafted(), submitted),
       leftWith(...inDeliberation),
       leftWith(drafted(ZARA)),
     ]).toEqual([[P], [P], [], []]);
-    given(abandoning, drafted(), submitted).when('WithdrawAbandoned', { proposal: P }, bySystem).then(withdrawn);
-    given(abandoning, drafted())
+    given(withdrawAbandonedDecider, drafted(), submitted)
+      .when('WithdrawAbandoned', { proposal: P }, bySystem)
+      .then(withdrawn);
+    given(withdrawAbandonedDecider, drafted())
       .when('WithdrawAbandoned', { proposal: P }, { actor: ZARA })
       .thenRefused('NoLongerWithdrawable');
     // Admitted before it was listed: nothing is owed any more.
     for (const past of [inDeliberation, passed])
-      given(abandoning, ...past)
+      given(withdrawAbandonedDecider, ...past)
         .when('WithdrawAbandoned', { proposal: P }, bySystem)
         .thenRefused('NoLongerWithdrawable')
         .leaving(otherwise(P));
-    given(abandonedWithdrawing, listed()).thenOwed(P);
+    given(withdrawAbandonedProcess, listed()).thenOwed(P);
     for (const event of [withdrawn, admittedBy(), otherwise(P)])
-      given(abandonedWithdrawing, listed(), event).thenOwed();
+      given(withdrawAbandonedProcess, listed(), event).thenOwed();
   });
 });
 
@@ -152,14 +154,14 @@ describe('when an arbiter’s office ends', () => {
 
   test('a replacement is scheduled for each dispute that awaits their opinion', () => {
     const key = `${ILMARI} 7`;
-    given(hearingsListing, at(vacated('arbiter'), { position: 7 })).thenRuns(key, {
+    given(listHearingsProcess, at(vacated('arbiter'), { position: 7 })).thenRuns(key, {
       command: 'ListHearings',
       body: { person: ILMARI, vacatedAt: 7 },
     });
-    given(hearingsListing, at(vacated('keeper'), { position: 7 })).thenOwed();
-    given(hearingsListing, at(vacated('arbiter'), { position: 7 }), heard).thenOwed();
-    given(hearingsListed, { hearings }).when('ListHearings', { person: ILMARI, vacatedAt: 7 }, bySystem).then(heard);
-    given(arbitersReplacing, heard).thenRuns(`d ${ILMARI}`, {
+    given(listHearingsProcess, at(vacated('keeper'), { position: 7 })).thenOwed();
+    given(listHearingsProcess, at(vacated('arbiter'), { position: 7 }), heard).thenOwed();
+    given(hearingsDecider, { hearings }).when('ListHearings', { person: ILMARI, vacatedAt: 7 }, bySystem).then(heard);
+    given(replaceArbitersProcess, heard).thenRuns(`d ${ILMARI}`, {
       command: 'ReplaceArbiter',
       body: { proposal: P, dispute: 'd', arbiter: ILMARI },
     });
@@ -167,7 +169,7 @@ describe('when an arbiter’s office ends', () => {
       { type: 'ArbiterReplaced', data: { proposal: P, dispute: 'd', before: ILMARI, arbiter: ZARA } } as DisputeEvent,
       otherwise(`d ${ILMARI}`),
     ])
-      given(arbitersReplacing, heard, event).thenOwed();
+      given(replaceArbitersProcess, heard, event).thenOwed();
   });
 
   test('no replacement is needed for a dispute that is decided or already has their opinion', () => {
@@ -249,7 +251,7 @@ test('a large amount of unfinished business is listed in batches, each item once
     type: 'MemberLeft',
     data: { person: mo, roles: ['member'] },
   });
-  await commons.settle(undertakingsListing);
+  await commons.settle(listUndertakingsProcess);
   const parts = commons.events('UndertakingsListed').map(({ data }) => data as Undertakings);
   expect(parts.map(({ proposals, delegations }) => [proposals.length, delegations.length])).toEqual([
     [2_000, 0],

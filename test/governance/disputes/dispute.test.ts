@@ -1,32 +1,32 @@
 // Disputes on a vote: standing, the lot, the ruling, and remedies that rest on counts.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { faultOfRules, FOUNDING_RULES, lotOf, membership, outcomeOf, type DecisionRule } from '#community';
+import { findRulesFault, FOUNDING_RULES, drawOf, membership, decideVoteOutcome, type DecisionRule } from '#community';
 import {
-  aftermath,
-  annulling,
-  annulment,
-  arbitersDrawing,
-  contestEnding,
-  couldChange,
-  countOf,
+  preEnactmentDecider,
+  annulmentProcess,
+  annulmentDecider,
+  arbiterDrawProcess,
+  contestEndProcess,
+  couldChangeOutcome,
+  countElection,
   disputes,
   disputesAwaiting,
-  disputeShown,
+  findDispute,
   disputesView,
-  disputing,
-  elect,
-  isCommitted,
-  leastAffected,
-  proposal,
-  protocolStatus,
-  recounting,
-  ruling,
-  rulingDeadline,
-  secretOf,
+  disputeDecider,
+  decideElection,
+  matchesCommitment,
+  fewestBallotsToChangeOutcome,
+  proposalFold,
+  protocolStatusView,
+  recountProcess,
+  rulingDecider,
+  rulingDeadlineProcess,
+  drawSecretOf,
   seedOf,
-  voting,
-  type Aftermath,
+  votingDecider,
+  type EnactmentDelays,
   type DisputeEvent,
   type Finding,
   type Judgement,
@@ -58,14 +58,14 @@ import {
 const COMMAND = '00000000-0000-5000-8000-000000000001';
 const D = derivedId(COMMAND);
 const OTHER = '00000000-0000-5000-8000-0000000000dd';
-const WITH: Aftermath = { contest: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 5 } } };
+const WITH: EnactmentDelays = { contest: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 5 } } };
 const CONTEST_ENDS = after(CLOSES, { days: 2 });
 const RULING_ENDS = after(CLOSES, { days: 5 });
 const LATER = after(CLOSES, { days: 6 });
 
-const decided = (yes: number, no: number, of: Aftermath = WITH): Past<ProposalEvent>[] => {
+const decided = (yes: number, no: number, of: EnactmentDelays = WITH): Past<ProposalEvent>[] => {
   const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
-  const outcome = outcomeOf(freeze.data.rule, { yes, no, abstain: 0, roll: 9 });
+  const outcome = decideVoteOutcome(freeze.data.rule, { yes, no, abstain: 0, roll: 9 });
   return [
     ...inDeliberation,
     at({ ...freeze, data: { ...freeze.data, aftermath: of } }, { position: 5 }),
@@ -77,9 +77,9 @@ const decided = (yes: number, no: number, of: Aftermath = WITH): Past<ProposalEv
     { type: 'ProposalContestable', data: { proposal: P, until: CONTEST_ENDS, outcome } },
   ];
 };
-const passed = folded(proposal, ...decided(5, 3));
+const passed = folded(proposalFold, ...decided(5, 3));
 const frozenRule = (frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>).data.rule;
-const failed = folded(proposal, ...decided(3, 5));
+const failed = folded(proposalFold, ...decided(3, 5));
 const annulled: ProposalEvent = { type: 'ProposalAnnulled', data: { proposal: P, dispute: D, reason: 'Irregularity' } };
 const as = (...roles: ('member' | 'arbiter')[]) => folded(membership, admitted(NOOR, ['member', ...roles]));
 const context = (more: object = {}) => ({
@@ -130,7 +130,7 @@ const lapsed = (reason: 'NoRuling' | 'NoArbiters', resumes?: string): DisputeEve
 
 describe('a dispute', () => {
   const open = (past: readonly Past<DisputeEvent>[], how: object = {}, more: object = {}, act: object = {}) =>
-    given(disputing, past, context(more)).when(
+    given(disputeDecider, past, context(more)).when(
       'OpenDispute',
       { ...claim, ...how },
       { actor: NOOR, now: CLOSES, ...act },
@@ -151,27 +151,27 @@ describe('a dispute', () => {
       ...ProposalEvent[],
     ];
     const struck = { ...freeze, data: { ...freeze.data, corrections: { added: [], struck: [NOOR] } } } as ProposalEvent;
-    open([], {}, { proposal: folded(proposal, draft, submission, admission, struck, ...rest) }).then(opened());
+    open([], {}, { proposal: folded(proposalFold, draft, submission, admission, struck, ...rest) }).then(opened());
   });
 
   test('can be opened once per person, within the contest period, if the charter has arbiters', () => {
     open([], {}, {}, { now: CONTEST_ENDS }).thenRefused('NotContestable', { until: CONTEST_ENDS });
-    open([], {}, { proposal: folded(proposal, ...decided(5, 3, { contest: { days: 2 } })) }).thenRefused(
+    open([], {}, { proposal: folded(proposalFold, ...decided(5, 3, { contest: { days: 2 } })) }).thenRefused(
       'NotContestable',
       { until: CONTEST_ENDS, arbiters: 0 },
     );
-    open([], {}, { proposal: folded(proposal, ...decided(5, 3), annulled) }).thenRefused('NotContestable', {
+    open([], {}, { proposal: folded(proposalFold, ...decided(5, 3), annulled) }).thenRefused('NotContestable', {
       phase: 'annulled',
     });
-    open([], {}, { proposal: proposal.initial }).thenRefused('NoSuchProposal');
+    open([], {}, { proposal: proposalFold.initial }).thenRefused('NoSuchProposal');
     open([opened(NOOR, OTHER)]).thenRefused('DisputedAlready');
   });
 
   test('about an emergency decision delays nothing, and is open to anybody who could have attended', () => {
     const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
     const emergency = { session: 's', presence: { n: 1, d: 3 }, effect: { days: 14 } };
-    const { disputes: rule } = WITH as { readonly disputes: NonNullable<Aftermath['disputes']> };
-    const held = (of: Aftermath): Past<ProposalEvent>[] => [
+    const { disputes: rule } = WITH as { readonly disputes: NonNullable<EnactmentDelays['disputes']> };
+    const held = (of: EnactmentDelays): Past<ProposalEvent>[] => [
       ...inDeliberation,
       at({ ...freeze, data: { ...freeze.data, emergency, aftermath: of } }, { position: 5 }),
       sealed(),
@@ -180,8 +180,8 @@ describe('a dispute', () => {
       votingClosed(7),
     ];
     const until = after(CLOSES, emergency.effect);
-    const certify = (of: Aftermath) =>
-      given(voting, held(of), { tally: { yes: 5, no: 3, abstain: 0, stampedLater: [] }, lot: 'held to' }).when(
+    const certify = (of: EnactmentDelays) =>
+      given(votingDecider, held(of), { tally: { yes: 5, no: 3, abstain: 0, stampedLater: [] }, lot: 'held to' }).when(
         'CertifyProposal',
         { proposal: P },
         { now: CLOSES },
@@ -199,16 +199,16 @@ describe('a dispute', () => {
       { type: 'ProposalDisputable', data: { proposal: P, until } },
       { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } },
     ] as const;
-    const done = { proposal: folded(proposal, ...enacted) };
+    const done = { proposal: folded(proposalFold, ...enacted) };
     expect(done.proposal).toMatchObject({ status: 'enacted' });
     open([], {}, done).then(opened());
     open([], {}, done, { now: until }).thenRefused('NotContestable', { until });
     open([], {}, { ...done, membership: membership.initial }).thenRefused('NoStanding');
     const upheld = folded(disputes, opened(NOOR, D, 'annul'), drawn(), ruled('upheld', [2, 0], 'annul'));
-    given(annulment, [...enacted], { disputes: upheld })
+    given(annulmentDecider, [...enacted], { disputes: upheld })
       .when('AnnulVote', { proposal: P, dispute: D })
       .then({ ...annulled, data: { ...annulled.data, enacted: true } } as ProposalEvent);
-    given(protocolStatus, [...enacted]).thenRow('proposal', P, { state: 'enacted', contestableUntil: until });
+    given(protocolStatusView, [...enacted]).thenRow('proposal', P, { state: 'enacted', contestableUntil: until });
   });
 
   test('is joined by anybody with the same complaint, so nobody can crowd out others', () => {
@@ -238,7 +238,7 @@ describe('a dispute', () => {
     ]).flat();
     open(all).thenRefused('TooManyDisputes');
     open(all.slice(0, -1)).then(joined(NOOR, 'd99'));
-    given(rulingDeadline, [first, joined(NOOR, OTHER, LATER)]).thenRuns(
+    given(rulingDeadlineProcess, [first, joined(NOOR, OTHER, LATER)]).thenRuns(
       OTHER,
       { command: 'LapseDispute', body: { proposal: P, dispute: OTHER } },
       LATER,
@@ -264,7 +264,7 @@ describe('a dispute', () => {
         more = {},
       }: { actor?: string; id?: string; affected?: number; now?: string; more?: object } = {},
     ) =>
-      given(disputing, past, context(more)).when(
+      given(disputeDecider, past, context(more)).when(
         'CorrectDispute',
         { proposal: P, dispute: id, affected, reasons: 'better' },
         { actor, now },
@@ -280,7 +280,7 @@ describe('a dispute', () => {
     correct([opened()], { now: RULING_ENDS }).thenRefused('DisputeSettled');
     correct([opened(NOOR, D, 'annul', 2)], {
       affected: 1,
-      more: { proposal: folded(proposal, ...decided(6, 3)) },
+      more: { proposal: folded(proposalFold, ...decided(6, 3)) },
     }).thenRefused('CouldNotChangeOutcome', { least: 2 });
     given(disputesView, opened(), joined, corrected(ZARA, OTHER)).thenRow('dispute', OTHER, {
       state: 'joined',
@@ -310,31 +310,34 @@ describe('a dispute', () => {
 
   test('can ask for annulment only if the affected ballots could have changed the outcome', () => {
     open([], { remedy: 'annul', affected: 1 }).then(opened(NOOR, D, 'annul', 1));
-    open([], { remedy: 'annul', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).thenRefused(
+    open([], { remedy: 'annul', affected: 1 }, { proposal: folded(proposalFold, ...decided(6, 3)) }).thenRefused(
       'CouldNotChangeOutcome',
       { least: 2 },
     );
-    open([], { remedy: 'annul', affected: 2 }, { proposal: folded(proposal, ...decided(6, 3)) }).then(
+    open([], { remedy: 'annul', affected: 2 }, { proposal: folded(proposalFold, ...decided(6, 3)) }).then(
       opened(NOOR, D, 'annul', 2),
     );
-    open([], { remedy: 'recount', affected: 1 }, { proposal: folded(proposal, ...decided(6, 3)) }).then(opened());
+    open([], { remedy: 'recount', affected: 1 }, { proposal: folded(proposalFold, ...decided(6, 3)) }).then(opened());
   });
 
   test('has its arbiters drawn at random from those who are not a party to it', () => {
     const arbitersAnd = (steward: readonly string[], arbiter: readonly string[] = ['x', NOOR, 'y', ILMARI, 'z', 'w']) =>
       context({ candidates: { arbiter, steward }, secret: 'mine' });
     const past = [at(opened(), { position: 77, time: 1234 })];
-    const { decision } = given(ruling, past, arbitersAnd([ZARA])).when('DrawArbiters', { proposal: P, dispute: D });
+    const { decision } = given(rulingDecider, past, arbitersAnd([ZARA])).when('DrawArbiters', {
+      proposal: P,
+      dispute: D,
+    });
     const seed = seedOf('root', 'mine', D);
-    const arbiters = lotOf(seed, ['w', 'x', 'y', 'z'], 3);
+    const arbiters = drawOf(seed, ['w', 'x', 'y', 'z'], 3);
     expect(decision).toMatchObject({
       accepted: true,
       events: [{ type: 'ArbitersDrawn', data: { secret: 'mine', seed, candidates: ['w', 'x', 'y', 'z'], arbiters } }],
     });
-    given(ruling, [...past, drawn()], arbitersAnd([]))
+    given(rulingDecider, [...past, drawn()], arbitersAnd([]))
       .when('DrawArbiters', { proposal: P, dispute: D })
       .thenRefused('DisputeSettled');
-    const nobody = given(ruling, past, arbitersAnd([NOOR], [NOOR, ILMARI])).when('DrawArbiters', {
+    const nobody = given(rulingDecider, past, arbitersAnd([NOOR], [NOOR, ILMARI])).when('DrawArbiters', {
       proposal: P,
       dispute: D,
     });
@@ -343,7 +346,7 @@ describe('a dispute', () => {
       events: [{ data: { arbiters: [] } }, lapsed('NoArbiters', CONTEST_ENDS)],
     });
     // A community has stewards before it has elected anybody else.
-    const young = given(ruling, past, arbitersAnd([ZARA, ILMARI], [NOOR])).when('DrawArbiters', {
+    const young = given(rulingDecider, past, arbitersAnd([ZARA, ILMARI], [NOOR])).when('DrawArbiters', {
       proposal: P,
       dispute: D,
     });
@@ -353,7 +356,7 @@ describe('a dispute', () => {
     });
     const bySteward = (role: 'steward' | 'arbiter') =>
       given(
-        ruling,
+        rulingDecider,
         [...past, { ...drawn([ZARA]), data: { ...drawn([ZARA]).data, office: 'steward' } } as DisputeEvent],
         context({ membership: folded(membership, admitted(ZARA, ['member', role])) }),
       ).when('GiveOpinion', { proposal: P, dispute: D, finding: 'upheld', reasons: 'r' }, { actor: ZARA, now: CLOSES });
@@ -365,7 +368,7 @@ describe('a dispute', () => {
 describe('the bench of a dispute', () => {
   const bench = (arbiter: readonly string[], steward: readonly string[], hands: object = {}) => {
     const { decision } = given(
-      ruling,
+      rulingDecider,
       [opened()],
       context({ candidates: { arbiter, steward }, secret: 'mine', ...hands }),
     ).when('DrawArbiters', { proposal: P, dispute: D });
@@ -398,7 +401,7 @@ describe('the bench of a dispute', () => {
 
 describe('an arbiter whose office ends before the ruling', () => {
   const BENCH = ['a', 'b', 'c', 'd', 'e', 'f'];
-  const order = lotOf('s', BENCH, BENCH.length);
+  const order = drawOf('s', BENCH, BENCH.length);
   const [first, second, third, fourth, fifth] = order as [string, string, string, string, string];
   const lot: DisputeEvent = {
     type: 'ArbitersDrawn',
@@ -410,7 +413,7 @@ describe('an arbiter whose office ends before the ruling', () => {
   });
   const replace = (past: readonly Past<DisputeEvent>[], before: string, gone: readonly string[], now = CLOSES) =>
     given(
-      ruling,
+      rulingDecider,
       past,
       context({ holds: (office: string, person: string) => office === 'arbiter' && !gone.includes(person) }),
     ).when('ReplaceArbiter', { proposal: P, dispute: D, arbiter: before }, { now });
@@ -448,8 +451,8 @@ describe('the draw', () => {
         fc.nat(15),
         fc.nat(11),
         (seed, candidates, count, turn) => {
-          const lot = lotOf(seed, candidates, count);
-          expect(lotOf(seed, [...candidates.slice(turn), ...candidates.slice(0, turn)], count)).toEqual(lot);
+          const lot = drawOf(seed, candidates, count);
+          expect(drawOf(seed, [...candidates.slice(turn), ...candidates.slice(0, turn)], count)).toEqual(lot);
           expect(new Set(lot).size).toBe(Math.min(count, candidates.length));
           for (const one of lot) expect(candidates).toContain(one);
         },
@@ -459,18 +462,18 @@ describe('the draw', () => {
 
   test('uses a secret fixed before the dispute, which earlier secrets do not reveal', () => {
     const key = Buffer.from('of the service');
-    const commitment = secretOf(key, P, 0);
+    const commitment = drawSecretOf(key, P, 0);
     for (const n of [1, 2, 100]) {
-      expect(isCommitted(commitment, secretOf(key, P, n), n)).toBe(true);
-      expect(isCommitted(commitment, secretOf(key, OTHER, n), n)).toBe(false);
+      expect(matchesCommitment(commitment, drawSecretOf(key, P, n), n)).toBe(true);
+      expect(matchesCommitment(commitment, drawSecretOf(key, OTHER, n), n)).toBe(false);
     }
-    expect(isCommitted(commitment, secretOf(key, P, 2), 1)).toBe(false);
+    expect(matchesCommitment(commitment, drawSecretOf(key, P, 2), 1)).toBe(false);
   });
 
   test('picks everybody equally often over many disputes', () => {
     const drawnOften = new Map<string, number>();
     for (let n = 0; n < 2_000; n++)
-      for (const one of lotOf(seedOf('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
+      for (const one of drawOf(seedOf('root', 'secret', `d${n}`), ['a', 'b', 'c', 'd'], 1))
         drawnOften.set(one, (drawnOften.get(one) ?? 0) + 1);
     for (const times of drawnOften.values()) expect(Math.abs(times - 500)).toBeLessThan(100);
     expect(drawnOften.size).toBe(4);
@@ -485,7 +488,7 @@ describe('the ruling', () => {
     more: object = {},
     now = CLOSES,
   ) =>
-    given(ruling, past, context({ membership: as('arbiter'), ...more })).when(
+    given(rulingDecider, past, context({ membership: as('arbiter'), ...more })).when(
       'GiveOpinion',
       { proposal: P, dispute: D, finding, reasons: 'r' },
       { actor: arbiter, now },
@@ -527,7 +530,7 @@ describe('the ruling', () => {
       const later = past.map((event, n) => at(event, { position: 50 + n, time: msOf(NOON) + n }));
       return disputesAwaiting(
         tablesAfter(disputesView, recorded([...before, ...later])),
-        tablesAfter(protocolStatus, recorded(decided(5, 3))),
+        tablesAfter(protocolStatusView, recorded(decided(5, 3))),
         'a',
         10,
       );
@@ -554,7 +557,7 @@ describe('the ruling', () => {
     opine([...before, opinion('a', 'upheld')], 'a', 'upheld').thenRefused('OpinionGivenAlready');
     opine(before, 'a', 'upheld', {}, RULING_ENDS).thenRefused('DisputeSettled', { until: RULING_ENDS });
     opine([...before, ruled('upheld', [2, 0])], 'c', 'upheld').thenRefused('DisputeSettled');
-    opine(before, 'a', 'upheld', { proposal: folded(proposal, ...decided(5, 3), annulled) }).thenRefused(
+    opine(before, 'a', 'upheld', { proposal: folded(proposalFold, ...decided(5, 3), annulled) }).thenRefused(
       'DisputeSettled',
     );
     opine([], 'a', 'upheld').thenRefused('NoSuchDispute');
@@ -572,7 +575,7 @@ describe('the ruling', () => {
 
   test('that does not come by its deadline leaves the decision standing', () => {
     const lapse = (now: string) =>
-      given(ruling, before, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
+      given(rulingDecider, before, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
     lapse(CLOSES).thenRefused('NotYetDue', { due: RULING_ENDS });
     lapse(RULING_ENDS).then(lapsed('NoRuling', CONTEST_ENDS));
   });
@@ -582,9 +585,9 @@ describe('the ruling', () => {
     const until = after(back, { days: 5 });
     const again: DisputeEvent = { type: 'RulingExtended', data: { proposal: P, dispute: D, reason: 'Outage', until } };
     const lapse = (past: readonly Past<DisputeEvent>[], now: string) =>
-      given(ruling, past, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
+      given(rulingDecider, past, context()).when('LapseDispute', { proposal: P, dispute: D }, { now });
     lapse(before, back).then(again);
-    given(rulingDeadline, before, again)
+    given(rulingDeadlineProcess, before, again)
       .thenOwed(D)
       .thenRuns(D, { command: 'LapseDispute', body: { proposal: P, dispute: D } }, until);
     given(disputesView, before, again).thenRow('dispute', D, { state: 'open', until });
@@ -611,10 +614,10 @@ describe('a remedy', () => {
   });
 
   test('can be a recorded recount, after which the contest period continues', () => {
-    given(disputing, upheld('recount'), context({ recount: counted }))
+    given(disputeDecider, upheld('recount'), context({ recount: counted }))
       .when('RecountVote', { proposal: P, dispute: D })
       .then(recounted({ resumes: CONTEST_ENDS }));
-    given(disputing, upheld('annul'), context({ recount: counted }))
+    given(disputeDecider, upheld('annul'), context({ recount: counted }))
       .when('RecountVote', { proposal: P, dispute: D })
       .thenRefused('DisputeSettled');
   });
@@ -624,28 +627,31 @@ describe('a remedy', () => {
       recounted: { yes: 3, no: 5, abstain: 0, roll: 9, outcome: 'NotApproved' },
       agrees: false,
     };
-    given(disputing, upheld('recount'), context({ recount: other }))
+    given(disputeDecider, upheld('recount'), context({ recount: other }))
       .when('RecountVote', { proposal: P, dispute: D })
       .then(recounted({ ...other, annuls: true }));
     const differs = folded(disputes, ...upheld('recount'), recounted({ ...other, annuls: true }));
-    given(annulment, decided(5, 3), { disputes: differs })
+    given(annulmentDecider, decided(5, 3), { disputes: differs })
       .when('AnnulVote', { proposal: P, dispute: D })
       .then({ type: 'ProposalAnnulled', data: { proposal: P, dispute: D, reason: 'RecountDiffers' } });
     const agrees = folded(disputes, ...upheld('recount'), recounted({}));
-    given(annulment, decided(5, 3), { disputes: agrees })
+    given(annulmentDecider, decided(5, 3), { disputes: agrees })
       .when('AnnulVote', { proposal: P, dispute: D })
       .thenRefused('DisputeSettled');
   });
 
   test('can annul a passed or a failed vote, once', () => {
     const annul = (past: readonly Past<ProposalEvent>[], state = folded(disputes, ...upheld('annul'))) =>
-      given(annulment, past, { disputes: state }).when('AnnulVote', { proposal: P, dispute: D });
+      given(annulmentDecider, past, { disputes: state }).when('AnnulVote', { proposal: P, dispute: D });
     annul(decided(5, 3)).then(annulled);
     annul(decided(3, 5)).then(annulled);
     annul([...decided(5, 3), annulled]).thenRefused('WrongPhase', { phase: 'annulled' });
     annul(decided(5, 3), folded(disputes, opened(NOOR, D, 'annul'))).thenRefused('DisputeSettled');
     annul(decided(5, 3), []).thenRefused('NoSuchDispute');
-    given(protocolStatus, decided(5, 3), opened(), annulled).thenRow('proposal', P, { state: 'annulled', disputes: 0 });
+    given(protocolStatusView, decided(5, 3), opened(), annulled).thenRow('proposal', P, {
+      state: 'annulled',
+      disputes: 0,
+    });
   });
 
   const veto = {
@@ -681,16 +687,16 @@ describe('a remedy', () => {
       data: { proposal: P, round: 3, rule: frozenRule, closesAt: after(CLOSES, { days: 7 }), watched: true },
     };
     for (const past of [overridden(5, 3), overridden(3, 5)]) {
-      given(disputing, context({ proposal: folded(proposal, ...past) }))
+      given(disputeDecider, context({ proposal: folded(proposalFold, ...past) }))
         .when('OpenDispute', claim, { actor: NOOR, now: CLOSES })
         .then({ ...opened(), data: { ...opened().data, round: 2 } } as DisputeEvent);
-      const state = given(annulment, past, { disputes: folded(disputes, ...onVeto) })
+      const state = given(annulmentDecider, past, { disputes: folded(disputes, ...onVeto) })
         .when('AnnulVote', { proposal: P, dispute: D }, { now: CLOSES })
         .then(annulled, again).state;
       // What had passed before the veto is what is decided on, however often.
       expect(state).toMatchObject({ status: 'override-voting', round: 3, rollRound: 1, lastVote: { round: 1 } });
     }
-    given(aftermath, overridden(5, 3), { disputes: [] })
+    given(preEnactmentDecider, overridden(5, 3), { disputes: [] })
       .when('EndContest', { proposal: P }, { now: CONTEST_ENDS })
       .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
   });
@@ -714,15 +720,15 @@ describe('a remedy', () => {
     } as DisputeEvent;
     const past = [...onVeto, other, drawn(['a'], OTHER)];
     // The one that was upheld has had its remedy, and stays nothing any more.
-    given(aftermath, third, { disputes: folded(disputes, ...past) })
+    given(preEnactmentDecider, third, { disputes: folded(disputes, ...past) })
       .when('EndContest', { proposal: P }, { now: CONTEST_ENDS })
       .then({ type: 'ProposalTimelocked', data: { proposal: P, reason: 'VetoOverridden', until: CONTEST_ENDS } });
-    given(annulment, third, { disputes: folded(disputes, ...past) })
+    given(annulmentDecider, third, { disputes: folded(disputes, ...past) })
       .when('AnnulVote', { proposal: P, dispute: D })
       .thenRefused('DisputeSettled');
     // Nor is another one on the same vote ruled on.
     for (const now of [anew, third]) {
-      given(ruling, past, context({ membership: as('arbiter'), proposal: folded(proposal, ...now) }))
+      given(rulingDecider, past, context({ membership: as('arbiter'), proposal: folded(proposalFold, ...now) }))
         .when(
           'GiveOpinion',
           { proposal: P, dispute: OTHER, finding: 'upheld', reasons: 'r' },
@@ -739,50 +745,49 @@ describe('a remedy', () => {
       { ...other, data: { ...other.data, remedy: 'recount' } },
       { ...ruled('upheld', [2, 0]), data: { ...ruled('upheld', [2, 0]).data, dispute: OTHER } },
     ] as DisputeEvent[];
-    given(disputing, owed, context({ proposal: folded(proposal, ...third), recount }))
+    given(disputeDecider, owed, context({ proposal: folded(proposalFold, ...third), recount }))
       .when('RecountVote', { proposal: P, dispute: OTHER })
       .then({ type: 'VoteRecounted', data: { proposal: P, dispute: OTHER, ...recount, annuls: false } });
   });
 
   test('is scheduled at once, as is the draw, and a ruling is due by its deadline', () => {
     const body = { proposal: P, dispute: D };
-    given(arbitersDrawing, [opened()]).thenRuns(D, { command: 'DrawArbiters', body }, NOON);
-    given(arbitersDrawing, [opened(), drawn()]).thenOwed();
-    given(rulingDeadline, [opened(), drawn()]).thenRuns(D, { command: 'LapseDispute', body }, RULING_ENDS);
+    given(arbiterDrawProcess, [opened()]).thenRuns(D, { command: 'DrawArbiters', body }, NOON);
+    given(arbiterDrawProcess, [opened(), drawn()]).thenOwed();
+    given(rulingDeadlineProcess, [opened(), drawn()]).thenRuns(D, { command: 'LapseDispute', body }, RULING_ENDS);
     for (const end of [ruled('upheld', [2, 0]), lapsed('NoArbiters')])
-      given(rulingDeadline, [opened(), end]).thenOwed();
-    given(recounting, upheld('recount')).thenOwed(D).thenRuns(D, { command: 'RecountVote', body });
-    given(recounting, upheld('annul')).thenOwed();
-    given(recounting, upheld('recount'), recounted({})).thenOwed();
-    given(annulling, upheld('recount'), recounted({ annuls: true })).thenOwed(P);
+      given(rulingDeadlineProcess, [opened(), end]).thenOwed();
+    given(recountProcess, upheld('recount')).thenOwed(D).thenRuns(D, { command: 'RecountVote', body });
+    given(recountProcess, upheld('annul')).thenOwed();
+    given(recountProcess, upheld('recount'), recounted({})).thenOwed();
+    given(annulmentProcess, upheld('recount'), recounted({ annuls: true })).thenOwed(P);
     // Two disputes that are upheld annul a vote once.
     const second = {
       ...ruled('upheld', [2, 0], 'annul'),
       data: { ...ruled('upheld', [2, 0], 'annul').data, dispute: OTHER },
     } as DisputeEvent;
-    given(annulling, upheld('annul'), second).thenOwed(P);
-    given(annulling, upheld('annul'), second, annulled).thenOwed();
+    given(annulmentProcess, upheld('annul'), second).thenOwed(P);
+    given(annulmentProcess, upheld('annul'), second, annulled).thenOwed();
   });
 });
 
 test('a passed proposal waits only while a dispute is open', () => {
   const end = (...past: readonly DisputeEvent[]) =>
-    given(aftermath, decided(5, 3), { disputes: folded(disputes, ...past), membership: membership.initial }).when(
-      'EndContest',
-      { proposal: P },
-      { now: CONTEST_ENDS },
-    );
+    given(preEnactmentDecider, decided(5, 3), {
+      disputes: folded(disputes, ...past),
+      membership: membership.initial,
+    }).when('EndContest', { proposal: P }, { now: CONTEST_ENDS });
   end(opened()).thenRefused('NotYetDue');
   end(opened(), ruled('upheld', [2, 0])).thenRefused('NotYetDue');
   end(opened(), lapsed('NoRuling')).then({ type: 'ProposalReleased', data: { proposal: P, reason: 'ContestOver' } });
-  given(contestEnding, decided(5, 3)).thenRuns(
+  given(contestEndProcess, decided(5, 3)).thenRuns(
     `contest ${P}`,
     { command: 'EndContest', body: { proposal: P } },
     CONTEST_ENDS,
   );
-  given(contestEnding, [...decided(5, 3), opened()]).thenOwed();
-  given(contestEnding, [...decided(5, 3), opened(), opened(ZARA, OTHER), lapsed('NoRuling')]).thenOwed();
-  given(contestEnding, [...decided(5, 3), opened(), lapsed('NoRuling', CONTEST_ENDS)]).thenRuns(
+  given(contestEndProcess, [...decided(5, 3), opened()]).thenOwed();
+  given(contestEndProcess, [...decided(5, 3), opened(), opened(ZARA, OTHER), lapsed('NoRuling')]).thenOwed();
+  given(contestEndProcess, [...decided(5, 3), opened(), lapsed('NoRuling', CONTEST_ENDS)]).thenRuns(
     `contest ${P}`,
     { command: 'EndContest', body: { proposal: P } },
     CONTEST_ENDS,
@@ -825,7 +830,7 @@ test('disputes are shown with their draw, opinions and outcome', () => {
     disputesView,
     recorded([opened(), drawn(), opinion('a', 'rejected'), joins, opinion('a', 'upheld')]),
   );
-  const shown = (id: string) => disputeShown(withOthers.at(5), { open: (sealed) => sealed }, P, id);
+  const shown = (id: string) => findDispute(withOthers.at(5), { open: (sealed) => sealed }, P, id);
   expect(shown(D)).toMatchObject({
     state: 'open',
     affected: 1,
@@ -844,7 +849,7 @@ test('disputes are shown with their draw, opinions and outcome', () => {
   // A whole town can join: each writes the own claim, and not what all arbiters have said once more.
   expect(withOthers.everIn('dispute').rows).toHaveLength(5);
   const onPage = (...past: readonly Past<DisputeEvent>[]) =>
-    given(protocolStatus, [...decided(5, 3), ...past] as readonly Past<DisputeEvent | ProposalEvent>[]);
+    given(protocolStatusView, [...decided(5, 3), ...past] as readonly Past<DisputeEvent | ProposalEvent>[]);
   onPage(opened(), opened(ZARA, OTHER)).thenRow('proposal', P, { state: 'contestable', disputes: 2 });
   onPage(opened(), ruled('upheld', [2, 0])).thenRow('proposal', P, { disputes: 1 });
   onPage(opened(), ruled('rejected', [0, 2])).thenRow('proposal', P, { disputes: 0 });
@@ -868,7 +873,7 @@ describe('the margin', () => {
     fc.assert(
       fc.property(votes, fc.integer({ min: 1, max: 6 }), ([of, yes, no, abstain, none], affected) => {
         const roll = yes + no + abstain + none;
-        const outcome = outcomeOf(of, { yes, no, abstain, roll });
+        const outcome = decideVoteOutcome(of, { yes, no, abstain, roll });
         let possible = false;
         for (let y = 0; y <= roll; y++)
           for (let n = 0; n <= roll - y; n++)
@@ -876,11 +881,11 @@ describe('the margin', () => {
               const same = Math.min(y, yes) + Math.min(n, no) + Math.min(a, abstain) + Math.min(roll - y - n - a, none);
               if (
                 roll - same <= affected &&
-                (outcomeOf(of, { yes: y, no: n, abstain: a, roll }) === 'passed') !== (outcome === 'passed')
+                (decideVoteOutcome(of, { yes: y, no: n, abstain: a, roll }) === 'passed') !== (outcome === 'passed')
               )
                 possible = true;
             }
-        expect(couldChange({ yes, no, abstain, roll, rule: of, outcome }, affected)).toBe(possible);
+        expect(couldChangeOutcome({ yes, no, abstain, roll, rule: of, outcome }, affected)).toBe(possible);
       }),
       { numRuns: 3_000 },
     );
@@ -888,15 +893,15 @@ describe('the margin', () => {
 
   test('allows for delegation, since one delegate’s ballot may carry many votes', () => {
     const counted: Judgement = { yes: 60, no: 39, abstain: 0, roll: 100, rule: frozenRule, outcome: 'passed' };
-    expect([couldChange(counted, 1), leastAffected(counted)]).toEqual([false, 11]);
+    expect([couldChangeOutcome(counted, 1), fewestBallotsToChangeOutcome(counted)]).toEqual([false, 11]);
     const carrying = (delegates: number, carried: number, largest: number): Judgement => ({
       ...counted,
       delegation: { delegates, carried, largest, hash: 'h' },
     });
     expect([
-      couldChange(carrying(1, 20, 20), 1),
-      leastAffected(carrying(3, 9, 3)),
-      leastAffected(carrying(1, 2, 2)),
+      couldChangeOutcome(carrying(1, 20, 20), 1),
+      fewestBallotsToChangeOutcome(carrying(3, 9, 3)),
+      fewestBallotsToChangeOutcome(carrying(1, 2, 2)),
     ]).toEqual([true, 3, 9]);
   });
 
@@ -904,10 +909,10 @@ describe('the margin', () => {
     fc.assert(
       fc.property(votes, ([of, yes, no, abstain, none]) => {
         const counts = { yes, no, abstain, roll: yes + no + abstain + none };
-        const counted: Judgement = { ...counts, rule: of, outcome: outcomeOf(of, counts) };
-        const least = leastAffected(counted);
+        const counted: Judgement = { ...counts, rule: of, outcome: decideVoteOutcome(of, counts) };
+        const least = fewestBallotsToChangeOutcome(counted);
         for (let affected = 1; affected <= counts.roll; affected++)
-          expect(couldChange(counted, affected)).toBe(least !== undefined && affected >= least);
+          expect(couldChangeOutcome(counted, affected)).toBe(least !== undefined && affected >= least);
       }),
     );
   });
@@ -926,11 +931,11 @@ describe('the margin of an election', () => {
   const rule: DecisionRule = { quorum: { n: 1, d: 3 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 1, d: 4 } };
   const result = (method: 'approval' | 'ranked', choices: readonly string[]): Judgement => {
     const measure = { kind: 'choose-one', method, tie: 'status-quo', options } as const;
-    const count = countOf(
+    const count = countElection(
       measure,
       choices.map((choice) => [choice, 1] as const),
     );
-    const { outcome, election } = elect(measure, count, { rule, roll: voters, rollRoot: 'root' });
+    const { outcome, election } = decideElection(measure, count, { rule, roll: voters, rollRoot: 'root' });
     return { ballots: count.ballots, abstain: count.abstain, election, outcome, rule, roll: voters };
   };
   const electedBy = (judgement: Judgement) => ('election' in judgement ? judgement.election.elected : undefined);
@@ -953,7 +958,7 @@ describe('the margin of an election', () => {
           fc.array(fc.tuple(fc.nat(voters), choice), { minLength: 1, maxLength: 6 }),
           (choices, affected, changes) => {
             const before = result(method, choices);
-            if (couldChange(before, affected)) return;
+            if (couldChangeOutcome(before, affected)) return;
             held += 1;
             const others = [...choices];
             for (const [voter, other] of changes.slice(0, affected)) others[voter % others.length] = other;
@@ -974,14 +979,14 @@ describe('the margin of an election', () => {
       'approval',
       Array.from({ length: 20 }, () => 'a'),
     );
-    expect([couldChange(clear, 3), leastAffected(clear)]).toEqual([false, 10]);
-    expect(couldChange(result('ranked', ['a>status-quo', 'status-quo>a']), 1)).toBe(true);
+    expect([couldChangeOutcome(clear, 3), fewestBallotsToChangeOutcome(clear)]).toEqual([false, 10]);
+    expect(couldChangeOutcome(result('ranked', ['a>status-quo', 'status-quo>a']), 1)).toBe(true);
   });
 });
 
 test('the charter has an odd number of arbiters, or none', () => {
   const of = (arbiters: number, ruling = { days: 5 }) =>
-    faultOfRules({ ...FOUNDING_RULES, disputes: { arbiters, ruling } });
+    findRulesFault({ ...FOUNDING_RULES, disputes: { arbiters, ruling } });
   expect([of(0), of(1), of(15)]).toEqual([undefined, undefined, undefined]);
   for (const wrong of [of(2), of(17), of(-1), of(3, { days: 0 }), of(3, { days: 91 })])
     expect(wrong).toEqual(expect.any(String));

@@ -18,23 +18,23 @@ import {
   type PartyEvent,
 } from '#community';
 import {
-  admissibility,
-  aftermath,
-  cameOf,
-  carryingOut,
-  concluding,
-  conclusion,
+  inadmissibilityDecider,
+  preEnactmentDecider,
+  orderOutcomeOf,
+  carryOutOrderProcess,
+  concludeEnactmentProcess,
+  enactmentConclusionDecider,
   decisionClassOf,
-  deliberation,
-  enacting,
-  enactment,
-  foundIn,
-  matterOf,
-  onParty,
-  onPerson,
+  deliberationDecider,
+  enactMeasureProcess,
+  enactMeasureDecider,
+  enactmentResultOf,
+  measureSubjectOf,
+  partyOrderDecider,
+  personOrderDecider,
   personsConcernedBy,
-  proposal,
-  protocolStatus,
+  proposalFold,
+  protocolStatusView,
   type Measure,
   type Option,
   type ProposalEvent,
@@ -98,7 +98,7 @@ describe('a measure about a person', () => {
 
   test('is decided by the ordinary rule, leaves the charter unchanged, and cannot switch person or role', () => {
     expect([grant, recall].map(decisionClassOf)).toEqual(['ordinary', 'ordinary']);
-    expect(matterOf(recall)).toBe(`recall-role, keeper, ${NOOR}`);
+    expect(measureSubjectOf(recall)).toBe(`recall-role, keeper, ${NOOR}`);
     expect([grant, recall, { kind: 'resolution' } as const].map(personsConcernedBy)).toEqual([[NOOR], [NOOR], []]);
     const [first, second] = [NOOR, ZARA].map((person): Option => ({
       option: person,
@@ -107,7 +107,7 @@ describe('a measure about a person', () => {
       measure: { ...grant, person },
     })) as [Option, Option];
     const election = { kind: 'choose-one', method: 'ranked', tie: 'lot', options: [first, second] } as const;
-    expect([decisionClassOf(election), matterOf(election), personsConcernedBy(election)]).toEqual([
+    expect([decisionClassOf(election), measureSubjectOf(election), personsConcernedBy(election)]).toEqual([
       'ordinary',
       'choose-one, keeper',
       [NOOR, ZARA],
@@ -130,7 +130,7 @@ describe('a measure about a person', () => {
       const past = passedWith(measure).map((event) =>
         event.type === 'ProposalFrozen' ? { ...event, data: { ...event.data, aftermath: { veto } } } : event,
       );
-      return given(aftermath, past, held, {
+      return given(preEnactmentDecider, past, held, {
         membership: folded(membership, admitted(ZARA, ['member', 'guardian'])),
         representatives: [],
       }).when('VetoProposal', { proposal: P, ground: 'unlawful', reasons: 'No.' }, { actor: ZARA });
@@ -142,7 +142,7 @@ describe('a measure about a person', () => {
 
   test('can be proposed while it makes sense', () => {
     const draft = (measure: Measure, concerned = noor()) =>
-      given(deliberation, { ...context, concerned: { persons: { [NOOR]: concerned }, parties: {} } }).when(
+      given(deliberationDecider, { ...context, concerned: { persons: { [NOOR]: concerned }, parties: {} } }).when(
         'DraftProposal',
         about(measure),
         asIlmari,
@@ -159,16 +159,16 @@ describe('a measure about a person', () => {
   test('cannot be admitted, frozen or ruled inadmissible by the person it concerns, even a steward', () => {
     const own = about({ ...recall, person: ZARA, role: 'steward' });
     const bySteward = { ...context, membership: steward, concerned: { persons: {}, parties: {} }, representatives: [] };
-    given(deliberation, drafted(ILMARI, 1, own), submitted, bySteward)
+    given(deliberationDecider, drafted(ILMARI, 1, own), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('OwnCase');
-    given(admissibility, drafted(ILMARI, 1, own), submitted, bySteward)
+    given(inadmissibilityDecider, drafted(ILMARI, 1, own), submitted, bySteward)
       .when('FindInadmissible', { proposal: P, textRevision: 1, reason: 'No.' }, { actor: ZARA })
       .thenRefused('OwnCase');
-    given(deliberation, drafted(ILMARI, 1, own), submitted, admittedBy('another'), bySteward)
+    given(deliberationDecider, drafted(ILMARI, 1, own), submitted, admittedBy('another'), bySteward)
       .when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('OwnCase');
-    given(deliberation, drafted(ILMARI, 1, about(recall)), submitted, bySteward)
+    given(deliberationDecider, drafted(ILMARI, 1, about(recall)), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .then(admittedBy(ZARA));
   });
@@ -177,17 +177,17 @@ describe('a measure about a person', () => {
     const expel = { kind: 'expel-member', person: NOOR } as const;
     const left: MembershipEvent = { type: 'MemberLeft', data: { person: NOOR, roles: ['member'] } };
     const expels = (...events: readonly MembershipEvent[]) =>
-      given(onPerson, admitted(NOOR), ...events, {
+      given(personOrderDecider, admitted(NOOR), ...events, {
         concerned: { order: expel, membership: noor(...events), indispensable: [] },
-        proposal: folded(proposal, ...passedWith(expel)),
+        proposal: folded(proposalFold, ...passedWith(expel)),
       }).when('CarryOutOnPerson', { proposal: P, person: NOOR });
     const expelled: MembershipEvent = { type: 'MemberExpelled', data: { person: NOOR, roles: [], proposal: P } };
     expect(expels(left).then(expelled).state.status).toBe('expelled');
     expels(left, { type: 'MembershipApplied', data: { person: NOOR } }).then(expelled);
     expels({ ...expelled, data: { ...expelled.data, proposal: 'another' } }).thenRefused('NotAMember');
-    expect(cameOf({ order: expel, membership: noor(left), indispensable: [] }, P, { now: NOON, since: NOON })).toBe(
-      'pending',
-    );
+    expect(
+      orderOutcomeOf({ order: expel, membership: noor(left), indispensable: [] }, P, { now: NOON, since: NOON }),
+    ).toBe('pending');
   });
 
   test('must end after its vote does, allowing for any extension', () => {
@@ -200,7 +200,7 @@ describe('a measure about a person', () => {
       },
     });
     const freeze = (until: string) =>
-      given(deliberation, drafted(ILMARI, 1, about({ ...grant, until })), submitted, admittedBy(), {
+      given(deliberationDecider, drafted(ILMARI, 1, about({ ...grant, until })), submitted, admittedBy(), {
         ...context,
         charter: openly,
         membership: steward,
@@ -213,14 +213,14 @@ describe('a measure about a person', () => {
 
 describe('a decision about a person', () => {
   test('is ordered on the charter’s stream without changing the charter', () => {
-    given(enactment, inForce, { proposal: folded(proposal, ...passedWith(grant)) })
+    given(enactMeasureDecider, inForce, { proposal: folded(proposalFold, ...passedWith(grant)) })
       .when('EnactMeasure', { proposal: P })
       .then(ordered(grant));
     expect(folded(charter, ...inForce, ordered(grant))).toMatchObject({
       revision: 1,
       settled: { [P]: { charterRevision: 1, ordered: grant } },
     });
-    given(enactment, inForce, ordered(grant), { proposal: folded(proposal, ...passedWith(grant)) })
+    given(enactMeasureDecider, inForce, ordered(grant), { proposal: folded(proposalFold, ...passedWith(grant)) })
       .when('EnactMeasure', { proposal: P })
       .thenRefused('AlreadyConcluded');
   });
@@ -231,9 +231,9 @@ describe('a decision about a person', () => {
       past: readonly Past<MembershipEvent>[],
       more: { readonly indispensable?: readonly Office[]; readonly failed?: boolean } = {},
     ) =>
-      given(onPerson, past, {
+      given(personOrderDecider, past, {
         concerned: order && { order, membership: folded(membership, ...past), indispensable: more.indispensable ?? [] },
-        proposal: folded(proposal, ...passedWith(grant), ...(more.failed ? [failed('NotAMember')] : [])),
+        proposal: folded(proposalFold, ...passedWith(grant), ...(more.failed ? [failed('NotAMember')] : [])),
       }).when('CarryOutOnPerson', { proposal: P, person: NOOR });
     carryOut(grant, [admitted(NOOR)]).then(granted());
     carryOut(recall, [admitted(NOOR), granted('older')]).then(recalled);
@@ -246,9 +246,9 @@ describe('a decision about a person', () => {
 
   test('is reported back to the proposal: enacted if it is done, or failed with the cause', () => {
     const conclude = (order: OrderOnPerson, standing = noor(), indispensable: readonly Office[] = [], now = NOON) =>
-      given(conclusion, passedWith(grant), {
-        found: foundIn(folded(charter, ...inForce, ordered(order)), P, () =>
-          cameOf({ order, membership: standing, indispensable }, P, { now, since: NOON }),
+      given(enactmentConclusionDecider, passedWith(grant), {
+        found: enactmentResultOf(folded(charter, ...inForce, ordered(order)), P, () =>
+          orderOutcomeOf({ order, membership: standing, indispensable }, P, { now, since: NOON }),
         ),
       }).when('ConcludeEnactment', { proposal: P });
     const enacted: ProposalEvent = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 1 } };
@@ -266,24 +266,25 @@ describe('a decision about a person', () => {
 
   test('stays enacted, whatever has happened to the role meanwhile', () => {
     const since = noor(granted(), { type: 'RoleLaidDown', data: { person: NOOR, role: 'keeper' } });
-    expect(cameOf({ order: grant, membership: since, indispensable: [] }, P, { now: NOON, since: NOON })).toBe(
+    expect(orderOutcomeOf({ order: grant, membership: since, indispensable: [] }, P, { now: NOON, since: NOON })).toBe(
       'carried-out',
     );
   });
 
   test('is scheduled to be ordered, carried out and reported back', () => {
-    given(enacting, passedWith(grant), ordered(grant)).thenOwed();
-    given(carryingOut, ordered(grant))
+    given(enactMeasureProcess, passedWith(grant), ordered(grant)).thenOwed();
+    given(carryOutOrderProcess, ordered(grant))
       .thenOwed(P)
       .thenRuns(P, { command: 'CarryOutOnPerson', body: { proposal: P, person: NOOR } });
-    for (const over of [granted(), recalled, failed('NotAMember')]) given(carryingOut, ordered(grant), over).thenOwed();
-    given(concluding, ordered(grant)).thenOwed(P);
-    given(concluding, ordered(grant), granted()).thenOwed(P);
-    given(concluding, ordered(grant), failed('NotAMember')).thenOwed();
+    for (const over of [granted(), recalled, failed('NotAMember')])
+      given(carryOutOrderProcess, ordered(grant), over).thenOwed();
+    given(concludeEnactmentProcess, ordered(grant)).thenOwed(P);
+    given(concludeEnactmentProcess, ordered(grant), granted()).thenOwed(P);
+    given(concludeEnactmentProcess, ordered(grant), failed('NotAMember')).thenOwed();
   });
 
   test('is shown with its cause when it could not be carried out', () => {
-    given(protocolStatus, passedWith(grant), failed('NotAMember')).thenRow('proposal', P, {
+    given(protocolStatusView, passedWith(grant), failed('NotAMember')).thenRow('proposal', P, {
       state: 'enactment-failed',
       outcome: 'passed',
       failure: 'NotAMember',
@@ -306,10 +307,10 @@ describe('a decision about a party', () => {
   test('names the party that it registers when it is ordered', () => {
     const { party: _, ...measure } = register;
     const commandId = '70000000-0000-5000-8000-000000000000';
-    given(enactment, inForce, { proposal: folded(proposal, ...passedWith(measure)) })
+    given(enactMeasureDecider, inForce, { proposal: folded(proposalFold, ...passedWith(measure)) })
       .when('EnactMeasure', { proposal: P }, { commandId })
       .then(ordered({ ...register, party: derivedId(commandId, 'party') }));
-    expect([decisionClassOf(measure), matterOf(measure), matterOf(ally)]).toEqual([
+    expect([decisionClassOf(measure), measureSubjectOf(measure), measureSubjectOf(ally)]).toEqual([
       'ordinary',
       'register-party',
       `ally-party, ${M}`,
@@ -318,7 +319,7 @@ describe('a decision about a party', () => {
 
   test('can be proposed while it makes sense', () => {
     const draft = (measure: Measure, ...past: readonly PartyEvent[]) =>
-      given(deliberation, {
+      given(deliberationDecider, {
         charter: living,
         membership: member,
         unregistered: [],
@@ -336,9 +337,9 @@ describe('a decision about a party', () => {
 
   test('is carried out on the party’s stream, once', () => {
     const carryOut = (order: OrderOnParty, ...past: readonly PartyEvent[]) =>
-      given(onParty, past, {
+      given(partyOrderDecider, past, {
         concerned: { order, party: folded(party, ...past) },
-        proposal: folded(proposal, ...passedWith(ally)),
+        proposal: folded(proposalFold, ...passedWith(ally)),
       }).when('CarryOutOnParty', { proposal: P, party: M });
     carryOut(register).then(registered(P));
     carryOut(register, registered(P)).thenRefused('NothingToCarryOut');
@@ -347,21 +348,26 @@ describe('a decision about a party', () => {
     carryOut(ally, registered(), { ...expelled, data: { party: M, proposal: 'other' } }).thenRefused(
       'PartyNotRegistered',
     );
-    expect(cameOf({ order: ally, party: folded(party, registered(), allied) }, P, { now: NOON, since: NOON })).toBe(
-      'carried-out',
+    expect(
+      orderOutcomeOf({ order: ally, party: folded(party, registered(), allied) }, P, { now: NOON, since: NOON }),
+    ).toBe('carried-out');
+    expect(orderOutcomeOf({ order: ally, party: folded(party, registered()) }, P, { now: NOON, since: NOON })).toBe(
+      'pending',
     );
-    expect(cameOf({ order: ally, party: folded(party, registered()) }, P, { now: NOON, since: NOON })).toBe('pending');
-    expect(cameOf({ order: expel, party: party.initial }, P, { now: NOON, since: NOON })).toMatchObject({
+    expect(orderOutcomeOf({ order: expel, party: party.initial }, P, { now: NOON, since: NOON })).toMatchObject({
       name: 'PartyNotRegistered',
     });
   });
 
   test('is scheduled to be carried out and reported back, except when a steward registers the party', () => {
-    given(carryingOut, ordered(ally)).thenRuns(P, { command: 'CarryOutOnParty', body: { proposal: P, party: M } });
-    given(concluding, registered()).thenOwed();
+    given(carryOutOrderProcess, ordered(ally)).thenRuns(P, {
+      command: 'CarryOutOnParty',
+      body: { proposal: P, party: M },
+    });
+    given(concludeEnactmentProcess, registered()).thenOwed();
     for (const done of [registered(P), allied, expelled]) {
-      given(carryingOut, ordered(ally), done).thenOwed();
-      given(concluding, done).thenOwed(P);
+      given(carryOutOrderProcess, ordered(ally), done).thenOwed();
+      given(concludeEnactmentProcess, done).thenOwed(P);
     }
   });
 

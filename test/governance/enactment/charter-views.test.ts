@@ -3,18 +3,18 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, membership, type Charter, type CharterEvent } from '#community';
 import {
-  barrierEnd,
-  enactment,
+  barrierEndDecider,
+  enactMeasureDecider,
   isOvertaken,
   mandatesView,
-  movedSince,
-  proposal,
-  protocolStatus,
-  sunset,
-  suspension,
+  charterChangeSince,
+  proposalFold,
+  protocolStatusView,
+  sunsetDecider,
+  suspensionDecider,
   textsView,
   type Measure,
-  type PresentProposal,
+  type ExistingProposal,
   type ProposalEvent,
 } from '#governance';
 import { after, SYSTEM_ACTOR, type Decision, type Recorded } from '#kernel';
@@ -99,21 +99,25 @@ test('no charter history stops a view, and views agree with the charter on which
       steps.forEach((one, n) => {
         now = after(now, { days: one.days });
         for (const protocol of ['p-1', 'p-2']) {
-          if (one.deed % 2 === 0) take(sunset.decide.AnnounceSunset({ protocol }, state, act()));
-          take(sunset.decide.EndProtocol({ protocol }, state, act()));
+          if (one.deed % 2 === 0) take(sunsetDecider.decide.AnnounceSunset({ protocol }, state, act()));
+          take(sunsetDecider.decide.EndProtocol({ protocol }, state, act()));
           if (one.deed % 5 === 0)
             take(
-              suspension.decide.SuspendClause({ protocol, clause: 'c1', ground: 'endangers-people' } as never, state, {
-                ...act(),
-                actor: ZARA,
-                membership: GUARDIAN,
-                represented: [],
-              }),
+              suspensionDecider.decide.SuspendClause(
+                { protocol, clause: 'c1', ground: 'endangers-people' } as never,
+                state,
+                {
+                  ...act(),
+                  actor: ZARA,
+                  membership: GUARDIAN,
+                  represented: [],
+                },
+              ),
             );
         }
         for (let barrier = 0; barrier < n; barrier += 1)
-          take(barrierEnd.decide.UpdateBarrier({ barrier: `proposal-${barrier}` }, state, act()));
-        const present = folded(proposal, ...(passed as readonly ProposalEvent[])) as PresentProposal;
+          take(barrierEndDecider.decide.UpdateBarrier({ barrier: `proposal-${barrier}` }, state, act()));
+        const present = folded(proposalFold, ...(passed as readonly ProposalEvent[])) as ExistingProposal;
         const { frozen } = present;
         if (!frozen || state.status === 'absent') throw new Error('not passed');
         const isUrgent = one.emergency && !['ratify-emergency', 'repeal-protocol'].includes(one.measure.kind);
@@ -127,10 +131,12 @@ test('no charter history stops a view, and views agree with the charter on which
             ...(isUrgent ? { emergency: EMERGENCY } : {}),
           },
         };
-        take(enactment.decide.EnactMeasure({ proposal: voted.proposal }, state, { ...act(), proposal: voted }));
+        take(
+          enactMeasureDecider.decide.EnactMeasure({ proposal: voted.proposal }, state, { ...act(), proposal: voted }),
+        );
       });
       // Each throws where an event has no row to change.
-      const status = new RememberedView(protocolStatus, events);
+      const status = new RememberedView(protocolStatusView, events);
       new RememberedView(textsView, events);
       new RememberedView(mandatesView, events);
       // Proposers are told on their pages what the charter would say to them.
@@ -142,7 +148,7 @@ test('no charter history stops a view, and views agree with the charter on which
           { kind: 'repeal-protocol', protocol },
         ] satisfies Measure[]) {
           expect(revisions.filter((writtenAgainst) => isOvertaken(tables, { measure: would, writtenAgainst }))).toEqual(
-            revisions.filter((revision) => movedSince(state, would, revision)),
+            revisions.filter((revision) => charterChangeSince(state, would, revision)),
           );
         }
       }

@@ -1,30 +1,30 @@
 // What stands between a certificate and its enactment: contest, timelock, and the guardians' veto with the vote that may override it.
 import { describe, expect, test } from '@jest/globals';
 import {
-  changed,
+  applyRulesChange,
   charter,
   FOUNDING_RULES,
-  faultOfRules,
+  findRulesFault,
   membership,
-  sameRules,
+  areRulesEquivalent,
   type DecisionRule,
   type Rules,
   type VetoRule,
 } from '#community';
 import {
-  aftermath,
-  aftermathFor,
-  ballot,
-  contestEnding,
-  deliberation,
-  enacting,
-  isClose,
-  pollsClosing,
-  proposal,
-  protocolStatus,
-  timelockEnding,
-  voting,
-  type Aftermath,
+  preEnactmentDecider,
+  enactmentDelaysFor,
+  ballotDecider,
+  contestEndProcess,
+  deliberationDecider,
+  enactMeasureProcess,
+  isCloseResult,
+  closePollsProcess,
+  proposalFold,
+  protocolStatusView,
+  timelockEndProcess,
+  votingDecider,
+  type EnactmentDelays,
   type BallotEvent,
   type Judgement,
   type Measure,
@@ -72,12 +72,12 @@ const VETO: VetoRule = {
   window: { days: 3 },
   override: OVERRIDE,
 };
-const WITH: Aftermath = { contest: { days: 2 }, timelock: { days: 5 }, veto: { ...VETO, voting: { days: 7 } } };
+const WITH: EnactmentDelays = { contest: { days: 2 }, timelock: { days: 5 }, veto: { ...VETO, voting: { days: 7 } } };
 const undisputed = { disputes: [] };
 const none = { roll: undefined, tally: undefined, swing: undefined };
 
 /** Certified at position 9, after a freeze that fixed what comes then. */
-const held = (of: Aftermath, yes = 5, no = 1): readonly Past<ProposalEvent>[] => {
+const held = (of: EnactmentDelays, yes = 5, no = 1): readonly Past<ProposalEvent>[] => {
   const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
   return [
     ...inDeliberation,
@@ -89,12 +89,11 @@ const held = (of: Aftermath, yes = 5, no = 1): readonly Past<ProposalEvent>[] =>
     certified(yes, no, yes > no ? 'passed' : 'NotApproved'),
   ];
 };
-const certify = (of: Aftermath, yes = 5, no = 1, more: Partial<Tally> = {}) =>
-  given(voting, held(of).slice(0, -1), { ...none, tally: { yes, no, abstain: 0, stampedLater: [], ...more } }).when(
-    'CertifyProposal',
-    { proposal: P },
-    { now: CLOSES },
-  );
+const certify = (of: EnactmentDelays, yes = 5, no = 1, more: Partial<Tally> = {}) =>
+  given(votingDecider, held(of).slice(0, -1), {
+    ...none,
+    tally: { yes, no, abstain: 0, stampedLater: [], ...more },
+  }).when('CertifyProposal', { proposal: P }, { now: CLOSES });
 const follows = (...args: Parameters<typeof certify>) => {
   const { decision } = certify(...args);
   return decision.accepted ? decision.events.slice(1) : decision;
@@ -116,17 +115,17 @@ describe('the charter’s waiting periods after a certificate', () => {
   const founded = (rules: Partial<Rules>): Rules => ({ ...AT_ONCE, ...rules });
 
   test('are fixed at the freeze by class of proposal, and absent if the charter sets none', () => {
-    expect(aftermathFor(measure, founded({}))).toBeUndefined();
+    expect(enactmentDelaysFor(measure, founded({}))).toBeUndefined();
     expect(
-      aftermathFor(measure, founded({ contest: { charter: { days: 9 } }, timelock: { ordinary: {} } })),
+      enactmentDelaysFor(measure, founded({ contest: { charter: { days: 9 } }, timelock: { ordinary: {} } })),
     ).toBeUndefined();
     expect(
-      aftermathFor(
+      enactmentDelaysFor(
         measure,
         founded({ contest: { ordinary: { days: 2 } }, timelock: { ordinary: { days: 5 } }, veto: VETO }),
       ),
     ).toEqual(WITH);
-    expect(aftermathFor(measure, founded({ veto: { ...VETO, guardians: 0 } }))).toBeUndefined();
+    expect(enactmentDelaysFor(measure, founded({ veto: { ...VETO, guardians: 0 } }))).toBeUndefined();
     const rules = founded({ timelock: { ordinary: { days: 5 } } });
     const living = {
       charter: folded(charter, ...inForce, {
@@ -138,7 +137,8 @@ describe('the charter’s waiting periods after a certificate', () => {
       uncatalogued: [],
     };
     expect(
-      given(deliberation, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 }).decision,
+      given(deliberationDecider, inDeliberation, living).when('FreezeProposal', { proposal: P, textRevision: 1 })
+        .decision,
     ).toMatchObject({
       accepted: true,
       events: [{ type: 'ProposalFrozen', data: { aftermath: { timelock: { days: 5 } } } }],
@@ -148,7 +148,7 @@ describe('the charter’s waiting periods after a certificate', () => {
   test('use the longer of the old and new period for a proposal that changes them', () => {
     const rules = founded({ timelock: { charter: { days: 5 } } });
     const to = (days: number) =>
-      aftermathFor({ kind: 'change-rules', rules: { timelock: { charter: { days } } } }, rules);
+      enactmentDelaysFor({ kind: 'change-rules', rules: { timelock: { charter: { days } } } }, rules);
     expect(to(0)).toEqual({ timelock: { days: 5 } });
     expect(to(8)).toEqual({ timelock: { days: 8 } });
     const option = {
@@ -157,9 +157,9 @@ describe('the charter’s waiting periods after a certificate', () => {
       prose: 'Slower.',
       measure: { kind: 'change-rules', rules: { timelock: { charter: { days: 8 } } } },
     } as const;
-    expect(aftermathFor({ kind: 'choose-one', method: 'ranked', tie: 'status-quo', options: [option] }, rules)).toEqual(
-      { timelock: { days: 8 } },
-    );
+    expect(
+      enactmentDelaysFor({ kind: 'choose-one', method: 'ranked', tie: 'status-quo', options: [option] }, rules),
+    ).toEqual({ timelock: { days: 8 } });
   });
 
   test('are no shorter for charter-class proposals than for others', () => {
@@ -167,7 +167,7 @@ describe('the charter’s waiting periods after a certificate', () => {
       contest: { ordinary: { days: 2 } },
       timelock: { ordinary: { days: 5 }, charter: { days: 1 } },
     });
-    expect(aftermathFor({ kind: 'expel-member', person: ILMARI }, rules)).toEqual({
+    expect(enactmentDelaysFor({ kind: 'expel-member', person: ILMARI }, rules)).toEqual({
       contest: { days: 2 },
       timelock: { days: 5 },
     });
@@ -175,26 +175,29 @@ describe('the charter’s waiting periods after a certificate', () => {
 
   test('default to two days after a narrow result, unless voting itself is shorter than that', () => {
     const { disputes } = FOUNDING_RULES as Required<Rules>;
-    expect(aftermathFor(measure, FOUNDING_RULES)).toEqual({ close: { days: 2 }, disputes });
-    expect(aftermathFor(measure, { ...FOUNDING_RULES, voting: { days: 1 } })).toBeUndefined();
+    expect(enactmentDelaysFor(measure, FOUNDING_RULES)).toEqual({ close: { days: 2 }, disputes });
+    expect(enactmentDelaysFor(measure, { ...FOUNDING_RULES, voting: { days: 1 } })).toBeUndefined();
     // Nor where nobody would rule on a dispute: it would be waited for nothing.
-    expect(aftermathFor(measure, { ...FOUNDING_RULES, disputes: { ...disputes, arbiters: 0 } })).toBeUndefined();
+    expect(enactmentDelaysFor(measure, { ...FOUNDING_RULES, disputes: { ...disputes, arbiters: 0 } })).toBeUndefined();
     expect(
-      aftermathFor(measure, { ...FOUNDING_RULES, contest: { ordinary: { days: 3 }, close: { days: 2 } } }),
+      enactmentDelaysFor(measure, { ...FOUNDING_RULES, contest: { ordinary: { days: 3 }, close: { days: 2 } } }),
     ).toEqual({ contest: { days: 3 }, disputes });
   });
 
   test('stay the same where a change does not mention them', () => {
-    const slower = changed(FOUNDING_RULES, { contest: { charter: { days: 3 } }, timelock: { ordinary: { days: 1 } } });
+    const slower = applyRulesChange(FOUNDING_RULES, {
+      contest: { charter: { days: 3 } },
+      timelock: { ordinary: { days: 1 } },
+    });
     expect(slower).toMatchObject({
       contest: { charter: { days: 3 }, close: { days: 2 } },
       timelock: { ordinary: { days: 1 } },
     });
-    expect(changed(slower, { contest: { close: {} }, timelock: { charter: { days: 5 } } })).toMatchObject({
+    expect(applyRulesChange(slower, { contest: { close: {} }, timelock: { charter: { days: 5 } } })).toMatchObject({
       contest: { charter: { days: 3 }, close: {} },
       timelock: { ordinary: { days: 1 }, charter: { days: 5 } },
     });
-    expect(changed(AT_ONCE, { voting: { days: 5 } })).toEqual({ ...AT_ONCE, voting: { days: 5 } });
+    expect(applyRulesChange(AT_ONCE, { voting: { days: 5 } })).toEqual({ ...AT_ONCE, voting: { days: 5 } });
   });
 
   test('have bounds, and an empty period counts as none', () => {
@@ -207,23 +210,23 @@ describe('the charter’s waiting periods after a certificate', () => {
       { veto: { ...VETO, window: {} } },
       { veto: { ...VETO, override: { ...OVERRIDE, threshold: { n: 1, d: 3, strict: true } } } },
     ] satisfies Partial<Rules>[])
-      expect(faultOfRules(founded(wrong))).toEqual(expect.any(String));
-    expect(faultOfRules(founded({ contest: { ordinary: { days: 2 } }, timelock: {}, veto: VETO }))).toBeUndefined();
+      expect(findRulesFault(founded(wrong))).toEqual(expect.any(String));
+    expect(findRulesFault(founded({ contest: { ordinary: { days: 2 } }, timelock: {}, veto: VETO }))).toBeUndefined();
     expect(
-      sameRules(
+      areRulesEquivalent(
         founded({}),
         founded({ contest: { close: {} }, timelock: { ordinary: {} }, veto: { ...VETO, guardians: 0 } }),
       ),
     ).toBe(true);
-    expect(sameRules(founded({}), founded({ timelock: { ordinary: { days: 1 } } }))).toBe(false);
-    expect(sameRules(founded({}), FOUNDING_RULES)).toBe(false);
+    expect(areRulesEquivalent(founded({}), founded({ timelock: { ordinary: { days: 1 } } }))).toBe(false);
+    expect(areRulesEquivalent(founded({}), FOUNDING_RULES)).toBe(false);
     expect(
-      sameRules(
+      areRulesEquivalent(
         founded({ veto: VETO }),
         founded({ veto: { ...VETO, window: { hours: 72 }, grounds: VETO.grounds.toReversed() } }),
       ),
     ).toBe(true);
-    expect(sameRules(founded({ veto: VETO }), founded({ veto: { ...VETO, guardians: 3 } }))).toBe(false);
+    expect(areRulesEquivalent(founded({ veto: VETO }), founded({ veto: { ...VETO, guardians: 3 } }))).toBe(false);
   });
 });
 
@@ -231,21 +234,21 @@ describe('a proposal that passed', () => {
   test('can be disputed first, then waits, then is enacted', () => {
     expect(follows(WITH)).toEqual([contestable()]);
     const past = [...held(WITH), contestable()];
-    given(aftermath, past, undisputed)
+    given(preEnactmentDecider, past, undisputed)
       .when('EndContest', { proposal: P }, { now: CLOSES })
       .thenRefused('NotYetDue', { due: after(CLOSES, { days: 2 }) });
     const ends = after(CLOSES, { days: 2 });
-    given(aftermath, past, undisputed)
+    given(preEnactmentDecider, past, undisputed)
       .when('EndContest', { proposal: P }, { now: ends })
       .then(timelocked('ContestOver', after(ends, { days: 5 }), after(ends, { days: 3 })));
     const waits = [...past, timelocked('ContestOver', after(ends, { days: 5 }), after(ends, { days: 3 }))];
-    given(aftermath, waits, undisputed)
+    given(preEnactmentDecider, waits, undisputed)
       .when('EndTimelock', { proposal: P }, { now: ends })
       .thenRefused('NotYetDue', { due: after(ends, { days: 5 }) });
-    given(aftermath, waits, undisputed)
+    given(preEnactmentDecider, waits, undisputed)
       .when('EndTimelock', { proposal: P }, { now: after(ends, { days: 5 }) })
       .then(released('TimelockOver'));
-    expect(folded(proposal, ...waits, released('TimelockOver'))).toMatchObject({ status: 'passed' });
+    expect(folded(proposalFold, ...waits, released('TimelockOver'))).toMatchObject({ status: 'passed' });
   });
 
   test('gets its full contest and veto periods again if the service was down when they ended', () => {
@@ -255,16 +258,16 @@ describe('a proposal that passed', () => {
       type: 'ProposalContestable',
       data: { proposal: P, until: after(back, { days: 2 }), outcome: 'passed', again: true },
     };
-    given(aftermath, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
-    given(contestEnding, past, again)
+    given(preEnactmentDecider, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
+    given(contestEndProcess, past, again)
       .thenOwed(`contest ${P}`)
       .thenRuns(`contest ${P}`, { command: 'EndContest', body: { proposal: P } }, after(back, { days: 2 }));
     const late = after(back, { days: 4 });
-    given(aftermath, past, again, undisputed)
+    given(preEnactmentDecider, past, again, undisputed)
       .when('EndContest', { proposal: P }, { now: late })
       .then(timelocked('ContestOver', after(late, { days: 5 }), after(late, { days: 3 })));
     // It was a dispute that kept it waiting.
-    given(aftermath, past, { disputes: [{ round: 1, status: 'settled' } as never] })
+    given(preEnactmentDecider, past, { disputes: [{ round: 1, status: 'settled' } as never] })
       .when('EndContest', { proposal: P }, { now: back })
       .then(timelocked('ContestOver', after(back, { days: 5 }), after(back, { days: 3 })));
 
@@ -274,17 +277,17 @@ describe('a proposal that passed', () => {
       type: 'ProposalTimelocked',
       data: { proposal: P, reason: 'ContestOver', until: anew, vetoUntil: anew, again: true },
     };
-    given(aftermath, waits, undisputed).when('EndTimelock', { proposal: P }, { now: back }).then(vetoable);
-    given(aftermath, waits, vetoable, undisputed)
+    given(preEnactmentDecider, waits, undisputed).when('EndTimelock', { proposal: P }, { now: back }).then(vetoable);
+    given(preEnactmentDecider, waits, vetoable, undisputed)
       .when('EndTimelock', { proposal: P }, { now: after(anew, { days: 1 }) })
       .then(released('TimelockOver'));
-    given(aftermath, past, timelocked('ContestOver', ends), undisputed)
+    given(preEnactmentDecider, past, timelocked('ContestOver', ends), undisputed)
       .when('EndTimelock', { proposal: P }, { now: back })
       .then(released('TimelockOver'));
   });
 
   test('waits after a narrow result either way, if the charter says so', () => {
-    const close: Aftermath = { close: { days: 2 } };
+    const close: EnactmentDelays = { close: { days: 2 } };
     expect(follows(close, 5, 4)).toEqual([contestable()]);
     expect(follows(close, 4, 5)).toMatchObject([{ type: 'ProposalContestable', data: { outcome: 'NotApproved' } }]);
     expect([follows(close, 5, 1), follows(close, 1, 5)]).toEqual([[], []]);
@@ -299,15 +302,15 @@ describe('a proposal that passed', () => {
       outcome: yes > no ? 'passed' : 'NotApproved',
     });
     expect([
-      isClose(counted(5, 3, 9)),
-      isClose(counted(6, 3, 9)),
-      isClose(counted(209, 191, 400)),
-      isClose(counted(241, 159, 400)),
+      isCloseResult(counted(5, 3, 9)),
+      isCloseResult(counted(6, 3, 9)),
+      isCloseResult(counted(209, 191, 400)),
+      isCloseResult(counted(241, 159, 400)),
     ]).toEqual([true, false, true, false]);
   });
 
   test('waits if votes handled by others could have changed the result, so falsifying them cannot prevent a dispute', () => {
-    const close: Aftermath = { close: { days: 2 } };
+    const close: EnactmentDelays = { close: { days: 2 } };
     const paper = { stations: 1, marked: 2, papers: 2, invalid: 0, differences: [], hash: 'h' };
     expect(follows(close, 6, 2)).toEqual([]);
     // Five against were marked as having voted on paper, and nobody has found any.
@@ -323,7 +326,7 @@ describe('a proposal that passed', () => {
     expect(follows(close, 9, 0, { paper, provisional: { claimed: 1, upheld: 0, rejected: 1 } })).toEqual([]);
     const struck: ProposalEvent = { type: 'RollCorrected', data: { proposal: P, added: [], struck: [NOOR, STRANGER] } };
     const corrected = [...inDeliberation, struck, ...held(close).slice(inDeliberation.length, -1)];
-    const { decision } = given(voting, corrected, {
+    const { decision } = given(votingDecider, corrected, {
       ...none,
       tally: { yes: 6, no: 2, abstain: 0, stampedLater: [] },
     }).when('CertifyProposal', { proposal: P }, { now: CLOSES });
@@ -332,11 +335,11 @@ describe('a proposal that passed', () => {
 
   test('skips any waiting period that the charter does not set', () => {
     expect(follows({ timelock: { days: 5 } })).toEqual([timelocked('Certified', after(CLOSES, { days: 5 }))]);
-    expect(follows({ veto: WITH.veto as NonNullable<Aftermath['veto']> })).toEqual([
+    expect(follows({ veto: WITH.veto as NonNullable<EnactmentDelays['veto']> })).toEqual([
       timelocked('Certified', after(CLOSES, { days: 3 }), after(CLOSES, { days: 3 })),
     ]);
     expect(follows({})).toEqual([]);
-    given(aftermath, held({ contest: { days: 2 } }), contestable(), undisputed)
+    given(preEnactmentDecider, held({ contest: { days: 2 } }), contestable(), undisputed)
       .when('EndContest', { proposal: P }, { now: after(CLOSES, { days: 2 }) })
       .then(released('ContestOver'));
   });
@@ -344,19 +347,19 @@ describe('a proposal that passed', () => {
   test('has each step scheduled at its time, and its enactment once it is released', () => {
     const until = after(CLOSES, { days: 7 });
     const way = [...held(WITH), contestable()];
-    given(contestEnding, way)
+    given(contestEndProcess, way)
       .thenOwed(`contest ${P}`)
       .thenRuns(`contest ${P}`, { command: 'EndContest', body: { proposal: P } }, after(CLOSES, { days: 2 }));
-    given(enacting, way).thenOwed();
+    given(enactMeasureProcess, way).thenOwed();
     const waits = [...way, timelocked('ContestOver', until, until)];
-    given(contestEnding, waits).thenOwed();
-    given(timelockEnding, waits)
+    given(contestEndProcess, waits).thenOwed();
+    given(timelockEndProcess, waits)
       .thenOwed(P)
       .thenRuns(P, { command: 'EndTimelock', body: { proposal: P } }, until);
-    given(enacting, waits).thenOwed();
-    given(timelockEnding, waits, released('TimelockOver')).thenOwed();
-    given(enacting, waits, released('TimelockOver')).thenOwed(P);
-    given(enacting, held({}), timelocked('Certified', until)).thenOwed();
+    given(enactMeasureProcess, waits).thenOwed();
+    given(timelockEndProcess, waits, released('TimelockOver')).thenOwed();
+    given(enactMeasureProcess, waits, released('TimelockOver')).thenOwed(P);
+    given(enactMeasureProcess, held({}), timelocked('Certified', until)).thenOwed();
   });
 });
 
@@ -366,9 +369,9 @@ test('a proposal that failed can be disputed, and has no waiting period', () => 
     data: { proposal: P, until: after(CLOSES, { days: 2 }), outcome: 'NotApproved' },
   };
   expect(follows(WITH, 1, 5)).toEqual([failed]);
-  expect(follows({ timelock: { days: 1 }, veto: WITH.veto as NonNullable<Aftermath['veto']> }, 1, 5)).toEqual([]);
-  given(contestEnding, held(WITH, 1, 5), failed).thenOwed();
-  expect(folded(proposal, ...held(WITH, 1, 5), failed)).toMatchObject({
+  expect(follows({ timelock: { days: 1 }, veto: WITH.veto as NonNullable<EnactmentDelays['veto']> }, 1, 5)).toEqual([]);
+  given(contestEndProcess, held(WITH, 1, 5), failed).thenOwed();
+  expect(folded(proposalFold, ...held(WITH, 1, 5), failed)).toMatchObject({
     status: 'failed',
     contestableUntil: after(CLOSES, { days: 2 }),
   });
@@ -376,7 +379,7 @@ test('a proposal that failed can be disputed, and has no waiting period', () => 
 
 test('a proposal that failed gets one more contest period if the service was down when it ended', () => {
   const [ends, back] = [after(CLOSES, { days: 2 }), after(CLOSES, { days: 2, hours: 13 })];
-  const of: Aftermath = { ...WITH, disputes: { arbiters: 3, ruling: { days: 5 } } };
+  const of: EnactmentDelays = { ...WITH, disputes: { arbiters: 3, ruling: { days: 5 } } };
   const failed: ProposalEvent = {
     type: 'ProposalContestable',
     data: { proposal: P, until: ends, outcome: 'NotApproved', renewable: true },
@@ -387,21 +390,21 @@ test('a proposal that failed gets one more contest period if the service was dow
   };
   expect(follows(of, 1, 5)).toEqual([failed]);
   const past = [...held(of, 1, 5), failed];
-  given(contestEnding, past)
+  given(contestEndProcess, past)
     .thenOwed(`contest ${P}`)
     .thenRuns(`contest ${P}`, { command: 'EndContest', body: { proposal: P } }, ends);
-  given(aftermath, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
-  given(contestEnding, past, again).thenOwed();
-  expect(folded(proposal, ...past, again)).toMatchObject({
+  given(preEnactmentDecider, past, undisputed).when('EndContest', { proposal: P }, { now: back }).then(again);
+  given(contestEndProcess, past, again).thenOwed();
+  expect(folded(proposalFold, ...past, again)).toMatchObject({
     status: 'failed',
     contestableUntil: after(back, { days: 2 }),
   });
   const inTime: UndertakingEvent = { type: 'UndertakingSettled', data: { undertaking: `contest ${P}` } };
-  given(aftermath, past, undisputed)
+  given(preEnactmentDecider, past, undisputed)
     .when('EndContest', { proposal: P }, { now: ends })
     .thenRefused('WrongPhase')
     .leaving(inTime);
-  given(contestEnding, past, inTime).thenOwed();
+  given(contestEndProcess, past, inTime).thenOwed();
 });
 
 describe('a veto', () => {
@@ -418,15 +421,15 @@ describe('a veto', () => {
   const by = (actor: string, now = CLOSES) => ({ actor, now });
 
   test('is cast by each guardian with a ground and reasons; enough vetoes stop the proposal, and the roll votes', () => {
-    given(aftermath, waits, guardian).when('VetoProposal', body, by(ZARA)).then(vetoed(ZARA));
-    given(aftermath, waits, vetoed(ZARA), guardian)
+    given(preEnactmentDecider, waits, guardian).when('VetoProposal', body, by(ZARA)).then(vetoed(ZARA));
+    given(preEnactmentDecider, waits, vetoed(ZARA), guardian)
       .when('VetoProposal', body, by(NOOR))
       .then(vetoed(NOOR), stopped, overriding);
   });
 
   test('is cast by a guardian, once, in time, on a ground that the charter lists, and never in their own case', () => {
     const tries = (past: readonly Past<ProposalEvent>[], how: object = {}, act = by(ZARA), who: object = guardian) =>
-      given(aftermath, past, who).when('VetoProposal', { ...body, ...how }, act);
+      given(preEnactmentDecider, past, who).when('VetoProposal', { ...body, ...how }, act);
     tries(waits, {}, by(ZARA), { membership: steward }).thenRefused('GuardianRequired');
     tries(waits, { ground: 'breaks-charter' }).thenRefused('GroundNotListed', { grounds: VETO.grounds });
     tries(waits, {}, by(ILMARI)).thenRefused('OwnCase');
@@ -444,7 +447,7 @@ describe('a veto', () => {
     const of = (decided: Measure) => {
       const membershipOf = (person: string) =>
         folded(membership, admitted(person, person === NOOR ? ['member', 'guardian'] : ['member']));
-      return given(aftermath, drafted(ILMARI, 1, { ...text, measure: decided }), waits.slice(1), {
+      return given(preEnactmentDecider, drafted(ILMARI, 1, { ...text, measure: decided }), waits.slice(1), {
         ...guardian,
         membershipOf,
       }).when('VetoProposal', body, by(ZARA));
@@ -460,11 +463,11 @@ describe('a veto', () => {
 
   test('ends the wait, and starts a separate override vote on the same roll, with its own closing time', () => {
     const over = [...waits, vetoed(ZARA), vetoed(NOOR), stopped, overriding];
-    given(timelockEnding, over).thenOwed();
-    given(pollsClosing, over)
+    given(timelockEndProcess, over).thenOwed();
+    given(closePollsProcess, over)
       .thenOwed(P)
       .thenRuns(P, { command: 'ClosePolls', body: { proposal: P } }, after(CLOSES, { days: 7 }));
-    const state = folded(proposal, ...over);
+    const state = folded(proposalFold, ...over);
     expect(state).toMatchObject({
       status: 'override-voting',
       round: 2,
@@ -476,13 +479,13 @@ describe('a veto', () => {
     expect(state).not.toHaveProperty('certificate');
     const first = [cast(ILMARI, 'yes')] as Past<BallotEvent>[];
     const voter = { proposal: state, membership: folded(membership, at(admitted(ILMARI), { position: 3 })) };
-    given(ballot, first, voter)
+    given(ballotDecider, first, voter)
       .when('CastBallot', { proposal: P, choice: 'yes' }, by(ILMARI, CLOSES))
       .then(cast(ILMARI, 'yes', undefined, 2));
-    given(ballot, first, voter)
+    given(ballotDecider, first, voter)
       .when('CastBallot', { proposal: P, choice: 'yes' }, by(ILMARI, after(CLOSES, { days: 7 })))
       .thenRefused('VotingNotOpen');
-    given(voting, over, none)
+    given(votingDecider, over, none)
       .when('ClosePolls', { proposal: P }, { now: CLOSES })
       .thenRefused('NotYetDue', { due: after(CLOSES, { days: 7 }) });
   });
@@ -497,7 +500,7 @@ describe('a veto', () => {
     votingClosed(30),
   ];
   const count = (yes: number, no: number) =>
-    given(voting, counted, { ...none, tally: { yes, no, abstain: 0, stampedLater: [] } }).when(
+    given(votingDecider, counted, { ...none, tally: { yes, no, abstain: 0, stampedLater: [] } }).when(
       'CertifyProposal',
       { proposal: P },
       { now: after(CLOSES, { days: 7 }) },
@@ -518,8 +521,8 @@ describe('a veto', () => {
       { ...certified(6, 3, 'passed') },
       timelocked('VetoOverridden', after(CLOSES, { days: 12 })),
     ];
-    given(aftermath, again, guardian).when('VetoProposal', body, by(ZARA)).thenRefused('NoVeto');
-    given(enacting, again).thenOwed();
+    given(preEnactmentDecider, again, guardian).when('VetoProposal', body, by(ZARA)).thenRefused('NoVeto');
+    given(enactMeasureProcess, again).thenOwed();
   });
 
   test('is upheld where the roll does not override it', () => {
@@ -536,7 +539,7 @@ describe('a veto', () => {
 
   test('is shown with who cast it and why, and the override vote shows no data from the earlier vote', () => {
     const over = [...waits, vetoed(ZARA), vetoed(NOOR), stopped, overriding];
-    given(protocolStatus, over).thenRow('proposal', P, {
+    given(protocolStatusView, over).thenRow('proposal', P, {
       state: 'override-voting',
       round: 2,
       rule: OVERRIDE,
@@ -547,18 +550,18 @@ describe('a veto', () => {
       timelockedUntil: null,
       vetoes: [ZARA, NOOR].map((who) => ({ guardian: who, ground: 'unlawful', reasons: body.reasons, at: NOON })),
     });
-    const view = given(protocolStatus, over, cast(ILMARI, 'no', undefined, 2));
+    const view = given(protocolStatusView, over, cast(ILMARI, 'no', undefined, 2));
     view.thenRow('tally', `${P}.2`, { yes: 0, no: 1 });
     view.thenRow('tally', P, { yes: 0, no: 0 });
     for (const [state, event] of [
       ['contestable', contestable()],
       ['timelocked', timelocked('Certified', ENDS)],
     ] as const)
-      given(protocolStatus, held(WITH), event).thenRow('proposal', P, { state });
-    given(protocolStatus, held(WITH), contestable(), released('ContestOver')).thenRow('proposal', P, {
+      given(protocolStatusView, held(WITH), event).thenRow('proposal', P, { state });
+    given(protocolStatusView, held(WITH), contestable(), released('ContestOver')).thenRow('proposal', P, {
       state: 'passed',
     });
-    given(protocolStatus, over, { type: 'VetoUpheld', data: { proposal: P, outcome: 'NoQuorum' } }).thenRow(
+    given(protocolStatusView, over, { type: 'VetoUpheld', data: { proposal: P, outcome: 'NoQuorum' } }).thenRow(
       'proposal',
       P,
       { state: 'veto-upheld' },
@@ -574,7 +577,7 @@ test('a rebase starts afresh, with nothing carried over from the previous vote',
     { type: 'ProposalNeedsRebase', data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2 } },
     { type: 'ProposalRebased', data: { proposal: P, writtenAgainst: 2, title: 't', prose: 'p', measure } },
   ];
-  const state = folded(proposal, drafted(), submitted, ...past.slice(2));
+  const state = folded(proposalFold, drafted(), submitted, ...past.slice(2));
   expect(state).toMatchObject({ status: 'deliberation', round: 1 });
   for (const field of ['timelock', 'contestableUntil', 'vetoes', 'rollRound']) expect(state).not.toHaveProperty(field);
 });

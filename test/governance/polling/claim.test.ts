@@ -3,21 +3,21 @@ import { describe, expect, test } from '@jest/globals';
 import { hash } from 'node:crypto';
 import { membership } from '#community';
 import {
-  ballot,
+  ballotDecider,
   ballotStream,
-  boxOf,
-  canvassing,
-  castOn,
-  claiming,
+  readBallotBox,
+  canvassDecider,
+  readCurrentVote,
+  provisionalBallotDecider,
   claims,
   claimsStream,
-  judgingClaims,
+  claimDecider,
   polling,
-  proposal,
+  proposalFold,
   proposalStream,
-  provisional,
-  settledIn,
-  tallyOf,
+  provisionalBallotFold,
+  countSettledClaims,
+  tallyBallotBox,
   type ClaimEvent,
   type ClaimFinding,
   type ProposalEvent,
@@ -25,7 +25,7 @@ import {
 } from '#governance';
 import { after } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import { logOf } from '../../support/log-of.ts';
 import {
@@ -67,10 +67,10 @@ const provisionally = (choice: string): ProvisionalEvent => ({
 
 describe('a provisional ballot', () => {
   const casts = (more: object = {}, past: readonly ProvisionalEvent[] = [], choice = 'yes', now = NOON) =>
-    given(claiming, past, {
-      proposal: folded(proposal, ...open()),
+    given(provisionalBallotDecider, past, {
+      proposal: folded(proposalFold, ...open()),
       isOnRoll: false,
-      ballot: ballot.initial,
+      ballot: ballotDecider.initial,
       conceal: (said: string) => `hidden ${said}`,
       ...more,
     }).when('CastProvisionalBallot', { proposal: P, choice, grounds: 'sealed' }, { actor: NOOR, now });
@@ -81,7 +81,12 @@ describe('a provisional ballot', () => {
     casts({}, [], 'yes', CLOSES).thenRefused('VotingNotOpen');
     casts({}, [], 'perhaps').thenRefused('InvalidChoice');
     // What it would look like could be compared with what is on record.
-    given(claiming, { proposal: folded(proposal, ...open()), isOnRoll: false, ballot: ballot.initial, conceal: String })
+    given(provisionalBallotDecider, {
+      proposal: folded(proposalFold, ...open()),
+      isOnRoll: false,
+      ballot: ballotDecider.initial,
+      conceal: String,
+    })
       .when(
         'CastProvisionalBallot',
         { proposal: P, choice: 'yes', grounds: 'sealed' },
@@ -93,7 +98,7 @@ describe('a provisional ballot', () => {
   test('is refused for somebody who is on the roll or has already voted', () => {
     casts({ isOnRoll: true }).thenRefused('OnRollAlready');
     // Who has left the community since is on no roll, and has voted: on a screen, or on paper.
-    casts({ ballot: folded(ballot, cast(NOOR, 'yes')) }).thenRefused('OnRollAlready');
+    casts({ ballot: folded(ballotDecider, cast(NOOR, 'yes')) }).thenRefused('OnRollAlready');
     casts({ votedAt: 'hall' }).thenRefused('HasVotedOnPaper', { station: 'hall' });
   });
 
@@ -103,8 +108,8 @@ describe('a provisional ballot', () => {
   });
 
   test('is accepted only if there is a canvass to decide on it', () => {
-    casts({ proposal: folded(proposal, ...open({ canvass: undefined })) }).thenRefused('NoProvisionalBallots');
-    casts({ proposal: folded(proposal, ...counting) }).thenRefused('VotingNotOpen', { phase: 'canvass' });
+    casts({ proposal: folded(proposalFold, ...open({ canvass: undefined })) }).thenRefused('NoProvisionalBallots');
+    casts({ proposal: folded(proposalFold, ...counting) }).thenRefused('VotingNotOpen', { phase: 'canvass' });
   });
 });
 
@@ -119,11 +124,11 @@ describe('a claim', () => {
     data: { ...of, finding, stewards, ...(finding === 'upheld' ? { choice: 'yes' } : {}) },
   });
   const finds = (past: readonly ClaimEvent[], by: string, finding: ClaimFinding, more: object = {}) =>
-    given(judgingClaims, past, {
-      proposal: folded(proposal, ...counting),
+    given(claimDecider, past, {
+      proposal: folded(proposalFold, ...counting),
       representatives: [],
       membership: steward,
-      provisional: folded(provisional, provisionally('yes')),
+      provisional: folded(provisionalBallotFold, provisionally('yes')),
       reveal: (text: string) => text.replace('hidden ', ''),
       ...more,
     }).when('FindOnClaim', { proposal: P, voter: NOOR, finding, reason: 'r' }, { actor: by, now: CLOSES });
@@ -146,7 +151,7 @@ describe('a claim', () => {
   });
 
   test('can be decided while the polls are open, and an upheld voter’s last ballot counts in its original order', async () => {
-    finds([judged(ZARA, 'upheld')], OREN, 'upheld', { proposal: folded(proposal, ...open()) }).then(
+    finds([judged(ZARA, 'upheld')], OREN, 'upheld', { proposal: folded(proposalFold, ...open()) }).then(
       judged(OREN, 'upheld'),
       settled('upheld', [ZARA, OREN]),
     );
@@ -165,9 +170,9 @@ describe('a claim', () => {
     const ofProposal = (events: readonly Past<ProposalEvent>[]) =>
       events.map((event) => [proposalStream(P), event] as const);
     const log = await logOf(...ofProposal(open()), ...votes, ...ofProposal(closing));
-    const whole = wholeLog(log, catalogue, log.head().position);
-    const box = boxOf(P, castOn(P, whole), 12, whole);
-    expect(tallyOf(undefined, box)).toMatchObject({
+    const whole = readLogAsOf(log, catalogue, log.head().position);
+    const box = readBallotBox(P, readCurrentVote(P, whole), 12, whole);
+    expect(tallyBallotBox(undefined, box)).toMatchObject({
       yes: 1,
       no: 1,
       provisional: { claimed: 1, upheld: 1, rejected: 0 },
@@ -182,15 +187,15 @@ describe('a claim', () => {
     finds([], ZARA, 'upheld', { membership: folded(membership, admitted(ZARA)) }).thenRefused('StewardRequired');
     finds([], ZARA, 'upheld', { provisional: undefined }).thenRefused('NoSuchClaim');
     finds([], ZARA, 'upheld', {
-      proposal: folded(proposal, ...counting, { type: 'CanvassClosed', data: { proposal: P, reason: 'TimeOver' } }),
+      proposal: folded(proposalFold, ...counting, { type: 'CanvassClosed', data: { proposal: P, reason: 'TimeOver' } }),
     }).thenRefused('CanvassOver');
   });
 
   test('that is undecided keeps the canvass open until its deadline', () => {
     const state = folded(claims, judged(ZARA, 'upheld'), judged(OREN, 'upheld'), settled('upheld', [ZARA, OREN]));
-    expect([settledIn(state, 1), settledIn(state, 2)]).toEqual([1, 0]);
+    expect([countSettledClaims(state, 1), countSettledClaims(state, 2)]).toEqual([1, 0]);
     const ends = (undecided: number, now = CLOSES) =>
-      given(canvassing, counting, {
+      given(canvassDecider, counting, {
         polling: polling.initial,
         differences: [],
         undecided,

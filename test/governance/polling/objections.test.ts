@@ -2,16 +2,16 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, membership, type MembershipEvent } from '#community';
 import {
-  corrected,
-  correctionsIn,
-  deliberation,
+  applyRollCorrections,
+  rollCorrectionsOf,
+  deliberationDecider,
   hasVote,
-  objecting,
+  objectionDecider,
   objections,
-  proposal,
+  proposalFold,
   type ObjectionEvent,
   type ObjectionFinding,
-  type Objects,
+  type ObjectionKind,
 } from '#governance';
 import { after, derivedId } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -43,7 +43,7 @@ const laid: ObjectionEvent = {
   type: 'RollLaidOpen',
   data: { proposal: P, by: ZARA, until: UNTIL, decideBy: DECIDED, holds: HOLDS },
 };
-const made = (person = NOOR, says: Objects = 'missing', objection = O, by = STRANGER): ObjectionEvent => ({
+const made = (person = NOOR, says: ObjectionKind = 'missing', objection = O, by = STRANGER): ObjectionEvent => ({
   type: 'ObjectionMade',
   data: { proposal: P, objection, by, person, says, grounds: 'sealed' },
 });
@@ -54,14 +54,14 @@ const judged = (by: string, finding: ObjectionFinding = 'upheld'): ObjectionEven
 const settled = (
   finding: ObjectionFinding = 'upheld',
   person = NOOR,
-  says: Objects = 'missing',
+  says: ObjectionKind = 'missing',
   objection = O,
 ): ObjectionEvent => ({
   type: 'ObjectionSettled',
   data: { proposal: P, objection, person, says, finding, stewards: [ZARA, OREN] },
 });
 const context = (more: object = {}) => ({
-  proposal: folded(proposal, ...inDeliberation),
+  proposal: folded(proposalFold, ...inDeliberation),
   representatives: [],
   charter: careful,
   membership: steward,
@@ -72,23 +72,27 @@ const context = (more: object = {}) => ({
 describe('a roll', () => {
   test('is opened for objections by a steward during deliberation, for as long as the charter says', () => {
     const lay = (more: object = {}) =>
-      given(objecting, context(more)).when('LayOpenRoll', { proposal: P }, { actor: ZARA });
+      given(objectionDecider, context(more)).when('LayOpenRoll', { proposal: P }, { actor: ZARA });
     lay().then(laid);
     lay({ membership: member }).thenRefused('StewardRequired');
     lay({ charter: folded(charter, ...inForce) }).thenRefused('NoObjections');
-    lay({ proposal: folded(proposal, ...inVoting) }).thenRefused('WrongPhase');
+    lay({ proposal: folded(proposalFold, ...inVoting) }).thenRefused('WrongPhase');
   });
 
   test('cannot be reopened while its findings are valid, so nobody can wipe out objections that way', () => {
     const again = (now: string) =>
-      given(objecting, laid, made(), settled(), context()).when('LayOpenRoll', { proposal: P }, { actor: ZARA, now });
+      given(objectionDecider, laid, made(), settled(), context()).when(
+        'LayOpenRoll',
+        { proposal: P },
+        { actor: ZARA, now },
+      );
     for (const now of [NOON, UNTIL, DECIDED]) again(now).thenRefused('RollLiesOpen', { until: HOLDS });
     expect(again(HOLDS).decision.accepted).toBe(true);
   });
 
   test('is fixed after the objection period, and before its findings expire', () => {
     const freeze = (past: readonly ObjectionEvent[], now: string) =>
-      given(deliberation, inDeliberation, {
+      given(deliberationDecider, inDeliberation, {
         charter: careful,
         membership: steward,
         objections: folded(objections, ...past),
@@ -112,7 +116,7 @@ describe('a roll', () => {
     if (!decision.accepted) throw decision.rejection;
     // Everybody reads what is frozen, and members who was struck off.
     expect(decision.events.map((event) => catalogue.audienceOf(event))).toEqual([['community'], ['public']]);
-    expect(folded(proposal, ...inDeliberation, ...decision.events)).toMatchObject({
+    expect(folded(proposalFold, ...inDeliberation, ...decision.events)).toMatchObject({
       status: 'frozen',
       frozen: { corrections: { added: [NOOR], struck: [] } },
     });
@@ -124,7 +128,7 @@ describe('a roll', () => {
 
   test('reflects the rulings on objections', () => {
     const other = derivedId(COMMAND, 'other');
-    const corrections = correctionsIn(
+    const corrections = rollCorrectionsOf(
       folded(
         objections,
         laid,
@@ -135,7 +139,7 @@ describe('a roll', () => {
       ),
     );
     expect(corrections).toEqual({ added: [NOOR], struck: [ILMARI] });
-    expect(corrected([ZARA, ILMARI], corrections)).toEqual([ZARA, NOOR]);
+    expect(applyRollCorrections([ZARA, ILMARI], corrections)).toEqual([ZARA, NOOR]);
     const fixed = {
       at: { position: 9, time: Date.parse(NOON) },
       membershipBeforeFreeze: {},
@@ -180,7 +184,7 @@ describe('a roll', () => {
 
 describe('an objection', () => {
   const objects = (past: readonly ObjectionEvent[], more: object = {}, by = STRANGER, now = NOON) =>
-    given(objecting, past, context({ membership: member, ...more })).when(
+    given(objectionDecider, past, context({ membership: member, ...more })).when(
       'ObjectToRoll',
       { proposal: P, person: NOOR, says: 'missing', grounds: 'sealed' },
       { actor: by, now },
@@ -220,7 +224,7 @@ describe('an objection', () => {
       finding: ObjectionFinding = 'upheld',
       more: object = {},
     ) =>
-      given(objecting, past, context(more)).when(
+      given(objectionDecider, past, context(more)).when(
         'FindOnObjection',
         { proposal: P, objection: O, finding, reason: 'sealed' },
         { actor: by },

@@ -3,25 +3,25 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { membership, type MembershipEvent } from '#community';
 import {
-  ballot,
-  canvassEnding,
-  canvassing,
-  mark,
-  markedIn,
-  marking,
+  ballotDecider,
+  canvassEndProcess,
+  canvassDecider,
+  paperMarkFold,
+  stationMarkedAt,
+  paperMarkDecider,
   polling,
-  pollingOnPaper,
+  pollingDecider,
   pollingView,
-  proposal,
-  protocolStatus,
-  voting,
+  proposalFold,
+  protocolStatusView,
+  votingDecider,
   type BallotEvent,
   type MarkEvent,
   type PollingEvent,
   type ProposalEvent,
 } from '#governance';
 import { after, SYSTEM_ACTOR } from '#kernel';
-import { telling } from '#personal/notices';
+import { noticesProcess } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
 import {
@@ -90,9 +90,9 @@ const suspended: MembershipEvent = {
 };
 
 const atHall = (more: object = {}) => ({
-  proposal: folded(proposal, ...open),
+  proposal: folded(proposalFold, ...open),
   polling: folded(polling, station()),
-  ballot: ballot.initial,
+  ballot: ballotDecider.initial,
   isOnRoll: true,
   isLinked: false,
   officer: MEMBER,
@@ -100,7 +100,11 @@ const atHall = (more: object = {}) => ({
 });
 type Named = 'MarkVoter' | 'StrikeMark';
 const says = (command: Named, past: readonly MarkEvent[], actor: string, more: object = {}, now = NOON) =>
-  given(marking, past, atHall(more)).when(command, { proposal: P, station: 'hall', voter: NOOR }, { actor, now });
+  given(paperMarkDecider, past, atHall(more)).when(
+    command,
+    { proposal: P, station: 'hall', voter: NOOR },
+    { actor, now },
+  );
 
 describe('a mark', () => {
   test('needs two officers of the polling station', () => {
@@ -108,7 +112,7 @@ describe('a mark', () => {
     says('MarkVoter', [stated(ASTA)], ASTA).thenRefused('SecondOfficerNeeded');
     says('MarkVoter', [stated(ASTA)], BELA).then(marked);
     // One of them has seen that somebody helped with the paper.
-    given(marking, { ...stated(ASTA), data: { ...stated(ASTA).data, assisted: true } } as MarkEvent, atHall())
+    given(paperMarkDecider, { ...stated(ASTA), data: { ...stated(ASTA).data, assisted: true } } as MarkEvent, atHall())
       .when('MarkVoter', { proposal: P, station: 'hall', voter: NOOR }, { actor: BELA })
       .then({ ...marked, data: { ...marked.data, assisted: true } });
     says('MarkVoter', [], ZARA).thenRefused('NotAnOfficer');
@@ -120,36 +124,36 @@ describe('a mark', () => {
     says('MarkVoter', [], ASTA, { polling: folded(polling, station([ASTA, BELA], 'school')) }).thenRefused(
       'NoSuchStation',
     );
-    given(marking, atHall())
+    given(paperMarkDecider, atHall())
       .when('MarkVoter', { proposal: P, station: 'constructor', voter: NOOR }, { actor: ASTA })
       .thenRefused('NoSuchStation');
-    given(marking, atHall())
+    given(paperMarkDecider, atHall())
       .when('MarkVoter', { proposal: P, station: 'hall', voter: ASTA }, { actor: ASTA })
       .thenRefused('OwnMark');
   });
 
   test('withdraws any ballot that the voter cast another way', () => {
-    says('MarkVoter', [stated(ASTA)], BELA, { ballot: folded(ballot, cast(NOOR, 'yes')) }).then(
+    says('MarkVoter', [stated(ASTA)], BELA, { ballot: folded(ballotDecider, cast(NOOR, 'yes')) }).then(
       withdrawn(NOOR, 'yes'),
       withdrawing,
     );
-    given(telling, withdrawing).thenOwed(`on-paper.${P}.${NOOR}`);
+    given(noticesProcess, withdrawing).thenOwed(`on-paper.${P}.${NOOR}`);
     // What one officer says changes nothing yet.
-    says('MarkVoter', [], BELA, { ballot: folded(ballot, cast(NOOR, 'yes')) }).then(stated(BELA));
+    says('MarkVoter', [], BELA, { ballot: folded(ballotDecider, cast(NOOR, 'yes')) }).then(stated(BELA));
   });
 
   test('is notified to any voter who could have voted another way, since it may be false', () => {
     const linked: MarkEvent = { ...marked, data: { ...marked.data, linked: true } };
     says('MarkVoter', [stated(ASTA)], BELA, { isLinked: true }).then(linked);
-    given(telling, linked).thenOwed(`on-paper.${P}.${NOOR}`);
-    given(telling, marked).thenOwed();
+    given(noticesProcess, linked).thenOwed(`on-paper.${P}.${NOOR}`);
+    given(noticesProcess, marked).thenOwed();
   });
 
   test('is made once across all stations, for somebody on the roll, while the polls are open', () => {
     says('MarkVoter', [marked], ASTA).thenRefused('HasVotedOnPaper', { station: 'hall' });
     says('MarkVoter', [], ASTA, { isOnRoll: false }).thenRefused('NotOnRoll');
     says('MarkVoter', [stated(ASTA)], BELA, {}, CLOSES).thenRefused('VotingNotOpen', { closesAt: CLOSES });
-    says('MarkVoter', [], ASTA, { proposal: folded(proposal, ...counting) }).thenRefused('VotingNotOpen', {
+    says('MarkVoter', [], ASTA, { proposal: folded(proposalFold, ...counting) }).thenRefused('VotingNotOpen', {
       phase: 'canvass',
     });
   });
@@ -158,32 +162,40 @@ describe('a mark', () => {
     says('StrikeMark', [marked], BELA).then(stated(BELA, 'struck'));
     says('StrikeMark', [marked, stated(ASTA, 'struck')], BELA).then(struck);
     says('StrikeMark', [], BELA).thenRefused('NotMarked');
-    expect(markedIn(folded(mark, marked, stated(ASTA, 'struck')), 1)).toBe('hall');
-    expect(markedIn(folded(mark, marked, struck), 1)).toBeUndefined();
+    expect(stationMarkedAt(folded(paperMarkFold, marked, stated(ASTA, 'struck')), 1)).toBe('hall');
+    expect(stationMarkedAt(folded(paperMarkFold, marked, struck), 1)).toBeUndefined();
     // Two who disagree have not said the same.
     says('MarkVoter', [marked, struck, stated(ASTA)], BELA).then(marked);
   });
 
   test('is final after the close, and anybody who tries to strike it is told what they can do', () => {
     for (const past of [open, counting])
-      says('StrikeMark', [marked], BELA, { proposal: folded(proposal, ...past) }, CLOSES).thenRefused('MarksStand', {
-        closesAt: CLOSES,
-      });
-    says('StrikeMark', [marked], BELA, { proposal: folded(proposal, ...withCanvass) }).thenRefused('VotingNotOpen', {
-      phase: 'frozen',
-    });
+      says('StrikeMark', [marked], BELA, { proposal: folded(proposalFold, ...past) }, CLOSES).thenRefused(
+        'MarksStand',
+        {
+          closesAt: CLOSES,
+        },
+      );
+    says('StrikeMark', [marked], BELA, { proposal: folded(proposalFold, ...withCanvass) }).thenRefused(
+      'VotingNotOpen',
+      {
+        phase: 'frozen',
+      },
+    );
   });
 
   test('bars the online ballot', () => {
     const onRoll = {
-      proposal: folded(proposal, ...open),
+      proposal: folded(proposalFold, ...open),
       membership: folded(membership, admitted(NOOR, ['member'], { position: 4 })),
       votedAt: 'hall',
     };
-    given(ballot, onRoll)
+    given(ballotDecider, onRoll)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: NOOR })
       .thenRefused('HasVotedOnPaper', { station: 'hall' });
-    given(ballot, onRoll).when('WithdrawBallot', { proposal: P }, { actor: NOOR }).thenRefused('HasVotedOnPaper');
+    given(ballotDecider, onRoll)
+      .when('WithdrawBallot', { proposal: P }, { actor: NOOR })
+      .thenRefused('HasVotedOnPaper');
   });
 });
 
@@ -199,33 +211,37 @@ test('whatever voter and officers do, in whatever order, a person has one vote a
       // All of it is on one stream, so that each is decided on everything before it.
       let past: readonly Past<BallotEvent | MarkEvent>[] = [];
       for (const [what, by] of deeds) {
-        const own = folded(ballot, ...(past as Past<BallotEvent>[]));
-        const votedAt = markedIn(folded(mark, ...(past as Past<MarkEvent>[])), 1);
+        const own = folded(ballotDecider, ...(past as Past<BallotEvent>[]));
+        const votedAt = stationMarkedAt(folded(paperMarkFold, ...(past as Past<MarkEvent>[])), 1);
         const voter = {
-          proposal: folded(proposal, ...open),
+          proposal: folded(proposalFold, ...open),
           membership: folded(membership, admitted(NOOR, ['member'], { position: 4 })),
           votedAt,
         };
         const body = { proposal: P, station: 'hall', voter: NOOR };
         const { decision } =
           what === 'cast'
-            ? given(ballot, past as Past<BallotEvent>[], voter).when(
+            ? given(ballotDecider, past as Past<BallotEvent>[], voter).when(
                 'CastBallot',
                 { proposal: P, choice: by === 'no' ? 'no' : 'yes' },
                 { actor: NOOR },
               )
             : what === 'withdraw'
-              ? given(ballot, past as Past<BallotEvent>[], voter).when(
+              ? given(ballotDecider, past as Past<BallotEvent>[], voter).when(
                   'WithdrawBallot',
                   { proposal: P },
                   { actor: NOOR },
                 )
-              : given(marking, past, atHall({ ballot: own })).when(what === 'mark' ? 'MarkVoter' : 'StrikeMark', body, {
-                  actor: by,
-                });
+              : given(paperMarkDecider, past, atHall({ ballot: own })).when(
+                  what === 'mark' ? 'MarkVoter' : 'StrikeMark',
+                  body,
+                  {
+                    actor: by,
+                  },
+                );
         if (decision.accepted) past = [...past, ...decision.events];
-        const isCast = folded(ballot, ...(past as Past<BallotEvent>[])).status === 'cast';
-        const isMarked = markedIn(folded(mark, ...(past as Past<MarkEvent>[])), 1) !== undefined;
+        const isCast = folded(ballotDecider, ...(past as Past<BallotEvent>[])).status === 'cast';
+        const isMarked = stationMarkedAt(folded(paperMarkFold, ...(past as Past<MarkEvent>[])), 1) !== undefined;
         expect(isCast && isMarked).toBe(false);
       }
     }),
@@ -238,8 +254,8 @@ describe('a polling station', () => {
     more: object = {},
     past: readonly PollingEvent[] = [stationProposed(officers)],
   ) =>
-    given(pollingOnPaper, past, {
-      proposal: folded(proposal, ...open),
+    given(pollingDecider, past, {
+      proposal: folded(proposalFold, ...open),
       membership: folded(membership, admitted(ZARA, ['member', 'steward'])),
       officers: Object.fromEntries(
         [NOOR, ...officers].map((one) => [
@@ -264,7 +280,7 @@ describe('a polling station', () => {
     opens([ASTA, BELA], {}, [stationProposed(), stationProposed([ASTA, NOOR], NOOR)]).then(station());
     // What was agreed on once is agreed on anew, when there were others since.
     opens([ASTA, BELA], {}, [stationProposed(), station(), station([ASTA, NOOR])]).thenRefused('OfficersStay');
-    opens([ASTA, BELA], { proposal: folded(proposal, ...withCanvass) }, [
+    opens([ASTA, BELA], { proposal: folded(proposalFold, ...withCanvass) }, [
       stationProposed(),
       station(),
       station([ASTA, NOOR]),
@@ -287,12 +303,14 @@ describe('a polling station', () => {
   });
 
   test('can be opened until the polls close, if the charter had a canvass at the freeze', () => {
-    opens([ASTA, BELA], { proposal: folded(proposal, ...withCanvass) }).then(station());
-    opens([ASTA, BELA], { proposal: folded(proposal, ...counting) }).thenRefused('WrongPhase', { phase: 'canvass' });
-    opens([ASTA, BELA], { proposal: folded(proposal, ...inDeliberation, frozen(), sealed()) }).thenRefused(
+    opens([ASTA, BELA], { proposal: folded(proposalFold, ...withCanvass) }).then(station());
+    opens([ASTA, BELA], { proposal: folded(proposalFold, ...counting) }).thenRefused('WrongPhase', {
+      phase: 'canvass',
+    });
+    opens([ASTA, BELA], { proposal: folded(proposalFold, ...inDeliberation, frozen(), sealed()) }).thenRefused(
       'NoPaperVote',
     );
-    opens([ASTA, BELA], { proposal: proposal.initial }).thenRefused('NoSuchProposal');
+    opens([ASTA, BELA], { proposal: proposalFold.initial }).thenRefused('NoSuchProposal');
   });
 
   describe('that is open', () => {
@@ -304,8 +322,8 @@ describe('a polling station', () => {
     };
     const all = { ...away, [BELA]: MEMBER };
     const names = (officers: readonly string[], standing: typeof away, past: readonly Past<ProposalEvent>[]) =>
-      given(pollingOnPaper, [station(), stationProposed(officers)], {
-        proposal: folded(proposal, ...past),
+      given(pollingDecider, [station(), stationProposed(officers)], {
+        proposal: folded(proposalFold, ...past),
         membership: folded(membership, admitted(ZARA, ['member', 'steward'])),
         officers: standing,
         representatives: [],
@@ -363,8 +381,8 @@ describe('a batch of papers', () => {
     { choice: 'no', papers: 2 },
   ];
   const enters = (past: readonly PollingEvent[], actor: string, how: object = {}, more: object = {}, now = CLOSES) =>
-    given(pollingOnPaper, [station(), ...past], {
-      proposal: folded(proposal, ...counting),
+    given(pollingDecider, [station(), ...past], {
+      proposal: folded(proposalFold, ...counting),
       membership: MEMBER,
       officers: {},
       marked: 6,
@@ -382,8 +400,8 @@ describe('a batch of papers', () => {
     enters([entered(ASTA)], ASTA).thenRefused('SecondOfficerNeeded');
     enters([entered(ASTA, { invalid: 0 })], BELA).then(entered(BELA));
     // Nobody finds out by trying what the other one has counted.
-    given(pollingOnPaper, [station(), entered(ASTA)], {
-      proposal: folded(proposal, ...counting),
+    given(pollingDecider, [station(), entered(ASTA)], {
+      proposal: folded(proposalFold, ...counting),
       membership: MEMBER,
       officers: {},
       marked: 6,
@@ -405,7 +423,7 @@ describe('a batch of papers', () => {
 
   test('is visible only to its officers in a secret vote, since a single paper could identify its voter', () => {
     const secretly = folded(
-      proposal,
+      proposalFold,
       ...counting.map((event) =>
         event.type === 'ProposalFrozen' ? { ...event, data: { ...event.data, privacy: 'secret' as const } } : event,
       ),
@@ -446,8 +464,8 @@ describe('a batch of papers', () => {
       more: object = {},
       now = CLOSES,
     ) =>
-      given(pollingOnPaper, [station(), ...past], {
-        proposal: folded(proposal, ...counting),
+      given(pollingDecider, [station(), ...past], {
+        proposal: folded(proposalFold, ...counting),
         membership: MEMBER,
         officers: {},
         marked: 6,
@@ -576,13 +594,18 @@ describe('a batch of papers', () => {
   });
 
   test('is entered between the close and the end of the canvass', () => {
-    enters([], ASTA, {}, { proposal: folded(proposal, ...open) }).thenRefused('CanvassOver', { phase: 'voting' });
+    enters([], ASTA, {}, { proposal: folded(proposalFold, ...open) }).thenRefused('CanvassOver', { phase: 'voting' });
     enters([], ASTA, {}, {}, ENDS).thenRefused('CanvassOver');
     enters(
       [],
       ASTA,
       {},
-      { proposal: folded(proposal, ...counting, { type: 'CanvassClosed', data: { proposal: P, reason: 'Complete' } }) },
+      {
+        proposal: folded(proposalFold, ...counting, {
+          type: 'CanvassClosed',
+          data: { proposal: P, reason: 'Complete' },
+        }),
+      },
     ).thenRefused('CanvassOver', { phase: 'voting-closed' });
   });
 });
@@ -590,7 +613,7 @@ describe('a batch of papers', () => {
 describe('the canvass', () => {
   const difference = { station: 'hall', marked: 3, papers: 2, drawn: 0 };
   const ends = (actor: string, differences: readonly object[], now = CLOSES, more: object = {}) =>
-    given(canvassing, counting, {
+    given(canvassDecider, counting, {
       polling: folded(polling, station()),
       differences: differences as [],
       undecided: 0,
@@ -606,13 +629,13 @@ describe('the canvass', () => {
   test('is held if there is a polling station', () => {
     const polls = [...open, pollsClosed].map((event, n) => at(event, { position: n + 1 }));
     const close = (canvass?: 'open' | 'complete') =>
-      given(voting, polls, { swing: undefined, canvass }).when('CloseVoting', { proposal: P }, { now: CLOSES });
+      given(votingDecider, polls, { swing: undefined, canvass }).when('CloseVoting', { proposal: P }, { now: CLOSES });
     close('open').then(closed);
     close().then(votingClosed(7));
     // Of claims that were all decided while the polls were open nothing is left to be done.
     const atOnce = { ...closed, data: { ...closed.data, canvassUntil: CLOSES } } as ProposalEvent;
     close('complete').then(atOnce);
-    given(canvassEnding, atOnce).thenRuns(P, { command: 'CloseCanvass', body: { proposal: P } }, CLOSES);
+    given(canvassEndProcess, atOnce).thenRuns(P, { command: 'CloseCanvass', body: { proposal: P } }, CLOSES);
   });
 
   test('ends when every mark has its paper, or automatically at its deadline', () => {
@@ -625,8 +648,8 @@ describe('the canvass', () => {
     ends(ILMARI, [], CLOSES, { membership: folded(membership, admitted(ILMARI, ['member', 'steward'])) }).thenRefused(
       'OwnCase',
     );
-    given(canvassEnding, closed).thenRuns(P, { command: 'CloseCanvass', body: { proposal: P } }, ENDS);
-    given(canvassEnding, closed, over('Complete')).thenOwed();
+    given(canvassEndProcess, closed).thenRuns(P, { command: 'CloseCanvass', body: { proposal: P } }, ENDS);
+    given(canvassEndProcess, closed, over('Complete')).thenOwed();
   });
 
   test('gets its full time again if the service was down at its deadline and something is still uncounted', () => {
@@ -638,20 +661,20 @@ describe('the canvass', () => {
     ends(SYSTEM_ACTOR, [difference], after(ENDS, { hours: 12 })).then(over('TimeOver'));
     ends(SYSTEM_ACTOR, [], back).then(over('Complete'));
     ends(SYSTEM_ACTOR, [difference], back).then(again);
-    expect(folded(proposal, ...counting, again)).toMatchObject({
+    expect(folded(proposalFold, ...counting, again)).toMatchObject({
       status: 'canvass',
       canvassUntil: after(back, CANVASS),
     });
-    given(canvassEnding, closed, again).thenRuns(
+    given(canvassEndProcess, closed, again).thenRuns(
       P,
       { command: 'CloseCanvass', body: { proposal: P } },
       after(back, CANVASS),
     );
-    given(protocolStatus, counting, again).thenRow('proposal', P, {
+    given(protocolStatusView, counting, again).thenRow('proposal', P, {
       state: 'canvass',
       canvassUntil: after(back, CANVASS),
     });
-    given(canvassing, counting, again, {
+    given(canvassDecider, counting, again, {
       polling: folded(polling, station()),
       differences: [difference],
       undecided: 0,

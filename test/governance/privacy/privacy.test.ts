@@ -1,17 +1,17 @@
 // The privacy of a vote: what it is by the charter, and what is to be seen of a ballot that is not open.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { charter, faultOfRules, FOUNDING_RULES, membership, type Privacy, type PrivacyRule } from '#community';
+import { charter, findRulesFault, FOUNDING_RULES, membership, type Privacy, type PrivacyRule } from '#community';
 import {
-  ballot,
+  ballotDecider,
   canonicalChoice,
-  conceal,
-  deliberation,
+  concealChoice,
+  deliberationDecider,
   isConcealed,
-  longestChoice,
+  maxChoiceLength,
   privacyOf,
-  proposal,
-  revealing,
+  proposalFold,
+  choiceRevealerFor,
   type ChooseOne,
   type Measure,
   type ProposalEvent,
@@ -88,7 +88,7 @@ describe('the charter', () => {
   test('sets a minimum privacy for votes on a person, which the proposer cannot lower', () => {
     for (const less of ['open', 'sealed'] as const) expect(privacyOf(asking(recall, less), {})).toBeUndefined();
     expect(privacyOf(asking(recall, 'open'), ruled({ persons: 'sealed' }))).toBeUndefined();
-    given(deliberation, {
+    given(deliberationDecider, {
       charter: living,
       membership: member,
       unregistered: [],
@@ -106,11 +106,11 @@ describe('the charter', () => {
 
   test('cannot both make votes secret by default and show running counts', () => {
     const secret = { ...FOUNDING_RULES, ...ruled({ usual: 'secret' }) };
-    expect(faultOfRules(secret)).toContain('lateSwing must be 0');
+    expect(findRulesFault(secret)).toContain('lateSwing must be 0');
     const quiet = { ...secret, lateSwing: { n: 0, d: 1 } };
-    expect(faultOfRules(quiet)).toBeUndefined();
-    expect(faultOfRules({ ...quiet, delegation: { allowed: true, topics: [] } })).toContain('cannot be delegated');
-    expect(faultOfRules({ ...FOUNDING_RULES, delegation: { allowed: true, topics: [] } })).toBeUndefined();
+    expect(findRulesFault(quiet)).toBeUndefined();
+    expect(findRulesFault({ ...quiet, delegation: { allowed: true, topics: [] } })).toContain('cannot be delegated');
+    expect(findRulesFault({ ...FOUNDING_RULES, delegation: { allowed: true, topics: [] } })).toBeUndefined();
   });
 });
 
@@ -131,7 +131,7 @@ describe('a freeze', () => {
     concerned: { persons: {}, parties: {} },
   };
   const onIt = (written: ProposedText) =>
-    given(deliberation, [drafted(ILMARI, 1, written), submitted, admittedBy()], context).when(
+    given(deliberationDecider, [drafted(ILMARI, 1, written), submitted, admittedBy()], context).when(
       'FreezeProposal',
       { proposal: P, textRevision: 1 },
       { actor: ZARA },
@@ -162,10 +162,10 @@ describe('a freeze', () => {
       },
     });
     const asked = asking(resolution, 'secret');
-    given(deliberation, [drafted(ILMARI, 1, asked), submitted, admittedBy()], { ...context, charter: strict })
+    given(deliberationDecider, [drafted(ILMARI, 1, asked), submitted, admittedBy()], { ...context, charter: strict })
       .when('FreezeProposal', { proposal: P, textRevision: 1 }, { actor: ZARA })
       .thenRefused('PrivacyNotAllowed');
-    given(deliberation, { ...context, membership: member, charter: strict })
+    given(deliberationDecider, { ...context, membership: member, charter: strict })
       .when('DraftProposal', asked, { actor: ILMARI })
       .thenRefused('PrivacyNotAllowed', { allowed: [] });
     expect(living.status).toBe('in-force');
@@ -176,29 +176,29 @@ describe('a secret ballot', () => {
   const service = new Uint8Array(32).fill(7);
   const secretly = { ...frozen(), data: { ...frozen().data, privacy: 'secret' } } as ProposalEvent;
   const context = {
-    proposal: folded(proposal, ...inDeliberation, at(secretly, { position: 4 }), sealed(), opened),
+    proposal: folded(proposalFold, ...inDeliberation, at(secretly, { position: 4 }), sealed(), opened),
     membership: folded(membership, admitted(ILMARI, ['member'], { position: 4 })),
     conceal: (choice: string) => `secret.${choice.length}`,
   };
 
   test('has no dry run, since the result could be searched for in the log', () => {
-    given(ballot, context)
+    given(ballotDecider, context)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, rehearsed: true })
       .thenRefused('BallotNotTried', { privacy: 'secret' });
   });
 
   test('is recorded encrypted, and can be replaced and withdrawn like any other', () => {
     const vote = (choice: string) => ['CastBallot', { proposal: P, choice }, { actor: ILMARI, now: NOON }] as const;
-    given(ballot, context)
+    given(ballotDecider, context)
       .when(...vote('yes'))
       .then(cast(ILMARI, 'secret.3'));
-    given(ballot, cast(ILMARI, 'secret.3'), context)
+    given(ballotDecider, cast(ILMARI, 'secret.3'), context)
       .when(...vote('no'))
       .then(cast(ILMARI, 'secret.2', 0));
-    given(ballot, context)
+    given(ballotDecider, context)
       .when(...vote('maybe'))
       .thenRefused('InvalidChoice');
-    given(ballot, cast(ILMARI, 'secret.3'), context)
+    given(ballotDecider, cast(ILMARI, 'secret.3'), context)
       .when('WithdrawBallot', { proposal: P }, { actor: ILMARI, now: NOON })
       .then({ ...withdrawn(ILMARI, 'yes'), data: { ...withdrawn(ILMARI, 'yes').data, choice: 'secret.3' } } as never);
   });
@@ -223,14 +223,16 @@ describe('a secret ballot', () => {
             canonicalChoice(election, options.join(method === 'ranked' ? '>' : ',')) ?? '',
             canonicalChoice(election, some.join(method === 'ranked' ? '=' : ',') || 'abstain') ?? '',
           ];
-          const length = longestChoice(election);
-          const concealed = said.map((choice, n) => conceal(service, 'vote', choice, { length, once: `command ${n}` }));
+          const length = maxChoiceLength(election);
+          const concealed = said.map((choice, n) =>
+            concealChoice(service, 'vote', choice, { length, once: `command ${n}` }),
+          );
           expect(concealed.every(isConcealed)).toBe(true);
           expect(new Set(concealed.map((one) => one.length)).size).toBe(1);
           expect(new Set(concealed).size).toBe(said.length);
-          expect(concealed.map(revealing(service, 'vote'))).toEqual(said);
-          expect(() => revealing(service, 'another vote')(concealed[0] ?? '')).toThrow();
-          expect(() => revealing(new Uint8Array(32), 'vote')(concealed[0] ?? '')).toThrow();
+          expect(concealed.map(choiceRevealerFor(service, 'vote'))).toEqual(said);
+          expect(() => choiceRevealerFor(service, 'another vote')(concealed[0] ?? '')).toThrow();
+          expect(() => choiceRevealerFor(new Uint8Array(32), 'vote')(concealed[0] ?? '')).toThrow();
         },
       ),
     );

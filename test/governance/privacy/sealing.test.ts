@@ -3,29 +3,29 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { combine } from 'shamir-secret-sharing';
-import { faultOfRules, FOUNDING_RULES, membership, USUAL_PRIVACY } from '#community';
+import { findRulesFault, FOUNDING_RULES, membership, USUAL_PRIVACY } from '#community';
 import {
-  aftermath,
+  preEnactmentDecider,
   ballotStream,
-  certification,
-  count,
-  deliberation,
-  isSealedFor,
+  certificationProcess,
+  ballotCountInquiry,
+  deliberationDecider,
+  isWellFormedSealedBallot,
   isUsableKey,
   newPrivateKey,
   openSealed,
-  proposal,
+  proposalFold,
   proposalStream,
   publicKeyOf,
   readSealed,
-  recount,
+  recountInquiry,
   sealBallot,
   sealingFor,
-  sharesOf,
-  trusteeKey,
-  unseal,
-  unsealing,
-  voting,
+  splitIntoShares,
+  trusteeKeyDecider,
+  unsealInquiry,
+  unsealingDecider,
+  votingDecider,
   type Choice,
   type Measure,
   type ProposalEvent,
@@ -35,10 +35,10 @@ import {
   type UnsealedBallot,
   type UnsealingEvent,
 } from '#governance';
-import { keysFor, serviceKeyFor } from '#governance/privacy/privacy.handlers.ts';
+import { loadReleasedKeys, serviceKeyFor } from '#governance/privacy/privacy.handlers.ts';
 import { after, type Event, type Rejection } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { at, folded, given, type Past } from '../../support/given.ts';
 import { append } from '../../support/log-of.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
@@ -165,7 +165,7 @@ describe('a sealed ballot', () => {
     );
     expect(new Set(texts.map((text) => text.length)).size).toBe(1);
     expect(new Set(texts).size).toBe(4);
-    expect(texts.every((text) => isSealedFor(sealing, text))).toBe(true);
+    expect(texts.every((text) => isWellFormedSealedBallot(sealing, text))).toBe(true);
     for (const not of [
       'yes',
       'sealed.',
@@ -173,7 +173,7 @@ describe('a sealed ballot', () => {
       texts[0]?.slice(0, -1),
       texts[0]?.replace('sealed.', 'secret.'),
     ])
-      expect(isSealedFor(sealing, not ?? '')).toBe(false);
+      expect(isWellFormedSealedBallot(sealing, not ?? '')).toBe(false);
     await expect(sealBallot(sealing, HERS, 'x'.repeat(13))).rejects.toThrow(RangeError);
   });
 
@@ -208,7 +208,7 @@ describe('a sealed ballot', () => {
     expect(
       await sealBallot(sealing, { vote, voter }, choice, Uint8Array.from(Buffer.from(contentKey, 'base64url'))),
     ).toBe(text);
-    expect(isSealedFor(sealing, text)).toBe(true);
+    expect(isWellFormedSealedBallot(sealing, text)).toBe(true);
     for (const pair of [
       [0, 1],
       [2, 0],
@@ -224,7 +224,7 @@ describe('a sealed ballot', () => {
 test('the shares follow Shamir’s scheme, so another implementation can combine them', async () => {
   const sealing = sealingOf(5, 3);
   const contentKey = Uint8Array.from({ length: 32 }, (_, n) => n * 7);
-  const shares = sharesOf(contentKey, sealing);
+  const shares = splitIntoShares(contentKey, sealing);
   for (const some of [
     [0, 1, 2],
     [4, 2, 0],
@@ -240,26 +240,26 @@ describe('a trustee’s key', () => {
     data: { proposal: P, round, trustee, key },
   });
   const deliberated = {
-    proposal: folded(proposal, ...inDeliberation),
+    proposal: folded(proposalFold, ...inDeliberation),
     membership: folded(membership, admitted(ILMARI)),
     released: 0,
   };
   const brings = ['BringTrusteeKey', { proposal: P, key: publicKeyOf(keyOf(0)) }, { actor: ILMARI }] as const;
 
   test('is submitted by a member before the freeze, for a single vote', () => {
-    given(trusteeKey, deliberated)
+    given(trusteeKeyDecider, deliberated)
       .when(...brings)
       .then(brought());
-    given(trusteeKey, brought(), deliberated)
+    given(trusteeKeyDecider, brought(), deliberated)
       .when(...brings)
       .thenRefused('KeyUsedBefore');
-    given(trusteeKey, brought(NOOR), deliberated)
+    given(trusteeKeyDecider, brought(NOOR), deliberated)
       .when(...brings)
       .thenRefused('KeyUsedBefore');
-    given(trusteeKey, { ...deliberated, membership: outsider })
+    given(trusteeKeyDecider, { ...deliberated, membership: outsider })
       .when(...brings)
       .thenRefused('MembersOnly');
-    given(trusteeKey, { ...deliberated, proposal: folded(proposal, ...inDeliberation, frozen()) })
+    given(trusteeKeyDecider, { ...deliberated, proposal: folded(proposalFold, ...inDeliberation, frozen()) })
       .when(...brings)
       .thenRefused('WrongPhase');
   });
@@ -277,7 +277,7 @@ describe('a trustee’s key', () => {
     for (const key of [...small.map((hex) => Buffer.from(hex, 'hex')), twin])
       expect(isUsableKey(key.toString('base64url'))).toBe(false);
     expect(isUsableKey(publicKeyOf(newPrivateKey()))).toBe(true);
-    given(trusteeKey, deliberated)
+    given(trusteeKeyDecider, deliberated)
       .when('BringTrusteeKey', { proposal: P, key: 'A'.repeat(43) }, { actor: ILMARI })
       .thenRefused('KeyNotUsable');
   });
@@ -289,7 +289,7 @@ describe('a trustee’s key', () => {
       publicKeyOf(keyOf(2)),
       publicKeyOf(keyOf(3)),
     ];
-    const held = (...events: TrusteeEvent[]): TrusteeKey => folded(trusteeKey, ...events);
+    const held = (...events: TrusteeEvent[]): TrusteeKey => folded(trusteeKeyDecider, ...events);
     const sealers = {
       brought: {
         [one]: held(brought()),
@@ -299,8 +299,8 @@ describe('a trustee’s key', () => {
       },
       serviceKey: () => 'its own',
     };
-    const state = folded(proposal, ...inDeliberation) as Exclude<
-      ReturnType<typeof proposal.evolve>,
+    const state = folded(proposalFold, ...inDeliberation) as Exclude<
+      ReturnType<typeof proposalFold.evolve>,
       { status: 'absent' }
     >;
     const rules = (trustees: number) => ({ ...FOUNDING_RULES, privacy: { ...USUAL_PRIVACY, trustees } });
@@ -335,7 +335,7 @@ describe('a trustee’s key', () => {
 
   test('needs time to be released, so a measure that would expire before then is not put to a vote', () => {
     const keys = [ILMARI, NOOR, ZARA].map(
-      (who, n) => [publicKeyOf(keyOf(n)), folded(trusteeKey, brought(who, publicKeyOf(keyOf(n))))] as const,
+      (who, n) => [publicKeyOf(keyOf(n)), folded(trusteeKeyDecider, brought(who, publicKeyOf(keyOf(n))))] as const,
     );
     const context = {
       charter: living,
@@ -346,7 +346,7 @@ describe('a trustee’s key', () => {
     };
     const freeze = (until: string, trusteeKeys: readonly string[]) =>
       given(
-        deliberation,
+        deliberationDecider,
         drafted(ILMARI, 1, { ...text, privacy: 'sealed', measure: { ...measure, until } }),
         submitted,
         admittedBy(),
@@ -366,7 +366,7 @@ describe('a trustee’s key', () => {
       lateSwing: { n: 0, d: 1 },
       privacy: { usual: 'sealed', persons: 'sealed', allowed: ['sealed'], trustees: 14, release: { days: 7 } },
     } as const;
-    expect(faultOfRules(rules)).toBeUndefined();
+    expect(findRulesFault(rules)).toBeUndefined();
     const sealers = { brought: {}, serviceKey: () => 'its own' };
     const frozenFor = (measure: Measure) =>
       sealingFor({ proposal: P, round: 0, text: { ...text, measure } }, { trusteeKeys: [] }, rules, sealers);
@@ -406,26 +406,26 @@ describe('a trustee’s key', () => {
   const began: ProposalEvent = { type: 'UnsealingBegan', data: { proposal: P, round: 1, until: UNTIL } };
 
   test('is released by its owner after the close, until enough keys are in', () => {
-    const waiting = { ...deliberated, proposal: folded(proposal, ...underSeal, began) };
+    const waiting = { ...deliberated, proposal: folded(proposalFold, ...underSeal, began) };
     const release = ['ReleaseTrusteeKey', { proposal: P, privateKey: keyOf(0) }, { actor: ILMARI }] as const;
     const released = (complete: boolean): TrusteeEvent =>
       ({ type: 'TrusteeKeyReleased', data: { ...brought().data, privateKey: keyOf(0), complete } }) as TrusteeEvent;
-    given(trusteeKey, brought(), waiting)
+    given(trusteeKeyDecider, brought(), waiting)
       .when(...release)
       .then(released(false));
-    given(trusteeKey, brought(), { ...waiting, released: 1 })
+    given(trusteeKeyDecider, brought(), { ...waiting, released: 1 })
       .when(...release)
       .then(released(true));
-    given(trusteeKey, brought(), { ...waiting, released: 2 })
+    given(trusteeKeyDecider, brought(), { ...waiting, released: 2 })
       .when(...release)
       .thenRefused('WrongPhase');
-    given(trusteeKey, brought(), released(false), waiting)
+    given(trusteeKeyDecider, brought(), released(false), waiting)
       .when(...release)
       .thenRefused('KeyReleasedAlready');
-    given(trusteeKey, brought(NOOR), waiting)
+    given(trusteeKeyDecider, brought(NOOR), waiting)
       .when(...release)
       .thenRefused('NotTheTrustee');
-    given(trusteeKey, brought(), { ...waiting, proposal: folded(proposal, ...underSeal) })
+    given(trusteeKeyDecider, brought(), { ...waiting, proposal: folded(proposalFold, ...underSeal) })
       .when(...release)
       .thenRefused('WrongPhase');
   });
@@ -433,16 +433,16 @@ describe('a trustee’s key', () => {
   test('is awaited as long as the freeze says; without it the vote stays unopened, with no count', () => {
     const certifies = (now: string) => ['CertifyProposal', { proposal: P }, { now }] as const;
     const none = { roll: undefined, swing: undefined, tally: undefined };
-    given(voting, underSeal, none)
+    given(votingDecider, underSeal, none)
       .when(...certifies(CLOSES))
       .then(began);
-    given(voting, [...underSeal, began], none)
+    given(votingDecider, [...underSeal, began], none)
       .when(...certifies(CLOSES))
       .thenRefused('NotYetDue');
-    given(voting, [...underSeal, began], { ...none, tally: { unopened: 3, stampedLater: [] } })
+    given(votingDecider, [...underSeal, began], { ...none, tally: { unopened: 3, stampedLater: [] } })
       .when(...certifies(CLOSES))
       .thenRefused('NotYetDue', { due: UNTIL });
-    const { decision } = given(voting, [...underSeal, began], {
+    const { decision } = given(votingDecider, [...underSeal, began], {
       ...none,
       tally: { unopened: 3, stampedLater: [] },
     }).when(...certifies(UNTIL));
@@ -460,19 +460,19 @@ describe('a trustee’s key', () => {
       data: { proposal: P, round: 1, until: after(back, { days: 7 }), again: true },
     };
     const unopened = { roll: undefined, swing: undefined, tally: { unopened: 3, stampedLater: [] } };
-    given(voting, [...underSeal, began], unopened)
+    given(votingDecider, [...underSeal, began], unopened)
       .when('CertifyProposal', { proposal: P }, { now: back })
       .then(again);
-    given(certification, underSeal, began, again)
+    given(certificationProcess, underSeal, began, again)
       .thenOwed(P)
       .thenRuns(P, { command: 'CertifyProposal', body: { proposal: P } }, after(back, { days: 7 }));
-    given(trusteeKey, brought(), { ...deliberated, proposal: folded(proposal, ...underSeal, began, again) })
+    given(trusteeKeyDecider, brought(), { ...deliberated, proposal: folded(proposalFold, ...underSeal, began, again) })
       .when('ReleaseTrusteeKey', { proposal: P, privateKey: keyOf(0) }, { actor: ILMARI, now: back })
       .then({
         type: 'TrusteeKeyReleased',
         data: { ...brought().data, privateKey: keyOf(0), complete: false },
       } as TrusteeEvent);
-    const { decision } = given(voting, [...underSeal, began, again], unopened).when(
+    const { decision } = given(votingDecider, [...underSeal, began, again], unopened).when(
       'CertifyProposal',
       { proposal: P },
       { now: after(back, { days: 30 }) },
@@ -487,7 +487,7 @@ describe('a trustee’s key', () => {
 test('a released private key is shown to nobody, since enough keys would reveal replaced ballots', () => {
   const own = { trustee: 'service', key: publicKeyOf(keyOf(0)), privateKey: keyOf(0) };
   const proposalNow = folded(
-    proposal,
+    proposalFold,
     ...inDeliberation,
     {
       ...frozen(),
@@ -501,22 +501,22 @@ test('a released private key is shown to nobody, since enough keys would reveal 
   );
   const unsealed = { ballots: [{ voter: ZARA, choice: 'yes', contentKey: 'k' }], through: 7, complete: true };
   const opening = { type: 'BallotsUnsealed', data: { proposal: P, round: 1, ...unsealed } } as const;
-  const { decision } = given(unsealing, { proposal: proposalNow, unsealed, own })
+  const { decision } = given(unsealingDecider, { proposal: proposalNow, unsealed, own })
     .when('UnsealBallots', { proposal: P })
     .then({ type: 'TrusteeKeyReleased', data: { proposal: P, round: 1, ...own, complete: true } }, opening);
   if (!decision.accepted) throw decision.rejection;
   const { privateKey, ...known } = own;
-  expect(decision.events.map((event) => catalogue.toldOf(event))).toEqual([
+  expect(decision.events.map((event) => catalogue.visibleDataOf(event))).toEqual([
     { proposal: P, round: 1, ...known, complete: true },
     opening.data,
   ]);
-  given(unsealing, { proposal: proposalNow, unsealed: { ...unsealed, complete: false }, own })
+  given(unsealingDecider, { proposal: proposalNow, unsealed: { ...unsealed, complete: false }, own })
     .when('UnsealBallots', { proposal: P })
     .then({ ...opening, data: { ...opening.data, complete: false } });
   // So it was on record before.
-  expect(catalogue.toldOf({ ...opening, data: { ...opening.data, serviceKey: privateKey } } as UnsealingEvent)).toEqual(
-    opening.data,
-  );
+  expect(
+    catalogue.visibleDataOf({ ...opening, data: { ...opening.data, serviceKey: privateKey } } as UnsealingEvent),
+  ).toEqual(opening.data);
 });
 
 describe('a vote on overriding a veto', () => {
@@ -550,13 +550,13 @@ describe('a vote on overriding a veto', () => {
       representatives: [],
       sealedFor: () => again,
     };
-    const { decision } = given(aftermath, past, guardian).when(
+    const { decision } = given(preEnactmentDecider, past, guardian).when(
       'VetoProposal',
       { proposal: P, ground: 'unlawful', reasons: 'So.' },
       { actor: NOOR, now: CLOSES },
     );
     if (!decision.accepted) throw decision.rejection;
-    expect(folded(proposal, ...past, ...decision.events)).toMatchObject({
+    expect(folded(proposalFold, ...past, ...decision.events)).toMatchObject({
       status: 'override-voting',
       round: 2,
       frozen: { privacy: 'sealed', sealing: again },
@@ -597,7 +597,7 @@ describe('the opening', () => {
     [0, keyOf(0)],
   ] as const;
   const openedNow = async (asOf: number) =>
-    (await unseal.answer(wholeLog(log, catalogue, asOf), { proposal: P, after: 0, keys })).ballots;
+    (await unsealInquiry.answer(readLogAsOf(log, catalogue, asOf), { proposal: P, after: 0, keys })).ballots;
 
   test('gives the same result whatever order the ballots were cast in', async () => {
     const said = [
@@ -623,12 +623,12 @@ describe('the opening', () => {
     const service = (byte: number) =>
       Object.assign(() => undefined, { key: () => new Uint8Array(32).fill(byte) }) as never;
     const own = { ...forTwo, threshold: 1, trustees: [{ trustee: 'service', key: serviceKeyFor(P, 1, service(1)) }] };
-    const state = folded(proposal, ...inDeliberation, {
+    const state = folded(proposalFold, ...inDeliberation, {
       ...frozen(),
       data: { ...frozen().data, privacy: 'sealed', sealing: own },
-    } as ProposalEvent) as Parameters<typeof keysFor>[0];
-    expect(keysFor(state, service(1))).toHaveLength(1);
-    expect(() => keysFor(state, service(2))).toThrow(expect.objectContaining({ name: 'BallotsKeyNeeded' }));
+    } as ProposalEvent) as Parameters<typeof loadReleasedKeys>[0];
+    expect(loadReleasedKeys(state, service(1))).toHaveLength(1);
+    expect(() => loadReleasedKeys(state, service(2))).toThrow(expect.objectContaining({ name: 'BallotsKeyNeeded' }));
   });
 
   test('is checked against the recorded keys: a recount finds and counts a ballot wrongly left out as spoiled', async () => {
@@ -648,7 +648,7 @@ describe('the opening', () => {
         data: { proposal: P, round: 1, ballots, through: polled, complete: true },
       };
       await append(log, `unsealing-${ballots.length}`, asSaid);
-      return recount.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, under: {} });
+      return recountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P, under: {} });
     };
     for (const n of [0, 1]) {
       const release: TrusteeEvent = {
@@ -711,7 +711,9 @@ describe('the opening', () => {
       data: { proposal: P, round: 1, ballots, through: polled, complete: true },
     } as UnsealingEvent);
     // Nobody makes a ballot of an abstention by saying so.
-    expect(await count.answer(wholeLog(log, catalogue, log.head().position), { proposal: P })).toMatchObject({
+    expect(
+      await ballotCountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P }),
+    ).toMatchObject({
       ballots: 2,
       abstain: 2,
     });
@@ -726,10 +728,10 @@ describe('the opening', () => {
       trustees: Array.from({ length: 15 }, (_, n) => ({ trustee: `trustee ${n}`, key: publicKeyOf(privateKey) })),
     };
     const asOf = await voted(many, [], fifteen);
-    const closed = wholeLog(log, catalogue, asOf);
+    const closed = readLogAsOf(log, catalogue, asOf);
     const all = { proposal: P, keys: fifteen.trustees.map((_, place) => [place, privateKey] as const) };
-    const first = await unseal.answer(closed, { ...all, after: 0 });
-    const rest = await unseal.answer(closed, { ...all, after: first.through });
+    const first = await unsealInquiry.answer(closed, { ...all, after: 0 });
+    const rest = await unsealInquiry.answer(closed, { ...all, after: first.through });
     expect([first.complete, first.ballots.length, rest.complete]).toEqual([false, 50, true]);
     expect([...first.ballots, ...rest.ballots].map(({ voter, choice }) => [voter, choice])).toEqual(many);
   });
@@ -739,13 +741,12 @@ describe('the opening', () => {
       ...Array.from({ length: 20 }, (_, n) => [ZARA, n % 2 === 0 ? 'yes' : 'no'] as const),
       [ILMARI, 'yes'],
     ]);
-    const whole = wholeLog(log, catalogue, asOf);
+    const whole = readLogAsOf(log, catalogue, asOf);
     const looked: string[] = [];
     const watched: typeof whole = { ...whole, fold: (of, stream) => (looked.push(stream), whole.fold(of, stream)) };
-    expect((await unseal.answer(watched, { proposal: P, after: 0, keys })).ballots.map(({ voter }) => voter)).toEqual([
-      ZARA,
-      ILMARI,
-    ]);
+    expect(
+      (await unsealInquiry.answer(watched, { proposal: P, after: 0, keys })).ballots.map(({ voter }) => voter),
+    ).toEqual([ZARA, ILMARI]);
     expect(looked).toEqual([proposalStream(P), ballotStream(P, ZARA), ballotStream(P, ILMARI)]);
   });
 
@@ -763,8 +764,8 @@ describe('the opening', () => {
       [ILMARI, 'yes'],
       [ZARA, 'no'],
     ]);
-    const state = folded(proposal, ...inDeliberation);
-    given(unsealing, { proposal: state, unsealed: undefined })
+    const state = folded(proposalFold, ...inDeliberation);
+    given(unsealingDecider, { proposal: state, unsealed: undefined })
       .when('UnsealBallots', { proposal: P })
       .thenRefused('WrongPhase');
   });

@@ -1,8 +1,8 @@
 // From draft to freeze.
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, type CharterEvent, type Rules } from '#community';
-import { deliberation, proposalEvents, ruleFor, type Measure, type ProposalEvent } from '#governance';
-import { namedIn } from '#governance/proposals/proposal.handlers.ts';
+import { deliberationDecider, proposalEvents, decisionRuleFor, type Measure, type ProposalEvent } from '#governance';
+import { loadTextReferences } from '#governance/proposals/proposal.handlers.ts';
 import { after, contentHash, derivedId } from '#kernel';
 import type { Load } from '#runtime';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';
@@ -50,7 +50,7 @@ describe('a draft', () => {
       ProposalEvent,
       { type: 'ProposalDrafted' }
     >['data'];
-    given(deliberation, {
+    given(deliberationDecider, {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('a', 2, 'a'), enacted('b', 3, 'b')),
     })
@@ -64,7 +64,7 @@ describe('a draft', () => {
       charter: folded(charter, ...inForce, enacted('rival', 2), enacted('other', 3, 'another-protocol')),
     };
     const draft = (writtenAgainst: number) =>
-      given(deliberation, moved).when('DraftProposal', { ...text, writtenAgainst }, asIlmari);
+      given(deliberationDecider, moved).when('DraftProposal', { ...text, writtenAgainst }, asIlmari);
     draft(1).thenRefused('NeedsRebase', { touched: 'protocol moss-stays', movedTo: 2, writtenAgainst: 1 });
     expect(draft(2).decision).toMatchObject({ accepted: true, events: [{ data: { writtenAgainst: 2 } }] });
     draft(4).thenRefused('NoSuchCharterRevision', { revision: 3 });
@@ -77,7 +77,7 @@ describe('a draft', () => {
     };
     const charterNow = folded(charter, ...inForce, enacted('a', 2), enacted('b', 3, 'gone'), repealed);
     const draft = (of: Measure, said: object = {}) =>
-      given(deliberation, { ...byMember, charter: charterNow }).when(
+      given(deliberationDecider, { ...byMember, charter: charterNow }).when(
         'DraftProposal',
         { ...text, measure: of, ...said },
         asIlmari,
@@ -125,66 +125,68 @@ describe('a draft', () => {
     const nothing = (() => {
       throw new Error('looked up');
     }) as unknown as Load;
-    given(deliberation, { ...byMember, ...namedIn(many, nothing) })
+    given(deliberationDecider, { ...byMember, ...loadTextReferences(many, nothing) })
       .when('DraftProposal', many, asIlmari)
       .thenRefused('TooManyNamed', { named: 1001, most: 1000 });
   });
 
   test('is refused for non-members, and while the community is forming', () => {
-    given(deliberation, byOutsider).when('DraftProposal', text, { actor: STRANGER }).thenRefused('MembersOnly');
-    given(deliberation, { ...byMember, charter: forming })
+    given(deliberationDecider, byOutsider).when('DraftProposal', text, { actor: STRANGER }).thenRefused('MembersOnly');
+    given(deliberationDecider, { ...byMember, charter: forming })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('CommunityNotInForce');
   });
 
   test('must use each clause id once, and name only registered parties', () => {
-    given(deliberation, byMember)
+    given(deliberationDecider, byMember)
       .when('DraftProposal', { ...text, measure: { ...measure, clauses: [clause, clause] } }, asIlmari)
       .thenRefused('ClauseIdTwice');
-    given(deliberation, { ...byMember, uncatalogued: ['mos'] })
+    given(deliberationDecider, { ...byMember, uncatalogued: ['mos'] })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('NotInTheCatalogue', { materials: ['mos'] });
-    given(deliberation, { ...byMember, unregistered: ['p'] })
+    given(deliberationDecider, { ...byMember, unregistered: ['p'] })
       .when('DraftProposal', text, asIlmari)
       .thenRefused('PartyNotRegistered', { parties: ['p'] });
   });
 
   test('is submitted by its proposer', () => {
-    given(deliberation, drafted(), byMember).when('SubmitProposal', { proposal: P }, asIlmari).then(submitted);
-    given(deliberation, drafted(), bySteward)
+    given(deliberationDecider, drafted(), byMember).when('SubmitProposal', { proposal: P }, asIlmari).then(submitted);
+    given(deliberationDecider, drafted(), bySteward)
       .when('SubmitProposal', { proposal: P }, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberation, drafted(), byOutsider)
+    given(deliberationDecider, drafted(), byOutsider)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('MembersOnly');
-    given(deliberation, drafted(), submitted, byMember)
+    given(deliberationDecider, drafted(), submitted, byMember)
       .when('SubmitProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(deliberation, byMember).when('SubmitProposal', { proposal: P }, asIlmari).thenRefused('NoSuchProposal');
+    given(deliberationDecider, byMember)
+      .when('SubmitProposal', { proposal: P }, asIlmari)
+      .thenRefused('NoSuchProposal');
   });
 });
 
 describe('admission', () => {
   test('is done by a steward', () => {
-    given(deliberation, drafted(), submitted, bySteward)
+    given(deliberationDecider, drafted(), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .then(admittedBy(ZARA));
-    given(deliberation, drafted(), submitted, byMember)
+    given(deliberationDecider, drafted(), submitted, byMember)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asIlmari)
       .thenRefused('StewardRequired');
   });
 
   test('is never done by the proposer', () => {
-    given(deliberation, drafted(ZARA), submitted, bySteward)
+    given(deliberationDecider, drafted(ZARA), submitted, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('OwnProposal');
   });
 
   test('comes after submission, once', () => {
-    given(deliberation, drafted(), bySteward)
+    given(deliberationDecider, drafted(), bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'draft' });
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'deliberation' });
   });
@@ -200,11 +202,12 @@ test('admitting or freezing applies to the text the steward read, not to one tha
     ['FreezeProposal', [...inDeliberation, revised(true)]],
   ] as const;
   for (const [judges, past] of inTime) {
-    given(deliberation, past, bySteward)
+    given(deliberationDecider, past, bySteward)
       .when(judges, { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('TextChanged', { textRevision: 2 });
     expect(
-      given(deliberation, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision.accepted,
+      given(deliberationDecider, past, bySteward).when(judges, { proposal: P, textRevision: 2 }, asZara).decision
+        .accepted,
     ).toBe(true);
   }
 });
@@ -214,20 +217,24 @@ describe('a withdrawal', () => {
 
   test('can be made by the proposer, until the freeze', () => {
     for (const past of [[drafted()], [drafted(), submitted]]) {
-      given(deliberation, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
+      given(deliberationDecider, past, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(withdrawal);
     }
     const inPublic: ProposalEvent = { type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } };
-    given(deliberation, inDeliberation, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).then(inPublic);
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, byMember)
+      .when('WithdrawProposal', { proposal: P }, asIlmari)
+      .then(inPublic);
+    given(deliberationDecider, inDeliberation, bySteward)
       .when('WithdrawProposal', { proposal: P }, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberation, inVoting, byMember)
+    given(deliberationDecider, inVoting, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('NoLongerWithdrawable', { phase: 'voting' });
-    given(deliberation, drafted(), withdrawal, byMember)
+    given(deliberationDecider, drafted(), withdrawal, byMember)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .thenRefused('WrongPhase', { phase: 'withdrawn' });
-    given(deliberation, byMember).when('WithdrawProposal', { proposal: P }, asIlmari).thenRefused('NoSuchProposal');
+    given(deliberationDecider, byMember)
+      .when('WithdrawProposal', { proposal: P }, asIlmari)
+      .thenRefused('NoSuchProposal');
   });
 
   test('is shown to everybody who could see the proposal, including the public once it was admitted', () => {
@@ -238,7 +245,7 @@ describe('a withdrawal', () => {
   });
 
   test('ends the proposal', () => {
-    given(deliberation, drafted(), submitted, withdrawal, bySteward)
+    given(deliberationDecider, drafted(), submitted, withdrawal, bySteward)
       .when('AdmitProposal', { proposal: P, textRevision: 1 }, asZara)
       .thenRefused('WrongPhase', { phase: 'withdrawn' });
   });
@@ -248,11 +255,11 @@ describe('a freeze', () => {
   const freeze = { proposal: P, textRevision: 1 };
 
   test('fixes text, charter revision, rule and deadlines: by default the shortest that the charter allows', () => {
-    given(deliberation, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara).then(frozen());
+    given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara).then(frozen());
   });
 
   test('accepts deadlines with any offset, and stores them in UTC', () => {
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, bySteward)
       .when(
         'FreezeProposal',
         { ...freeze, opensAt: '2026-06-25T02:00:00+02:00', closesAt: '2026-07-10T00:00:00Z' },
@@ -272,13 +279,13 @@ describe('a freeze', () => {
 
   test('leaves everybody the time to read and the time to vote, to the millisecond', () => {
     const earlier = (instant: string) => new Date(Date.parse(instant) - 1).toISOString();
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, opensAt: earlier(OPENS) }, asZara)
       .thenRefused('ReadingTooShort', { earliest: OPENS });
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, closesAt: earlier(CLOSES) }, asZara)
       .thenRefused('VotingTooShort', { earliest: CLOSES });
-    given(deliberation, inDeliberation, bySteward)
+    given(deliberationDecider, inDeliberation, bySteward)
       .when('FreezeProposal', { ...freeze, opensAt: OPENS, closesAt: CLOSES }, asZara)
       .then(frozen());
   });
@@ -286,7 +293,7 @@ describe('a freeze', () => {
   test('sets no deadline in the past, and cannot bury a vote: it must open and close within 30 days of the earliest times', () => {
     const month = { days: 30 };
     const tried = (times: object) =>
-      given(deliberation, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
+      given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', { ...freeze, ...times }, asZara);
     tried({ opensAt: '2020-01-01T00:00:00Z' }).thenRefused('ReadingTooShort');
     for (const opensAt of [after(OPENS, { ...month, seconds: 1 }), '9999-12-31T23:59:59Z'])
       tried({ opensAt }).thenRefused('VotingTooFar', { latest: after(OPENS, month) });
@@ -296,20 +303,20 @@ describe('a freeze', () => {
   });
 
   test('is done once by a steward, on an admitted proposal', () => {
-    given(deliberation, inDeliberation, byMember)
+    given(deliberationDecider, inDeliberation, byMember)
       .when('FreezeProposal', freeze, asIlmari)
       .thenRefused('StewardRequired');
-    given(deliberation, drafted(), submitted, bySteward)
+    given(deliberationDecider, drafted(), submitted, bySteward)
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('WrongPhase', { phase: 'submitted' });
-    given(deliberation, inDeliberation, frozen(), sealed(), bySteward)
+    given(deliberationDecider, inDeliberation, frozen(), sealed(), bySteward)
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('WrongPhase', { phase: 'frozen' });
   });
 
   test('can also be done by the proposer once the text is 30 days old, but only with the shortest times', () => {
     const freezes = (past: readonly Past<ProposalEvent>[], days: number, how: object = {}, by: object = byMember) =>
-      given(deliberation, past, by).when(
+      given(deliberationDecider, past, by).when(
         'FreezeProposal',
         { ...freeze, ...how },
         { ...asIlmari, now: after(NOON, { days }) },
@@ -322,7 +329,7 @@ describe('a freeze', () => {
     freezes(inDeliberation, 30, { opensAt: after(OPENS, { days: 31 }) }).thenRefused('VotingTooFar');
     freezes(inDeliberation, 30, { closesAt: after(CLOSES, { days: 31 }) }).thenRefused('VotingTooFar');
     freezes(inDeliberation, 30, {}, byOutsider).thenRefused('StewardRequired');
-    given(deliberation, inDeliberation, byMember)
+    given(deliberationDecider, inDeliberation, byMember)
       .when('FreezeProposal', freeze, { actor: STRANGER, now: after(NOON, { days: 30 }) })
       .thenRefused('StewardRequired');
     const admittedLater = [drafted(), submitted, at(admittedBy(), { time: Date.parse(after(NOON, { days: 1 })) })];
@@ -342,7 +349,7 @@ describe('a freeze', () => {
       })),
     };
     const freezes = (actor: string, days: number, by: object, how: object = {}) =>
-      given(deliberation, drafted(ILMARI, 1, { ...text, measure }), submitted, admittedBy(), by).when(
+      given(deliberationDecider, drafted(ILMARI, 1, { ...text, measure }), submitted, admittedBy(), by).when(
         'FreezeProposal',
         { ...freeze, ...how },
         { actor, now: after(NOON, { days }) },
@@ -358,18 +365,18 @@ describe('a freeze', () => {
 
   test('is refused when the protocol has changed since the text was written: nothing is overwritten unseen', () => {
     const moved = folded(charter, ...inForce, enacted('rival', 2));
-    given(deliberation, inDeliberation, { ...bySteward, charter: moved })
+    given(deliberationDecider, inDeliberation, { ...bySteward, charter: moved })
       .when('FreezeProposal', freeze, asZara)
       .thenRefused('NeedsRebase', { touched: 'protocol moss-stays', writtenAgainst: 1, movedTo: 2 });
   });
 
   test('succeeds when only other protocols have changed, or when the text was written after the change', () => {
     const elsewhere = folded(charter, ...inForce, enacted('other', 2, 'another-protocol'));
-    given(deliberation, inDeliberation, { ...bySteward, charter: elsewhere })
+    given(deliberationDecider, inDeliberation, { ...bySteward, charter: elsewhere })
       .when('FreezeProposal', freeze, asZara)
       .then(frozen(2));
     const moved = folded(charter, ...inForce, enacted('older', 2));
-    given(deliberation, drafted(ILMARI, 2), submitted, admittedBy(), { ...bySteward, charter: moved })
+    given(deliberationDecider, drafted(ILMARI, 2), submitted, admittedBy(), { ...bySteward, charter: moved })
       .when('FreezeProposal', freeze, asZara)
       .then(frozen(2));
   });
@@ -378,13 +385,13 @@ describe('a freeze', () => {
     const rules = { ...AT_ONCE, lateSwing: { n: 0, d: 1 } };
     const changed: CharterEvent = { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 2 } };
     const { lateSwing: _, ...data } = frozen(2).data as Extract<ProposalEvent, { type: 'ProposalFrozen' }>['data'];
-    given(deliberation, inDeliberation, { ...bySteward, charter: folded(charter, ...inForce, changed) })
+    given(deliberationDecider, inDeliberation, { ...bySteward, charter: folded(charter, ...inForce, changed) })
       .when('FreezeProposal', freeze, asZara)
       .then({ type: 'ProposalFrozen', data });
   });
 
   test('hashes the exact text that is put to the vote', () => {
-    const { state } = given(deliberation, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara);
+    const { state } = given(deliberationDecider, inDeliberation, bySteward).when('FreezeProposal', freeze, asZara);
     if (state.status === 'absent' || state.frozen?.textHash !== contentHash(text))
       throw new Error('another text was frozen');
     if (state.frozen.membershipBeforeFreeze !== FOUNDING_RULES.membershipBeforeFreeze)
@@ -398,10 +405,10 @@ const charterRule = FOUNDING_RULES.decision.charter;
 describe('a measure', () => {
   test('repeals only what is in force', () => {
     const repeal = measured({ kind: 'repeal-protocol', protocol: measure.protocol });
-    given(deliberation, byMember)
+    given(deliberationDecider, byMember)
       .when('DraftProposal', repeal, asIlmari)
       .thenRefused('ProtocolNotInForce', { protocol: measure.protocol });
-    const { decision } = given(deliberation, {
+    const { decision } = given(deliberationDecider, {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('a', 2)),
     }).when('DraftProposal', { ...repeal, writtenAgainst: 2 }, asIlmari);
@@ -413,8 +420,8 @@ describe('a measure', () => {
 
   test('for a temporary protocol must end after its vote, allowing for any extension', () => {
     const until = (instant: string) => measured({ ...measure, until: instant });
-    given(deliberation, byMember).when('DraftProposal', until(NOON), asIlmari).thenRefused('SunsetTooEarly');
-    const { decision } = given(deliberation, byMember).when(
+    given(deliberationDecider, byMember).when('DraftProposal', until(NOON), asIlmari).thenRefused('SunsetTooEarly');
+    const { decision } = given(deliberationDecider, byMember).when(
       'DraftProposal',
       until('2027-01-01T01:00:00+01:00'),
       asIlmari,
@@ -424,7 +431,7 @@ describe('a measure', () => {
       events: [{ data: { measure: { until: '2027-01-01T00:00:00.000Z' } } }],
     });
     const freeze = (instant: string) =>
-      given(deliberation, drafted(ILMARI, 1, until(instant)), submitted, admittedBy(), bySteward).when(
+      given(deliberationDecider, drafted(ILMARI, 1, until(instant)), submitted, admittedBy(), bySteward).when(
         'FreezeProposal',
         { proposal: P, textRevision: 1 },
         asZara,
@@ -449,18 +456,20 @@ describe('a measure', () => {
     };
     const enactedAt = after(EXTENDED_TO, { days: 8 });
     const freeze = (until: string) =>
-      given(deliberation, drafted(ILMARI, 1, measured({ ...measure, until })), submitted, admittedBy(), slow).when(
-        'FreezeProposal',
-        { proposal: P, textRevision: 1 },
-        asZara,
-      );
+      given(
+        deliberationDecider,
+        drafted(ILMARI, 1, measured({ ...measure, until })),
+        submitted,
+        admittedBy(),
+        slow,
+      ).when('FreezeProposal', { proposal: P, textRevision: 1 }, asZara);
     freeze(enactedAt).thenRefused('SunsetTooEarly', { earliest: enactedAt });
     expect(freeze(after(enactedAt, { seconds: 1 })).decision).toMatchObject({ accepted: true });
   });
 
   test('can change the rules only to valid ones that differ from the current ones', () => {
     const change = (rules: Extract<Measure, { kind: 'change-rules' }>['rules']) =>
-      given(deliberation, byMember).when(
+      given(deliberationDecider, byMember).when(
         'DraftProposal',
         { ...measured({ kind: 'change-rules', rules }), writtenAgainst: 1 },
         asIlmari,
@@ -479,7 +488,7 @@ describe('a measure', () => {
   test('is decided by its class’s rule, and a charter-class measure by the strictest old or new rule of both classes', () => {
     const frozenAs = (of: Measure) => {
       const { decision } = given(
-        deliberation,
+        deliberationDecider,
         drafted(ILMARI, 1, measured(of)),
         submitted,
         admittedBy(),
@@ -502,8 +511,8 @@ describe('a measure', () => {
     expect(frozenAs({ kind: 'change-rules', rules: { decision: { charter: hard } } }).rule).toEqual(hard);
     expect(frozenAs({ kind: 'change-rules', rules: { decision: { ordinary: hard } } }).rule).toEqual(hard);
     const founded = { ...FOUNDING_RULES, decision: { ordinary: hard, charter: charterRule } };
-    expect(ruleFor({ kind: 'expel-member', person: ZARA }, founded)).toEqual(hard);
-    expect(ruleFor({ kind: 'change-rules', rules: { decision: { ordinary: lax } } }, founded)).toEqual(hard);
+    expect(decisionRuleFor({ kind: 'expel-member', person: ZARA }, founded)).toEqual(hard);
+    expect(decisionRuleFor({ kind: 'change-rules', rules: { decision: { ordinary: lax } } }, founded)).toEqual(hard);
   });
 });
 
@@ -513,8 +522,10 @@ describe('a rebase', () => {
   const again = { ...anew, proposal: P, writtenAgainst: 2 };
 
   test('returns an outdated proposal that passed to deliberation, with a text written against the current charter', () => {
-    given(deliberation, passed, needsRebase(2), moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
-    given(deliberation, passed, needsRebase(2), rebased(2, anew), { ...moved, membership: steward })
+    given(deliberationDecider, passed, needsRebase(2), moved)
+      .when('RebaseProposal', again, asIlmari)
+      .then(rebased(2, anew));
+    given(deliberationDecider, passed, needsRebase(2), rebased(2, anew), { ...moved, membership: steward })
       .when('FreezeProposal', { proposal: P, textRevision: 2 }, asZara)
       .then({
         type: 'ProposalFrozen',
@@ -528,53 +539,59 @@ describe('a rebase', () => {
 
   test('says which charter it was written against', () => {
     const { writtenAgainst: _, ...unsaid } = again;
-    given(deliberation, passed, needsRebase(2), moved)
+    given(deliberationDecider, passed, needsRebase(2), moved)
       .when('RebaseProposal', unsaid, asIlmari)
       .thenRefused('CharterRevisionRequired', { revision: 2, read: '/protocols/moss-stays' });
   });
 
   test('is refused if the charter has changed again since it was written', () => {
     const twice = { ...byMember, charter: folded(charter, ...inForce, enacted('rival', 2), enacted('third', 3)) };
-    given(deliberation, passed, needsRebase(2), twice)
+    given(deliberationDecider, passed, needsRebase(2), twice)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('NeedsRebase', { movedTo: 3, writtenAgainst: 2 });
-    given(deliberation, passed, needsRebase(2), twice)
+    given(deliberationDecider, passed, needsRebase(2), twice)
       .when('RebaseProposal', { ...again, writtenAgainst: 3 }, asIlmari)
       .then(rebased(3, anew));
   });
 
   test('is also possible during deliberation, once the relevant part of the charter has changed', () => {
-    given(deliberation, inDeliberation, moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
-    given(deliberation, inDeliberation, byMember).when('RebaseProposal', again, asIlmari).thenRefused('NoRebaseNeeded');
+    given(deliberationDecider, inDeliberation, moved).when('RebaseProposal', again, asIlmari).then(rebased(2, anew));
+    given(deliberationDecider, inDeliberation, byMember)
+      .when('RebaseProposal', again, asIlmari)
+      .thenRefused('NoRebaseNeeded');
     const elsewhere = { ...byMember, charter: folded(charter, ...inForce, enacted('other', 2, 'another-protocol')) };
-    given(deliberation, inDeliberation, elsewhere)
+    given(deliberationDecider, inDeliberation, elsewhere)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('NoRebaseNeeded');
   });
 
   test('must come from the proposer, while still a member, with a measure that can be enacted', () => {
-    given(deliberation, passed, needsRebase(2), { ...moved, membership: steward })
+    given(deliberationDecider, passed, needsRebase(2), { ...moved, membership: steward })
       .when('RebaseProposal', again, asZara)
       .thenRefused('NotTheProposer');
-    given(deliberation, passed, needsRebase(2), { ...moved, membership: outsider })
+    given(deliberationDecider, passed, needsRebase(2), { ...moved, membership: outsider })
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('MembersOnly');
     const gone: ProposalEvent[] = [
       drafted(ILMARI, 1, measured({ kind: 'repeal-protocol', protocol: 'gone' })),
       ...(passed.slice(1) as ProposalEvent[]),
     ];
-    given(deliberation, gone, needsRebase(2), moved)
+    given(deliberationDecider, gone, needsRebase(2), moved)
       .when('RebaseProposal', { ...again, measure: { kind: 'repeal-protocol', protocol: 'gone' } }, asIlmari)
       .thenRefused('ProtocolNotInForce');
-    given(deliberation, passed, moved)
+    given(deliberationDecider, passed, moved)
       .when('RebaseProposal', again, asIlmari)
       .thenRefused('WrongPhase', { phase: 'passed' });
-    given(deliberation, moved).when('RebaseProposal', again, asIlmari).thenRefused('NoSuchProposal');
+    given(deliberationDecider, moved).when('RebaseProposal', again, asIlmari).thenRefused('NoSuchProposal');
   });
 
   test('must keep the kind of measure and the protocol that were admitted', () => {
     const rebase = (of: Measure) =>
-      given(deliberation, passed, needsRebase(2), moved).when('RebaseProposal', { ...again, measure: of }, asIlmari);
+      given(deliberationDecider, passed, needsRebase(2), moved).when(
+        'RebaseProposal',
+        { ...again, measure: of },
+        asIlmari,
+      );
     rebase({ kind: 'change-rules', rules: { voting: { seconds: 1 } } }).thenRefused('AnotherMatter', {
       proposed: 'adopt-protocol, protocol moss-stays',
     });
@@ -584,7 +601,7 @@ describe('a rebase', () => {
   });
 
   test('can be declined by withdrawing the proposal publicly', () => {
-    given(deliberation, passed, needsRebase(2), moved)
+    given(deliberationDecider, passed, needsRebase(2), moved)
       .when('WithdrawProposal', { proposal: P }, asIlmari)
       .then({ type: 'ProposalWithdrawn', data: { proposal: P, admitted: true } });
   });
@@ -597,7 +614,7 @@ describe('a rebase', () => {
     const rules: Rules = { ...FOUNDING_RULES, reading: { days: 4 } };
     const changed: CharterEvent = { type: 'RulesChanged', data: { proposal: 'c', rules, charterRevision: 2 } };
     const freeze = (written: ProposalEvent, ...events: CharterEvent[]) =>
-      given(deliberation, written, submitted, admittedBy(), {
+      given(deliberationDecider, written, submitted, admittedBy(), {
         ...bySteward,
         charter: folded(charter, ...inForce, ...events),
       }).when('FreezeProposal', { proposal: P, textRevision: 1 }, asZara);

@@ -3,27 +3,27 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, FOUNDING_RULES, membership, type EmergencyRule, type Rules } from '#community';
 import {
-  accepting,
-  admissibility,
-  aftermath,
-  annulment,
-  canvassing,
-  concludingHands,
-  conclusion,
-  deliberation,
-  emergencyVote,
-  MACHINE,
-  movesFrom,
+  acceptAmendmentDecider,
+  inadmissibilityDecider,
+  preEnactmentDecider,
+  annulmentDecider,
+  canvassDecider,
+  concludeShowOfHandsDecider,
+  enactmentConclusionDecider,
+  deliberationDecider,
+  emergencyVoteDecider,
+  PROPOSAL_MACHINE,
+  nextStatesFor,
   polling,
-  proposal,
+  proposalFold,
   PROPOSAL_STATES,
-  protocolStatus,
-  pursuit,
-  revising,
-  showOfHands,
-  sponsoredAdmission,
-  takingOver,
-  voting,
+  protocolStatusView,
+  inactivityDecider,
+  revisionDecider,
+  showOfHandsDecider,
+  sponsoredAdmissionDecider,
+  takeoverDecider,
+  votingDecider,
   type Dispute,
   type Objections,
   type Proposal,
@@ -95,21 +95,21 @@ const MOVED = folded(charter, ...inForce, enacted('another', 1_000));
 
 type Decides = (command: object, state: Proposal, context: object) => Decision<ProposalEvent>;
 const DECIDERS = [
-  emergencyVote,
-  deliberation,
-  revising,
-  admissibility,
-  sponsoredAdmission,
-  accepting,
-  voting,
-  canvassing,
-  aftermath,
-  annulment,
-  conclusion,
-  pursuit,
-  takingOver,
-  showOfHands,
-  concludingHands,
+  emergencyVoteDecider,
+  deliberationDecider,
+  revisionDecider,
+  inadmissibilityDecider,
+  sponsoredAdmissionDecider,
+  acceptAmendmentDecider,
+  votingDecider,
+  canvassDecider,
+  preEnactmentDecider,
+  annulmentDecider,
+  enactmentConclusionDecider,
+  inactivityDecider,
+  takeoverDecider,
+  showOfHandsDecider,
+  concludeShowOfHandsDecider,
 ];
 const COMMANDS = DECIDERS.flatMap(
   ({ decide }) => Object.entries(decide) as unknown as readonly (readonly [string, Decides])[],
@@ -243,7 +243,7 @@ function eventsOf(
 /** A history of a proposal as random people make it: each step is the first command from `first` on that is accepted. */
 function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
   const events = recorded([drafted()]);
-  let state = folded(proposal, drafted());
+  let state = folded(proposalFold, drafted());
   let now = NOON;
   for (const one of steps) {
     now = after(now, { days: one.days });
@@ -255,7 +255,7 @@ function historyOf(steps: readonly Step[]): Recorded<ProposalEvent>[] {
           : (eventsOf(decide, state, one, now, events.length + 1) ?? []);
       if (added.length === 0) continue;
       events.push(...added);
-      state = added.reduce(proposal.evolve, state);
+      state = added.reduce(proposalFold.evolve, state);
       break;
     }
   }
@@ -289,7 +289,7 @@ function movesMade(): Set<string> {
   const made = new Set<string>();
   const seen = new Set<string>();
   const open: { readonly state: Proposal; readonly now: string }[] = [drafted(), drafted(ILMARI, 1, URGENT)].map(
-    (event) => ({ state: folded(proposal, event), now: NOON }),
+    (event) => ({ state: folded(proposalFold, event), now: NOON }),
   );
   for (let from = open.pop(); from; from = open.pop()) {
     for (const [, decide] of COMMANDS) {
@@ -307,7 +307,7 @@ function movesMade(): Set<string> {
         let { state } = from;
         for (const event of added) {
           made.add(`${state.status} ${event.type}`);
-          state = proposal.evolve(state, event);
+          state = proposalFold.evolve(state, event);
         }
         const place = placeOf(state);
         if (!seen.has(place)) open.push({ state, now });
@@ -325,9 +325,11 @@ describe('the machine', () => {
   afterAll(() => void (Error.stackTraceLimit = stackTraceLimit));
 
   test('has exactly the transitions that some command makes', () => {
-    const has = Object.entries(MACHINE).flatMap(([from, moves]) => Object.keys(moves).map((type) => `${from} ${type}`));
+    const has = Object.entries(PROPOSAL_MACHINE).flatMap(([from, moves]) =>
+      Object.keys(moves).map((type) => `${from} ${type}`),
+    );
     expect([...movesMade(), 'absent ProposalDrafted'].toSorted()).toEqual(has.toSorted());
-    expect(new Set(Object.values(MACHINE).flatMap((moves) => Object.values(moves).flat()))).toEqual(
+    expect(new Set(Object.values(PROPOSAL_MACHINE).flatMap((moves) => Object.values(moves).flat()))).toEqual(
       new Set(PROPOSAL_STATES),
     );
   });
@@ -335,11 +337,11 @@ describe('the machine', () => {
   test('allows every transition that any sequence of commands produces', () => {
     fc.assert(
       fc.property(histories, (events) => {
-        let state: Proposal = proposal.initial;
+        let state: Proposal = proposalFold.initial;
         for (const event of events) {
           const before = state.status;
-          state = proposal.evolve(state, event);
-          expect(movesFrom(before, event.type)).toContain(state.status);
+          state = proposalFold.evolve(state, event);
+          expect(nextStatesFor(before, event.type)).toContain(state.status);
         }
       }),
       { numRuns: 150 },
@@ -349,10 +351,10 @@ describe('the machine', () => {
   test('gives the same state on the board as a replay of the log, at every position', () => {
     fc.assert(
       fc.property(histories, (events) => {
-        const board = new RememberedView(protocolStatus, events);
-        let replayed: Proposal = proposal.initial;
+        const board = new RememberedView(protocolStatusView, events);
+        let replayed: Proposal = proposalFold.initial;
         for (const event of events) {
-          replayed = proposal.evolve(replayed, event);
+          replayed = proposalFold.evolve(replayed, event);
           expect(board.at(event.position).proposal.get(P)).toMatchObject(shownOf(replayed));
         }
       }),

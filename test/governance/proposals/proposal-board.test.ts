@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import * as fc from 'fast-check';
 import { PUBLIC, type CharterEvent } from '#community';
 import {
-  awaitingRebase,
+  proposalsAwaitingRebase,
   deadlinesFor,
-  ownFreezes,
-  proposalsFor,
-  protocolStatus,
+  ownProposalsAwaitingFreeze,
+  listProposals,
+  protocolStatusView,
   type Measure,
   type ProposalEvent,
-  type ProposalsAsked,
+  type ProposalQuery,
 } from '#governance';
 import { after, msOf, type Role, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
@@ -33,19 +33,19 @@ const log = { chainAt: () => 'chain' };
 /** The board of a view file that the events were projected into, as of any position. */
 function boardOf(...events: readonly ProposalEvent[]) {
   const path = join(place.path, `${files++}.sqlite`);
-  const file = new ViewFileBuild(path, protocolStatus, layoutOf(protocolStatus));
+  const file = new ViewFileBuild(path, protocolStatusView, layoutOf(protocolStatusView));
   for (const event of recorded<ProposalEvent>(events)) file.writer.apply(event, catalogue);
   file.finish({ position: events.length, chain: 'chain' });
-  const reader = new ViewReader(path, protocolStatus, log);
-  const tablesFrom = (position: number) => tablesAt(protocolStatus, position, () => reader);
+  const reader = new ViewReader(path, protocolStatusView, log);
+  const tablesFrom = (position: number) => tablesAt(protocolStatusView, position, () => reader);
   return {
-    page: (viewer: Viewer, asked: ProposalsAsked, position = events.length) =>
-      proposalsFor(tablesFrom(position), viewer, asked),
+    page: (viewer: Viewer, asked: ProposalQuery, position = events.length) =>
+      listProposals(tablesFrom(position), viewer, asked),
     /** All pages of it. */
-    found(viewer: Viewer, asked: ProposalsAsked, position = events.length): string[] {
+    found(viewer: Viewer, asked: ProposalQuery, position = events.length): string[] {
       const keys: string[] = [];
       for (let after: string | undefined; ;) {
-        const { rows, next } = proposalsFor(tablesFrom(position), viewer, {
+        const { rows, next } = listProposals(tablesFrom(position), viewer, {
           ...asked,
           ...(after === undefined ? {} : { after }),
         });
@@ -80,7 +80,7 @@ const rebases = (proposal: string, title: string): ProposalEvent => ({
 test('a calendar includes ongoing votes, however many drafts came after them', () => {
   const later = Array.from({ length: 600 }, (_, n) => drafts(`later-${n}`, 'Another one'));
   const tables = tablesAfter(
-    protocolStatus,
+    protocolStatusView,
     recorded<ProposalEvent>([...(inVoting as readonly ProposalEvent[]), ...later]),
   );
   for (const viewer of [member, PUBLIC])
@@ -180,7 +180,7 @@ test('a proposer may freeze a text 30 days after its admission or revision; a st
   ]);
   const later = at(revised, { time: msOf(after(NOON, { days: 3 })) });
   const tables = tablesAfter(
-    protocolStatus,
+    protocolStatusView,
     recorded<ProposalEvent>([
       ...each,
       drafts('draft', 'Old'),
@@ -190,7 +190,7 @@ test('a proposer may freeze a text 30 days after its admission or revision; a st
       later,
     ]),
   );
-  const waits = (...roles: Role[]) => ownFreezes(tables, { person: ILMARI, parties: [], roles }, 9);
+  const waits = (...roles: Role[]) => ownProposalsAwaitingFreeze(tables, { person: ILMARI, parties: [], roles }, 9);
   const own = { proposal: 'own', title: 'Old', from: after(NOON, { days: 30 }) };
   expect(waits('member')).toEqual([
     { ...own, proposal: 'a' },
@@ -221,7 +221,7 @@ test('a temporary emergency decision does not make other texts on the same proto
   };
   const waits = (...since: readonly CharterEvent[]) => {
     const tables = tablesAfter(
-      protocolStatus,
+      protocolStatusView,
       recorded<ProposalEvent | CharterEvent>([
         drafts('p', 'Water', 'Words.', adopts(water)),
         submits('p'),
@@ -230,8 +230,8 @@ test('a temporary emergency decision does not make other texts on the same proto
       ]),
     );
     return [
-      ownFreezes(tables, { person: ILMARI, parties: [], roles: ['member'] }, 9).length,
-      awaitingRebase(tables, ILMARI, 9).length,
+      ownProposalsAwaitingFreeze(tables, { person: ILMARI, parties: [], roles: ['member'] }, 9).length,
+      proposalsAwaitingRebase(tables, ILMARI, 9).length,
     ];
   };
   expect([waits(adopted), waits(adopted, ended)]).toEqual([
@@ -318,7 +318,7 @@ test('search matches a plain scan of every visible row, for every reader, as of 
       const board = boardOf(...events);
       for (let position = 0; position <= events.length; position += 1) {
         const past = recorded<ProposalEvent>(events.slice(0, position));
-        const rows = [...tablesAfter(protocolStatus, past).proposal.scan()].reverse();
+        const rows = [...tablesAfter(protocolStatusView, past).proposal.scan()].reverse();
         for (const viewer of [member, PUBLIC]) {
           for (const { search, limit, ...filter } of asked) {
             const seen = rows.filter(({ title, prose, protocol, ...row }) => {

@@ -4,21 +4,21 @@ import * as fc from 'fast-check';
 import { PUBLIC, type CharterEvent } from '#community';
 import {
   ballotKey,
-  ballotsAwaited,
-  certification,
+  votesAwaitingBallot,
+  certificationProcess,
   CHOICES,
-  concluding,
-  enacting,
-  opening,
-  pollsClosing,
-  proposalFor,
-  proposalsFor,
-  protocolStatus,
-  rollSealing,
-  sunsetting,
-  tallied,
+  concludeEnactmentProcess,
+  enactMeasureProcess,
+  openVotingProcess,
+  closePollsProcess,
+  findVisibleProposal,
+  listProposals,
+  protocolStatusView,
+  sealRollProcess,
+  sunsetProcess,
+  toTally,
   voteKey,
-  votingClosing,
+  closeVotingProcess,
   type BallotEvent,
   type ProposalEvent,
 } from '#governance';
@@ -56,12 +56,12 @@ import {
   ZARA,
 } from '../village.ts';
 
-const tablesOf = (...events: readonly Past<Event>[]) => tablesAfter(protocolStatus, recorded<Event>(events));
+const tablesOf = (...events: readonly Past<Event>[]) => tablesAfter(protocolStatusView, recorded<Event>(events));
 const member: Viewer = { person: ZARA, linked: true, member: true, roles: ['member'], parties: [] };
 
 describe('protocol status', () => {
   test('shows a protocol in force: since when, and by which vote', () => {
-    given(protocolStatus, enacted(P, 2)).then('protocol', {
+    given(protocolStatusView, enacted(P, 2)).then('protocol', {
       [measure.protocol]: {
         title: text.title,
         prose: text.prose,
@@ -74,7 +74,7 @@ describe('protocol status', () => {
         suspended: [],
       },
     });
-    given(protocolStatus, enacted('older', 2), enacted(P, 3)).thenRow('protocol', measure.protocol, {
+    given(protocolStatusView, enacted('older', 2), enacted(P, 3)).thenRow('protocol', measure.protocol, {
       proposal: P,
       charterRevision: 3,
     });
@@ -106,11 +106,12 @@ describe('protocol status', () => {
       enacted: [...passed, enacted(P, 2), { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } }],
       'needs-rebase': [...passed, needsRebase(2)],
     };
-    for (const [state, past] of Object.entries(phases)) given(protocolStatus, past).thenRow('proposal', P, { state });
+    for (const [state, past] of Object.entries(phases))
+      given(protocolStatusView, past).thenRow('proposal', P, { state });
   });
 
   test('shows what the freeze fixed', () => {
-    given(protocolStatus, inVoting).thenRow('proposal', P, {
+    given(protocolStatusView, inVoting).thenRow('proposal', P, {
       frozenAt: 4,
       opensAt: OPENS,
       closesAt: CLOSES,
@@ -137,8 +138,8 @@ test('a proposal returned by an emergency session gets its original class back',
     type: 'ProposalReturned',
     data: { proposal: P, reason: 'TooFewPresent', present: 1, eligible: 9 },
   };
-  given(protocolStatus, [...inDeliberation, urgent]).thenRow('proposal', P, { decisionClass: 'emergency' });
-  given(protocolStatus, [...inDeliberation, urgent, sealed(1), returned]).thenRow('proposal', P, {
+  given(protocolStatusView, [...inDeliberation, urgent]).thenRow('proposal', P, { decisionClass: 'emergency' });
+  given(protocolStatusView, [...inDeliberation, urgent, sealed(1), returned]).thenRow('proposal', P, {
     state: 'deliberation',
     decisionClass: 'ordinary',
     emergency: null,
@@ -147,14 +148,14 @@ test('a proposal returned by an emergency session gets its original class back',
 
 test('an extended vote is open again until its second close', () => {
   const stamped = at(cast(ILMARI, 'yes'), { position: 30, time: msOf(CLOSES) });
-  given(protocolStatus, inVoting, stamped, pollsClosed, extended).thenRow('proposal', P, {
+  given(protocolStatusView, inVoting, stamped, pollsClosed, extended).thenRow('proposal', P, {
     state: 'voting',
     closesAt: EXTENDED_TO,
     extended: 'LateSwing',
     pollsClosedAt: null,
   });
-  expect(tallied(tablesOf(...inVoting, stamped).tally.get(P))?.stampedLater).toEqual([30]);
-  expect(tallied(tablesOf(...inVoting, stamped, pollsClosed, extended).tally.get(P))).toEqual({
+  expect(toTally(tablesOf(...inVoting, stamped).tally.get(P))?.stampedLater).toEqual([30]);
+  expect(toTally(tablesOf(...inVoting, stamped, pollsClosed, extended).tally.get(P))).toEqual({
     yes: 1,
     no: 0,
     abstain: 0,
@@ -164,11 +165,11 @@ test('an extended vote is open again until its second close', () => {
 
 describe('other decisions', () => {
   test('a repealed protocol is no longer in force, and a passed resolution is on record', () => {
-    given(protocolStatus, enacted('a', 2), {
+    given(protocolStatusView, enacted('a', 2), {
       type: 'ProtocolRepealed',
       data: { proposal: P, protocol: measure.protocol, charterRevision: 3 },
     }).then('protocol', {});
-    given(protocolStatus, {
+    given(protocolStatusView, {
       type: 'ResolutionAdopted',
       data: { proposal: P, title: 'An anthem', prose: 'We have one.' },
     }).then('resolution', {
@@ -178,8 +179,11 @@ describe('other decisions', () => {
 
   test('a rebased proposal shows nothing of its first vote, and counts its second separately', () => {
     const second = [...passed, cast(ILMARI, 'yes'), needsRebase(2), rebased(2), frozen(2), sealed(), opened];
-    given(protocolStatus, passed, needsRebase(2)).thenRow('proposal', P, { touched: 'protocol moss-stays', round: 1 });
-    given(protocolStatus, second).thenRow('proposal', P, {
+    given(protocolStatusView, passed, needsRebase(2)).thenRow('proposal', P, {
+      touched: 'protocol moss-stays',
+      round: 1,
+    });
+    given(protocolStatusView, second).thenRow('proposal', P, {
       state: 'voting',
       round: 2,
       touched: null,
@@ -188,9 +192,13 @@ describe('other decisions', () => {
       pollsClosedAt: null,
     });
     const ballots = [cast(NOOR, 'no', undefined, 2), cast(ILMARI, 'no', undefined, 2)];
-    given(protocolStatus, second, ballots).thenRow('tally', voteKey(P, 2), { yes: 0, no: 2, abstain: 0 });
-    given(protocolStatus, second, ballots).thenRow('tally', P, { yes: 1, no: 0, abstain: 0 });
-    expect(proposalFor(tablesOf(...second, ...ballots), member, P)?.counts).toEqual({ yes: 0, no: 2, abstain: 0 });
+    given(protocolStatusView, second, ballots).thenRow('tally', voteKey(P, 2), { yes: 0, no: 2, abstain: 0 });
+    given(protocolStatusView, second, ballots).thenRow('tally', P, { yes: 1, no: 0, abstain: 0 });
+    expect(findVisibleProposal(tablesOf(...second, ...ballots), member, P)?.counts).toEqual({
+      yes: 0,
+      no: 2,
+      abstain: 0,
+    });
   });
 });
 
@@ -203,8 +211,8 @@ describe('the tally', () => {
       cast(ZARA, 'yes'),
       withdrawn(ZARA, 'yes'),
     ];
-    given(protocolStatus, inVoting, ballots).thenRow('tally', P, { yes: 0, no: 1, abstain: 1 });
-    expect(Object.keys(given(protocolStatus, inVoting, ballots).rows('ballot'))).toEqual([
+    given(protocolStatusView, inVoting, ballots).thenRow('tally', P, { yes: 0, no: 1, abstain: 1 });
+    expect(Object.keys(given(protocolStatusView, inVoting, ballots).rows('ballot'))).toEqual([
       ballotKey(P, ILMARI),
       ballotKey(P, NOOR),
     ]);
@@ -216,7 +224,7 @@ describe('the tally', () => {
     const onTime = (event: BallotEvent, position: number): Past<BallotEvent> =>
       at(event, { time: msOf(CLOSES) - 1, position });
     const stamped = (...ballots: readonly Past<BallotEvent>[]) =>
-      tallied(tablesOf(...inVoting, ...ballots).tally.get(P))?.stampedLater;
+      toTally(tablesOf(...inVoting, ...ballots).tally.get(P))?.stampedLater;
     expect(stamped(onTime(cast(ILMARI, 'yes'), 10))).toEqual([]);
     expect(stamped(onTime(cast(ZARA, 'no'), 10), late(cast(NOOR, 'yes'), 11), late(cast(ILMARI, 'yes'), 12))).toEqual([
       11, 12,
@@ -242,7 +250,7 @@ describe('the tally', () => {
         const counted = Object.fromEntries(
           CHOICES.map((choice) => [choice, [...onRecord.values()].filter((one) => one === choice).length]),
         );
-        given(protocolStatus, inVoting, ballots).thenRow('tally', P, counted);
+        given(protocolStatusView, inVoting, ballots).thenRow('tally', P, counted);
       }),
     );
   });
@@ -258,19 +266,19 @@ describe('who sees what', () => {
       [inDeliberation, true],
     ] as const) {
       const tables = tablesOf(...past);
-      expect(proposalFor(tables, member, P)).toBeDefined();
-      expect(proposalFor(tables, PUBLIC, P) !== undefined).toBe(shown);
-      expect(proposalsFor(tables, member, {}).rows).toHaveLength(1);
-      expect(proposalsFor(tables, PUBLIC, {}).rows).toHaveLength(shown ? 1 : 0);
+      expect(findVisibleProposal(tables, member, P)).toBeDefined();
+      expect(findVisibleProposal(tables, PUBLIC, P) !== undefined).toBe(shown);
+      expect(listProposals(tables, member, {}).rows).toHaveLength(1);
+      expect(listProposals(tables, PUBLIC, {}).rows).toHaveLength(shown ? 1 : 0);
     }
-    expect(proposalsFor(mine, member, { state: 'voting' }).rows).toHaveLength(1);
-    expect(proposalsFor(mine, PUBLIC, { state: 'enacted' }).rows).toHaveLength(0);
+    expect(listProposals(mine, member, { state: 'voting' }).rows).toHaveLength(1);
+    expect(listProposals(mine, PUBLIC, { state: 'enacted' }).rows).toHaveLength(0);
   });
 
   test('running counts are for members; the certified ones are for all', () => {
-    expect(proposalFor(mine, member, P)?.counts).toEqual({ yes: 1, no: 0, abstain: 0 });
-    expect(proposalFor(mine, PUBLIC, P)?.counts).toBeNull();
-    expect(proposalFor(tablesOf(...inDeliberation), member, P)?.counts).toBeNull();
+    expect(findVisibleProposal(mine, member, P)?.counts).toEqual({ yes: 1, no: 0, abstain: 0 });
+    expect(findVisibleProposal(mine, PUBLIC, P)?.counts).toBeNull();
+    expect(findVisibleProposal(tablesOf(...inDeliberation), member, P)?.counts).toBeNull();
     const certifiedToo = tablesOf(
       ...inVoting,
       cast(ILMARI, 'yes'),
@@ -278,16 +286,18 @@ describe('who sees what', () => {
       votingClosed(8),
       certified(1, 0, 'NoQuorum'),
     );
-    expect(proposalFor(certifiedToo, PUBLIC, P)).toMatchObject({ counts: { yes: 1 }, outcome: 'NoQuorum' });
+    expect(findVisibleProposal(certifiedToo, PUBLIC, P)).toMatchObject({ counts: { yes: 1 }, outcome: 'NoQuorum' });
   });
 
   test('a vote is a task for everybody on its roll who has no ballot on record', () => {
     const admission = (position: number) => [{ position, time: msOf(NOON), as: 'admitted' as const }];
-    expect(ballotsAwaited(mine, ZARA, admission(4))).toEqual([{ proposal: P, title: text.title, closesAt: CLOSES }]);
-    expect(ballotsAwaited(mine, ZARA, admission(5))).toEqual([]);
-    expect(ballotsAwaited(mine, ZARA, [])).toEqual([]);
-    expect(ballotsAwaited(mine, ILMARI, admission(4))).toEqual([]);
-    expect(ballotsAwaited(tablesOf(...inVoting, pollsClosed), ZARA, admission(4))).toEqual([]);
+    expect(votesAwaitingBallot(mine, ZARA, admission(4))).toEqual([
+      { proposal: P, title: text.title, closesAt: CLOSES },
+    ]);
+    expect(votesAwaitingBallot(mine, ZARA, admission(5))).toEqual([]);
+    expect(votesAwaitingBallot(mine, ZARA, [])).toEqual([]);
+    expect(votesAwaitingBallot(mine, ILMARI, admission(4))).toEqual([]);
+    expect(votesAwaitingBallot(tablesOf(...inVoting, pollsClosed), ZARA, admission(4))).toEqual([]);
   });
 });
 
@@ -295,35 +305,36 @@ describe('a frozen proposal schedules', () => {
   const body = { proposal: P };
 
   test('the sealing of its roll at once', () => {
-    given(rollSealing, frozen()).thenRuns(P, { command: 'SealRoll', body }, NOON);
-    given(rollSealing, frozen(), sealed()).thenOwed();
+    given(sealRollProcess, frozen()).thenRuns(P, { command: 'SealRoll', body }, NOON);
+    given(sealRollProcess, frozen(), sealed()).thenOwed();
   });
 
   test('its opening at the time fixed, once its roll is sealed, or its lapse', () => {
-    given(opening, frozen()).thenOwed();
-    given(opening, frozen(), sealed()).thenRuns(P, { command: 'OpenVoting', body }, OPENS);
-    given(opening, frozen(), sealed(), opened).thenOwed();
-    given(opening, frozen(), sealed(0), {
+    given(openVotingProcess, frozen()).thenOwed();
+    given(openVotingProcess, frozen(), sealed()).thenRuns(P, { command: 'OpenVoting', body }, OPENS);
+    given(openVotingProcess, frozen(), sealed(), opened).thenOwed();
+    given(openVotingProcess, frozen(), sealed(0), {
       type: 'ProposalLapsed',
       data: { proposal: P, reason: 'EmptyRoll' },
     }).thenOwed();
   });
 
   test('the close of its polls at the time fixed, then of the voting, then its certificate', () => {
-    given(pollsClosing, opened).thenRuns(P, { command: 'ClosePolls', body }, CLOSES);
-    given(pollsClosing, opened, pollsClosed).thenOwed();
-    given(votingClosing, pollsClosed).thenRuns(P, { command: 'CloseVoting', body }, NOON);
-    given(votingClosing, pollsClosed, votingClosed(1)).thenOwed();
-    given(votingClosing, pollsClosed, extended).thenOwed();
-    given(pollsClosing, opened, pollsClosed, extended).thenRuns(P, { command: 'ClosePolls', body }, EXTENDED_TO);
-    given(certification, votingClosed(1)).thenRuns(P, { command: 'CertifyProposal', body }, NOON);
-    given(certification, votingClosed(1), certified(1, 0, 'NoQuorum')).thenOwed();
+    given(closePollsProcess, opened).thenRuns(P, { command: 'ClosePolls', body }, CLOSES);
+    given(closePollsProcess, opened, pollsClosed).thenOwed();
+    given(closeVotingProcess, pollsClosed).thenRuns(P, { command: 'CloseVoting', body }, NOON);
+    given(closeVotingProcess, pollsClosed, votingClosed(1)).thenOwed();
+    given(closeVotingProcess, pollsClosed, extended).thenOwed();
+    given(closePollsProcess, opened, pollsClosed, extended).thenRuns(P, { command: 'ClosePolls', body }, EXTENDED_TO);
+    given(certificationProcess, votingClosed(1)).thenRuns(P, { command: 'CertifyProposal', body }, NOON);
+    given(certificationProcess, votingClosed(1), certified(1, 0, 'NoQuorum')).thenOwed();
   });
 
   test('its enactment when it has passed, and only then', () => {
-    given(enacting, certified(5, 1, 'passed')).thenRuns(P, { command: 'EnactMeasure', body });
-    for (const outcome of ['NoQuorum', 'NotApproved'] as const) given(enacting, certified(1, 5, outcome)).thenOwed();
-    given(enacting, certified(5, 1, 'passed'), enacted(P, 2)).thenOwed();
+    given(enactMeasureProcess, certified(5, 1, 'passed')).thenRuns(P, { command: 'EnactMeasure', body });
+    for (const outcome of ['NoQuorum', 'NotApproved'] as const)
+      given(enactMeasureProcess, certified(1, 5, outcome)).thenOwed();
+    given(enactMeasureProcess, certified(5, 1, 'passed'), enacted(P, 2)).thenOwed();
   });
 
   const ended: CharterEvent = {
@@ -333,27 +344,30 @@ describe('a frozen proposal schedules', () => {
 
   test('the end of anything it put in force temporarily, unless another decision comes first', () => {
     const forATime = { ...enacted(P, 2), data: { ...enacted(P, 2).data, until: CLOSES } } as CharterEvent;
-    given(sunsetting, forATime).thenRuns(
+    given(sunsetProcess, forATime).thenRuns(
       measure.protocol,
       { command: 'EndProtocol', body: { protocol: measure.protocol } },
       CLOSES,
     );
-    given(sunsetting, enacted(P, 2)).thenOwed();
-    given(sunsetting, forATime, ended).thenOwed();
-    given(sunsetting, forATime, enacted('newer', 3)).thenOwed();
-    given(sunsetting, forATime, {
+    given(sunsetProcess, enacted(P, 2)).thenOwed();
+    given(sunsetProcess, forATime, ended).thenOwed();
+    given(sunsetProcess, forATime, enacted('newer', 3)).thenOwed();
+    given(sunsetProcess, forATime, {
       type: 'ProtocolRepealed',
       data: { proposal: 'r', protocol: measure.protocol, charterRevision: 3 },
     }).thenOwed();
-    given(protocolStatus, forATime).thenRow('protocol', measure.protocol, { until: CLOSES });
-    given(protocolStatus, forATime, ended).then('protocol', {});
+    given(protocolStatusView, forATime).thenRow('protocol', measure.protocol, { until: CLOSES });
+    given(protocolStatusView, forATime, ended).then('protocol', {});
   });
 
   test('a report of its outcome, whether it was enacted or not', () => {
-    given(enacting, certified(5, 1, 'passed'), refusal).thenOwed();
+    given(enactMeasureProcess, certified(5, 1, 'passed'), refusal).thenOwed();
     for (const settled of [enacted(P, 2), refusal])
-      given(concluding, settled).thenRuns(P, { command: 'ConcludeEnactment', body });
-    given(concluding, enacted(P, 2), { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } }).thenOwed();
-    given(concluding, refusal, needsRebase(2)).thenOwed();
+      given(concludeEnactmentProcess, settled).thenRuns(P, { command: 'ConcludeEnactment', body });
+    given(concludeEnactmentProcess, enacted(P, 2), {
+      type: 'ProposalEnacted',
+      data: { proposal: P, charterRevision: 2 },
+    }).thenOwed();
+    given(concludeEnactmentProcess, refusal, needsRebase(2)).thenOwed();
   });
 });

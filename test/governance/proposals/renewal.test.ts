@@ -1,7 +1,14 @@
 // A protocol for a time: announced before it ends, and proposed anew with the text that is in force.
 import { describe, expect, test } from '@jest/globals';
 import { charter, type CharterEvent } from '#community';
-import { proposal, protocolStatus, renewing, sunset, sunsetAnnouncing, type Proposal } from '#governance';
+import {
+  proposalFold,
+  protocolStatusView,
+  renewalDecider,
+  sunsetDecider,
+  sunsetAnnouncementProcess,
+  type Proposal,
+} from '#governance';
 import { after, derivedId } from '#kernel';
 import { COMMAND, folded, given, NOON } from '../../support/given.ts';
 import { drafted, enacted, ILMARI, inForce, measure, member, outsider, P, passed, text } from '../village.ts';
@@ -17,26 +24,26 @@ const announced: CharterEvent = {
 describe('the end of a protocol', () => {
   test('is announced once, thirty days ahead, or in the last third of a short term', () => {
     const run = { command: 'AnnounceSunset', body: { protocol: measure.protocol } };
-    given(sunsetAnnouncing, forATime()).thenRuns(measure.protocol, run, after(NOON, { days: 170 }));
-    given(sunsetAnnouncing, forATime(after(NOON, { days: 9 }))).thenRuns(
+    given(sunsetAnnouncementProcess, forATime()).thenRuns(measure.protocol, run, after(NOON, { days: 170 }));
+    given(sunsetAnnouncementProcess, forATime(after(NOON, { days: 9 }))).thenRuns(
       measure.protocol,
       run,
       after(NOON, { days: 6 }),
     );
-    for (const over of [announced, enacted('newer', 3)]) given(sunsetAnnouncing, forATime(), over).thenOwed();
-    given(sunsetAnnouncing, enacted(P, 2)).thenOwed();
+    for (const over of [announced, enacted('newer', 3)]) given(sunsetAnnouncementProcess, forATime(), over).thenOwed();
+    given(sunsetAnnouncementProcess, enacted(P, 2)).thenOwed();
   });
 
   test('is on record and on its page', () => {
-    given(sunset, inForce, forATime()).when('AnnounceSunset', { protocol: measure.protocol }).then(announced);
-    given(sunset, inForce, enacted(P, 2))
+    given(sunsetDecider, inForce, forATime()).when('AnnounceSunset', { protocol: measure.protocol }).then(announced);
+    given(sunsetDecider, inForce, enacted(P, 2))
       .when('AnnounceSunset', { protocol: measure.protocol })
       .thenRefused('ProtocolNotInForce');
-    given(protocolStatus, forATime(), announced).thenRow('protocol', measure.protocol, {
+    given(protocolStatusView, forATime(), announced).thenRow('protocol', measure.protocol, {
       until: UNTIL,
       announcedAt: NOON,
     });
-    given(protocolStatus, forATime(), announced, enacted('newer', 3)).thenRow('protocol', measure.protocol, {
+    given(protocolStatusView, forATime(), announced, enacted('newer', 3)).thenRow('protocol', measure.protocol, {
       until: null,
       announcedAt: null,
     });
@@ -44,8 +51,12 @@ describe('the end of a protocol', () => {
 });
 
 describe('a renewal', () => {
-  const renew = (self: readonly CharterEvent[], before: Proposal = folded(proposal, ...passed), membership = member) =>
-    given(renewing, {
+  const renew = (
+    self: readonly CharterEvent[],
+    before: Proposal = folded(proposalFold, ...passed),
+    membership = member,
+  ) =>
+    given(renewalDecider, {
       charter: folded(charter, ...self),
       membership,
       before,
@@ -71,7 +82,7 @@ describe('a renewal', () => {
   test('keeps the text’s origin if it came from another community', () => {
     const origin = { community: 'Mossgate', protocol: 'moss', textHash: 'a'.repeat(64) };
     const before = folded(
-      proposal,
+      proposalFold,
       drafted(ILMARI, 1, { ...text, measure: { ...measure, origin } }),
       ...passed.slice(1),
     );

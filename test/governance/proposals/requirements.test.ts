@@ -2,26 +2,26 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, type CharterEvent } from '#community';
 import {
-  conclusion,
-  concluding,
-  deliberation,
-  enacting,
-  enactment,
-  foundIn,
-  proposal,
-  protocolStatus,
-  pursuing,
-  pursuit,
-  requiredBy,
-  requiredInTurn,
-  requirementsOf,
-  revising,
-  textOf,
-  voting,
+  enactmentConclusionDecider,
+  concludeEnactmentProcess,
+  deliberationDecider,
+  enactMeasureProcess,
+  enactMeasureDecider,
+  enactmentResultOf,
+  proposalFold,
+  protocolStatusView,
+  inactivityProcess,
+  inactivityDecider,
+  loadDirectRequirements,
+  loadAllRequirements,
+  requirementStatusOf,
+  revisionDecider,
+  toProposedText,
+  votingDecider,
   type Measure,
   type Proposal,
   type ProposalEvent,
-  type Required,
+  type RequiredProposals,
 } from '#governance';
 import { after, msOf, SYSTEM_ACTOR } from '#kernel';
 import type { Load } from '#runtime';
@@ -58,14 +58,14 @@ const A = '0000000a-0000-5000-8000-000000000000';
 const B = '0000000b-0000-5000-8000-000000000000';
 const requiring = (...requires: string[]) => ({ ...text, requires });
 const done: ProposalEvent = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
-const failed = folded(proposal, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
-const isPassed = folded(proposal, ...passed);
-const isEnacted = folded(proposal, ...passed, done);
+const failed = folded(proposalFold, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
+const isPassed = folded(proposalFold, ...passed);
+const isEnacted = folded(proposalFold, ...passed, done);
 const loading = (streams: Readonly<Record<string, Proposal>>): Load =>
   ((_: unknown, stream: string) => streams[stream]) as unknown as Load;
 
 describe('a requirement', () => {
-  const context = (required: Required) => ({
+  const context = (required: RequiredProposals) => ({
     charter: living,
     membership: member,
     unregistered: [],
@@ -73,34 +73,34 @@ describe('a requirement', () => {
     concerned: { persons: {}, parties: {} },
     required,
   });
-  const draft = (required: Required, ...requires: string[]) =>
-    given(deliberation, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
+  const draft = (required: RequiredProposals, ...requires: string[]) =>
+    given(deliberationDecider, context(required)).when('DraftProposal', requiring(...requires), { actor: ILMARI });
 
   test('must be enacted already, or still able to be', () => {
-    for (const one of [isPassed, isEnacted, folded(proposal, drafted())])
+    for (const one of [isPassed, isEnacted, folded(proposalFold, drafted())])
       expect(draft({ [A]: one }, A).decision).toMatchObject({ accepted: true, events: [{ data: { requires: [A] } }] });
-    for (const one of [proposal.initial, failed])
+    for (const one of [proposalFold.initial, failed])
       draft({ [A]: one }, A).thenRefused('CannotBeRequired', { proposals: [A] });
   });
 
   test('can never form a cycle, however long the chain', () => {
-    const own = folded(proposal, ...inDeliberation);
-    const revise = (required: Required) =>
-      given(revising, inDeliberation, context(required)).when(
+    const own = folded(proposalFold, ...inDeliberation);
+    const revise = (required: RequiredProposals) =>
+      given(revisionDecider, inDeliberation, context(required)).when(
         'ReviseProposal',
         { ...requiring(A), proposal: P },
         { actor: ILMARI },
       );
-    revise({ [A]: folded(proposal, drafted()) }).then({
+    revise({ [A]: folded(proposalFold, drafted()) }).then({
       type: 'ProposalRevised',
       data: { proposal: P, textRevision: 2, writtenAgainst: 1, admitted: true, ...requiring(A) },
     });
     const streams: Record<string, Proposal> = {
-      [`proposal-${A}`]: folded(proposal, drafted(ILMARI, 1, requiring(B))),
-      [`proposal-${B}`]: folded(proposal, drafted(ILMARI, 1, requiring(P))),
+      [`proposal-${A}`]: folded(proposalFold, drafted(ILMARI, 1, requiring(B))),
+      [`proposal-${B}`]: folded(proposalFold, drafted(ILMARI, 1, requiring(P))),
       [`proposal-${P}`]: own,
     };
-    const required = requiredInTurn(requiring(A), loading(streams));
+    const required = loadAllRequirements(requiring(A), loading(streams));
     expect(Object.keys(required).toSorted()).toEqual([P, A, B].toSorted());
     revise(required).thenRefused('RequiredInACircle');
   });
@@ -108,23 +108,25 @@ describe('a requirement', () => {
   test('is judged by its own state, however many requirements its proposer gives it', () => {
     const fillers = Array.from({ length: 210 }, (_, n) => `filler ${n}`);
     const streams = {
-      ...Object.fromEntries(fillers.map((one) => [`proposal-${one}`, folded(proposal, drafted())])),
+      ...Object.fromEntries(fillers.map((one) => [`proposal-${one}`, folded(proposalFold, drafted())])),
       [`proposal-${A}`]: isEnacted,
-      [`proposal-${B}`]: folded(proposal, drafted(ILMARI, 1, requiring(...fillers))),
+      [`proposal-${B}`]: folded(proposalFold, drafted(ILMARI, 1, requiring(...fillers))),
     };
-    expect(draft(requiredInTurn(requiring(A, B), loading(streams)), A, B).decision.accepted).toBe(true);
-    expect(requirementsOf(requiring(A, B), requiredBy(requiring(A, B), loading(streams)), NOON)).toBe('pending');
+    expect(draft(loadAllRequirements(requiring(A, B), loading(streams)), A, B).decision.accepted).toBe(true);
+    expect(requirementStatusOf(requiring(A, B), loadDirectRequirements(requiring(A, B), loading(streams)), NOON)).toBe(
+      'pending',
+    );
   });
 
   test('is not followed further once it is enacted, since its own requirements are met too', () => {
-    const enactedOne = folded(proposal, drafted(ILMARI, 1, requiring(B)), ...passed.slice(1), done);
-    expect(Object.keys(requiredInTurn(requiring(A), loading({ [`proposal-${A}`]: enactedOne })))).toEqual([A]);
+    const enactedOne = folded(proposalFold, drafted(ILMARI, 1, requiring(B)), ...passed.slice(1), done);
+    expect(Object.keys(loadAllRequirements(requiring(A), loading({ [`proposal-${A}`]: enactedOne })))).toEqual([A]);
   });
 
   test('that has failed meanwhile stops the text from being frozen, since the vote would be pointless', () => {
     const waiting = [drafted(ILMARI, 1, requiring(A)), submitted, admittedBy()];
     const freeze = (one: Proposal) =>
-      given(deliberation, waiting, { ...context({ [A]: one }), membership: steward }).when(
+      given(deliberationDecider, waiting, { ...context({ [A]: one }), membership: steward }).when(
         'FreezeProposal',
         { proposal: P, textRevision: 1 },
         { actor: ZARA },
@@ -134,18 +136,18 @@ describe('a requirement', () => {
   });
 
   test('is part of the text, and is stored in a fixed order', () => {
-    expect(textOf({ ...requiring(B, A) } as never)).toEqual({ ...text, requires: [A, B] });
-    expect(textOf({ ...requiring() } as never)).toEqual(text);
+    expect(toProposedText({ ...requiring(B, A) } as never)).toEqual({ ...text, requires: [A, B] });
+    expect(toProposedText({ ...requiring() } as never)).toEqual(text);
   });
 });
 
 describe('the enactment of a proposal with a requirement', () => {
-  const waits = folded(proposal, drafted(ILMARI, 1, requiring(A)), ...passed.slice(1)) as Exclude<
+  const waits = folded(proposalFold, drafted(ILMARI, 1, requiring(A)), ...passed.slice(1)) as Exclude<
     Proposal,
     { status: 'absent' }
   >;
   const enact = (required: Proposal, now = NOON) =>
-    given(enactment, inForce, { proposal: waits, required: { [A]: required } }).when(
+    given(enactMeasureDecider, inForce, { proposal: waits, required: { [A]: required } }).when(
       'EnactMeasure',
       { proposal: P },
       { now },
@@ -161,8 +163,8 @@ describe('the enactment of a proposal with a requirement', () => {
     enact(failed).then(abandoned('CannotBeRequired'));
     enact(isPassed, after(NOON, { days: 365 })).then(abandoned('NotEnactedInTime'));
     const conclude = (cause: string) =>
-      given(conclusion, passed, {
-        found: foundIn(folded(charter, ...inForce, abandoned(cause)), P, () => 'pending'),
+      given(enactmentConclusionDecider, passed, {
+        found: enactmentResultOf(folded(charter, ...inForce, abandoned(cause)), P, () => 'pending'),
       }).when('ConcludeEnactment', { proposal: P });
     conclude('CannotBeRequired').then({ type: 'EnactmentFailed', data: { proposal: P, cause: 'CannotBeRequired' } });
     const expired: ProposalEvent = {
@@ -170,15 +172,15 @@ describe('the enactment of a proposal with a requirement', () => {
       data: { proposal: P, reason: 'NotEnactedInTime', admitted: true },
     };
     conclude('NotEnactedInTime').then(expired);
-    given(enacting, passed, abandoned('x')).thenOwed();
-    given(concluding, abandoned('x')).thenOwed(P);
-    given(concluding, abandoned('x'), expired).thenOwed();
+    given(enactMeasureProcess, passed, abandoned('x')).thenOwed();
+    given(concludeEnactmentProcess, abandoned('x')).thenOwed(P);
+    given(concludeEnactmentProcess, abandoned('x'), expired).thenOwed();
   });
 
   test('waits for a vote that can still be disputed', () => {
     const contested = { ...failed, contestableUntil: after(NOON, { days: 1 }) } as Proposal;
-    expect(requirementsOf(requiring(A), { [A]: contested }, NOON)).toBe('pending');
-    expect(requirementsOf(requiring(A), { [A]: contested }, after(NOON, { days: 1 }))).toBe('failed');
+    expect(requirementStatusOf(requiring(A), { [A]: contested }, NOON)).toBe('pending');
+    expect(requirementStatusOf(requiring(A), { [A]: contested }, after(NOON, { days: 1 }))).toBe('failed');
     // One that was disputed in time is ruled on later: a veto that was upheld may yet be voted on anew.
     const disputed = {
       ...contested,
@@ -188,17 +190,15 @@ describe('the enactment of a proposal with a requirement', () => {
         aftermath: { contest: { days: 1 }, disputes: { arbiters: 1, ruling: { days: 5 } } },
       },
     } as Proposal;
-    expect([1, 5, 6].map((days) => requirementsOf(requiring(A), { [A]: disputed }, after(NOON, { days })))).toEqual([
-      'pending',
-      'pending',
-      'failed',
-    ]);
+    expect(
+      [1, 5, 6].map((days) => requirementStatusOf(requiring(A), { [A]: disputed }, after(NOON, { days }))),
+    ).toEqual(['pending', 'pending', 'failed']);
     // However long that takes, with all the time that arbiters had anew.
     const dispute = { dispute: 'd', round: 1, status: 'open' };
     const standsAt = (status: string) =>
-      requirementsOf(
+      requirementStatusOf(
         requiring(A),
-        requiredBy(
+        loadDirectRequirements(
           requiring(A),
           loading({ [`proposal-${A}`]: disputed, [`disputes-${A}`]: [{ ...dispute, status }] as never }),
         ),
@@ -210,8 +210,8 @@ describe('the enactment of a proposal with a requirement', () => {
 
 describe('with rival proposals on the same part of the charter', () => {
   const enact = (of: Measure, ...before: readonly Past<CharterEvent>[]) =>
-    given(enactment, inForce, before, {
-      proposal: folded(proposal, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
+    given(enactMeasureDecider, inForce, before, {
+      proposal: folded(proposalFold, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
     }).when('EnactMeasure', { proposal: P });
   const superseded = (touched: 'rules' | `protocol ${string}`, movedTo: number): CharterEvent => ({
     type: 'EnactmentRefused',
@@ -227,7 +227,7 @@ describe('with rival proposals on the same part of the charter', () => {
     enact({ kind: 'repeal-protocol', protocol: 'other' }, enacted('x', 2, 'other'), repealed).then(
       superseded('protocol other', 3),
     );
-    const found = foundIn(
+    const found = enactmentResultOf(
       folded(charter, ...inForce, enacted('rival', 2), superseded('protocol moss-stays', 2)),
       P,
       () => 'pending',
@@ -236,8 +236,8 @@ describe('with rival proposals on the same part of the charter', () => {
       type: 'ProposalSuperseded',
       data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2, by: 'rival' },
     };
-    given(conclusion, passed, { found }).when('ConcludeEnactment', { proposal: P }).then(event);
-    given(protocolStatus, passed, event).thenRow('proposal', P, {
+    given(enactmentConclusionDecider, passed, { found }).when('ConcludeEnactment', { proposal: P }).then(event);
+    given(protocolStatusView, passed, event).thenRow('proposal', P, {
       state: 'superseded',
       supersededBy: 'rival',
       touched: 'protocol moss-stays',
@@ -262,12 +262,12 @@ describe('with rival proposals on the same part of the charter', () => {
       type: 'ProposalNeedsRebase',
       data: { proposal: P, touched: 'protocol moss-stays', movedTo: 2, clauses: ['c1'] },
     };
-    given(protocolStatus, passed, event).thenRow('proposal', P, { state: 'needs-rebase', movedClauses: ['c1'] });
+    given(protocolStatusView, passed, event).thenRow('proposal', P, { state: 'needs-rebase', movedClauses: ['c1'] });
   });
 
   test('a frozen rival is no longer voted on, unless it offers several options', () => {
     const open = (...before: readonly Past<CharterEvent>[]) =>
-      given(voting, [...inDeliberation, at(frozen(), { position: 4 }), sealed()], {
+      given(votingDecider, [...inDeliberation, at(frozen(), { position: 4 }), sealed()], {
         roll: undefined,
         tally: undefined,
         swing: undefined,
@@ -295,7 +295,7 @@ describe('with rival proposals on the same part of the charter', () => {
 
 describe('an abandoned proposal', () => {
   const ending = (now: string, ...past: readonly Past<ProposalEvent>[]) =>
-    given(pursuit, past).when('EndUnpursued', { proposal: P }, { actor: SYSTEM_ACTOR, now });
+    given(inactivityDecider, past).when('EndUnpursued', { proposal: P }, { actor: SYSTEM_ACTOR, now });
   const end = (...past: readonly ProposalEvent[]) => ending(after(NOON, { days: 365 }), ...past);
   const expired: ProposalEvent = {
     type: 'ProposalExpired',
@@ -310,7 +310,9 @@ describe('an abandoned proposal', () => {
       data: { proposal: P, reason: 'NotRebasedInTime' },
     });
     end(...inDeliberation).thenRefused('WrongPhase');
-    given(pursuit, drafted()).when('EndUnpursued', { proposal: P }, { actor: ILMARI }).thenRefused('NoSuchProposal');
+    given(inactivityDecider, drafted())
+      .when('EndUnpursued', { proposal: P }, { actor: ILMARI })
+      .thenRefused('NoSuchProposal');
   });
 
   test('is not ended by an outdated deadline after somebody has moved it forward', () => {
@@ -324,9 +326,9 @@ describe('an abandoned proposal', () => {
   test('ends a year after its last step, or ninety days after it was found to need a new text', () => {
     const run = { command: 'EndUnpursued', body: { proposal: P } };
     const later = msOf(NOON) + 86_400_000;
-    given(pursuing, drafted(), at(submitted, { time: later })).thenRuns(P, run, after(NOON, { days: 366 }));
-    given(pursuing, needsRebase(2)).thenRuns(P, run, after(NOON, { days: 90 }));
-    given(pursuing, inDeliberation).thenOwed();
-    given(pursuing, drafted(), expired).thenOwed();
+    given(inactivityProcess, drafted(), at(submitted, { time: later })).thenRuns(P, run, after(NOON, { days: 366 }));
+    given(inactivityProcess, needsRebase(2)).thenRuns(P, run, after(NOON, { days: 90 }));
+    given(inactivityProcess, inDeliberation).thenOwed();
+    given(inactivityProcess, drafted(), expired).thenOwed();
   });
 });

@@ -2,14 +2,14 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, PUBLIC, type CharterEvent } from '#community';
 import {
-  deliberation,
+  deliberationDecider,
   protocolDiff,
   protocolHistory,
-  revising,
+  revisionDecider,
   revisionDiff,
   revisionFor,
   revisionsFor,
-  textDiff,
+  diffNumberedTexts,
   textsView,
   type Measure,
   type ProposalEvent,
@@ -53,13 +53,15 @@ const revise = (written = anew) => ({ proposal: P, ...written });
 
 describe('a revision', () => {
   test('replaces the text while it is a draft, submitted or in deliberation, and gets the next number', () => {
-    given(revising, drafted(), byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, false));
-    given(revising, drafted(), submitted, byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, false));
-    given(revising, inDeliberation, byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, true));
-    given(revising, inDeliberation, revision(2, true), byMember)
+    given(revisionDecider, drafted(), byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, false));
+    given(revisionDecider, drafted(), submitted, byMember)
+      .when('ReviseProposal', revise(), asIlmari)
+      .then(revision(2, false));
+    given(revisionDecider, inDeliberation, byMember).when('ReviseProposal', revise(), asIlmari).then(revision(2, true));
+    given(revisionDecider, inDeliberation, revision(2, true), byMember)
       .when('ReviseProposal', revise(text), asIlmari)
       .then(revision(3, true, text));
-    given(revising, passed, needsRebase(2), rebased(2), {
+    given(revisionDecider, passed, needsRebase(2), rebased(2), {
       ...byMember,
       charter: folded(charter, ...inForce, enacted('a', 2)),
     })
@@ -68,36 +70,36 @@ describe('a revision', () => {
   });
 
   test('is refused from the freeze on', () => {
-    given(revising, inDeliberation, frozen(), byMember)
+    given(revisionDecider, inDeliberation, frozen(), byMember)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('WrongPhase', { phase: 'frozen' });
-    given(revising, inVoting, byMember)
+    given(revisionDecider, inVoting, byMember)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('WrongPhase', { phase: 'voting' });
-    given(revising, passed, needsRebase(2), byMember)
+    given(revisionDecider, passed, needsRebase(2), byMember)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('WrongPhase', { phase: 'needs-rebase' });
   });
 
   test('must come from the proposer, while still a member, and differ from the previous text', () => {
-    given(revising, byMember).when('ReviseProposal', revise(), asIlmari).thenRefused('NoSuchProposal');
-    given(revising, inDeliberation, { ...byMember, membership: steward })
+    given(revisionDecider, byMember).when('ReviseProposal', revise(), asIlmari).thenRefused('NoSuchProposal');
+    given(revisionDecider, inDeliberation, { ...byMember, membership: steward })
       .when('ReviseProposal', revise(), { actor: ZARA })
       .thenRefused('NotTheProposer');
-    given(revising, inDeliberation, { ...byMember, membership: outsider })
+    given(revisionDecider, inDeliberation, { ...byMember, membership: outsider })
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('MembersOnly');
-    given(revising, inDeliberation, byMember)
+    given(revisionDecider, inDeliberation, byMember)
       .when('ReviseProposal', revise(text), asIlmari)
       .thenRefused('TextUnchanged');
   });
 
   test('can change the subject before admission, but not after it', () => {
     const words: ProposedText = { ...text, measure: { kind: 'resolution' } };
-    given(revising, drafted(), submitted, byMember)
+    given(revisionDecider, drafted(), submitted, byMember)
       .when('ReviseProposal', revise(words), asIlmari)
       .then(revision(2, false, words));
-    given(revising, inDeliberation, byMember)
+    given(revisionDecider, inDeliberation, byMember)
       .when('ReviseProposal', revise(words), asIlmari)
       .thenRefused('AnotherMatter', { proposed: 'adopt-protocol, protocol moss-stays' });
   });
@@ -105,43 +107,43 @@ describe('a revision', () => {
   test('must say which charter it was written against if it now affects something in force, like a draft', () => {
     const words: ProposedText = { ...text, measure: { kind: 'resolution' } };
     const there = { ...byMember, charter: folded(charter, ...inForce, enacted('a', 2)) };
-    given(revising, drafted(ILMARI, 2, words), there)
+    given(revisionDecider, drafted(ILMARI, 2, words), there)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('CharterRevisionRequired', { revision: 2 });
-    given(revising, drafted(ILMARI, 2, words), there)
+    given(revisionDecider, drafted(ILMARI, 2, words), there)
       .when('ReviseProposal', { ...revise(), writtenAgainst: 2 }, asIlmari)
       .then(revision(2, false, anew, 2));
   });
 
   test('has its measure validated like a draft’s', () => {
     const twice: Measure = { ...measure, clauses: [clause, clause] };
-    given(revising, drafted(), byMember)
+    given(revisionDecider, drafted(), byMember)
       .when('ReviseProposal', revise({ ...text, measure: twice }), asIlmari)
       .thenRefused('ClauseIdTwice');
-    given(revising, drafted(), { ...byMember, unregistered: ['x'] })
+    given(revisionDecider, drafted(), { ...byMember, unregistered: ['x'] })
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('PartyNotRegistered');
-    given(revising, drafted(), byMember)
+    given(revisionDecider, drafted(), byMember)
       .when('ReviseProposal', revise({ ...text, measure: { ...measure, until: NOON } }), asIlmari)
       .thenRefused('SunsetTooEarly');
   });
 
   test('never silently overwrites what has come into force since; in deliberation that needs a rebase', () => {
     const moved = { ...byMember, charter: folded(charter, ...inForce, enacted('rival', 2)) };
-    given(revising, inDeliberation, moved)
+    given(revisionDecider, inDeliberation, moved)
       .when('ReviseProposal', revise(), asIlmari)
       .thenRefused('NeedsRebase', { touched: 'protocol moss-stays', movedTo: 2 });
     // Who changes a word of a draft has not looked at the charter anew, but for who says so.
-    given(revising, drafted(), moved)
+    given(revisionDecider, drafted(), moved)
       .when('ReviseProposal', revise(), asIlmari)
       .then(revision(2, false, anew, 1));
-    given(revising, drafted(), moved)
+    given(revisionDecider, drafted(), moved)
       .when('ReviseProposal', { ...revise(), writtenAgainst: 2 }, asIlmari)
       .then(revision(2, false, anew, 2));
-    given(revising, drafted(), moved)
+    given(revisionDecider, drafted(), moved)
       .when('ReviseProposal', { ...revise(), writtenAgainst: 1 }, asIlmari)
       .thenRefused('NeedsRebase', { movedTo: 2 });
-    given(revising, drafted(), moved)
+    given(revisionDecider, drafted(), moved)
       .when('ReviseProposal', { ...revise(), writtenAgainst: 3 }, asIlmari)
       .thenRefused('NoSuchCharterRevision', { revision: 2 });
   });
@@ -157,7 +159,7 @@ describe('a revision', () => {
       type: 'RulesChanged',
       data: { proposal: 'r', rules, charterRevision: 2 },
     });
-    const { decision } = given(deliberation, inDeliberation, written, {
+    const { decision } = given(deliberationDecider, inDeliberation, written, {
       ...byMember,
       charter: charterNow,
       membership: steward,
@@ -171,7 +173,7 @@ describe('a revision', () => {
   });
 
   test('is what the freeze fixes, by number and by hash', () => {
-    const { decision } = given(deliberation, inDeliberation, revision(2, true), {
+    const { decision } = given(deliberationDecider, inDeliberation, revision(2, true), {
       ...byMember,
       membership: steward,
     }).when('FreezeProposal', { proposal: P, textRevision: 2 }, { actor: ZARA });
@@ -235,7 +237,7 @@ describe('a diff', () => {
   const of = (revision: number, prose: string, does: object = {}) => ({ revision, title: 'T', prose, does });
 
   test('between a text and itself is empty, whatever the order of the measure’s properties', () => {
-    expect(textDiff(of(1, 'x', { a: 1, b: 2 }), of(2, 'x', { b: 2, a: 1 }))).toEqual({
+    expect(diffNumberedTexts(of(1, 'x', { a: 1, b: 2 }), of(2, 'x', { b: 2, a: 1 }))).toEqual({
       from: 1,
       to: 2,
       added: 0,
@@ -245,7 +247,7 @@ describe('a diff', () => {
   });
 
   test('shows when the new text would be voted on differently', () => {
-    const diff = textDiff(
+    const diff = diffNumberedTexts(
       { ...of(1, 'x'), topic: 'trade', privacy: 'secret' },
       { ...of(2, 'x'), topic: 'trade', privacy: null },
     );
@@ -253,15 +255,16 @@ describe('a diff', () => {
   });
 
   test('shows the measure as canonical JSON, one value per line', () => {
-    const diff = textDiff(of(1, 'x', { quota: { n: 1, d: 3 } }), of(2, 'x', { quota: { n: 1, d: 2 } })).diff.split(
-      '\n',
-    );
+    const diff = diffNumberedTexts(
+      of(1, 'x', { quota: { n: 1, d: 3 } }),
+      of(2, 'x', { quota: { n: 1, d: 2 } }),
+    ).diff.split('\n');
     expect(diff.filter((line) => /^[-+] /.test(line))).toEqual(['-    "d": 3,', '+    "d": 2,']);
   });
 
   test('of texts with hardly a line in common shows one removed and the other added', () => {
     const lines = (word: string) => Array.from({ length: 20_000 }, (_, n) => `${word}${n}`).join('\n');
-    const { added, removed } = textDiff(of(1, lines('a')), of(2, lines('b')));
+    const { added, removed } = diffNumberedTexts(of(1, lines('a')), of(2, lines('b')));
     expect([added, removed].every((count) => count >= 20_000)).toBe(true);
   });
 });

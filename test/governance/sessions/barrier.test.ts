@@ -2,17 +2,17 @@
 import { describe, expect, test } from '@jest/globals';
 import { barriersRaised, charter, membership, type CharterEvent, type CharterInForce } from '#community';
 import {
-  barrierEnd,
-  barrierOrder,
-  barriersEnding,
-  concluding,
-  deliberation,
-  enacting,
-  enactment,
-  faultInEmergency,
+  barrierEndDecider,
+  barrierOrderDecider,
+  barrierEndProcess,
+  concludeEnactmentProcess,
+  deliberationDecider,
+  enactMeasureProcess,
+  enactMeasureDecider,
+  checkEmergencyMeasure,
   mandatesView,
-  movedSince,
-  proposal,
+  charterChangeSince,
+  proposalFold,
   type Measure,
   type ProposalEvent,
 } from '#governance';
@@ -65,7 +65,7 @@ const standing = (events: readonly Past<CharterEvent>[], now: string) =>
 
 describe('a barrier', () => {
   const draft = (measure: Measure, more: object = {}) =>
-    given(deliberation, [], {
+    given(deliberationDecider, [], {
       charter: living,
       membership: member,
       unregistered: [],
@@ -94,7 +94,7 @@ describe('a barrier', () => {
       votingClosed(7),
       certified(5, 1, 'passed'),
     ];
-    given(enactment, inForce, { proposal: folded(proposal, ...passed(raise)) })
+    given(enactMeasureDecider, inForce, { proposal: folded(proposalFold, ...passed(raise)) })
       .when('EnactMeasure', { proposal: P })
       .then(raised);
     expect([
@@ -104,7 +104,7 @@ describe('a barrier', () => {
       standing([raised, ended], NOON),
     ]).toEqual([[], [P], [], []]);
     expect([standing([raised], instantOf(msOf(UNTIL) - 1)), standing([raised], UNTIL)]).toEqual([[P], []]);
-    expect(movedSince(folded(charter, ...inForce, raised, lifted), lift, 2)).toEqual({
+    expect(charterChangeSince(folded(charter, ...inForce, raised, lifted), lift, 2)).toEqual({
       touched: `barrier ${P}`,
       movedTo: 3,
     });
@@ -112,14 +112,14 @@ describe('a barrier', () => {
 
   test('is recorded as ended when it expires, but not if it was lifted', () => {
     const end = (now: string, ...past: readonly CharterEvent[]) =>
-      given(barrierEnd, [...inForce, ...past]).when('UpdateBarrier', { barrier: P }, { now });
+      given(barrierEndDecider, [...inForce, ...past]).when('UpdateBarrier', { barrier: P }, { now });
     end(NOON, raised).thenRefused('NotYetDue', { due: UNTIL });
     end(UNTIL, raised).then(ended);
     end(UNTIL, raised, lifted).thenRefused('BarrierNotRaised');
-    given(barriersEnding, [raised]).thenRuns(P, { command: 'UpdateBarrier', body: { barrier: P } }, UNTIL);
-    for (const over of [lifted, ended]) given(barriersEnding, [raised, over]).thenOwed();
-    given(enacting, [certified(5, 1, 'passed'), raised]).thenOwed();
-    given(concluding, [raised]).thenOwed(P);
+    given(barrierEndProcess, [raised]).thenRuns(P, { command: 'UpdateBarrier', body: { barrier: P } }, UNTIL);
+    for (const over of [lifted, ended]) given(barrierEndProcess, [raised, over]).thenOwed();
+    given(enactMeasureProcess, [certified(5, 1, 'passed'), raised]).thenOwed();
+    given(concludeEnactmentProcess, [raised]).thenOwed(P);
   });
 
   test('is shown with its current state', () => {
@@ -171,7 +171,7 @@ describe('a guardian’s order', () => {
     },
   });
   const order = (past: readonly CharterEvent[] = [], more: object = {}, body: object = {}, act: object = {}) =>
-    given(barrierOrder, [...inForce, ...past], { ...naming, ...more }).when(
+    given(barrierOrderDecider, [...inForce, ...past], { ...naming, ...more }).when(
       'OrderBarrier',
       { ...asked, ...body },
       { ...by, ...act },
@@ -182,7 +182,7 @@ describe('a guardian’s order', () => {
     const evening = after(NOON, { hours: 8 });
     order([], {}, { until: evening }).then(ordered(evening, evening));
     expect([standing([ordered()], NOON), standing([ordered()], soon)]).toEqual([[OTHER], []]);
-    given(barriersEnding, [ordered()]).thenRuns(OTHER, { command: 'UpdateBarrier', body: { barrier: OTHER } }, soon);
+    given(barrierEndProcess, [ordered()]).thenRuns(OTHER, { command: 'UpdateBarrier', body: { barrier: OTHER } }, soon);
     given(mandatesView, ordered())
       .thenRow('barrier', OTHER, { orderedBy: NOOR, until: soon, ifRatified: UNTIL })
       .thenRow('decision', OTHER, { what: 'barrier-raised', ratified: false });
@@ -217,8 +217,8 @@ describe('a guardian’s order', () => {
 
   test('leaves an emergency session free to decide the same for longer, and no proposal waits for it', () => {
     const fault = (...events: readonly CharterEvent[]) =>
-      faultInEmergency(raise, folded(charter, ...inForce, ...events) as CharterInForce);
+      checkEmergencyMeasure(raise, folded(charter, ...inForce, ...events) as CharterInForce);
     expect(fault(ordered())).toBeUndefined();
-    given(concluding, [ordered()]).thenOwed();
+    given(concludeEnactmentProcess, [ordered()]).thenOwed();
   });
 });

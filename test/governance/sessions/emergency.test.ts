@@ -5,14 +5,14 @@ import {
   barriersRaised,
   bindingsOf,
   charter,
-  evaluate,
-  faultOfRules,
+  evaluateClauses,
+  findRulesFault,
   FOUNDING_RULES,
-  inForceAs,
+  findProtocolInForce,
   isSameMatter,
   matterOfClause,
   matterOfScope,
-  stops,
+  barrierBlocks,
   type Barrier,
   type BarrierScope,
   type Charter,
@@ -23,20 +23,20 @@ import {
   type Rules,
 } from '#community';
 import {
-  annulledUndoing,
-  barrierEnd,
-  barriersEnding,
-  enactment,
-  faultInEmergency,
+  undoEmergencyProcess,
+  barrierEndDecider,
+  barrierEndProcess,
+  enactMeasureDecider,
+  checkEmergencyMeasure,
   mandatesView,
-  movedSince,
-  proposal,
-  protocolStatus,
-  sunsetting,
-  suspensionsEnding,
-  undoing,
+  charterChangeSince,
+  proposalFold,
+  protocolStatusView,
+  sunsetProcess,
+  suspensionEndProcess,
+  undoEmergencyDecider,
   type Measure,
-  type PresentProposal,
+  type ExistingProposal,
   type ProposalEvent,
 } from '#governance';
 import { after } from '#kernel';
@@ -105,7 +105,7 @@ const living = (...events: readonly CharterEvent[]) => folded(charter, ...inForc
 
 describe('an emergency', () => {
   const fault = (measure: Measure, ...events: readonly CharterEvent[]) =>
-    faultInEmergency(measure, living(...events))?.name;
+    checkEmergencyMeasure(measure, living(...events))?.name;
 
   test('raises or lifts a barrier, mandates a rally, and adopts clauses of a new protocol for a time', () => {
     expect([raise, rally, adopt()].map((measure) => fault(measure))).toEqual([undefined, undefined, undefined]);
@@ -195,9 +195,10 @@ describe('the same matter', () => {
 
   /** Whether it keeps a material from a party outside. */
   const keepsFrom = (one: Decided, material: string, party: string): boolean => {
-    if ('scope' in one) return stops({ scope: one.scope, transit: 'return', since: 1 } as Barrier, { material, party });
+    if ('scope' in one)
+      return barrierBlocks({ scope: one.scope, transit: 'return', since: 1 } as Barrier, { material, party });
     const bindings = [{ protocol: 'p', title: 'T', clauses: [one.clause] }];
-    return !evaluate(bindings, {
+    return !evaluateClauses(bindings, {
       act: 'acceptance',
       material,
       party,
@@ -226,7 +227,7 @@ describe('the same matter', () => {
 
 test('a temporary emergency decision does not force a full vote on the same part of the charter to be repeated', () => {
   const moved = (...events: readonly CharterEvent[]) =>
-    movedSince(living(...events), { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] }, 1)?.movedTo;
+    charterChangeSince(living(...events), { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] }, 1)?.movedTo;
   const text_: CharterEvent = {
     type: 'ProtocolEnacted',
     data: {
@@ -273,11 +274,9 @@ describe('an emergency decision', () => {
     ];
   };
   const enact = (measure: Measure, past: readonly CharterEvent[] = [], emergency = true, now = NOON) =>
-    given(enactment, [...inForce, ...past], { proposal: folded(proposal, ...passed(measure, emergency)) }).when(
-      'EnactMeasure',
-      { proposal: P },
-      { now },
-    );
+    given(enactMeasureDecider, [...inForce, ...past], {
+      proposal: folded(proposalFold, ...passed(measure, emergency)),
+    }).when('EnactMeasure', { proposal: P }, { now });
 
   test('ends after the charter’s effect period, or at its own end date if that is earlier', () => {
     enact(raise).then(raised(inEmergency, P));
@@ -327,9 +326,9 @@ describe('an emergency decision', () => {
         steps.forEach(([measure, emergency], n) => {
           const one = {
             ...(folded(
-              proposal,
+              proposalFold,
               ...passed(measure, emergency && measure.kind !== 'ratify-emergency'),
-            ) as PresentProposal),
+            ) as ExistingProposal),
             proposal: `proposal-${n}`,
           };
           const frozenThen = one.frozen && {
@@ -343,7 +342,7 @@ describe('an emergency decision', () => {
             newId: () => 'id',
             proposal: { ...one, ...(frozenThen ? { frozen: frozenThen } : {}) },
           };
-          const decision = enactment.decide.EnactMeasure({ proposal: one.proposal }, state, act);
+          const decision = enactMeasureDecider.decide.EnactMeasure({ proposal: one.proposal }, state, act);
           if (!decision.accepted) throw decision.rejection;
           state = recorded(decision.events.map((event) => at(event, { position: 100 + n }))).reduce(
             charter.evolve,
@@ -421,7 +420,7 @@ describe('an emergency decision', () => {
     const standsAt = (now: string) => barriersRaised(living(raised(), lifted({ until: EFFECT_ENDS })), now).length;
     expect([standsAt(NOON), standsAt(EFFECT_ENDS), standsAt(LATER)]).toEqual([0, 1, 0]);
     const update = (now: string) =>
-      given(barrierEnd, [...inForce, raised(), lifted({ until: EFFECT_ENDS })]).when(
+      given(barrierEndDecider, [...inForce, raised(), lifted({ until: EFFECT_ENDS })]).when(
         'UpdateBarrier',
         { barrier: OTHER },
         { now },
@@ -429,7 +428,7 @@ describe('an emergency decision', () => {
     update(NOON).thenRefused('NotYetDue');
     update(EFFECT_ENDS).then({ type: 'BarrierRestored', data: { barrier: OTHER, charterRevision: 4 } });
     update(LATER).then({ type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 4 } });
-    given(barriersEnding, [raised(), lifted({ until: EFFECT_ENDS })]).thenRuns(
+    given(barrierEndProcess, [raised(), lifted({ until: EFFECT_ENDS })]).thenRuns(
       `lifted ${OTHER}`,
       { command: 'UpdateBarrier', body: { barrier: OTHER } },
       EFFECT_ENDS,
@@ -445,9 +444,9 @@ describe('an emergency decision', () => {
     expect([
       barriersRaised(there, NOON),
       there.emergencies.map((one) => one.proposal),
-      movedSince(there, lift, 2),
+      charterChangeSince(there, lift, 2),
     ]).toEqual([[], [OTHER], undefined]);
-    expect(faultInEmergency(lift, there)?.name).toBe('NotForEmergency');
+    expect(checkEmergencyMeasure(lift, there)?.name).toBe('NotForEmergency');
     given(mandatesView, raised(inEmergency), lifted).thenRow('barrier', OTHER, { state: 'lifted', liftedBy: P });
     expect(Object.keys(given(mandatesView, raised(inEmergency), lifted).rows('decision'))).toEqual([OTHER]);
     const ratified = living(raised(inEmergency), lifted, {
@@ -470,7 +469,7 @@ describe('an emergency decision', () => {
     const after14 = living(raised(inEmergency), ratified({ stands }));
     expect([barriersRaised(after14, EFFECT_ENDS).length, after14.emergencies]).toEqual([1, []]);
     expect(barriersRaised(living(raised(inEmergency)), EFFECT_ENDS)).toEqual([]);
-    given(barriersEnding, [raised(inEmergency), ratified({ stands })]).thenRuns(
+    given(barrierEndProcess, [raised(inEmergency), ratified({ stands })]).thenRuns(
       OTHER,
       { command: 'UpdateBarrier', body: { barrier: OTHER } },
       LATER,
@@ -489,8 +488,8 @@ describe('an emergency decision', () => {
     };
     const kept = ratified({ stands: { kind: 'protocol', protocol: 'for-now', until: LATER } });
     enact(ratify, [protocol], false).then(kept);
-    expect(inForceAs(living(protocol, kept), 'for-now')?.until).toBe(LATER);
-    given(sunsetting, [protocol, kept]).thenRuns(
+    expect(findProtocolInForce(living(protocol, kept), 'for-now')?.until).toBe(LATER);
+    given(sunsetProcess, [protocol, kept]).thenRuns(
       'for-now',
       { command: 'EndProtocol', body: { protocol: 'for-now' } },
       LATER,
@@ -500,7 +499,7 @@ describe('an emergency decision', () => {
 
 describe('an emergency whose vote is annulled', () => {
   const undo = (past: readonly CharterEvent[], now = NOON, proposal_ = OTHER) =>
-    given(undoing, [...inForce, ...past]).when('UndoDecision', { proposal: proposal_ }, { now });
+    given(undoEmergencyDecider, [...inForce, ...past]).when('UndoDecision', { proposal: proposal_ }, { now });
   const annulled = (proposal_ = OTHER): CharterEvent => ({ type: 'EmergencyAnnulled', data: { proposal: proposal_ } });
   const protocol: CharterEvent = {
     type: 'ProtocolEnacted',
@@ -564,10 +563,10 @@ describe('an emergency whose vote is annulled', () => {
     expect([NOON, until].map((now) => bindingsOf(state, now)[0]?.suspended)).toEqual([['c1'], undefined]);
     // Another session can let it stand with right.
     expect(
-      faultInEmergency({ kind: 'ratify-suspension', protocol: 'moss-stays', clause: 'c1', until: LATER }, state),
+      checkEmergencyMeasure({ kind: 'ratify-suspension', protocol: 'moss-stays', clause: 'c1', until: LATER }, state),
     ).toBeUndefined();
-    given(suspensionsEnding, past, shortened).thenRuns(key, { command: 'EndSuspension', body: of }, until);
-    given(protocolStatus, past, shortened).thenRow('protocol', 'moss-stays', {
+    given(suspensionEndProcess, past, shortened).thenRuns(key, { command: 'EndSuspension', body: of }, until);
+    given(protocolStatusView, past, shortened).thenRow('protocol', 'moss-stays', {
       suspended: [{ clause: 'c1', ground: 'endangers-people', by: ILMARI, until }],
     });
   });
@@ -594,29 +593,33 @@ describe('an emergency whose vote is annulled', () => {
       { type: 'BarrierEnded', data: { barrier: OTHER, charterRevision: 3 } },
       annulled(),
     );
-    expect(faultInEmergency(raise, after_)).toBeUndefined();
+    expect(checkEmergencyMeasure(raise, after_)).toBeUndefined();
     const over: CharterEvent = {
       type: 'ProtocolEnded',
       data: { proposal: OTHER, protocol: 'for-now', charterRevision: 3 },
     };
     expect(
-      movedSince(living(protocol, over, annulled()), { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] }, 1),
+      charterChangeSince(
+        living(protocol, over, annulled()),
+        { kind: 'adopt-protocol', protocol: 'for-now', clauses: [] },
+        1,
+      ),
     ).toBeUndefined();
     const ends: ProposalEvent = {
       type: 'ProposalAnnulled',
       data: { proposal: P, dispute: 'd', reason: 'Irregularity', enacted: true },
     };
-    given(annulledUndoing, [ends]).thenRuns(P, { command: 'UndoDecision', body: { proposal: P } });
-    given(annulledUndoing, [
+    given(undoEmergencyProcess, [ends]).thenRuns(P, { command: 'UndoDecision', body: { proposal: P } });
+    given(undoEmergencyProcess, [
       { type: 'ProposalAnnulled', data: { proposal: P, dispute: 'd', reason: 'Irregularity' } } as ProposalEvent,
     ]).thenOwed();
-    given(annulledUndoing, [ends], annulled(P)).thenOwed();
+    given(undoEmergencyProcess, [ends], annulled(P)).thenOwed();
   });
 });
 
 test('the charter’s limits keep emergencies exceptional', () => {
   const fault = (of: Partial<EmergencyRule>, rules: Partial<Rules> = {}) =>
-    faultOfRules({ ...FOUNDING_RULES, ...rules, emergency: { ...LIMITS, ...of } });
+    findRulesFault({ ...FOUNDING_RULES, ...rules, emergency: { ...LIMITS, ...of } });
   expect([fault({}), fault({ conveners: [], presence: { n: 0, d: 1 } })]).toEqual([undefined, undefined]);
   const half = { ...LIMITS.decision, threshold: { n: 1, d: 2, strict: true } };
   for (const wrong of [
@@ -638,7 +641,7 @@ test('the charter’s limits keep emergencies exceptional', () => {
   ]).toEqual([undefined, expect.stringContaining('ratify')]);
   const brief: Rules = { ...FOUNDING_RULES, emergency: { ...LIMITS, effect: { days: 9 } } };
   // Who has such a charter from before can change the rest of it.
-  expect([faultOfRules(brief), faultOfRules({ ...brief, reading: { days: 4 } }, brief)]).toEqual([
+  expect([findRulesFault(brief), findRulesFault({ ...brief, reading: { days: 4 } }, brief)]).toEqual([
     expect.any(String),
     undefined,
   ]);

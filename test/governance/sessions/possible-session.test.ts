@@ -2,16 +2,16 @@
 import { describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, type Admission, type Rules } from '#community';
 import {
-  callableBy,
+  sessionKindsCallableBy,
   isForEmergency,
-  keptAway,
-  possibleWithSession,
-  protocolStatus,
-  sessionsAhead,
-  sessionsOver,
+  emergencyObstaclesFor,
+  sessionActionsFor,
+  protocolStatusView,
+  upcomingSessions,
+  pastSessions,
   sessionsView,
   type Measure,
-  type PossibleWithSession,
+  type AllowedSessionActions,
   type PresenceEvent,
   type SessionEvent,
   type SessionKind,
@@ -73,15 +73,15 @@ function possible(
   { roles = [], person = NOOR, now = NOON, admissions = [{ from: 1 }] as never }: Looking = {},
 ): string[] {
   const sessions = tablesOf(past);
-  const governance = tablesAfter(protocolStatus, recorded([...inDeliberation, ...past] as Past[]) as never);
-  const found = possibleWithSession(
+  const governance = tablesAfter(protocolStatusView, recorded([...inDeliberation, ...past] as Past[]) as never);
+  const found = sessionActionsFor(
     { sessions, governance, rules },
     { person, linked: true, member: true, roles, parties: [] },
     sessions.session.get('s') as SessionRow,
     admissions,
     now,
   );
-  return (Object.keys(found) as (keyof PossibleWithSession)[]).filter((one) =>
+  return (Object.keys(found) as (keyof AllowedSessionActions)[]).filter((one) =>
     one === 'vote' ? found.vote.length > 0 : found[one],
   );
 }
@@ -129,7 +129,7 @@ describe('with a session', () => {
 describe('calling a session', () => {
   test('requires a role that the charter names', () => {
     const kinds = (...roles: Role[]) =>
-      callableBy({ person: NOOR, linked: true, member: true, roles, parties: [] }, rules);
+      sessionKindsCallableBy({ person: NOOR, linked: true, member: true, roles, parties: [] }, rules);
     expect([kinds(), kinds('steward'), kinds('guardian'), kinds('steward', 'guardian')]).toEqual([
       [],
       ['ordinary'],
@@ -137,12 +137,15 @@ describe('calling a session', () => {
       ['ordinary', 'emergency'],
     ]);
     expect(
-      callableBy({ person: NOOR, linked: true, member: true, roles: ['guardian'], parties: [] }, FOUNDING_RULES),
+      sessionKindsCallableBy(
+        { person: NOOR, linked: true, member: true, roles: ['guardian'], parties: [] },
+        FOUNDING_RULES,
+      ),
     ).toEqual([]);
   });
 
   test('in an emergency is blocked during another emergency session, and for some time afterwards', () => {
-    const away = (by: string, ...past: readonly SessionEvent[]) => keptAway(tablesOf(past), by, emergency);
+    const away = (by: string, ...past: readonly SessionEvent[]) => emergencyObstaclesFor(tablesOf(past), by, emergency);
     const other = called('other', 'emergency', ZARA);
     expect(away(NOOR, other)).toEqual({});
     expect(away(ZARA, other)).toEqual({ by: 'other' });
@@ -178,6 +181,6 @@ test('upcoming sessions are listed by start time, and past ones by when they wer
     called('over'),
   ];
   const tables = tablesOf([over, late, soon, opened('over'), closed('over')]);
-  expect(sessionsAhead(tables).map(({ key }) => key)).toEqual(['soon', 'late']);
-  expect(sessionsOver(tables).rows.map(({ key }) => key)).toEqual(['over']);
+  expect(upcomingSessions(tables).map(({ key }) => key)).toEqual(['soon', 'late']);
+  expect(pastSessions(tables).rows.map(({ key }) => key)).toEqual(['over']);
 });

@@ -3,31 +3,31 @@ import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import { charter, membership, type CharterEvent, type EmergencyRule } from '#community';
 import {
-  agendaPaper,
-  attendance,
+  renderAgenda,
+  checkInDecider,
   calendarEntries,
-  convening,
-  emergencyVote,
-  minutes,
-  minutesPaper,
+  sessionDecider,
+  emergencyVoteDecider,
+  minutesInquiry,
+  renderMinutes,
   noteKey,
-  opening,
+  openVotingProcess,
   presence,
   presenceStream,
-  presentAt,
-  presentIn,
-  proposal,
-  protocolStatus,
+  readAttendeesAt,
+  attendeesAt,
+  proposalFold,
+  protocolStatusView,
   sessions,
   SESSIONS_STREAM,
-  sessionsEnding,
+  sessionEndProcess,
   sessionsView,
-  voting,
+  votingDecider,
   wasPresentAt,
   type Entry,
-  type Paper,
+  type SessionDocument,
   type PresenceEvent,
-  type PresentProposal,
+  type ExistingProposal,
   type ProposalEvent,
   type ProposalState,
   type SessionEvent,
@@ -35,9 +35,9 @@ import {
 } from '#governance';
 import { after, contentHash, derivedId, SYSTEM_ACTOR, type Recorded, type Role } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf, wholeLog } from '#runtime';
+import { toRecordedEvent, readLogAsOf } from '#runtime';
 import { at, COMMAND, folded, given, NOON, recorded, type Past } from '../../support/given.ts';
-import { telling } from '#personal/notices';
+import { noticesProcess } from '#personal/notices';
 import { append, logOf } from '../../support/log-of.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import {
@@ -122,10 +122,10 @@ describe('a session', () => {
   });
   const call = (kind: SessionKind, how: object = {}, past: readonly Past<SessionEvent>[] = [], more: object = {}) =>
     given(
-      convening,
+      sessionDecider,
       past,
       context(kind === 'ordinary' ? 'steward' : 'guardian', {
-        ...(kind === 'emergency' ? { proposals: [folded(proposal, ...urgent)] } : {}),
+        ...(kind === 'emergency' ? { proposals: [folded(proposalFold, ...urgent)] } : {}),
         ...more,
       }),
     ).when(
@@ -152,15 +152,17 @@ describe('a session', () => {
     ])
       call('ordinary', how).thenRefused('InvalidSessionTime');
     call('emergency', { endsAt: after(NOON, { days: 2 }) }).thenRefused('InvalidSessionTime');
-    call('ordinary', {}, [], { proposals: [proposal.initial] }).thenRefused('NoSuchProposal');
+    call('ordinary', {}, [], { proposals: [proposalFold.initial] }).thenRefused('NoSuchProposal');
     call('emergency', {}, [], { proposals: [] }).thenRefused('NothingToDecide');
-    call('emergency', {}, [], { proposals: [folded(proposal, drafted(ILMARI, 1, raise))] }).thenRefused('WrongPhase');
-    call('emergency', {}, [], { proposals: [folded(proposal, ...inDeliberation)] }).thenRefused('NotForEmergency');
+    call('emergency', {}, [], { proposals: [folded(proposalFold, drafted(ILMARI, 1, raise))] }).thenRefused(
+      'WrongPhase',
+    );
+    call('emergency', {}, [], { proposals: [folded(proposalFold, ...inDeliberation)] }).thenRefused('NotForEmergency');
   });
 
   test('can have its agenda revised, except in an emergency, which decides only what its call named', () => {
     const revise = (kind: SessionKind, words: string, past: readonly SessionEvent[] = []) =>
-      given(convening, [convened(kind), ...past], context(kind === 'ordinary' ? 'steward' : 'guardian')).when(
+      given(sessionDecider, [convened(kind), ...past], context(kind === 'ordinary' ? 'steward' : 'guardian')).when(
         'ReviseAgenda',
         { session: S, proposals: [], items: [{ words }] },
         { actor: NOOR },
@@ -201,7 +203,7 @@ describe('a session', () => {
     call('emergency', {}, [zaras]).then(convened('emergency'));
     call('emergency', {}, [zaras, openedOther]).thenRefused('EmergencyTooSoon', { session: 'other' });
     const open = (...past: readonly SessionEvent[]) =>
-      given(convening, [zaras, convened('emergency'), ...past], context('guardian')).when(
+      given(sessionDecider, [zaras, convened('emergency'), ...past], context('guardian')).when(
         'OpenSession',
         { session: S },
         { actor: NOOR, now: SOON },
@@ -244,9 +246,9 @@ describe('a session', () => {
     };
     const close = (past: readonly Past<ProposalEvent>[]) =>
       given(
-        convening,
+        sessionDecider,
         [convened('emergency'), opened],
-        context('guardian', { proposals: [folded(proposal, ...past)] }),
+        context('guardian', { proposals: [folded(proposalFold, ...past)] }),
       ).when('CloseSession', { session: S }, { actor: NOOR });
     for (const past of [voted, failed]) close(past).then(closed('Closed'));
     for (const past of [urgent, [...put, roll(1), tooFew]]) close(past).then(closed('Closed', { idle: true }));
@@ -254,9 +256,9 @@ describe('a session', () => {
     for (const past of [put, [...put, roll(3)]]) close(past).thenRefused('WrongPhase', { phase: 'frozen' });
     const next = (by: string, over: SessionEvent) =>
       given(
-        convening,
+        sessionDecider,
         [convened('emergency'), opened, over],
-        context('guardian', { proposals: [folded(proposal, ...urgent)] }),
+        context('guardian', { proposals: [folded(proposalFold, ...urgent)] }),
       ).when(
         'ConveneSession',
         { kind: 'emergency', title: 'Spring', place: 'Main hall', proposals: [], items: [] },
@@ -274,9 +276,13 @@ describe('a session', () => {
       past: readonly SessionEvent[],
       now = SOON,
       role: Role = 'guardian',
-    ) => given(convening, past, context(role)).when(command, { session: S }, { actor: NOOR, now });
+    ) => given(sessionDecider, past, context(role)).when(command, { session: S }, { actor: NOOR, now });
     const callsOff = (...past: readonly SessionEvent[]) =>
-      given(convening, past, context('guardian')).when('CallOffSession', { session: S, reason: 'r' }, { actor: NOOR });
+      given(sessionDecider, past, context('guardian')).when(
+        'CallOffSession',
+        { session: S, reason: 'r' },
+        { actor: NOOR },
+      );
     const call_ = convened('emergency');
     does('OpenSession', [call_], NOON).thenRefused('SessionNotBegun', { beginsAt: SOON });
     does('OpenSession', [call_]).then(opened);
@@ -297,7 +303,7 @@ describe('a session', () => {
   test('has each item’s outcome recorded by its chair while it is open', async () => {
     const items = { agenda: [{ words: 'Soup' }, { proposal: P, textRevision: 1 }] };
     const notes = (past: readonly SessionEvent[], item = 1, role: Role = 'steward') =>
-      given(convening, [convened('ordinary', items), ...past], context(role)).when(
+      given(sessionDecider, [convened('ordinary', items), ...past], context(role)).when(
         'NoteItem',
         { session: S, item, note: 'Oren brings it.' },
         { actor: NOOR },
@@ -319,7 +325,7 @@ describe('a session', () => {
       (event) => [SESSIONS_STREAM, event] as const,
     );
     const log = await logOf(...course);
-    expect(minutes.answer(wholeLog(log, catalogue, 9), { session: S })?.notes).toMatchObject([
+    expect(minutesInquiry.answer(readLogAsOf(log, catalogue, 9), { session: S })?.notes).toMatchObject([
       { item: { words: 'Soup' }, note: 'Oren brings it.', position: 5 },
     ]);
     await log.shutdown();
@@ -327,13 +333,13 @@ describe('a session', () => {
 
   test('ends by itself, whether it was opened or not', () => {
     const end = (now: string, ...past: readonly SessionEvent[]) =>
-      given(convening, past, context('steward')).when('EndSession', { session: S }, { actor: SYSTEM_ACTOR, now });
+      given(sessionDecider, past, context('steward')).when('EndSession', { session: S }, { actor: SYSTEM_ACTOR, now });
     const ends = after(NOON, { hours: 12 });
     end(NOON, convened()).thenRefused('NotYetDue', { due: ends });
     end(ends, convened()).then(closed('NeverOpened'));
     end(ends, convened(), opened).then(closed('TimeOver'));
-    given(sessionsEnding, [convened()]).thenRuns(S, { command: 'EndSession', body: { session: S } }, ends);
-    given(sessionsEnding, [convened(), opened, closed('Closed')]).thenOwed();
+    given(sessionEndProcess, [convened()]).thenRuns(S, { command: 'EndSession', body: { session: S } }, ends);
+    given(sessionEndProcess, [convened(), opened, closed('Closed')]).thenOwed();
   });
 });
 
@@ -341,7 +347,7 @@ describe('presence', () => {
   const came: PresenceEvent = { type: 'CheckedIn', data: { session: S, person: NOOR } };
   const went: PresenceEvent = { type: 'CheckedOut', data: { session: S, person: NOOR } };
   const turn = (command: 'CheckIn' | 'CheckOut', past: readonly PresenceEvent[] = [], now = NOON, more: object = {}) =>
-    given(attendance, past, { sessions: folded(sessions, convened()), membership: as(), ...more }).when(
+    given(checkInDecider, past, { sessions: folded(sessions, convened()), membership: as(), ...more }).when(
       command,
       { session: S },
       { actor: NOOR, now },
@@ -391,7 +397,7 @@ test('is the same in the member’s own record, the view that seals the roll, an
       }
       const events = log
         .readAll(0)
-        .flatMap((stored) => recordedOf(catalogue, stored) ?? []) as Recorded<PresenceEvent>[];
+        .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []) as Recorded<PresenceEvent>[];
       for (let position = 0; position <= events.length; position += 1) {
         const own = people.filter((person) =>
           wasPresentAt(
@@ -401,8 +407,8 @@ test('is the same in the member’s own record, the view that seals the roll, an
             position,
           ),
         );
-        expect([...presentIn(tablesAfter(protocolStatus, events), S, position)].toSorted()).toEqual(own);
-        expect([...presentAt(S, position, wholeLog(log, catalogue, events.length))].toSorted()).toEqual(own);
+        expect([...attendeesAt(tablesAfter(protocolStatusView, events), S, position)].toSorted()).toEqual(own);
+        expect([...readAttendeesAt(S, position, readLogAsOf(log, catalogue, events.length))].toSorted()).toEqual(own);
       }
     }),
     { numRuns: 50 },
@@ -412,7 +418,7 @@ test('is the same in the member’s own record, the view that seals the roll, an
 describe('an emergency vote', () => {
   const under = folded(sessions, convened('emergency'), opened);
   const put = (past: readonly Past<ProposalEvent>[] = urgent, more: object = {}, now = SOON) =>
-    given(emergencyVote, past, { charter: LIVING, membership: as('guardian'), sessions: under, ...more }).when(
+    given(emergencyVoteDecider, past, { charter: LIVING, membership: as('guardian'), sessions: under, ...more }).when(
       'PutToVote',
       { session: S, proposal: P },
       { actor: NOOR, now },
@@ -455,7 +461,7 @@ describe('an emergency vote', () => {
   test('needs a measure that can take effect at once, so a text that requires another waits until that is enacted', () => {
     const Q = derivedId(COMMAND, 'another');
     const waits = [drafted(ILMARI, 1, { ...raise, requires: [Q] }), ...urgent.slice(1)];
-    const other = folded(proposal, ...urgent) as PresentProposal;
+    const other = folded(proposalFold, ...urgent) as ExistingProposal;
     const after_ = (status: ProposalState) => put(waits, { required: { [Q]: { ...other, proposal: Q, status } } });
     for (const status of ['deliberation', 'passed', 'failed'] as const)
       after_(status).thenRefused('NotForEmergency', { requires: [Q] });
@@ -464,7 +470,7 @@ describe('an emergency vote', () => {
 
   test('is held if enough members are present; otherwise the text waits for another vote', () => {
     const open = (size: number, eligible: number, now = SOON) =>
-      given(voting, [
+      given(votingDecider, [
         ...urgent,
         freeze,
         { type: 'RollSealed', data: { proposal: P, size, root: 'root', eligible, opensAt: SOON } },
@@ -483,8 +489,8 @@ describe('an emergency vote', () => {
       type: 'RollSealed',
       data: { proposal: P, size: 2, root: 'root', eligible: 9, opensAt: SOON },
     };
-    given(opening, [waits]).thenOwed(P);
-    given(opening, [waits, returned(2, 'TooFewPresent')]).thenOwed();
+    given(openVotingProcess, [waits]).thenOwed(P);
+    given(openVotingProcess, [waits, returned(2, 'TooFewPresent')]).thenOwed();
   });
 
   test('that fails does not end the proposal: its certificate is recorded, and the text waits for another vote', () => {
@@ -500,7 +506,7 @@ describe('an emergency vote', () => {
       pollsClosed,
       votingClosed(8),
     ] as const;
-    const { decision, state } = given(voting, held, {
+    const { decision, state } = given(votingDecider, held, {
       roll: undefined,
       swing: undefined,
       tally: { yes: 1, no: 2, abstain: 0, stampedLater: [] },
@@ -521,21 +527,21 @@ describe('an emergency vote', () => {
     const past = [...held, ...(decision.accepted ? decision.events : [])];
     put(past).thenRefused('VotedOnHere');
     const next = { ...under, present: under.present.map((one) => ({ ...one, session: 'the next one' })) };
-    given(emergencyVote, past, { charter: LIVING, membership: as('guardian'), sessions: next })
+    given(emergencyVoteDecider, past, { charter: LIVING, membership: as('guardian'), sessions: next })
       .when('PutToVote', { session: 'the next one', proposal: P }, { actor: NOOR, now: SOON })
       .then({ ...freeze, data: { ...fixed, emergency: { ...fixed.emergency, session: 'the next one' } } });
   });
 });
 
 test('members are told of a session, and when it is called off, unless it is over', () => {
-  given(telling, [convened()]).thenOwed(`session.${S}`);
-  given(telling, [convened('emergency')]).thenOwed(`emergency.${S}`);
-  given(telling, [convened('emergency'), calledOff()]).thenOwed(`session-off.${S}`);
-  given(telling, [convened(), opened, closed('Closed')]).thenOwed();
+  given(noticesProcess, [convened()]).thenOwed(`session.${S}`);
+  given(noticesProcess, [convened('emergency')]).thenOwed(`emergency.${S}`);
+  given(noticesProcess, [convened('emergency'), calledOff()]).thenOwed(`session-off.${S}`);
+  given(noticesProcess, [convened(), opened, closed('Closed')]).thenOwed();
 });
 
 describe('a session’s papers', () => {
-  const paper: Paper = {
+  const paper: SessionDocument = {
     language: 'en',
     community: 'Mossgate',
     kind: 'ordinary',
@@ -550,7 +556,7 @@ describe('a session’s papers', () => {
 
   test('show what people wrote as plain text, and never reveal the title of a non-public proposal', () => {
     expect(
-      agendaPaper(paper, { convened: 1, begins: 2, ends: 3, convenedBy: NOOR })
+      renderAgenda(paper, { convened: 1, begins: 2, ends: 3, convenedBy: NOOR })
         .split('\n')
         .filter((line) => line !== ''),
     ).toEqual([
@@ -576,7 +582,7 @@ describe('a session’s papers', () => {
       '1998 budget',
       '---',
     ];
-    const told = agendaPaper(
+    const told = renderAgenda(
       { ...paper, title: 'Room #', agenda: items.map((words) => ({ words })) },
       { convened: 1, begins: 2, ends: 3, convenedBy: NOOR },
     ).split('\n');
@@ -607,7 +613,7 @@ describe('a session’s papers', () => {
       notes: [{ position: 6, time: 6, item: { words: 'Löffel' }, note: 'Noor *bringt* sie.' }],
       handled: [{ proposal: P, title: 'Suppe', entries }],
     };
-    const lines = minutesPaper({ ...paper, language: 'de', title: 'Frühling', reasons: null, agenda: [] }, found)
+    const lines = renderMinutes({ ...paper, language: 'de', title: 'Frühling', reasons: null, agenda: [] }, found)
       .split('\n')
       .filter((line) => line !== '');
     expect(lines).toEqual([

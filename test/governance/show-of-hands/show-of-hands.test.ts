@@ -2,13 +2,13 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, communityView, membership, type Rules } from '#community';
 import {
-  countingHands,
-  isClose,
-  namingTellers,
-  proposal,
-  protocolStatus,
-  showOfHands,
-  takingAttendance,
+  countHandsDecider,
+  isCloseResult,
+  nameTellersDecider,
+  proposalFold,
+  protocolStatusView,
+  showOfHandsDecider,
+  attendanceDecider,
   TELLERS,
   type PollingEvent,
   type ProposalEvent,
@@ -16,7 +16,7 @@ import {
   type Session,
 } from '#governance';
 import { after } from '#kernel';
-import { addressed, telling, worded, type NoticeTables } from '#personal/notices';
+import { addressNotice, noticesProcess, composeNoticeEmail, type NoticeTables } from '#personal/notices';
 import { folded, given, NOON, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import {
@@ -59,12 +59,12 @@ const ruled = (rules: Partial<Rules>) => ({
   }),
 });
 const forHands = { type: 'ProposalFrozen', data: { ...frozen().data, meeting: 's' } } as ProposalEvent;
-const awaited = { proposal: folded(proposal, ...inDeliberation, forHands, sealed()) };
+const awaited = { proposal: folded(proposalFold, ...inDeliberation, forHands, sealed()) };
 
 describe('calling a show of hands', () => {
   const call = (context: object, written: ProposedText = text) =>
     given(
-      showOfHands,
+      showOfHandsDecider,
       drafted(ILMARI, 1, written),
       submitted,
       admittedBy(),
@@ -99,13 +99,13 @@ describe('calling a show of hands', () => {
 });
 
 test('members are told of a show of hands when it is called', () => {
-  given(telling, forHands).thenOwed(`vote-opens.${P}`);
+  given(noticesProcess, forHands).thenOwed(`vote-opens.${P}`);
   const tables = {
-    governance: tablesAfter(protocolStatus, recorded([...inDeliberation, forHands])),
+    governance: tablesAfter(protocolStatusView, recorded([...inDeliberation, forHands])),
     community: tablesAfter(communityView, []),
   } as NoticeTables;
-  const { facts } = addressed({ kind: 'vote-opens', subject: P, since: NOON }, tables, NOON) ?? {};
-  expect(facts && worded('vote-opens', facts, 'en', { timeZone: 'UTC', url: '' }).text).toMatch(
+  const { facts } = addressNotice({ kind: 'vote-opens', subject: P, since: NOON }, tables, NOON) ?? {};
+  expect(facts && composeNoticeEmail('vote-opens', facts, 'en', { timeZone: 'UTC', url: '' }).text).toMatch(
     /will be decided by a show of hands at the session on Wednesday, June 24/,
   );
 });
@@ -126,29 +126,29 @@ describe('tellers', () => {
 
   test('are named by two stewards', () => {
     const proposed: PollingEvent = { type: 'StationProposed', data: { ...named, steward: ZARA } };
-    given(namingTellers, town)
+    given(nameTellersDecider, town)
       .when(...names(named.officers))
       .then(proposed);
-    given(namingTellers, town, proposed)
+    given(nameTellersDecider, town, proposed)
       .when(...names(named.officers))
       .thenRefused('AnotherSteward');
-    given(namingTellers, town, proposed)
+    given(nameTellersDecider, town, proposed)
       .when(...names(named.officers, ILMARI))
       .then(staffed);
   });
 
   test('are named by one steward if the tellers are the only other stewards', () => {
-    given(namingTellers, town, { officers: { [NOOR]: steward, [STRANGER]: steward } })
+    given(nameTellersDecider, town, { officers: { [NOOR]: steward, [STRANGER]: steward } })
       .when(...names(named.officers))
       .then(staffed);
   });
 
   test('are neither the steward who names them, nor the proposer, nor an arbiter', () => {
     const arbiter = folded(membership, admitted(NOOR, ['member', 'arbiter']));
-    given(namingTellers, town)
+    given(nameTellersDecider, town)
       .when(...names([ZARA, ILMARI]))
       .thenRefused('TellerIsParty', { tellers: [ZARA, ILMARI] });
-    given(namingTellers, town, { officers: { [NOOR]: arbiter, [STRANGER]: member } })
+    given(nameTellersDecider, town, { officers: { [NOOR]: arbiter, [STRANGER]: member } })
       .when(...names(named.officers))
       .thenRefused('TellerIsParty', { tellers: [NOOR] });
   });
@@ -167,9 +167,9 @@ describe('the count', () => {
   }: {
     readonly decision: { readonly accepted: boolean; readonly events?: readonly PollingEvent[] };
   }) => decision.events ?? [];
-  const first = eventsOf(given(countingHands, staffed, room).when(...counts(NOOR)));
+  const first = eventsOf(given(countHandsDecider, staffed, room).when(...counts(NOOR)));
   const second = (context: object, ...asked: Parameters<typeof counts>) =>
-    given(countingHands, staffed, first, room, context).when(...counts(...asked));
+    given(countHandsDecider, staffed, first, room, context).when(...counts(...asked));
 
   test('stands once both tellers enter the same figures and the same people', () => {
     const agreed = eventsOf(second({}, STRANGER));
@@ -181,7 +181,7 @@ describe('the count', () => {
     ])
       expect(eventsOf(differing)).toMatchObject([{ type: 'BatchEntered' }]);
     second({}, NOOR).thenRefused('SecondOfficerNeeded');
-    given(countingHands, staffed, first, agreed, room)
+    given(countHandsDecider, staffed, first, agreed, room)
       .when(...counts(NOOR, 1))
       .thenRefused('HandsCounted');
   });
@@ -193,7 +193,7 @@ describe('the count', () => {
 
   test('is treated as narrow whatever the margin, since every hand went through the tellers', () => {
     const won = { yes: 15, no: 4, abstain: 0, roll: 25, rule: ORDINARY, outcome: 'passed' } as const;
-    expect([isClose(won), isClose({ ...won, hands: { session: 's', present: 19, tellers: [] } })]).toEqual([
+    expect([isCloseResult(won), isCloseResult({ ...won, hands: { session: 's', present: 19, tellers: [] } })]).toEqual([
       false,
       true,
     ]);
@@ -203,7 +203,7 @@ describe('the count', () => {
 test('only a steward ticks people off, only members, and only at an ordinary session', () => {
   const marks = (context: object) =>
     given(
-      takingAttendance,
+      attendanceDecider,
       { session: SESSION, membership: steward, admissions: member.admissions ?? [] },
       context,
     ).when('MarkPresent', { session: 's', person: ILMARI }, { actor: ZARA, now: OPENS });

@@ -3,14 +3,21 @@ import { describe, expect, test } from '@jest/globals';
 import {
   bindingsOf,
   charter,
-  evaluate,
+  evaluateClauses,
   membership,
   type CharterInForce,
   type Clause,
   type CharterEvent,
   type Movement,
 } from '#community';
-import { enactment, faultInEmergency, proposal, protocolStatus, suspension, suspensionsEnding } from '#governance';
+import {
+  enactMeasureDecider,
+  checkEmergencyMeasure,
+  proposalFold,
+  protocolStatusView,
+  suspensionDecider,
+  suspensionEndProcess,
+} from '#governance';
 import { after, type Quantity } from '#kernel';
 import { folded, given, NOON } from '../../support/given.ts';
 import {
@@ -52,15 +59,15 @@ const by = { actor: NOOR };
 
 describe('a suspension', () => {
   test('is for 72 hours, or for less if the guardian says so', () => {
-    given(suspension, ...there, asGuardian)
+    given(suspensionDecider, ...there, asGuardian)
       .when('SuspendClause', asked, by)
       .then(suspended());
     const evening = after(NOON, { hours: 8 });
-    given(suspension, ...there, asGuardian)
+    given(suspensionDecider, ...there, asGuardian)
       .when('SuspendClause', { ...asked, until: evening }, by)
       .then(suspended(evening));
     for (const until of [NOON, after(NOON, { hours: 72, seconds: 1 })]) {
-      given(suspension, ...there, asGuardian)
+      given(suspensionDecider, ...there, asGuardian)
         .when('SuspendClause', { ...asked, until }, by)
         .thenRefused('SuspensionTooLong', { latest: inThreeDays });
     }
@@ -68,19 +75,19 @@ describe('a suspension', () => {
 
   test('is decided by a guardian, in their own name', () => {
     for (const standing of [member, outsider])
-      given(suspension, ...there, { membership: standing, represented: [] })
+      given(suspensionDecider, ...there, { membership: standing, represented: [] })
         .when('SuspendClause', asked, by)
         .thenRefused('GuardianRequired');
-    given(suspension, ...there, asGuardian)
+    given(suspensionDecider, ...there, asGuardian)
       .when('SuspendClause', asked, { ...by, onBehalfOf: ZARA })
       .thenRefused('GuardianRequired');
   });
 
   test('applies only to a clause in force', () => {
-    given(suspension, ...inForce, asGuardian)
+    given(suspensionDecider, ...inForce, asGuardian)
       .when('SuspendClause', asked, by)
       .thenRefused('ProtocolNotInForce');
-    given(suspension, ...there, asGuardian)
+    given(suspensionDecider, ...there, asGuardian)
       .when('SuspendClause', { ...asked, clause: 'other' }, by)
       .thenRefused('NoSuchClause', { clauses: ['c1'] });
   });
@@ -88,7 +95,7 @@ describe('a suspension', () => {
   test('lasts 72 hours in total per text, and each guardian can order it once', () => {
     const another = { actor: ZARA };
     const suspend = (who: typeof by, now: string, ...past: readonly CharterEvent[]) =>
-      given(suspension, ...there, ...past, asGuardian).when('SuspendClause', asked, { ...who, now });
+      given(suspensionDecider, ...there, ...past, asGuardian).when('SuspendClause', asked, { ...who, now });
     for (const past of [[suspended()], [suspended(), ended()]])
       suspend(by, NOON, ...past).thenRefused('SuspendedBefore');
     suspend(another, NOON, suspended()).thenRefused('SuspendedBefore');
@@ -96,7 +103,7 @@ describe('a suspension', () => {
     const later = suspend(another, after(NOON, { hours: 1 }), suspended(after(NOON, { seconds: 1 })), ended());
     later.then({ ...suspended(), data: { ...suspended().data, by: ZARA } } as CharterEvent);
     suspend(another, inThreeDays, suspended(after(NOON, { seconds: 1 })), ended()).thenRefused('SuspendedBefore');
-    given(suspension, ...there, suspended(), ended(), enacted('q', 3), asGuardian)
+    given(suspensionDecider, ...there, suspended(), ended(), enacted('q', 3), asGuardian)
       .when('SuspendClause', asked, by)
       .then(suspended(inThreeDays, 3));
   });
@@ -109,7 +116,7 @@ describe('a suspension', () => {
       data: { proposal: P, protocol: 'moss-stays', clause: 'c1', charterRevision: 2, until },
     };
     const deciding = folded(
-      proposal,
+      proposalFold,
       drafted(ILMARI, 1, { ...text, measure }),
       ...inDeliberation.slice(1),
       frozen(2),
@@ -120,7 +127,11 @@ describe('a suspension', () => {
       certified(5, 1, 'passed'),
     );
     const enact = (now: string, ...past: readonly CharterEvent[]) =>
-      given(enactment, ...there, ...past, { proposal: deciding }).when('EnactMeasure', { proposal: P }, { now });
+      given(enactMeasureDecider, ...there, ...past, { proposal: deciding }).when(
+        'EnactMeasure',
+        { proposal: P },
+        { now },
+      );
     enact(after(NOON, { hours: 71 }), suspended()).then(ratified);
     enact(inThreeDays, suspended()).then({
       type: 'MeasureRefused',
@@ -128,28 +139,32 @@ describe('a suspension', () => {
     });
     const key = 'moss-stays c1 2';
     const body = { protocol: 'moss-stays', clause: 'c1', charterRevision: 2 };
-    given(suspensionsEnding, ...there, suspended(), ratified).thenRuns(key, { command: 'EndSuspension', body }, until);
-    given(suspension, ...there, suspended(), ratified, { membership: outsider })
+    given(suspensionEndProcess, ...there, suspended(), ratified).thenRuns(
+      key,
+      { command: 'EndSuspension', body },
+      until,
+    );
+    given(suspensionDecider, ...there, suspended(), ratified, { membership: outsider })
       .when('EndSuspension', body, { actor: 'system', now: inThreeDays })
       .thenRefused('NotYetDue', { due: until });
     // An emergency session gives time for a vote of all, and not for another emergency.
     const asked = (...past: readonly CharterEvent[]) =>
-      faultInEmergency(measure, folded(charter, ...there, ...past) as CharterInForce)?.name;
+      checkEmergencyMeasure(measure, folded(charter, ...there, ...past) as CharterInForce)?.name;
     expect([asked(suspended()), asked(suspended(), ratified)]).toEqual([undefined, 'NotForEmergency']);
   });
 
   test('is ended automatically by the service, whatever has happened to the text', () => {
     const key = 'moss-stays c1 2';
     const body = { protocol: 'moss-stays', clause: 'c1', charterRevision: 2 };
-    given(suspensionsEnding, ...there, suspended())
+    given(suspensionEndProcess, ...there, suspended())
       .thenOwed(key)
       .thenRuns(key, { command: 'EndSuspension', body }, inThreeDays);
-    given(suspensionsEnding, ...there, suspended(), enacted('q', 3)).thenOwed(key);
-    given(suspensionsEnding, ...there, suspended(), ended()).thenOwed();
-    given(suspension, ...there, suspended(), { membership: outsider })
+    given(suspensionEndProcess, ...there, suspended(), enacted('q', 3)).thenOwed(key);
+    given(suspensionEndProcess, ...there, suspended(), ended()).thenOwed();
+    given(suspensionDecider, ...there, suspended(), { membership: outsider })
       .when('EndSuspension', body, { actor: 'system', now: inThreeDays })
       .then(ended());
-    given(suspension, ...there, suspended(), asGuardian)
+    given(suspensionDecider, ...there, suspended(), asGuardian)
       .when('EndSuspension', body, by)
       .thenRefused('NotYetDue');
   });
@@ -186,7 +201,7 @@ describe('while a clause is suspended', () => {
     at: NOON,
   };
   const denied = (at: string, more: Partial<Movement> = {}) => {
-    const verdict = evaluate(bindingsOf(state, at), { ...movement, ...more, at });
+    const verdict = evaluateClauses(bindingsOf(state, at), { ...movement, ...more, at });
     return verdict.allowed ? [] : verdict.denied.map(({ clause }) => clause);
   };
 
@@ -218,7 +233,7 @@ describe('while a clause is suspended', () => {
       allotted: { to: ZARA, of: { 'harvest shares': { yielded, taken } } },
     };
     const verdict = (clauses: readonly Clause[]) =>
-      evaluate([{ protocol: 'harvest', title: 'Harvest', clauses, suspended: ['shares'] }], wants);
+      evaluateClauses([{ protocol: 'harvest', title: 'Harvest', clauses, suspended: ['shares'] }], wants);
     expect(verdict([excepting, shares])).toMatchObject({ allowed: false, denied: [{ clause: 'shares' }] });
     expect(verdict([shares])).toEqual({ allowed: true });
   });
@@ -243,9 +258,9 @@ describe('while a clause is suspended', () => {
 
   test('the protocol’s row says so', () => {
     const row = { clause: 'c1', ground: 'endangers-people', by: NOOR, until: inThreeDays };
-    given(protocolStatus, ...there, suspended()).thenRow('protocol', 'moss-stays', { suspended: [row] });
-    given(protocolStatus, ...there, suspended(), ended()).thenRow('protocol', 'moss-stays', { suspended: [] });
-    given(protocolStatus, ...there, suspended(), enacted('q', 3), suspended(inThreeDays, 3), ended(2)).thenRow(
+    given(protocolStatusView, ...there, suspended()).thenRow('protocol', 'moss-stays', { suspended: [row] });
+    given(protocolStatusView, ...there, suspended(), ended()).thenRow('protocol', 'moss-stays', { suspended: [] });
+    given(protocolStatusView, ...there, suspended(), enacted('q', 3), suspended(inThreeDays, 3), ended(2)).thenRow(
       'protocol',
       'moss-stays',
       { suspended: [row] },

@@ -1,20 +1,20 @@
 // Signs of life while a vote is open: what of them an outage is, and how it extends the vote.
 import { describe, expect, test } from '@jest/globals';
-import { faultOfRules, FOUNDING_RULES, sameRules } from '#community';
+import { findRulesFault, FOUNDING_RULES, areRulesEquivalent } from '#community';
 import {
   availability,
-  availabilityConfirming,
-  availabilityWatching,
-  confirming,
-  missedIn,
-  outageIn,
-  proposal,
-  pollsClosing,
-  protocolStatus,
-  voting,
+  heartbeatProcess,
+  availabilityWatchProcess,
+  availabilityDecider,
+  outagesDuringVote,
+  outageTermsFor,
+  proposalFold,
+  closePollsProcess,
+  protocolStatusView,
+  votingDecider,
   type Availability,
   type AvailabilityEvent,
-  type PresentProposal,
+  type ExistingProposal,
   type ProposalEvent,
 } from '#governance';
 import { after, msOf, type Duration } from '#kernel';
@@ -59,39 +59,41 @@ const sign = (time: string, position = 20, last = false): Past<AvailabilityEvent
 describe('signs of life', () => {
   test('are scheduled only while a vote that an outage would extend is open', () => {
     const body = { proposal: P, since: OPENS };
-    given(availabilityWatching, opened()).thenRuns(P, { command: 'WatchAvailability', body });
-    given(availabilityWatching, opened(), watched()).thenOwed();
-    given(availabilityWatching, { type: 'VotingOpened', data: { proposal: P, closesAt: CLOSES } }).thenOwed();
-    given(availabilityConfirming, watched()).thenRuns(
+    given(availabilityWatchProcess, opened()).thenRuns(P, { command: 'WatchAvailability', body });
+    given(availabilityWatchProcess, opened(), watched()).thenOwed();
+    given(availabilityWatchProcess, { type: 'VotingOpened', data: { proposal: P, closesAt: CLOSES } }).thenOwed();
+    given(heartbeatProcess, watched()).thenRuns(
       'self',
       { command: 'ConfirmAvailability', body: {} },
       into({ minutes: 30 }),
     );
-    given(availabilityConfirming, watched(), sign(into({ minutes: 30 }))).thenRuns(
+    given(heartbeatProcess, watched(), sign(into({ minutes: 30 }))).thenRuns(
       'self',
       { command: 'ConfirmAvailability', body: {} },
       into({ hours: 1 }),
     );
-    given(availabilityConfirming, watched(), sign(CLOSES, 20, true)).thenOwed();
+    given(heartbeatProcess, watched(), sign(CLOSES, 20, true)).thenOwed();
   });
 
   test('come twice per tolerated outage period, once each, whichever replica records them', () => {
-    const watch = { proposal: folded(proposal, ...open()) };
-    given(confirming, watch).when('WatchAvailability', { proposal: P, since: OPENS }, { now: OPENS }).then(watched());
-    given(confirming, watched(), watch)
+    const watch = { proposal: folded(proposalFold, ...open()) };
+    given(availabilityDecider, watch)
+      .when('WatchAvailability', { proposal: P, since: OPENS }, { now: OPENS })
+      .then(watched());
+    given(availabilityDecider, watched(), watch)
       .when('ConfirmAvailability', {}, { now: into({ minutes: 30 }) })
       .then(sign(into({ minutes: 30 })));
-    given(confirming, watched(), sign(into({ minutes: 30 })), watch)
+    given(availabilityDecider, watched(), sign(into({ minutes: 30 })), watch)
       .when('ConfirmAvailability', {}, { now: into({ minutes: 30 }) })
       .thenRefused('NotYetDue', { due: into({ hours: 1 }) });
-    given(confirming, watched(), watch)
+    given(availabilityDecider, watched(), watch)
       .when('ConfirmAvailability', {}, { now: CLOSES })
       .then(sign(CLOSES, 20, true));
-    given(confirming, watch).when('ConfirmAvailability', {}).thenRefused('NotYetDue');
+    given(availabilityDecider, watch).when('ConfirmAvailability', {}).thenRefused('NotYetDue');
   });
 
   test('are not postponed when another vote opens meanwhile', () => {
-    const { decision } = given(confirming, watched(), { proposal: folded(proposal, ...open()) }).when(
+    const { decision } = given(availabilityDecider, watched(), { proposal: folded(proposalFold, ...open()) }).when(
       'WatchAvailability',
       { proposal: P, since: OPENS },
       { now: into({ minutes: 20 }) },
@@ -102,9 +104,9 @@ describe('signs of life', () => {
 
 describe('an outage', () => {
   const vote = (late: Duration = {}) =>
-    folded(proposal, ...open(late), at(pollsClosed, { position: 42 })) as PresentProposal;
+    folded(proposalFold, ...open(late), at(pollsClosed, { position: 42 })) as ExistingProposal;
   const missed = (signs: readonly Past<AvailabilityEvent>[], of = vote()) =>
-    missedIn(of, folded(availability, ...signs));
+    outagesDuringVote(of, folded(availability, ...signs));
 
   test('is a gap between signs of life longer than the charter tolerates, by the log’s clock', () => {
     const away = { from: into({ days: 1 }), to: into({ days: 1, hours: 9 }) };
@@ -129,9 +131,12 @@ describe('an outage', () => {
     sign(into({ days: 1, hours: 9 })),
   );
   const close = (past: readonly Past<ProposalEvent>[], swing?: object) =>
-    given(voting, past, at(pollsClosed, { position: 42 }), {
+    given(votingDecider, past, at(pollsClosed, { position: 42 }), {
       ...none,
-      missed: missedIn(folded(proposal, ...past, at(pollsClosed, { position: 42 })) as PresentProposal, nineHours),
+      missed: outagesDuringVote(
+        folded(proposalFold, ...past, at(pollsClosed, { position: 42 })) as ExistingProposal,
+        nineHours,
+      ),
       ...(swing ? { swing: swing as never } : {}),
     }).when('CloseVoting', { proposal: P }, { now: CLOSES });
   const goesOn: ProposalEvent = {
@@ -158,17 +163,17 @@ describe('an outage', () => {
       accepted: true,
       events: [{ data: { reason: 'LateSwing' } }],
     });
-    expect(folded(proposal, ...again)).toMatchObject({
+    expect(folded(proposalFold, ...again)).toMatchObject({
       status: 'voting',
       extended: 'Outage',
       frozen: { lateSwing: { until: after(EXTENDED_TO, { hours: 9 }) } },
     });
-    given(pollsClosing, again).thenRuns(
+    given(closePollsProcess, again).thenRuns(
       P,
       { command: 'ClosePolls', body: { proposal: P } },
       after(CLOSES, { hours: 9 }),
     );
-    given(protocolStatus, again).thenRow('proposal', P, {
+    given(protocolStatusView, again).thenRow('proposal', P, {
       state: 'voting',
       extended: 'Outage',
       closesAt: after(CLOSES, { hours: 9 }),
@@ -191,7 +196,7 @@ describe('an outage', () => {
 
 test('a short vote tolerates an outage of half its length, and a vote of a few minutes has no signs of life', () => {
   const fixed = (closesAt: string, outage: Duration = { hours: 12 }) =>
-    outageIn({ ...FOUNDING_RULES, outage }, OPENS, closesAt).outage;
+    outageTermsFor({ ...FOUNDING_RULES, outage }, OPENS, closesAt).outage;
   expect([
     fixed(CLOSES),
     fixed(into({ hours: 6 })),
@@ -202,10 +207,10 @@ test('a short vote tolerates an outage of half its length, and a vote of a few m
 });
 
 test('an outage limit of zero switches the rule off, and a limit short enough to flood the log is refused', () => {
-  expect(faultOfRules({ ...FOUNDING_RULES, outage: { minutes: 9 } })).toBe(
+  expect(findRulesFault({ ...FOUNDING_RULES, outage: { minutes: 9 } })).toBe(
     'an outage lasts between 10 minutes and 90 days',
   );
-  for (const outage of [{}, { minutes: 10 }]) expect(faultOfRules({ ...FOUNDING_RULES, outage })).toBeUndefined();
+  for (const outage of [{}, { minutes: 10 }]) expect(findRulesFault({ ...FOUNDING_RULES, outage })).toBeUndefined();
   const { outage: _, ...silent } = FOUNDING_RULES;
-  expect(sameRules(silent, { ...FOUNDING_RULES, outage: { hours: 0 } })).toBe(true);
+  expect(areRulesEquivalent(silent, { ...FOUNDING_RULES, outage: { hours: 0 } })).toBe(true);
 });

@@ -1,7 +1,7 @@
 // One member's ballot.
 import { describe, test } from '@jest/globals';
 import { membership, type MembershipEvent } from '#community';
-import { ballot, proposal } from '#governance';
+import { ballotDecider, proposalFold } from '#governance';
 import { msOf } from '#kernel';
 import { at, folded, given, NOON } from '../../support/given.ts';
 import {
@@ -30,7 +30,7 @@ import {
 
 const JUST_BEFORE = new Date(msOf(CLOSES) - 1).toISOString();
 /** Frozen at position 4. */
-const voting = folded(proposal, ...inVoting);
+const voting = folded(proposalFold, ...inVoting);
 const onRoll = { proposal: voting, membership: folded(membership, admitted(ILMARI, ['member'], { position: 4 })) };
 const vote = (choice: 'yes' | 'no' | 'abstain') =>
   ['CastBallot', { proposal: P, choice }, { actor: ILMARI, now: JUST_BEFORE }] as const;
@@ -49,34 +49,34 @@ const byRegister: MembershipEvent = {
 describe('a ballot', () => {
   test('is yes, no or abstain, cast by somebody on the roll while the vote is open', () => {
     for (const choice of ['yes', 'no', 'abstain'] as const)
-      given(ballot, onRoll)
+      given(ballotDecider, onRoll)
         .when(...vote(choice))
         .then(cast(ILMARI, choice));
   });
 
   test('can be replaced by another choice, any number of times', () => {
-    given(ballot, cast(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), onRoll)
       .when(...vote('no'))
       .then(cast(ILMARI, 'no', 0));
-    given(ballot, cast(ILMARI, 'yes'), cast(ILMARI, 'no', 0), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), cast(ILMARI, 'no', 0), onRoll)
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes', 1));
-    given(ballot, cast(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), onRoll)
       .when(...vote('yes'))
       .thenRefused('SameChoice');
   });
 
   test('can be withdrawn, and cast again', () => {
-    given(ballot, cast(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), onRoll)
       .when(...withdraw)
       .then(withdrawn(ILMARI, 'yes'));
-    given(ballot, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), onRoll)
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes'));
-    given(ballot, onRoll)
+    given(ballotDecider, onRoll)
       .when(...withdraw)
       .thenRefused('NoBallot');
-    given(ballot, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), withdrawn(ILMARI, 'yes'), onRoll)
       .when(...withdraw)
       .thenRefused('NoBallot');
   });
@@ -85,16 +85,16 @@ describe('a ballot', () => {
     const often = Array.from({ length: 1_000 }, (_, n) =>
       cast(ILMARI, n % 2 === 0 ? 'yes' : 'no', n === 0 ? undefined : n - 1),
     );
-    given(ballot, often.slice(1), onRoll)
+    given(ballotDecider, often.slice(1), onRoll)
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes', 998));
-    given(ballot, often, onRoll)
+    given(ballotDecider, often, onRoll)
       .when(...vote('yes'))
       .thenRefused('BallotCastTooOften', { most: 1_000 });
-    given(ballot, often, onRoll)
+    given(ballotDecider, often, onRoll)
       .when(...withdraw)
       .then(withdrawn(ILMARI, 'no'));
-    given(ballot, [...often, withdrawn(ILMARI, 'no')], onRoll)
+    given(ballotDecider, [...often, withdrawn(ILMARI, 'no')], onRoll)
       .when(...vote('yes'))
       .thenRefused('BallotCastTooOften');
   });
@@ -111,33 +111,33 @@ describe('a ballot', () => {
       sealed(),
       opened,
     ];
-    const again = { ...onRoll, proposal: folded(proposal, ...later) };
-    given(ballot, cast(ILMARI, 'yes'), again)
+    const again = { ...onRoll, proposal: folded(proposalFold, ...later) };
+    given(ballotDecider, cast(ILMARI, 'yes'), again)
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes', undefined, 2));
-    given(ballot, cast(ILMARI, 'yes'), again)
+    given(ballotDecider, cast(ILMARI, 'yes'), again)
       .when(...withdraw)
       .thenRefused('NoBallot');
-    given(ballot, cast(ILMARI, 'yes'), cast(ILMARI, 'yes', undefined, 2), again)
+    given(ballotDecider, cast(ILMARI, 'yes'), cast(ILMARI, 'yes', undefined, 2), again)
       .when(...vote('no'))
       .then(cast(ILMARI, 'no', 1, 2));
   });
 
   test('is refused from the closing time on, even if the polls have not been closed yet', () => {
-    given(ballot, onRoll)
+    given(ballotDecider, onRoll)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, now: CLOSES })
       .thenRefused('VotingNotOpen', { closesAt: CLOSES });
-    given(ballot, cast(ILMARI, 'yes'), onRoll)
+    given(ballotDecider, cast(ILMARI, 'yes'), onRoll)
       .when('WithdrawBallot', { proposal: P }, { actor: ILMARI, now: CLOSES })
       .thenRefused('VotingNotOpen');
   });
 
   test('is accepted until the second close if the vote is extended', () => {
-    const goesOn = { ...onRoll, proposal: folded(proposal, ...inVoting, pollsClosed, extended) };
-    given(ballot, cast(ILMARI, 'yes'), goesOn)
+    const goesOn = { ...onRoll, proposal: folded(proposalFold, ...inVoting, pollsClosed, extended) };
+    given(ballotDecider, cast(ILMARI, 'yes'), goesOn)
       .when('CastBallot', { proposal: P, choice: 'no' }, { actor: ILMARI, now: CLOSES })
       .then(cast(ILMARI, 'no', 0));
-    given(ballot, cast(ILMARI, 'yes'), goesOn)
+    given(ballotDecider, cast(ILMARI, 'yes'), goesOn)
       .when('CastBallot', { proposal: P, choice: 'no' }, { actor: ILMARI, now: EXTENDED_TO })
       .thenRefused('VotingNotOpen', { closesAt: EXTENDED_TO });
   });
@@ -149,14 +149,14 @@ describe('a ballot', () => {
       'polls-closed': [...inVoting, pollsClosed],
     };
     for (const [phase, past] of Object.entries(phases)) {
-      given(ballot, { ...onRoll, proposal: folded(proposal, ...past) })
+      given(ballotDecider, { ...onRoll, proposal: folded(proposalFold, ...past) })
         .when(...vote('yes'))
         .thenRefused('VotingNotOpen', { phase });
     }
-    given(ballot, { ...onRoll, proposal: folded(proposal, ...phases.frozen) })
+    given(ballotDecider, { ...onRoll, proposal: folded(proposalFold, ...phases.frozen) })
       .when(...vote('yes'))
       .thenRefused('VotingNotOpen', { opensAt: OPENS });
-    given(ballot, { ...onRoll, proposal: proposal.initial })
+    given(ballotDecider, { ...onRoll, proposal: proposalFold.initial })
       .when(...vote('yes'))
       .thenRefused('NoSuchProposal');
   });
@@ -166,13 +166,13 @@ describe('a ballot', () => {
       proposal: voting,
       membership: folded(membership, admitted(ILMARI, ['member'], { position })),
     });
-    given(ballot, admittedAt(3))
+    given(ballotDecider, admittedAt(3))
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes'));
-    given(ballot, admittedAt(5))
+    given(ballotDecider, admittedAt(5))
       .when(...vote('yes'))
       .thenRefused('NotOnRoll', { frozenAt: 4 });
-    given(ballot, { proposal: voting, membership: outsider })
+    given(ballotDecider, { proposal: voting, membership: outsider })
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: STRANGER, now: NOON })
       .thenRefused('NotOnRoll');
   });
@@ -182,10 +182,10 @@ describe('a ballot', () => {
       proposal: voting,
       membership: folded(membership, at(byRegister, { position })),
     });
-    given(ballot, identified(3))
+    given(ballotDecider, identified(3))
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes'));
-    given(ballot, identified(5))
+    given(ballotDecider, identified(5))
       .when(...vote('yes'))
       .thenRefused('VotesOnPaper', { frozenAt: 4 });
   });
@@ -194,21 +194,21 @@ describe('a ballot', () => {
     const waiting = { ...frozen(), data: { ...frozen().data, membershipBeforeFreeze: { days: 1 } } } as ReturnType<
       typeof frozen
     >;
-    const strict = folded(proposal, ...inDeliberation, at(waiting, { position: 4 }), sealed(), opened);
+    const strict = folded(proposalFold, ...inDeliberation, at(waiting, { position: 4 }), sealed(), opened);
     const since = (ms: number) => ({
       proposal: strict,
       membership: folded(membership, admitted(ILMARI, ['member'], { position: 1, time: msOf(NOON) - ms })),
     });
-    given(ballot, since(86_400_000))
+    given(ballotDecider, since(86_400_000))
       .when(...vote('yes'))
       .then(cast(ILMARI, 'yes'));
-    given(ballot, since(86_399_999))
+    given(ballotDecider, since(86_399_999))
       .when(...vote('yes'))
       .thenRefused('NotOnRoll');
   });
 
   test('cannot be cast for anybody else, even a party that the voter represents', () => {
-    given(ballot, onRoll)
+    given(ballotDecider, onRoll)
       .when('CastBallot', { proposal: P, choice: 'yes' }, { actor: ILMARI, onBehalfOf: 'acme', now: JUST_BEFORE })
       .thenRefused('VotesInOwnName');
   });

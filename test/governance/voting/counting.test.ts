@@ -3,16 +3,16 @@ import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import {
   ballotStream,
-  count,
+  ballotCountInquiry,
   proposalStream,
-  protocolStatus,
-  tallied,
+  protocolStatusView,
+  toTally,
   type BallotEvent,
   type Choice,
   type ProposalEvent,
 } from '#governance';
 import { catalogue } from '#registry.ts';
-import { recordedOf, wholeLog } from '#runtime';
+import { toRecordedEvent, readLogAsOf } from '#runtime';
 import { logOf } from '../../support/log-of.ts';
 import { RememberedView } from '../../support/memory-tables.ts';
 import { cast, frozen, inDeliberation, opened, P, sealed, withdrawn } from '../village.ts';
@@ -44,13 +44,15 @@ test('the tally as of any position matches the ballots up to there, from the log
       const log = await logOf(...told(deeds));
       const begun = log.head().position - deeds.length;
       const view = new RememberedView(
-        protocolStatus,
-        log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []),
+        protocolStatusView,
+        log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []),
       );
       for (let n = 0; n <= deeds.length; n += 1) {
         const counts = plainly(deeds.slice(0, n));
-        expect(count.answer(wholeLog(log, catalogue, begun + n), { proposal: P })).toMatchObject(counts);
-        expect(tallied(view.at(begun + n).tally.get(P))).toMatchObject(counts);
+        expect(ballotCountInquiry.answer(readLogAsOf(log, catalogue, begun + n), { proposal: P })).toMatchObject(
+          counts,
+        );
+        expect(toTally(view.at(begun + n).tally.get(P))).toMatchObject(counts);
       }
       await log.shutdown();
     }),
@@ -69,7 +71,7 @@ test('the tally does not depend on the order of voters, as long as each voter’
       }
       const logs = await Promise.all([deeds, mixed].map((each) => logOf(...told(each))));
       const [one, other] = logs.map((log) =>
-        count.answer(wholeLog(log, catalogue, log.head().position), { proposal: P }),
+        ballotCountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P }),
       );
       expect(other).toEqual(one);
       for (const log of logs) await log.shutdown();

@@ -1,7 +1,13 @@
 // A steward closes a vote before its deadline.
 import { expect, test } from '@jest/globals';
 import { FOUNDING_RULES } from '#community';
-import { closingEarly, earlyCloseIn, voting, type Frozen, type ProposalEvent } from '#governance';
+import {
+  earlyCloseDecider,
+  earlyCloseTermsFor,
+  votingDecider,
+  type FrozenTerms,
+  type ProposalEvent,
+} from '#governance';
 import { after } from '#kernel';
 import { given } from '../../support/given.ts';
 import {
@@ -19,7 +25,7 @@ import {
 } from '../village.ts';
 
 const earlyClose = { quiet: { hours: 7 } };
-const voted = (terms: Partial<Frozen> = {}) => [
+const voted = (terms: Partial<FrozenTerms> = {}) => [
   ...inDeliberation,
   { type: 'ProposalFrozen', data: { ...frozen().data, earlyClose, ...terms } } as ProposalEvent,
   sealed(3),
@@ -34,23 +40,23 @@ const closedEarly: ProposalEvent = { type: 'PollsClosed', data: { proposal: P, e
 const QUIET = after(OPENS, earlyClose.quiet);
 
 test('the freeze fixes a quiet period as long as the late-swing period, if the charter allows closing early', () => {
-  expect(earlyCloseIn(FOUNDING_RULES, OPENS, CLOSES)).toEqual({});
-  expect(earlyCloseIn({ ...FOUNDING_RULES, earlyClose: true }, OPENS, CLOSES)).toEqual({
+  expect(earlyCloseTermsFor(FOUNDING_RULES, OPENS, CLOSES)).toEqual({});
+  expect(earlyCloseTermsFor({ ...FOUNDING_RULES, earlyClose: true }, OPENS, CLOSES)).toEqual({
     earlyClose: { quiet: { seconds: 60_480 } },
   });
 });
 
 test('an open, unanimous vote can be closed at once, by a steward only', () => {
-  given(closingEarly, voted(), ballots('yes', 'yes', 'yes'))
+  given(earlyCloseDecider, voted(), ballots('yes', 'yes', 'yes'))
     .when(...closes())
     .then(closedEarly);
-  given(closingEarly, voted(), ballots('yes', 'yes', 'yes'), { membership: member })
+  given(earlyCloseDecider, voted(), ballots('yes', 'yes', 'yes'), { membership: member })
     .when(...closes())
     .thenRefused('StewardRequired');
 });
 
 test('a vote that was frozen without the rule runs until its deadline', () => {
-  given(closingEarly, inVoting, ballots('yes', 'yes', 'yes'))
+  given(earlyCloseDecider, inVoting, ballots('yes', 'yes', 'yes'))
     .when(...closes())
     .thenRefused('NoEarlyClose');
 });
@@ -60,20 +66,20 @@ test.each([
   ['secret', { privacy: 'secret' }, ['yes', 'yes', 'yes']],
   ['on paper', {}, [null, null, null]],
 ] as const)('a vote that is %s waits for the quiet period', (_, terms, choices) => {
-  const vote = given(closingEarly, voted(terms), ballots(...choices));
+  const vote = given(earlyCloseDecider, voted(terms), ballots(...choices));
   vote.when(...closes(after(OPENS, { hours: 6 }))).thenRefused('BallotsTooRecent', { from: QUIET });
   vote.when(...closes(QUIET)).then(closedEarly);
 });
 
 test('a vote whose deadline has passed cannot be closed early to avoid an extension', () => {
-  given(closingEarly, voted(), ballots('yes', 'yes', 'no'))
+  given(earlyCloseDecider, voted(), ballots('yes', 'yes', 'no'))
     .when(...closes(CLOSES))
     .thenRefused('WrongPhase');
 });
 
 test('neither a late swing nor an outage extends a vote that was closed early', () => {
   const tally = (yes: number, no: number) => ({ yes, no, abstain: 0, stampedLater: [] });
-  given(voting, voted(), closedEarly, {
+  given(votingDecider, voted(), closedEarly, {
     swing: { before: tally(0, 1), now: tally(3, 0) },
     missed: [{ from: OPENS, to: QUIET }],
   })

@@ -2,7 +2,14 @@
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { DecisionRule } from '#community';
-import { canonicalChoice, countOf, elect, type ChooseOne, type ElectionMethod, type ElectionTie } from '#governance';
+import {
+  canonicalChoice,
+  countElection,
+  decideElection,
+  type ChooseOne,
+  type ElectionMethod,
+  type ElectionTie,
+} from '#governance';
 
 const rule: DecisionRule = { quorum: { n: 0, d: 1 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 0, d: 1 } };
 
@@ -25,7 +32,7 @@ function result(
   }: { under?: Partial<DecisionRule>; roll?: number; rollRoot?: string } = {},
 ) {
   const choices = cast.map(([times, choice]) => [canonicalChoice(measure, choice) as string, times] as const);
-  return elect(measure, countOf(measure, choices), { rule: { ...rule, ...under }, roll, rollRoot });
+  return decideElection(measure, countElection(measure, choices), { rule: { ...rule, ...under }, roll, rollRoot });
 }
 
 describe('by ranking', () => {
@@ -74,7 +81,7 @@ describe('by ranking', () => {
 
   test('with equal support the less opposed link is stronger, in votes whose freeze says so', () => {
     const abc = between('ranked', ['a', 'b', 'c']);
-    const count = countOf(abc, [
+    const count = countElection(abc, [
       ['a=b>c', 1],
       ['a=c>b', 1],
       ['a>b>c', 1],
@@ -82,11 +89,11 @@ describe('by ranking', () => {
       ['b>c>a', 2],
     ]);
     const judged = { rule, roll: 10, rollRoot: 'root' };
-    expect(elect(abc, count, { ...judged, equalLinks: 'less-opposed' })).toMatchObject({
+    expect(decideElection(abc, count, { ...judged, equalLinks: 'less-opposed' })).toMatchObject({
       outcome: 'passed',
       election: { elected: 'c' },
     });
-    expect(elect(abc, count, judged)).toMatchObject({ outcome: 'Tied', election: { tied: ['a', 'b', 'c'] } });
+    expect(decideElection(abc, count, judged)).toMatchObject({ outcome: 'Tied', election: { tied: ['a', 'b', 'c'] } });
   });
 
   test('equally good options are reported as a tie, and nothing changes', () => {
@@ -336,7 +343,7 @@ describe('laws', () => {
   test('ballots convert between methods: ranked above the status quo means approved, and the reverse', () => {
     const ranked = between('ranked', ['a', 'b', 'c']);
     expect(
-      countOf(
+      countElection(
         ranked,
         [
           ['a>b>status-quo>c', 2],
@@ -348,7 +355,7 @@ describe('laws', () => {
     ).toEqual({ method: 'approval', ballots: 7, abstain: 0, approvals: [2, 6, 0] });
     const approval = between('approval', ['a', 'b']);
     expect(
-      countOf(
+      countElection(
         approval,
         [
           ['a', 2],

@@ -2,25 +2,25 @@
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, membership, PUBLIC, type CharterEvent } from '#community';
 import {
-  ballot,
+  ballotDecider,
   ballotStream,
-  count,
-  countOf,
-  deliberation,
-  enactment,
-  growth,
+  ballotCountInquiry,
+  countElection,
+  deliberationDecider,
+  enactMeasureDecider,
+  talliesAtPositionsInquiry,
   outlookFor,
-  proposal,
-  proposalFor,
+  proposalFold,
+  findVisibleProposal,
   proposalStream,
-  protocolStatus,
-  recount,
+  protocolStatusView,
+  recountInquiry,
   tallyOverTime,
-  voting,
+  votingDecider,
   type BallotEvent,
   type Certificate,
   type ChooseOne,
-  type PresentProposal,
+  type ExistingProposal,
   type ProposalEvent,
   type ProposalRow,
   type ProposedText,
@@ -28,7 +28,7 @@ import {
 } from '#governance';
 import { contentHash, msOf, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { at, folded, given, recorded, type Past } from '../../support/given.ts';
 import { logOf } from '../../support/log-of.ts';
 import type { MemoryLog } from '../../support/memory-log.ts';
@@ -94,7 +94,7 @@ const byMember = { charter: living, membership: member, unregistered: [], uncata
 
 describe('a proposal with options', () => {
   const draft = (text: ProposedText<ChooseOne>, charter = living) =>
-    given(deliberation, { ...byMember, charter }).when('DraftProposal', text as never, { actor: ILMARI });
+    given(deliberationDecider, { ...byMember, charter }).when('DraftProposal', text as never, { actor: ILMARI });
 
   test('is drafted with what each of them does', () => {
     expect(draft(yard).state).toMatchObject({ status: 'draft', text: yard });
@@ -115,7 +115,7 @@ describe('a proposal with options', () => {
   });
 
   const freeze = (text: ProposedText<ChooseOne>, charterNow = living) =>
-    given(deliberation, drafted(ILMARI, 1, text), submitted, admittedBy(), {
+    given(deliberationDecider, drafted(ILMARI, 1, text), submitted, admittedBy(), {
       ...byMember,
       charter: charterNow,
       membership: steward,
@@ -144,11 +144,11 @@ describe('a proposal with options', () => {
 
 describe('a ballot', () => {
   const context = {
-    proposal: folded(proposal, ...inVoting),
+    proposal: folded(proposalFold, ...inVoting),
     membership: folded(membership, admitted(ILMARI, ['member'], { position: 4 })),
   };
   const says = (choice: string, past: readonly BallotEvent[] = []) =>
-    given(ballot, ...past, context).when('CastBallot', { proposal: P, choice }, { actor: ILMARI, now: OPENS });
+    given(ballotDecider, ...past, context).when('CastBallot', { proposal: P, choice }, { actor: ILMARI, now: OPENS });
 
   test('is stored in canonical form, and is not replaced by an equivalent ballot', () => {
     says('moss=garden>status-quo').then(cast(ILMARI, 'garden=moss>status-quo'));
@@ -185,7 +185,7 @@ const fourBallots = plain(
 
 async function counted(ballots: readonly BallotEvent[] = fourBallots): Promise<Tally> {
   const whole = await told(...ofProposal(inVoting), ...ofBallots(ballots));
-  return count.answer(wholeLog(whole, catalogue, whole.head().position), { proposal: P });
+  return ballotCountInquiry.answer(readLogAsOf(whole, catalogue, whole.head().position), { proposal: P });
 }
 
 describe('the count', () => {
@@ -211,9 +211,13 @@ describe('the count', () => {
     );
     const [opening, end] = [inVoting.length, whole.head().position];
     const positions = Array.from({ length: end - opening + 1 }, (_, n) => opening + n);
-    const each = positions.map((position) => count.answer(wholeLog(whole, catalogue, position), { proposal: P }));
+    const each = positions.map((position) =>
+      ballotCountInquiry.answer(readLogAsOf(whole, catalogue, position), { proposal: P }),
+    );
     expect(each.at(-1)).toMatchObject({ ballots: 2, abstain: 1 });
-    expect(growth.answer(wholeLog(whole, catalogue, end), { proposal: P, positions })).toEqual(each);
+    expect(talliesAtPositionsInquiry.answer(readLogAsOf(whole, catalogue, end), { proposal: P, positions })).toEqual(
+      each,
+    );
   });
 
   test('is certified with every step that led to the result', async () => {
@@ -246,18 +250,18 @@ describe('the count', () => {
         elected: 'moss',
       },
     };
-    given(voting, ...inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), context)
+    given(votingDecider, ...inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), context)
       .when('CertifyProposal', { proposal: P })
       .then({ type: 'ProposalCertified', data: { proposal: P, ...certificate } });
   });
 
   test('extends the vote once if the winner changed in the last part of the voting time', () => {
     const tally = (...ballots: readonly (readonly [string, number])[]): Tally => ({
-      ...countOf(yard.measure, ballots),
+      ...countElection(yard.measure, ballots),
       stampedLater: [],
     });
     const close = (before: Tally, now: Tally) =>
-      given(voting, ...inVoting, at(pollsClosed, { position: 42 }), {
+      given(votingDecider, ...inVoting, at(pollsClosed, { position: 42 }), {
         roll: undefined,
         tally: undefined,
         swing: { before, now },
@@ -302,9 +306,12 @@ const passed = (option: string) => [...inVoting, pollsClosed, votingClosed(7), e
 
 test('only the elected option is enacted', () => {
   const enact = (option: string, ...before: readonly CharterEvent[]) =>
-    given(enactment, ...inForce, ...before, { proposal: folded(proposal, ...passed(option)) }).when('EnactMeasure', {
-      proposal: P,
-    });
+    given(enactMeasureDecider, ...inForce, ...before, { proposal: folded(proposalFold, ...passed(option)) }).when(
+      'EnactMeasure',
+      {
+        proposal: P,
+      },
+    );
   enact('moss').then(enacted(P, 2));
   enact('garden').then({ type: 'ResolutionAdopted', data: { proposal: P, title: 'A garden', prose: 'Herbs.' } });
   enact('garden', enacted('other', 2)).then({
@@ -332,29 +339,29 @@ test('a vote to override a veto is yes or no, and enacts the option that had bee
   ];
   const over = [...passed('moss'), ...vetoed, overriding];
   const context = {
-    proposal: folded(proposal, ...over),
+    proposal: folded(proposalFold, ...over),
     membership: folded(membership, admitted(ILMARI, ['member'], { position: 4 })),
   };
   const says = (choice: string) =>
-    given(ballot, context).when('CastBallot', { proposal: P, choice }, { actor: ILMARI, now: OPENS });
+    given(ballotDecider, context).when('CastBallot', { proposal: P, choice }, { actor: ILMARI, now: OPENS });
   says('yes').then(cast(ILMARI, 'yes', undefined, 2));
   says('moss').thenRefused('InvalidChoice');
   const counted = { roll: undefined, swing: undefined, tally: { yes: 5, no: 1, abstain: 0, stampedLater: [] } };
-  const certified = given(voting, ...over, at(pollsClosed, { position: 30 }), votingClosed(30), counted).when(
+  const certified = given(votingDecider, ...over, at(pollsClosed, { position: 30 }), votingClosed(30), counted).when(
     'CertifyProposal',
     { proposal: P },
   );
-  const enact = given(enactment, ...inForce, {
-    proposal: { ...(certified.state as PresentProposal), status: 'passed' },
+  const enact = given(enactMeasureDecider, ...inForce, {
+    proposal: { ...(certified.state as ExistingProposal), status: 'passed' },
   });
   enact.when('EnactMeasure', { proposal: P }).then(enacted(P, 2));
 });
 
 describe('protocol status', () => {
   const shown = (...more: readonly Past<Event>[]) => {
-    const tables = tablesAfter(protocolStatus, recorded<Event>([...inVoting, ...more]));
+    const tables = tablesAfter(protocolStatusView, recorded<Event>([...inVoting, ...more]));
     const viewer = { person: ZARA, linked: true, member: true, roles: ['member'], parties: [] } as const;
-    return [proposalFor(tables, viewer, P), proposalFor(tables, PUBLIC, P)] as const;
+    return [findVisibleProposal(tables, viewer, P), findVisibleProposal(tables, PUBLIC, P)] as const;
   };
 
   test('counts ballots that mark options as marked, not as zero yes and zero no', () => {
@@ -367,7 +374,7 @@ describe('protocol status', () => {
   });
 
   const open = () => {
-    const tables = tablesAfter(protocolStatus, recorded<Event>([...inVoting, ...fourBallots]));
+    const tables = tablesAfter(protocolStatusView, recorded<Event>([...inVoting, ...fourBallots]));
     return [tables, tables.proposal.get(P) as ProposalRow] as const;
   };
 
@@ -422,7 +429,7 @@ describe('protocol status', () => {
 describe('a recount', () => {
   const certificateOf = async (): Promise<ProposalEvent> => {
     const tally = await counted();
-    const decided = given(voting, ...inVoting, at(pollsClosed, { position: 11 }), votingClosed(11), {
+    const decided = given(votingDecider, ...inVoting, at(pollsClosed, { position: 11 }), votingClosed(11), {
       roll: undefined,
       swing: undefined,
       tally,
@@ -450,7 +457,11 @@ describe('a recount', () => {
       ...ofProposal([pollsClosed, votingClosed(20)]),
       [proposalStream(P), { ...stated, data: { ...stated.data, pollsClosedAt: 20 } } as Event],
     );
-    return recount.answer(wholeLog(whole, catalogue, whole.head().position), { proposal: P, under: {}, ...asked });
+    return recountInquiry.answer(readLogAsOf(whole, catalogue, whole.head().position), {
+      proposal: P,
+      under: {},
+      ...asked,
+    });
   }
 
   test('agrees with an honest certificate, and not with one that has another matrix', async () => {

@@ -1,8 +1,8 @@
 // How an open vote stands, and what it needs to pass.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { FOUNDING_RULES, outcomeOf, type DecisionRule } from '#community';
-import { FRACTION, outlookOf, partsOf, THRESHOLD } from '#governance';
+import { FOUNDING_RULES, decideVoteOutcome, type DecisionRule } from '#community';
+import { FRACTION, outlookOf, parseRuleParts, THRESHOLD } from '#governance';
 
 const { ordinary } = FOUNDING_RULES.decision;
 const counts = (yes: number, no: number, abstain: number, roll: number) => ({ yes, no, abstain, roll });
@@ -29,7 +29,7 @@ describe('the outlook', () => {
         const counted = counts(yes, no, abstain, Math.max(1, yes + no + abstain + absent));
         const { outstanding, yesNeeded } = outlookOf(rule, counted);
         const passing = Array.from({ length: outstanding + 1 }, (_, more) => more).filter(
-          (more) => outcomeOf(rule, { ...counted, yes: yes + more }) === 'passed',
+          (more) => decideVoteOutcome(rule, { ...counted, yes: yes + more }) === 'passed',
         );
         expect(yesNeeded).toBe(passing[0] ?? null);
       }),
@@ -39,16 +39,16 @@ describe('the outlook', () => {
 
 describe('a rule in words', () => {
   test('is read as people write it', () => {
-    expect(partsOf({ quorum: '1/3', turnout: '1/2', threshold: '>1/2', floor: '0/1' })).toEqual({
+    expect(parseRuleParts({ quorum: '1/3', turnout: '1/2', threshold: '>1/2', floor: '0/1' })).toEqual({
       quorum: { n: 1, d: 3 },
       turnout: { n: 1, d: 2 },
       threshold: { n: 1, d: 2, strict: true },
       floor: { n: 0, d: 1 },
     });
-    expect([partsOf({ threshold: '2/3' }), partsOf({ threshold: '>=2/3' })]).toEqual(
+    expect([parseRuleParts({ threshold: '2/3' }), parseRuleParts({ threshold: '>=2/3' })]).toEqual(
       Array(2).fill({ threshold: { n: 2, d: 3, strict: false } }),
     );
-    expect(partsOf({})).toEqual({});
+    expect(parseRuleParts({})).toEqual({});
   });
 
   test('must be a fraction of whole numbers', () => {

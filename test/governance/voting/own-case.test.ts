@@ -11,13 +11,13 @@ import {
   pollingStream,
   pollingView,
   proposalStream,
-  protocolStatus,
+  protocolStatusView,
   type ProposalEvent,
 } from '#governance';
 import { featuresOf } from '#http';
 import { after, commandIdOfRequest, SimulatedClock, type Event, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { CommandExecutor, recordedOf, type Views } from '#runtime';
+import { CommandExecutor, toRecordedEvent, type Views } from '#runtime';
 import { secrets } from '../../engine/runtime/service.ts';
 import { NOON, recorded } from '../../support/given.ts';
 import { inquireIn } from '../../support/inquire.ts';
@@ -103,7 +103,7 @@ const upToTimelock: ProposalEvent[] = [
 async function village(...past: readonly (readonly [stream: string, ...events: Event[]])[]) {
   const clock = new SimulatedClock(NOON);
   const log = new MemoryLog({ clock });
-  const history = (): Recorded[] => log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+  const history = (): Recorded[] => log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   const views: Views = {
     read: (view, { asOf = log.head().position } = {}) =>
       Promise.resolve({ position: asOf, tables: new RememberedView(view, history()).at(asOf) }) as never,
@@ -313,7 +313,7 @@ test('a guardian cannot suspend a clause about a party they act for, but a claus
 });
 
 test('none of these tasks appear on the page of the party’s representative', () => {
-  const votes = tablesAfter(protocolStatus, recorded(upToCanvass));
+  const votes = tablesAfter(protocolStatusView, recorded(upToCanvass));
   const polling = tablesAfter(pollingView, recorded([...upToCanvass, claimed as Event]));
   const waits = (...parties: readonly string[]) =>
     claimsAwaiting(polling, votes, { person: NOOR, linked: true, member: true, roles: ['steward'], parties }, 9).length;

@@ -4,9 +4,9 @@ import * as fc from 'fast-check';
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { CHARTER_STREAM, FOUNDING_RULES, memberStream, type Rules } from '#community';
 import {
-  aftermathProcesses,
-  canvassEnding,
-  proposal,
+  enactmentProcesses,
+  canvassEndProcess,
+  proposalFold,
   proposalStream,
   votingProcesses,
   type Proposal,
@@ -15,7 +15,7 @@ import {
 import { featuresOf } from '#http';
 import { commandIdOfRequest, msOf, SimulatedClock, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { CommandExecutor, recordedOf, wholeLog, type Process, type Views } from '#runtime';
+import { CommandExecutor, toRecordedEvent, readLogAsOf, type Process, type Views } from '#runtime';
 import { owedIn } from '../../engine/runtime/owed.ts';
 import { secrets } from '../../engine/runtime/service.ts';
 import { NOON } from '../../support/given.ts';
@@ -39,7 +39,7 @@ const RULES: Rules = {
   veto: { guardians: 2, grounds: ['unlawful'], window: { days: 2 }, override: ORDINARY },
 };
 /** What the service owes a proposal. */
-const processes = [...votingProcesses, canvassEnding, ...aftermathProcesses];
+const processes = [...votingProcesses, canvassEndProcess, ...enactmentProcesses];
 const TEXT = {
   title: 'Moss stays',
   prose: 'Nobody outside gets our moss.',
@@ -73,11 +73,11 @@ class Village {
   }
 
   get history(): Recorded[] {
-    return this.log.readAll(0).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+    return this.log.readAll(0).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   }
 
   get state(): Exclude<Proposal, { status: 'absent' }> {
-    return wholeLog(this.log, catalogue, Infinity).fold(proposal, proposalStream(this.id)) as Exclude<
+    return readLogAsOf(this.log, catalogue, Infinity).fold(proposalFold, proposalStream(this.id)) as Exclude<
       Proposal,
       { status: 'absent' }
     >;

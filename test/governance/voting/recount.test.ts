@@ -1,11 +1,18 @@
 // A certified vote, counted once more from the log alone.
 import { afterEach, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { outcomeOf, type MembershipEvent } from '#community';
-import { ballotStream, proposalStream, recount, type BallotEvent, type Choice, type ProposalEvent } from '#governance';
+import { decideVoteOutcome, type MembershipEvent } from '#community';
+import {
+  ballotStream,
+  proposalStream,
+  recountInquiry,
+  type BallotEvent,
+  type Choice,
+  type ProposalEvent,
+} from '#governance';
 import { derivedId, type Event } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { append } from '../../support/log-of.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
 import {
@@ -70,7 +77,7 @@ async function voted(
 }
 
 async function certify(pollsClosedAt: number, counts: Record<Choice, number>, roll: number): Promise<void> {
-  const outcome = outcomeOf(ORDINARY, { ...counts, roll });
+  const outcome = decideVoteOutcome(ORDINARY, { ...counts, roll });
   const certificate = certified(counts.yes, counts.no, outcome, counts.abstain, roll);
   await happens(proposalStream(P), votingClosed(pollsClosedAt), {
     ...certificate,
@@ -78,7 +85,8 @@ async function certify(pollsClosedAt: number, counts: Record<Choice, number>, ro
   } as ProposalEvent);
 }
 
-const recounted = (under = {}) => recount.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, under });
+const recounted = (under = {}) =>
+  recountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P, under });
 
 test('agrees with an honest certificate, counting only this proposal’s ballots, up to its close, from people on the roll', async () => {
   const deed = fc.tuple(
@@ -91,7 +99,7 @@ test('agrees with an honest certificate, counting only this proposal’s ballots
       await certify(pollsClosedAt, counts, 6);
       expect(await recounted()).toMatchObject({
         agrees: true,
-        recounted: { ...counts, roll: 6, outcome: outcomeOf(ORDINARY, { ...counts, roll: 6 }) },
+        recounted: { ...counts, roll: 6, outcome: decideVoteOutcome(ORDINARY, { ...counts, roll: 6 }) },
       });
       await log.shutdown();
     }),
@@ -166,9 +174,9 @@ test('of a rebased proposal covers the last certified vote, and finds none as of
     data: { proposal: P, round: 2, voter: voter(3), choice: 'no' },
   });
   expect(await recounted()).toMatchObject({ round: 1, agrees: true, recounted: { yes: 2, no: 1 } });
-  await expect(recount.answer(wholeLog(log, catalogue, pollsClosedAt), { proposal: P, under: {} })).rejects.toThrow(
-    expect.objectContaining({ name: 'NotCertified' }),
-  );
+  await expect(
+    recountInquiry.answer(readLogAsOf(log, catalogue, pollsClosedAt), { proposal: P, under: {} }),
+  ).rejects.toThrow(expect.objectContaining({ name: 'NotCertified' }));
 });
 
 test('needs a certificate', async () => {
@@ -177,6 +185,6 @@ test('needs a certificate', async () => {
     expect.objectContaining({ name: 'NotCertified', details: { phase: 'polls-closed' } }),
   );
   await expect(
-    recount.answer(wholeLog(log, catalogue, log.head().position), { proposal: derivedId(P), under: {} }),
+    recountInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: derivedId(P), under: {} }),
   ).rejects.toThrow(expect.objectContaining({ name: 'NoSuchProposal' }));
 });

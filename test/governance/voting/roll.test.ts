@@ -5,19 +5,19 @@ import * as fc from 'fast-check';
 import type { MembershipEvent, RegisterEvent } from '#community';
 import { merkleRoot } from '#kernel';
 import {
-  entryOf,
+  proveRollEntry,
   proposalStream,
   RollEntries,
-  rollSeal,
-  rootOf,
+  rollSealInquiry,
+  rootFromRollEntry,
   saltOf,
-  sealOf,
-  treeOf,
+  computeRollSeal,
+  buildRollTree,
   type ProposalEvent,
   type RollEntry,
 } from '#governance';
 import { catalogue } from '#registry.ts';
-import { wholeLog } from '#runtime';
+import { readLogAsOf } from '#runtime';
 import { inquireIn } from '../../support/inquire.ts';
 import { append } from '../../support/log-of.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
@@ -73,27 +73,27 @@ describe('a sealed roll', () => {
   test('does not depend on the order in which its people are found', () => {
     fc.assert(
       fc.property(fc.shuffledSubarray(persons, { minLength: 3 }), (found) =>
-        expect(sealOf(key, 'p', found)).toEqual(sealOf(key, 'p', persons)),
+        expect(computeRollSeal(key, 'p', found)).toEqual(computeRollSeal(key, 'p', persons)),
       ),
     );
   });
 
   test('changes with every person, proposal and key', () => {
     const roots = [
-      sealOf(key, 'p', persons),
-      sealOf(key, 'p', ['a', 'b', 'd']),
-      sealOf(key, 'p', ['a', 'b']),
-      sealOf(key, 'q', persons),
-      sealOf(Buffer.alloc(32, 8), 'p', persons),
+      computeRollSeal(key, 'p', persons),
+      computeRollSeal(key, 'p', ['a', 'b', 'd']),
+      computeRollSeal(key, 'p', ['a', 'b']),
+      computeRollSeal(key, 'q', persons),
+      computeRollSeal(Buffer.alloc(32, 8), 'p', persons),
     ];
     expect(new Set(roots.map(({ root }) => root)).size).toBe(roots.length);
-    expect(sealOf(key, 'p', [])).toEqual({ size: 0, root: sha().toString('hex') });
+    expect(computeRollSeal(key, 'p', [])).toEqual({ size: 0, root: sha().toString('hex') });
   });
 
   test('can be recomputed from a voter’s own salt, which nobody without the key can guess', () => {
     const salt = createHmac('sha256', key).update('p\na').digest();
     expect(saltOf(key, 'p', 'a')).toEqual(salt);
-    expect(sealOf(key, 'p', ['a']).root).toBe(sha(Buffer.of(0), salt, Buffer.from('a')).toString('hex'));
+    expect(computeRollSeal(key, 'p', ['a']).root).toBe(sha(Buffer.of(0), salt, Buffer.from('a')).toString('hex'));
   });
 });
 
@@ -105,12 +105,12 @@ describe('an entry on the roll', () => {
   test('leads to the sealed root for everybody on the roll, whatever its size', () => {
     for (let count = 1; count <= 40; count += 1) {
       const all = [...new Set(persons(count))];
-      const { root, size } = sealOf(key, 'p', all);
-      const tree = treeOf(key, 'p', all);
+      const { root, size } = computeRollSeal(key, 'p', all);
+      const tree = buildRollTree(key, 'p', all);
       for (const person of all) {
-        const entry = entryOf(key, tree, person);
+        const entry = proveRollEntry(key, tree, person);
         expect(entry).toMatchObject({ person, size, root });
-        expect(rootOf(entry as RollEntry)).toBe(root);
+        expect(rootFromRollEntry(entry as RollEntry)).toBe(root);
       }
     }
   });
@@ -118,9 +118,9 @@ describe('an entry on the roll', () => {
   test('does not exist for somebody off the roll, and proves nothing for another person, index, size or salt', () => {
     const all = persons(13);
     for (const stranger of ['person-0055', 'a stranger', 'stranger'])
-      expect(entryOf(key, treeOf(key, 'p', all), stranger)).toBeUndefined();
-    expect(entryOf(key, treeOf(key, 'p', []), 'stranger')).toBeUndefined();
-    const entry = entryOf(key, treeOf(key, 'p', all), 'person-005') as RollEntry;
+      expect(proveRollEntry(key, buildRollTree(key, 'p', all), stranger)).toBeUndefined();
+    expect(proveRollEntry(key, buildRollTree(key, 'p', []), 'stranger')).toBeUndefined();
+    const entry = proveRollEntry(key, buildRollTree(key, 'p', all), 'person-005') as RollEntry;
     const forged: Partial<RollEntry>[] = [
       { person: 'person-006' },
       { index: 6 },
@@ -131,8 +131,8 @@ describe('an entry on the roll', () => {
       { path: entry.path.slice(1) },
       { path: [...entry.path, '0'.repeat(64)] },
     ];
-    for (const forgery of forged) expect(rootOf({ ...entry, ...forgery })).not.toBe(entry.root);
-    expect(entryOf(key, treeOf(key, 'another', all), 'person-005')?.salt).not.toBe(entry.salt);
+    for (const forgery of forged) expect(rootFromRollEntry({ ...entry, ...forgery })).not.toBe(entry.root);
+    expect(proveRollEntry(key, buildRollTree(key, 'another', all), 'person-005')?.salt).not.toBe(entry.salt);
   });
 });
 
@@ -169,8 +169,8 @@ describe('a roll in the log', () => {
   afterEach(() => log.shutdown());
 
   test('is sealed like a small roll from the view, with individual members, register members and changes from objections', () => {
-    expect(rollSeal.answer(wholeLog(log, catalogue, log.head().position), { proposal: P, key })).toEqual(
-      sealOf(key, P, roll),
+    expect(rollSealInquiry.answer(readLogAsOf(log, catalogue, log.head().position), { proposal: P, key })).toEqual(
+      computeRollSeal(key, P, roll),
     );
   });
 
@@ -180,19 +180,19 @@ describe('a roll in the log', () => {
     const entries = new RollEntries({
       answer: (inquiry, asked, { asOf }) => ((read += 1), inquire(inquiry, asked, asOf)),
     });
-    const { root, size } = sealOf(key, P, roll);
+    const { root, size } = computeRollSeal(key, P, roll);
     const sealed = { proposal: P, frozenAt, root };
     for (const person of roll) {
-      const entry = await entries.of(person, sealed, key);
+      const entry = await entries.proveEntry(person, sealed, key);
       expect(entry).toMatchObject({ person, size, root });
-      expect(rootOf(entry)).toBe(root);
+      expect(rootFromRollEntry(entry)).toBe(root);
     }
-    await expect(entries.of('late-comer', sealed, key)).rejects.toMatchObject({
+    await expect(entries.proveEntry('late-comer', sealed, key)).rejects.toMatchObject({
       name: 'NotOnRoll',
       details: { frozenAt },
     });
     expect(read).toBe(1);
-    await expect(entries.of('founder-1', { ...sealed, root: '0'.repeat(64) }, key)).rejects.toMatchObject({
+    await expect(entries.proveEntry('founder-1', { ...sealed, root: '0'.repeat(64) }, key)).rejects.toMatchObject({
       name: 'RollDiffers',
       details: { found: root },
     });

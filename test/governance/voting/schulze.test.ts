@@ -1,7 +1,7 @@
 // Schulze's method held against published examples, and its laws.
 import { expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { beats, schulze, type Matrix } from '#governance';
+import { beats, rankBySchulze, type Matrix } from '#governance';
 
 /** Pairwise matrix of rankings without equals: `[voters, 'ACBED']`. */
 function pairwiseOf(rankings: readonly (readonly [number, string])[]): number[][] {
@@ -35,7 +35,7 @@ test('45 voters and 5 candidates: “Schulze method”, Wikipedia, example; M. S
     [15, 12, 28, 14],
     [23, 27, 21, 31],
   ]);
-  const { paths, order } = schulze(pairwise);
+  const { paths, order } = rankBySchulze(pairwise);
   expect(withoutDiagonal(paths)).toEqual([
     [28, 28, 30, 24],
     [25, 28, 33, 24],
@@ -47,7 +47,7 @@ test('45 voters and 5 candidates: “Schulze method”, Wikipedia, example; M. S
 });
 
 test('21 voters and 4 candidates: M. Schulze, Social Choice and Welfare 36 (2011), section 3.1', () => {
-  const { order } = schulze(
+  const { order } = rankBySchulze(
     pairwiseOf([
       [8, 'ACDB'],
       [2, 'BADC'],
@@ -66,9 +66,9 @@ test('of two links with equal support the less opposed is stronger: M. Schulze, 
     [2, 0, 4],
     [4, 3, 0],
   ];
-  expect(named(schulze(pairwise, 'less-opposed').order)).toBe('C>A>B');
-  expect(named(schulze(pairwise).order)).toBe('A=B=C');
-  expect(schulze(pairwise, 'less-opposed')).toMatchObject({
+  expect(named(rankBySchulze(pairwise, 'less-opposed').order)).toBe('C>A>B');
+  expect(named(rankBySchulze(pairwise).order)).toBe('A=B=C');
+  expect(rankBySchulze(pairwise, 'less-opposed')).toMatchObject({
     paths: [
       [0, 4, 4],
       [4, 0, 4],
@@ -85,7 +85,7 @@ test('of two links with equal support the less opposed is stronger: M. Schulze, 
 test('a cycle of three equal links leaves all three tied', () => {
   expect(
     named(
-      schulze(
+      rankBySchulze(
         pairwiseOf([
           [1, 'ABC'],
           [1, 'BCA'],
@@ -98,12 +98,12 @@ test('a cycle of three equal links leaves all three tied', () => {
 
 test('with no votes, all options are tied', () => {
   expect(
-    schulze([
+    rankBySchulze([
       [0, 0],
       [0, 0],
     ]).order,
   ).toEqual([[0, 1]]);
-  expect(schulze([]).order).toEqual([]);
+  expect(rankBySchulze([]).order).toEqual([]);
 });
 
 const size = 5;
@@ -139,7 +139,7 @@ function strongestByTrying(
 test.each(ways)('the strongest paths are found (%s)', (way) => {
   fc.assert(
     fc.property(matrix, (pairwise) => {
-      const { paths, opposed } = schulze(pairwise, way);
+      const { paths, opposed } = rankBySchulze(pairwise, way);
       const told = (i: number, j: number): number =>
         (paths[i]?.[j] ?? 0) + (opposed && paths[i]?.[j] ? (9 - (opposed[i]?.[j] ?? 0)) / 10 : 0);
       for (let i = 0; i < size; i += 1)
@@ -153,7 +153,7 @@ test.each(ways)('the strongest paths are found (%s)', (way) => {
 test.each(ways)('the ranking is transitive, and no later group beats an earlier one (%s)', (way) => {
   fc.assert(
     fc.property(matrix, (pairwise) => {
-      const { strengths: paths, order } = schulze(pairwise, way);
+      const { strengths: paths, order } = rankBySchulze(pairwise, way);
       const all = [0, 1, 2, 3, 4];
       for (const i of all)
         for (const j of all)
@@ -167,12 +167,12 @@ test.each(ways)('the ranking is transitive, and no later group beats an earlier 
 test.each(ways)('the order of the options makes no difference (%s)', (way) => {
   fc.assert(
     fc.property(matrix, fc.shuffledSubarray([0, 1, 2, 3, 4], { minLength: size }), (pairwise, mixed) => {
-      const other = schulze(
+      const other = rankBySchulze(
         mixed.map((i) => mixed.map((j) => pairwise[i]?.[j] ?? 0)),
         way,
       );
       const back = other.order.map((group) => group.map((i) => mixed[i] as number).toSorted());
-      expect(back).toEqual(schulze(pairwise, way).order.map((group) => [...group].toSorted()));
+      expect(back).toEqual(rankBySchulze(pairwise, way).order.map((group) => [...group].toSorted()));
     }),
   );
 });
@@ -184,7 +184,7 @@ test.each(ways)('an option that beats every other pairwise is the sole winner (%
         row.every((votes, j) => i === j || votes > (pairwise[j]?.[i] ?? 0)),
       );
       fc.pre(winner >= 0);
-      expect(schulze(pairwise, way).order[0]).toEqual([winner]);
+      expect(rankBySchulze(pairwise, way).order[0]).toEqual([winner]);
     }),
     { numRuns: 60 },
   );

@@ -1,15 +1,15 @@
 // From freeze to certificate, and on to enactment.
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
-import { charter, FOUNDING_RULES, outcomeOf, type CharterEvent } from '#community';
+import { charter, FOUNDING_RULES, decideVoteOutcome, type CharterEvent } from '#community';
 import {
-  conclusion,
-  enactment,
-  foundIn,
-  proposal,
-  protocolStatus,
-  sunset,
-  voting,
+  enactmentConclusionDecider,
+  enactMeasureDecider,
+  enactmentResultOf,
+  proposalFold,
+  protocolStatusView,
+  sunsetDecider,
+  votingDecider,
   type Measure,
   type ProposalEvent,
 } from '#governance';
@@ -52,38 +52,42 @@ const isFrozen = [...inDeliberation, at(frozen(), { position: 4 })];
 describe('the roll', () => {
   test('is sealed once, after the freeze', () => {
     const roll = { ...none, roll: { size: 9, root: 'root' } };
-    given(voting, isFrozen, roll).when('SealRoll', { proposal: P }).then(sealed());
-    given(voting, isFrozen, sealed(), roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
-    given(voting, inDeliberation, roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
+    given(votingDecider, isFrozen, roll).when('SealRoll', { proposal: P }).then(sealed());
+    given(votingDecider, isFrozen, sealed(), roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
+    given(votingDecider, inDeliberation, roll).when('SealRoll', { proposal: P }).thenRefused('WrongPhase');
   });
 });
 
 describe('the vote', () => {
   test('opens at its time, not before, and only on a sealed roll', () => {
-    given(voting, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(opened);
-    given(voting, isFrozen, sealed(), none)
+    given(votingDecider, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(opened);
+    given(votingDecider, isFrozen, sealed(), none)
       .when('OpenVoting', { proposal: P }, { now: NOON })
       .thenRefused('NotYetDue', { due: OPENS });
-    given(voting, isFrozen, none).when('OpenVoting', { proposal: P }, { now: OPENS }).thenRefused('RollNotSealed');
+    given(votingDecider, isFrozen, none)
+      .when('OpenVoting', { proposal: P }, { now: OPENS })
+      .thenRefused('RollNotSealed');
   });
 
   test('never opens on an empty roll', () => {
-    given(voting, isFrozen, sealed(0), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(lapsed);
+    given(votingDecider, isFrozen, sealed(0), none).when('OpenVoting', { proposal: P }, { now: OPENS }).then(lapsed);
   });
 
   test('that could not be opened before its close is held again, so an outage never ends a proposal', () => {
     const returned: ProposalEvent = { type: 'ProposalReturned', data: { proposal: P, reason: 'NotOpenedInTime' } };
-    given(voting, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: CLOSES }).then(returned);
-    expect(folded(proposal, ...isFrozen, sealed(), returned)).toMatchObject({ status: 'deliberation', round: 1 });
+    given(votingDecider, isFrozen, sealed(), none).when('OpenVoting', { proposal: P }, { now: CLOSES }).then(returned);
+    expect(folded(proposalFold, ...isFrozen, sealed(), returned)).toMatchObject({ status: 'deliberation', round: 1 });
   });
 
   test('closes in two steps: the polls at their time, then the voting as of that position', () => {
-    given(voting, inVoting, none).when('ClosePolls', { proposal: P }, { now: CLOSES }).then(pollsClosed);
-    given(voting, inVoting, none).when('ClosePolls', { proposal: P }, { now: OPENS }).thenRefused('NotYetDue');
-    given(voting, inVoting, at(pollsClosed, { position: 42 }), none)
+    given(votingDecider, inVoting, none).when('ClosePolls', { proposal: P }, { now: CLOSES }).then(pollsClosed);
+    given(votingDecider, inVoting, none).when('ClosePolls', { proposal: P }, { now: OPENS }).thenRefused('NotYetDue');
+    given(votingDecider, inVoting, at(pollsClosed, { position: 42 }), none)
       .when('CloseVoting', { proposal: P })
       .then(votingClosed(42));
-    given(voting, inVoting, none).when('CloseVoting', { proposal: P }).thenRefused('WrongPhase', { phase: 'voting' });
+    given(votingDecider, inVoting, none)
+      .when('CloseVoting', { proposal: P })
+      .thenRefused('WrongPhase', { phase: 'voting' });
   });
 
   const tally = (yes: number, no: number) => ({ yes, no, abstain: 0, stampedLater: [] });
@@ -94,7 +98,7 @@ describe('the vote', () => {
     after: readonly [number, number],
     now = CLOSES,
   ) =>
-    given(voting, past, { ...none, swing: { before: tally(...before), now: tally(...after) } }).when(
+    given(votingDecider, past, { ...none, swing: { before: tally(...before), now: tally(...after) } }).when(
       'CloseVoting',
       { proposal: P },
       { now },
@@ -109,7 +113,7 @@ describe('the vote', () => {
     close(polled, [0, 1], [2, 3]).then(votingClosed(42));
     const again = [...polled, extended, at(pollsClosed, { position: 52 })];
     close(again, [2, 2], [3, 2]).then(votingClosed(52));
-    given(voting, polled, none).when('CloseVoting', { proposal: P }).then(votingClosed(42));
+    given(votingDecider, polled, none).when('CloseVoting', { proposal: P }).then(votingClosed(42));
   });
 
   test('to override a veto is extended like any other if it flipped at the last moment', () => {
@@ -120,7 +124,7 @@ describe('the vote', () => {
       { type: 'OverrideVotingOpened', data: { proposal: P, round: 2, rule: ORDINARY, closesAt, watched: true } },
     ];
     const overriding = [...passed, ...vetoed];
-    given(protocolStatus, overriding).thenRow('proposal', P, { swingFrom: after(SWING_FROM, { days: 8 }) });
+    given(protocolStatusView, overriding).thenRow('proposal', P, { swingFrom: after(SWING_FROM, { days: 8 }) });
     const goesOn: ProposalEvent = {
       type: 'VotingExtended',
       data: {
@@ -133,8 +137,8 @@ describe('the vote', () => {
     };
     close([...overriding, at(pollsClosed, { position: 42 })], [2, 2], [3, 2], closesAt).then(goesOn);
     const again = [...overriding, at(pollsClosed, { position: 42 }), goesOn];
-    expect(folded(proposal, ...again)).toMatchObject({ status: 'override-voting', extended: 'LateSwing' });
-    given(protocolStatus, again).thenRow('proposal', P, {
+    expect(folded(proposalFold, ...again)).toMatchObject({ status: 'override-voting', extended: 'LateSwing' });
+    given(protocolStatusView, again).thenRow('proposal', P, {
       state: 'override-voting',
       closesAt: after(EXTENDED_TO, { days: 8 }),
     });
@@ -150,11 +154,13 @@ describe('the vote', () => {
   });
 
   test('that was extended ends at its second close, and its certificate says so', () => {
-    given(voting, polled, extended, none)
+    given(votingDecider, polled, extended, none)
       .when('ClosePolls', { proposal: P }, { now: CLOSES })
       .thenRefused('NotYetDue', { due: EXTENDED_TO });
-    given(voting, polled, extended, none).when('ClosePolls', { proposal: P }, { now: EXTENDED_TO }).then(pollsClosed);
-    const { decision } = given(voting, polled, extended, at(pollsClosed, { position: 52 }), votingClosed(52), {
+    given(votingDecider, polled, extended, none)
+      .when('ClosePolls', { proposal: P }, { now: EXTENDED_TO })
+      .then(pollsClosed);
+    const { decision } = given(votingDecider, polled, extended, at(pollsClosed, { position: 52 }), votingClosed(52), {
       ...none,
       tally: tally(5, 2),
     }).when('CertifyProposal', { proposal: P });
@@ -166,7 +172,7 @@ describe('the vote', () => {
 
   test('is certified with its counts, rule, roll, and the log positions it is based on', () => {
     const tally = { yes: 5, no: 2, abstain: 1, stampedLater: [41] };
-    given(voting, inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), { ...none, tally })
+    given(votingDecider, inVoting, at(pollsClosed, { position: 42 }), votingClosed(42), { ...none, tally })
       .when('CertifyProposal', { proposal: P })
       .then({
         type: 'ProposalCertified',
@@ -189,22 +195,22 @@ describe('the vote', () => {
   test('has the outcome that the frozen rule gives', () => {
     const outcomes = { NoQuorum: [1, 1, 7], NotApproved: [2, 2, 0], passed: [2, 1, 6] } as const;
     for (const [outcome, [yes, no, abstain]] of Object.entries(outcomes)) {
-      const { decision } = given(voting, inVoting, pollsClosed, votingClosed(7), {
+      const { decision } = given(votingDecider, inVoting, pollsClosed, votingClosed(7), {
         ...none,
         tally: { yes, no, abstain, stampedLater: [] },
       }).when('CertifyProposal', { proposal: P });
       expect(decision).toMatchObject({ accepted: true, events: [{ data: { outcome } }] });
-      expect(outcomeOf(ORDINARY, { yes, no, abstain, roll: 9 })).toBe(outcome);
+      expect(decideVoteOutcome(ORDINARY, { yes, no, abstain, roll: 9 })).toBe(outcome);
     }
   });
 });
 
 describe('enactment', () => {
   const enact = { proposal: P };
-  const withPassed = { proposal: folded(proposal, ...passed) };
+  const withPassed = { proposal: folded(proposalFold, ...passed) };
 
   test('puts the voted text in force at its own position, as the charter’s next revision', () => {
-    given(enactment, inForce, withPassed).when('EnactMeasure', enact).then(enacted(P, 2));
+    given(enactMeasureDecider, inForce, withPassed).when('EnactMeasure', enact).then(enacted(P, 2));
     const after2 = folded(charter, ...inForce, enacted('another', 2, 'other'), at(enacted(P, 3), { position: 77 }));
     expect(after2).toMatchObject({
       revision: 3,
@@ -213,30 +219,32 @@ describe('enactment', () => {
   });
 
   test('needs a certificate that says passed', () => {
-    const failed = folded(proposal, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
-    for (const not of [folded(proposal, ...inVoting), failed, proposal.initial])
-      given(enactment, inForce, { proposal: not }).when('EnactMeasure', enact).thenRefused('NotPassed');
+    const failed = folded(proposalFold, ...inVoting, pollsClosed, votingClosed(7), certified(1, 5, 'NotApproved'));
+    for (const not of [folded(proposalFold, ...inVoting), failed, proposalFold.initial])
+      given(enactMeasureDecider, inForce, { proposal: not }).when('EnactMeasure', enact).thenRefused('NotPassed');
   });
 
   test('happens once', () => {
-    given(enactment, inForce, enacted(P, 2), withPassed).when('EnactMeasure', enact).thenRefused('AlreadyConcluded');
+    given(enactMeasureDecider, inForce, enacted(P, 2), withPassed)
+      .when('EnactMeasure', enact)
+      .thenRefused('AlreadyConcluded');
   });
 
   const passedAs = (of: Measure) => ({
-    proposal: folded(proposal, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
+    proposal: folded(proposalFold, drafted(ILMARI, 1, { ...text, measure: of }), ...passed.slice(1)),
   });
 
   test('does what each kind of measure says, and nothing else', () => {
     const repeal = passedAs({ kind: 'repeal-protocol', protocol: 'other' });
-    given(enactment, inForce, enacted('x', 1, 'other'), repeal)
+    given(enactMeasureDecider, inForce, enacted('x', 1, 'other'), repeal)
       .when('EnactMeasure', enact)
       .then({ type: 'ProtocolRepealed', data: { proposal: P, protocol: 'other', charterRevision: 2 } });
     const change = passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } });
     const rules = { ...AT_ONCE, reading: { days: 9 } };
-    given(enactment, inForce, change)
+    given(enactMeasureDecider, inForce, change)
       .when('EnactMeasure', enact)
       .then({ type: 'RulesChanged', data: { proposal: P, rules, charterRevision: 2 } });
-    given(enactment, inForce, passedAs({ kind: 'resolution' }))
+    given(enactMeasureDecider, inForce, passedAs({ kind: 'resolution' }))
       .when('EnactMeasure', enact)
       .then({ type: 'ResolutionAdopted', data: { proposal: P, title: text.title, prose: text.prose } });
     const past: CharterEvent[] = [
@@ -260,18 +268,20 @@ describe('enactment', () => {
       ...enacted(P, 2),
       data: { ...enacted(P, 2).data, until: EXTENDED_TO },
     } as CharterEvent;
-    given(enactment, inForce, forATime).when('EnactMeasure', enact).then(inForceForATime);
+    given(enactMeasureDecider, inForce, forATime).when('EnactMeasure', enact).then(inForceForATime);
     const ends = { protocol: measure.protocol };
     const ended: CharterEvent = {
       type: 'ProtocolEnded',
       data: { proposal: P, protocol: measure.protocol, charterRevision: 3 },
     };
-    given(sunset, inForce, inForceForATime)
+    given(sunsetDecider, inForce, inForceForATime)
       .when('EndProtocol', ends, { now: CLOSES })
       .thenRefused('NotYetDue', { due: EXTENDED_TO });
-    given(sunset, inForce, inForceForATime).when('EndProtocol', ends, { now: EXTENDED_TO }).then(ended);
+    given(sunsetDecider, inForce, inForceForATime).when('EndProtocol', ends, { now: EXTENDED_TO }).then(ended);
     for (const past of [[inForceForATime, ended], [inForceForATime, enacted('newer', 3)], []]) {
-      given(sunset, inForce, past).when('EndProtocol', ends, { now: EXTENDED_TO }).thenRefused('ProtocolNotInForce');
+      given(sunsetDecider, inForce, past)
+        .when('EndProtocol', ends, { now: EXTENDED_TO })
+        .thenRefused('ProtocolNotInForce');
     }
     expect(folded(charter, ...inForce, inForceForATime, ended)).toMatchObject({
       revision: 3,
@@ -285,7 +295,7 @@ describe('enactment', () => {
       type: 'RulesChanged',
       data: { proposal: 'c', rules: { ...FOUNDING_RULES, token: { days: 1 } }, charterRevision: 2 },
     };
-    given(enactment, inForce, first, passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } }))
+    given(enactMeasureDecider, inForce, first, passedAs({ kind: 'change-rules', rules: { reading: { days: 9 } } }))
       .when('EnactMeasure', enact)
       .then({
         type: 'EnactmentRefused',
@@ -296,8 +306,10 @@ describe('enactment', () => {
   const rival = { ...enacted('rival', 2), data: { ...enacted('rival', 2).data, prose: 'Or not.' } } as CharterEvent;
 
   test('never overwrites what a rival put in force since the freeze', () => {
-    given(enactment, inForce, rival, withPassed).when('EnactMeasure', enact).then(refusal);
-    given(enactment, inForce, rival, refusal, withPassed).when('EnactMeasure', enact).thenRefused('AlreadyConcluded');
+    given(enactMeasureDecider, inForce, rival, withPassed).when('EnactMeasure', enact).then(refusal);
+    given(enactMeasureDecider, inForce, rival, refusal, withPassed)
+      .when('EnactMeasure', enact)
+      .thenRefused('AlreadyConcluded');
     expect(folded(charter, ...inForce, rival, refusal)).toMatchObject({
       revision: 2,
       protocols: [{ proposal: 'rival' }],
@@ -306,7 +318,7 @@ describe('enactment', () => {
 
   test('is checked again when the proposal was rebased and has passed again', () => {
     const again = folded(
-      proposal,
+      proposalFold,
       ...passed,
       needsRebase(2),
       rebased(2),
@@ -318,15 +330,17 @@ describe('enactment', () => {
       certified(5, 1, 'passed'),
     );
     expect(again).toMatchObject({ status: 'passed', round: 2 });
-    given(enactment, inForce, rival, refusal, { proposal: again }).when('EnactMeasure', enact).then(enacted(P, 3));
-    given(enactment, inForce, rival, refusal, enacted(P, 3), { proposal: again })
+    given(enactMeasureDecider, inForce, rival, refusal, { proposal: again })
+      .when('EnactMeasure', enact)
+      .then(enacted(P, 3));
+    given(enactMeasureDecider, inForce, rival, refusal, enacted(P, 3), { proposal: again })
       .when('EnactMeasure', enact)
       .thenRefused('AlreadyConcluded');
   });
 
   test('replaces an older text of the protocol that was in force when it was frozen', () => {
     const later = folded(
-      proposal,
+      proposalFold,
       ...inDeliberation,
       frozen(2),
       sealed(),
@@ -335,15 +349,16 @@ describe('enactment', () => {
       votingClosed(7),
       certified(5, 1, 'passed'),
     );
-    given(enactment, inForce, enacted('older', 2), { proposal: later }).when('EnactMeasure', enact).then(enacted(P, 3));
+    given(enactMeasureDecider, inForce, enacted('older', 2), { proposal: later })
+      .when('EnactMeasure', enact)
+      .then(enacted(P, 3));
   });
 
   test('is reported to the proposal, even if a later text has replaced it meanwhile', () => {
     const conclude = (...events: readonly CharterEvent[]) =>
-      given(conclusion, passed, { found: foundIn(folded(charter, ...inForce, ...events), P, () => 'pending') }).when(
-        'ConcludeEnactment',
-        { proposal: P },
-      );
+      given(enactmentConclusionDecider, passed, {
+        found: enactmentResultOf(folded(charter, ...inForce, ...events), P, () => 'pending'),
+      }).when('ConcludeEnactment', { proposal: P });
     const told: ProposalEvent = { type: 'ProposalEnacted', data: { proposal: P, charterRevision: 2 } };
     conclude(enacted(P, 2)).then(told);
     conclude(enacted(P, 2), enacted('later', 3)).then(told);
@@ -359,9 +374,12 @@ describe('enactment', () => {
           const own = passed.map(
             (event) => ({ ...event, data: { ...event.data, proposal: id } }) as Past<ProposalEvent>,
           );
-          const { decision } = given(enactment, past, { proposal: folded(proposal, ...own) }).when('EnactMeasure', {
-            proposal: id,
-          });
+          const { decision } = given(enactMeasureDecider, past, { proposal: folded(proposalFold, ...own) }).when(
+            'EnactMeasure',
+            {
+              proposal: id,
+            },
+          );
           if (decision.accepted) past = [...past, ...decision.events];
         }
         const state = folded(charter, ...past);

@@ -1,16 +1,16 @@
 // What a verifier makes of stored files, and of files that somebody has tampered with.
 import { describe, expect, test } from '@jest/globals';
-import { blockIn, checkFile, LARGEST_FILE, sealedFile, type Block } from '#history/case-files';
+import { readSignedBlock, checkFile, LARGEST_FILE, signCaseFile, type Block } from '#history/case-files';
 import { leafHash, Rejection } from '#kernel';
-import { reportOf } from '#history/case-files/pages';
+import { buildCaseFileReport } from '#history/case-files/pages';
 import {
-  eventIn,
-  keyIn,
-  keyText,
+  parseEntryEvent,
+  parsePublicKey,
+  formatPublicKey,
   leafOfEntry,
-  signedCheckpoint,
-  signedNote,
-  signerOf,
+  signCheckpoint,
+  signNote,
+  createSigner,
   type Entry,
 } from '#history/proofs';
 import { hiddenSpans, PartialTree } from '#history/proofs/tree.ts';
@@ -27,7 +27,7 @@ function verdictOn(file: Buffer | string, key = SAMPLE_KEY): string {
   }
 }
 
-const reportOn = (file: Buffer) => reportOf(checkFile(file, SAMPLE_KEY, catalogue).summary, 'en');
+const reportOn = (file: Buffer) => buildCaseFileReport(checkFile(file, SAMPLE_KEY, catalogue).summary, 'en');
 
 describe('a file from an earlier version still verifies', () => {
   test.each([
@@ -77,7 +77,9 @@ describe('a file is refused, with the reason', () => {
   });
 
   test('if the key is the wrong one, or is not a key', () => {
-    expect(verdictOn(file, keyText(signerOf(keyIn(SAMPLE_KEY).name, Buffer.alloc(32, 7))))).toBe('CaseFileOtherKey');
+    expect(verdictOn(file, formatPublicKey(createSigner(parsePublicKey(SAMPLE_KEY).name, Buffer.alloc(32, 7))))).toBe(
+      'CaseFileOtherKey',
+    );
     expect(verdictOn(file, SAMPLE_KEY.slice(0, -1))).toBe('NotAPublicKey');
   });
 
@@ -90,15 +92,15 @@ describe('a file is refused, with the reason', () => {
 });
 
 describe('a file that a dishonest service has signed', () => {
-  const signer = signerOf(keyIn(SAMPLE_KEY).name, Buffer.alloc(32, 1));
-  const indexesOf = (entries: readonly Entry[]) => entries.map((entry) => eventIn(entry).position - 1);
+  const signer = createSigner(parsePublicKey(SAMPLE_KEY).name, Buffer.alloc(32, 1));
+  const indexesOf = (entries: readonly Entry[]) => entries.map((entry) => parseEntryEvent(entry).position - 1);
 
   /** Signs a sample anew, with correct hashes for the entries that it keeps, and then with `changes`. */
   function verdictOnForged(
     file: Buffer,
     { without, changes }: { without?: string; changes?: (block: Block) => object },
   ): string {
-    const block = blockIn(file, keyIn(SAMPLE_KEY));
+    const block = readSignedBlock(file, parsePublicKey(SAMPLE_KEY));
     const { size, root } = checkFile(file, SAMPLE_KEY, catalogue).excerpt;
     const tree = new PartialTree();
     const indexes = indexesOf(block.entries);
@@ -107,14 +109,14 @@ describe('a file that a dishonest service has signed', () => {
       tree.set(span, Buffer.from(block.hashes[at] ?? '', 'base64')),
     );
 
-    const dropped = block.entries.findLast((entry) => eventIn(entry).type === without);
+    const dropped = block.entries.findLast((entry) => parseEntryEvent(entry).type === without);
     const entries = block.entries.filter((entry) => entry !== dropped);
     const hashes = [...hiddenSpans(indexesOf(entries), size)].map(
       (span) => tree.rootOf(span)?.toString('base64') ?? '',
     );
-    const forged = { ...block, entries, hashes, checkpoint: signedCheckpoint({ size, root }, signer) };
-    const sealed = sealedFile('<p>Trust us.', { ...forged, ...changes?.(forged) }, (text) => signedNote(text, signer));
-    return verdictOn(sealed, keyText(signer));
+    const forged = { ...block, entries, hashes, checkpoint: signCheckpoint({ size, root }, signer) };
+    const sealed = signCaseFile('<p>Trust us.', { ...forged, ...changes?.(forged) }, (text) => signNote(text, signer));
+    return verdictOn(sealed, formatPublicKey(signer));
   }
 
   test('passes if nothing in it was changed', () => {

@@ -5,12 +5,12 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { caseFileEntries, checkFile, type FileKind } from '#history/case-files';
-import { exampleIn } from '#cli/story/example.ts';
+import { readExample } from '#cli/story/example.ts';
 import { viewerOf } from '#community';
 import { logFileIn, openLogReader, type LogReader } from '#event-log';
 import { instantOf, maySee, StoryClock, type Recorded, type Viewer } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf, wholeLog, type WholeLog } from '#runtime';
+import { toRecordedEvent, readLogAsOf, type WholeLog } from '#runtime';
 import { biolithic } from '../../cli/biolithic.ts';
 import { keyShownTo } from '../../support/case-file.ts';
 import { copyExample } from '../../support/example.ts';
@@ -31,9 +31,9 @@ let member: Browser;
 beforeAll(async () => {
   await copyExample(directory.path);
   const data = join(directory.path, 'example');
-  cast = Object.fromEntries(exampleIn(data)?.cast.map((part) => [part.key, part.person]) ?? []);
+  cast = Object.fromEntries(readExample(data)?.cast.map((part) => [part.key, part.person]) ?? []);
   reader = openLogReader(logFileIn(data));
-  log = wholeLog(reader, catalogue, reader.head().position);
+  log = readLogAsOf(reader, catalogue, reader.head().position);
   here = await startTestService({ data, clock: new StoryClock(reader.head().time) });
   member = await browserOf(here, cast['member'] as string);
   key = await keyShownTo(member);
@@ -170,9 +170,9 @@ test('no file holds an entry that its reader may not see, or that members may no
       const { events } = checkFile(Buffer.from(html), key, catalogue).excerpt;
       const stored = events.flatMap(({ position }) => reader.readAll(position - 1, 1));
       const leaked = stored.filter((row) => {
-        const event = recordedOf(catalogue, row) as Recorded;
+        const event = toRecordedEvent(catalogue, row) as Recorded;
         const audience = catalogue.audienceOf(event);
-        const isWhole = JSON.stringify(catalogue.toldOf(event)) === JSON.stringify(event.data);
+        const isWhole = JSON.stringify(catalogue.visibleDataOf(event)) === JSON.stringify(event.data);
         const isKeyed = row.metadata.body !== undefined && html.includes(row.metadata.body);
         return isKeyed || !isWhole || !maySee(viewer, audience) || (viewer.member && !maySee(anyMember, audience));
       });
@@ -193,7 +193,9 @@ test('a lot’s file reads the lot’s own streams, and never scans the log', ()
     subject: { kind: 'lot', id: subjects().lot[0] as string },
     viewer: viewerFor(cast['member']),
   } as const;
-  expect(caseFileEntries.answer(wholeLog(streamsOnly, catalogue, Infinity), asked)?.findings.lot?.held).toBeDefined();
+  expect(
+    caseFileEntries.answer(readLogAsOf(streamsOnly, catalogue, Infinity), asked)?.findings.lot?.held,
+  ).toBeDefined();
 });
 
 test('a file is a download, and a file as of a past moment shows nothing later', async () => {

@@ -1,9 +1,9 @@
 // Who is heard in a case, who judges it, and when it is decided.
 import { describe, expect, test } from '@jest/globals';
-import { caseDeadline, caseDraw } from '#history/cases/case.process.ts';
+import { caseDeadlineProcess, caseDrawProcess } from '#history/cases/case.process.ts';
 import type { CaseEvent } from '#history/cases';
-import { drawing, judging, lapsing } from '#history/cases/judging.ts';
-import { opening, stating, withdrawing } from '#history/cases/pleading.ts';
+import { drawJudgesDecider, caseOpinionDecider, lapseCaseDecider } from '#history/cases/judging.decider.ts';
+import { openCaseDecider, caseStatementDecider, withdrawCaseDecider } from '#history/cases/case.decider.ts';
 import { membership } from '#community';
 import type { Bench, Finding } from '#governance';
 import { after, derivedId } from '#kernel';
@@ -32,7 +32,7 @@ describe('opening a case', () => {
   const matter = { ...facts, subject: 'sale', entitled: of.parties, parties: of.parties, acted: ['kim'] };
   const buyer = { matter, side: 'buyer', isMember: false, filers: [], earlier: null, rule: undefined };
   const opens = (context: object, evidence: string[] = []) =>
-    given(opening, { ...buyer, ...context }).when('OpenCase', { ...complaint, evidence }, { actor: 'rana' });
+    given(openCaseDecider, { ...buyer, ...context }).when('OpenCase', { ...complaint, evidence }, { actor: 'rana' });
 
   test('a buyer is heard even if the charter allows no disputes about votes', () => {
     opens({}).then(opened);
@@ -62,7 +62,7 @@ describe('opening a case', () => {
 
 describe('a statement', () => {
   const states = (actor: string, side: string | undefined, ...past: CaseEvent[]) =>
-    given(stating, opened, past, { side, isMember: true, filers: [], acted: ['kim'] }).when(
+    given(caseStatementDecider, opened, past, { side, isMember: true, filers: [], acted: ['kim'] }).when(
       'AddCaseStatement',
       { ...on, ...complaint },
       { actor },
@@ -84,7 +84,10 @@ describe('a statement', () => {
 
 describe('the draw', () => {
   const draws = (arbiter: string[], steward: string[], barred: string[]) =>
-    given(drawing, opened, { holders: { arbiter, steward }, barred, seed: 'seed' }).when('DrawCaseJudges', on);
+    given(drawJudgesDecider, opened, { holders: { arbiter, steward }, barred, seed: 'seed' }).when(
+      'DrawCaseJudges',
+      on,
+    );
 
   test('picks arbiters, or stewards if every arbiter is barred', () => {
     draws(['ada'], ['zara'], []).then(drawn(['ada'], 'arbiter'));
@@ -115,7 +118,7 @@ describe('the ruling', () => {
       type: 'MemberAdmitted',
       data: { person: judge, roles: ['member', role], as: 'admitted' },
     });
-    return given(judging, opened, drawn(['iva', 'oren', 'zara']), past, { membership: standing }).when(
+    return given(caseOpinionDecider, opened, drawn(['iva', 'oren', 'zara']), past, { membership: standing }).when(
       'GiveCaseOpinion',
       { ...on, finding, reasons: 'Because' },
       { actor: judge, now },
@@ -145,19 +148,19 @@ describe('the ruling', () => {
 
 describe('a case without a ruling', () => {
   test('can be withdrawn by the person who opened it, until its deadline', () => {
-    const open = given(withdrawing, opened);
+    const open = given(withdrawCaseDecider, opened);
     open.when('WithdrawCase', on, { actor: 'rana' }).then({ type: 'CaseWithdrawn', data: { ...of, by: 'rana' } });
     open.when('WithdrawCase', on, { actor: 'kim' }).thenRefused('NotYourCase');
     open.when('WithdrawCase', on, { actor: 'rana', now: UNTIL }).thenRefused('CaseClosed');
   });
 
   test('lapses at its deadline', () => {
-    given(caseDeadline, opened).thenRuns(of.case, { command: 'LapseCase', body: on }, UNTIL);
-    given(lapsing, opened).when('LapseCase', on).thenRefused('CaseStepNotDue');
-    given(lapsing, opened).when('LapseCase', on, { now: UNTIL }).then({ type: 'CaseLapsed', data: of });
+    given(caseDeadlineProcess, opened).thenRuns(of.case, { command: 'LapseCase', body: on }, UNTIL);
+    given(lapseCaseDecider, opened).when('LapseCase', on).thenRefused('CaseStepNotDue');
+    given(lapseCaseDecider, opened).when('LapseCase', on, { now: UNTIL }).then({ type: 'CaseLapsed', data: of });
   });
 
   test('needs no draw once it is withdrawn', () => {
-    given(caseDraw, opened, { type: 'CaseWithdrawn', data: { ...of, by: 'rana' } }).thenOwed();
+    given(caseDrawProcess, opened, { type: 'CaseWithdrawn', data: { ...of, by: 'rana' } }).thenOwed();
   });
 });

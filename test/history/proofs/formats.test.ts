@@ -3,18 +3,18 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { StoredRow } from '#event-log';
-import { hashIn } from '#history/proofs/encoding.ts';
+import { parseHash } from '#history/proofs/encoding.ts';
 import {
-  keyIn,
-  keyText,
+  parsePublicKey,
+  formatPublicKey,
   NotProven,
-  openCheckpoint,
-  openExcerpt,
-  openNote,
-  openProof,
-  receiptAgainst,
-  receiptIn,
-  signedNote,
+  verifyCheckpoint,
+  verifyExcerpt,
+  verifyNote,
+  verifyProof,
+  compareReceipt,
+  parseReceipt,
+  signNote,
   type Excerpt,
   type Receipt,
 } from '#history/proofs';
@@ -22,9 +22,9 @@ import { isConsistent } from '#history/proofs/tree.ts';
 import { signer, SmallLog, stranger } from './rows.ts';
 
 const sample = (name: string): string => readFileSync(new URL(`samples/${name}`, import.meta.url), 'utf8');
-const key = keyIn(sample('key.txt'));
+const key = parsePublicKey(sample('key.txt'));
 const excerpt = JSON.parse(sample('excerpt.json')) as Excerpt;
-const receipt = receiptIn(sample('receipt.json')) as Receipt;
+const receipt = parseReceipt(sample('receipt.json')) as Receipt;
 
 /** Why something is refused; undefined if it is not. Any other error fails the test. */
 function flawOf(open: () => unknown): string | undefined {
@@ -49,39 +49,39 @@ describe('a signed note', () => {
     const vkey = 'example.com/foo+530d903a+AekyeRrm56hApGFkyQR4ZCbV54Id2LKaANYcrnKv3U2k';
     const signature = 'Uw2QOkn8srV1yJGh2VYRlL1Tnagv1YEq6TfXppzi2ONncAlTgK7Ztg1ERYNZXsYjOBH3mFXmRKuwHjG1Yu72IneyaQM=';
     const text = 'This is an example message.\n';
-    expect(openNote(`${text}\n— example.com/foo ${signature}\n`, keyIn(vkey))).toBe(text);
+    expect(verifyNote(`${text}\n— example.com/foo ${signature}\n`, parsePublicKey(vkey))).toBe(text);
   });
 
   test('may carry other keys’ signatures, but needs ours', () => {
-    const theirs = signedNote('text\n', stranger);
-    expect(openNote(signedNote('text\n', signer) + theirs.slice('text\n\n'.length), key)).toBe('text\n');
-    expect(flawOf(() => openNote(theirs, key))).toBe('other-key');
+    const theirs = signNote('text\n', stranger);
+    expect(verifyNote(signNote('text\n', signer) + theirs.slice('text\n\n'.length), key)).toBe('text\n');
+    expect(flawOf(() => verifyNote(theirs, key))).toBe('other-key');
   });
 
   test('of another kind does not pass for a checkpoint', () => {
-    const note = signedNote(`biolithic-case-file-1\n13\n${excerpt.hashes[0]}\n`, signer);
-    expect(flawOf(() => openCheckpoint(note, key))).toBe('malformed');
+    const note = signNote(`biolithic-case-file-1\n13\n${excerpt.hashes[0]}\n`, signer);
+    expect(flawOf(() => verifyCheckpoint(note, key))).toBe('malformed');
   });
 });
 
 test('a key may be copied with line breaks, but not with a typing mistake', () => {
-  const text = keyText(key);
-  expect(keyIn(` ${text.slice(0, 50)}\n${text.slice(50)} `)).toEqual(key);
-  expect(new Set(alterationsOf(text).map((typed) => flawOf(() => keyIn(typed))))).toEqual(new Set(['no-key']));
+  const text = formatPublicKey(key);
+  expect(parsePublicKey(` ${text.slice(0, 50)}\n${text.slice(50)} `)).toEqual(key);
+  expect(new Set(alterationsOf(text).map((typed) => flawOf(() => parsePublicKey(typed))))).toEqual(new Set(['no-key']));
 });
 
 describe('the stored samples', () => {
   test('are still reproduced from the same rows', () => {
     expect(new SmallLog(13).excerpt([6, 7, 11])).toEqual(excerpt);
-    expect(openExcerpt(excerpt, key).proofOf(6)).toBe(sample('entry-6.tlog-proof'));
+    expect(verifyExcerpt(excerpt, key).proofOf(6)).toBe(sample('entry-6.tlog-proof'));
   });
 
   test('verify, and agree with each other', () => {
-    const later = openCheckpoint(sample('checkpoint.txt'), key);
+    const later = verifyCheckpoint(sample('checkpoint.txt'), key);
     const { hashes } = JSON.parse(sample('consistency.json')) as { hashes: string[] };
-    expect(isConsistent(openProof(receipt.proof ?? '', key), later, hashes.map(hashIn))).toBe(true);
-    expect(receiptAgainst(receipt, openExcerpt(excerpt, key), key)).toBe('same-history');
-    expect(openProof(sample('entry-6.tlog-proof'), key)).toMatchObject({
+    expect(isConsistent(verifyProof(receipt.proof ?? '', key), later, hashes.map(parseHash))).toBe(true);
+    expect(compareReceipt(receipt, verifyExcerpt(excerpt, key), key)).toBe('same-history');
+    expect(verifyProof(sample('entry-6.tlog-proof'), key)).toMatchObject({
       ...later,
       event: {
         position: 6,
@@ -93,8 +93,8 @@ describe('the stored samples', () => {
   });
 
   test.each([
-    ['checkpoint.txt', openCheckpoint],
-    ['entry-6.tlog-proof', openProof],
+    ['checkpoint.txt', verifyCheckpoint],
+    ['entry-6.tlog-proof', verifyProof],
   ])('are refused with any character changed, or cut anywhere: %s', (name, open) => {
     expect(alterationsOf(sample(name)).filter((text) => !flawOf(() => open(text, key)))).toEqual([]);
   });
@@ -107,10 +107,10 @@ describe('an excerpt', () => {
     const positions = log.rows.map(({ position }) => position);
     fc.assert(
       fc.property(fc.subarray(positions, { maxLength: 8 }), (shown) => {
-        const proven = openExcerpt(log.excerpt(shown), key);
+        const proven = verifyExcerpt(log.excerpt(shown), key);
         expect(proven.events.map(({ position }) => position)).toEqual(shown);
         expect(shown.map(proven.rootAt)).toEqual(shown.map((position) => log.head(position).root));
-        expect(shown.map((position) => openProof(proven.proofOf(position) ?? '', key).event)).toEqual(proven.events);
+        expect(shown.map((position) => verifyProof(proven.proofOf(position) ?? '', key).event)).toEqual(proven.events);
       }),
       { seed: 6962, numRuns: 40 },
     );
@@ -135,17 +135,17 @@ describe('an excerpt', () => {
     ['an entry that is not a list', { entries: [null] }, 'malformed'],
     ['no hashes', { hashes: undefined }, 'malformed'],
   ])('is refused with %s', (_, change, flaw) => {
-    expect(flawOf(() => openExcerpt({ ...excerpt, ...change }, key))).toBe(flaw);
+    expect(flawOf(() => verifyExcerpt({ ...excerpt, ...change }, key))).toBe(flaw);
   });
 });
 
 describe('a receipt', () => {
   const { proof = '', ...older } = receipt;
   const against = (shown: Receipt, log: SmallLog, positions = [6]) =>
-    receiptAgainst(shown, openExcerpt(log.excerpt(positions), key), key);
+    compareReceipt(shown, verifyExcerpt(log.excerpt(positions), key), key);
 
   test('does not show what its entry says', () => {
-    expect(openProof(proof, key)).not.toHaveProperty('event');
+    expect(verifyProof(proof, key)).not.toHaveProperty('event');
   });
 
   test('catches a change before its entry, but not after it', () => {
@@ -167,9 +167,9 @@ describe('a receipt', () => {
   });
 
   test('is refused under another key, or with the proof of another log size', () => {
-    const proven = openExcerpt(excerpt, key);
-    expect(flawOf(() => receiptAgainst(receipt, proven, stranger))).toBe('other-key');
-    expect(flawOf(() => receiptAgainst({ ...receipt, proof: sample('entry-6.tlog-proof') }, proven, key))).toBe(
+    const proven = verifyExcerpt(excerpt, key);
+    expect(flawOf(() => compareReceipt(receipt, proven, stranger))).toBe('other-key');
+    expect(flawOf(() => compareReceipt({ ...receipt, proof: sample('entry-6.tlog-proof') }, proven, key))).toBe(
       'malformed',
     );
   });

@@ -1,6 +1,6 @@
 // Replicas of one cluster sign the same checkpoints, and one that is behind does not alarm a witness.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { keyIn, openCheckpoint, remoteLog, witness } from '#history/proofs';
+import { parsePublicKey, verifyCheckpoint, remoteLog, witnessLog } from '#history/proofs';
 import { Replicas } from '../../support/replicas.ts';
 import type { ServiceHere } from '../../support/service.ts';
 import { done, Town } from '../../support/town.ts';
@@ -15,7 +15,7 @@ test('a replica that is behind catches up to prove that it has the same history'
   const [first, second] = replicas.services as [ServiceHere, ServiceHere];
   const town = await Town.found(first);
   await replicas.settle();
-  const key = keyIn((await done(second.url, 'GET', '/record/key')).body['key'] as string);
+  const key = parsePublicKey((await done(second.url, 'GET', '/record/key')).body['key'] as string);
   const [ahead, behind] = [remoteLog(first.url), remoteLog(second.url)];
   const path = `/record/checkpoint?asOf=${replicas.head}`;
   expect((await done(second.url, 'GET', path)).body).toEqual((await done(first.url, 'GET', path)).body);
@@ -26,6 +26,6 @@ test('a replica that is behind catches up to prove that it has the same history'
     old = await behind.checkpoint();
   });
   await town.party('facility', 'Loom');
-  const kept = openCheckpoint(await ahead.checkpoint(), key);
-  expect(await witness({ ...behind, checkpoint: async () => old }, key, kept)).toMatchObject({ verdict: 'lagging' });
+  const kept = verifyCheckpoint(await ahead.checkpoint(), key);
+  expect(await witnessLog({ ...behind, checkpoint: async () => old }, key, kept)).toMatchObject({ verdict: 'lagging' });
 });

@@ -1,15 +1,15 @@
 // A small log in memory, and proofs over it that are made the slow and obvious way.
 import type { StoredRow } from '#event-log';
-import { chainOf, genesisOf } from '#engine/event-log/sqlite/chain.ts';
+import { computeChainHash, genesisHashOf } from '#engine/event-log/sqlite/chain.ts';
 import { leafHash, merkleRoot } from '#kernel';
 import { base64 } from '#history/proofs/encoding.ts';
-import { entryOf, leafOfRow, originOf, signedCheckpoint, signerOf, type Excerpt } from '#history/proofs';
+import { entryOf, leafOfRow, logOriginOf, signCheckpoint, createSigner, type Excerpt } from '#history/proofs';
 import type { Rows } from '#history/proofs/log-tree.ts';
 import { hiddenSpans, type Span } from '#history/proofs/tree.ts';
 
 export const COMMUNITY = '6f9ad4f8-6e5b-5f5e-9d5c-6b1f1f0f7a11';
-export const signer = signerOf(originOf(COMMUNITY), new Uint8Array(32).fill(7));
-export const stranger = signerOf(originOf(COMMUNITY), new Uint8Array(32).fill(8));
+export const signer = createSigner(logOriginOf(COMMUNITY), new Uint8Array(32).fill(7));
+export const stranger = createSigner(logOriginOf(COMMUNITY), new Uint8Array(32).fill(8));
 
 /** Every third row touches a lot for a party, and every seventh is void. */
 function rowAt(position: number, amount: number): Omit<StoredRow, 'chain'> {
@@ -39,7 +39,7 @@ export class SmallLog implements Rows {
   constructor(size: number, rewritten?: number) {
     for (let position = 1; position <= size; position += 1) {
       const row = rowAt(position, position === rewritten ? 0 : position);
-      this.rows.push({ ...row, chain: chainOf(this.rows.at(-1)?.chain ?? genesisOf('test'), row) });
+      this.rows.push({ ...row, chain: computeChainHash(this.rows.at(-1)?.chain ?? genesisHashOf('test'), row) });
     }
   }
 
@@ -58,7 +58,7 @@ export class SmallLog implements Rows {
 
   head = (size = this.rows.length) => ({ size, root: this.rootOf([0, size]) });
 
-  checkpoint = (size = this.rows.length): string => signedCheckpoint(this.head(size), signer);
+  checkpoint = (size = this.rows.length): string => signCheckpoint(this.head(size), signer);
 
   excerpt(positions: readonly number[], size = this.rows.length): Excerpt {
     const indexes = positions.map((position) => position - 1);

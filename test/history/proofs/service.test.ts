@@ -4,7 +4,14 @@ import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { backupLog, logFileIn, restoreLog } from '#event-log';
-import { keyIn, openCheckpoint, openProof, openReceipt, receiptIn, type Receipt } from '#history/proofs';
+import {
+  parsePublicKey,
+  verifyCheckpoint,
+  verifyProof,
+  verifyReceipt,
+  parseReceipt,
+  type Receipt,
+} from '#history/proofs';
 import { biolithic } from '../../cli/biolithic.ts';
 import { Browser } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
@@ -64,8 +71,10 @@ describe('in a community', () => {
 
   test('anybody can get the current checkpoint or any earlier one', async () => {
     expect(key).toMatch(`biolithic/${town.community}+`);
-    expect(openCheckpoint(await textOf('/record/checkpoint'), keyIn(key)).size).toBeGreaterThanOrEqual(delegation);
-    expect(openCheckpoint(await textOf('/record/checkpoint?asOf=3'), keyIn(key)).size).toBe(3);
+    expect(verifyCheckpoint(await textOf('/record/checkpoint'), parsePublicKey(key)).size).toBeGreaterThanOrEqual(
+      delegation,
+    );
+    expect(verifyCheckpoint(await textOf('/record/checkpoint?asOf=3'), parsePublicKey(key)).size).toBe(3);
   });
 
   test('a page shows the key, the checkpoint and the command that checks them', async () => {
@@ -95,8 +104,8 @@ describe('in a community', () => {
 
   test('a receipt holds the checkpoint of its own moment, and stays the same as the log grows', async () => {
     const { body } = await get(`/receipts/${delegation}`, town.zara);
-    const { root } = openCheckpoint(await textOf(`/record/checkpoint?asOf=${delegation}`), keyIn(key));
-    expect(openReceipt(receiptIn(JSON.stringify(body)) as Receipt, keyIn(key))).toEqual(root);
+    const { root } = verifyCheckpoint(await textOf(`/record/checkpoint?asOf=${delegation}`), parsePublicKey(key));
+    expect(verifyReceipt(parseReceipt(JSON.stringify(body)) as Receipt, parsePublicKey(key))).toEqual(root);
     await delegates(town.iva);
     expect((await get(`/receipts/${delegation}`, town.zara)).body).toEqual(body);
   });
@@ -125,7 +134,7 @@ describe('in a community', () => {
     );
     expect(await witnesses()).toMatchObject({ code: 0, stdout: expect.stringContaining('has grown') });
     const grown = readFileSync(kept, 'utf8');
-    expect(openCheckpoint(grown, keyIn(key)).size).toBeGreaterThan(600);
+    expect(verifyCheckpoint(grown, parsePublicKey(key)).size).toBeGreaterThan(600);
 
     await here.close();
     // The cache of the longer log is left in place, as it would be.
@@ -133,7 +142,9 @@ describe('in a community', () => {
     here = await startTestService({ data: backup });
     expect(await witnesses()).toMatchObject({ code: 1, stderr: expect.stringContaining('has lost entries') });
     const [conflict = ''] = readdirSync(place.path).filter((name) => name.startsWith('kept.txt.conflict-'));
-    expect(openCheckpoint(readFileSync(join(place.path, conflict), 'utf8'), keyIn(key)).size).toBeLessThan(600);
+    expect(verifyCheckpoint(readFileSync(join(place.path, conflict), 'utf8'), parsePublicKey(key)).size).toBeLessThan(
+      600,
+    );
     expect(readFileSync(kept, 'utf8')).toBe(grown);
   });
 
@@ -146,7 +157,7 @@ describe('in a community', () => {
   test('a trustee’s released key is proven without being shown', async () => {
     const released = { proposal: randomUUID(), round: 1, trustee: town.iva.person, privateKey: 'never shown' };
     const { lastPosition } = await appends('governance.trustee-key-released.v1', [released]);
-    const proven = openProof(await textOf(`/record/proofs/${lastPosition}`), keyIn(key));
+    const proven = verifyProof(await textOf(`/record/proofs/${lastPosition}`), parsePublicKey(key));
     expect(proven.position).toBe(lastPosition);
     expect(proven).not.toHaveProperty('event');
   });

@@ -5,14 +5,14 @@ import { afterAll, describe, expect, test } from '@jest/globals';
 import * as fc from 'fast-check';
 import type { StoredRow } from '#event-log';
 import { leafHash, merkleRoot, rootOfPath } from '#kernel';
-import { BLOCK, LogTree } from '#history/proofs/log-tree.ts';
+import { ROWS_PER_BLOCK, LogTree } from '#history/proofs/log-tree.ts';
 import { readCache, writeCache } from '#history/proofs/tree-cache.ts';
 import { consistencySpans, hiddenSpans, inclusionSpans, isConsistent, type Span } from '#history/proofs/tree.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
 import { SmallLog } from './rows.ts';
 
 const SEEDED = { seed: 6962, numRuns: 60 };
-const log = new SmallLog(34 * BLOCK + 13);
+const log = new SmallLog(34 * ROWS_PER_BLOCK + 13);
 
 /** A size of the log, and a position within it. */
 const within = fc
@@ -115,18 +115,16 @@ describe('the tree of blocks', () => {
   test('reads only the rows after its cache, and each of them once', () => {
     const tree = cached(log);
     log.rowsRead = 0;
-    for (const size of [34 * BLOCK + 6, 34 * BLOCK + 13])
+    for (const size of [34 * ROWS_PER_BLOCK + 6, 34 * ROWS_PER_BLOCK + 13])
       expect(tree.rootOf(log, [0, size])).toEqual(log.head(size).root);
     expect(log.rowsRead).toBe(13);
   });
 
   test('detects that its cache does not match a rewritten or restored log', () => {
     const tree = cached(log);
-    expect([log, new SmallLog(log.rows.length, 3), new SmallLog(BLOCK)].map((one) => tree.isOf(one))).toEqual([
-      true,
-      false,
-      false,
-    ]);
+    expect(
+      [log, new SmallLog(log.rows.length, 3), new SmallLog(ROWS_PER_BLOCK)].map((one) => tree.matches(one)),
+    ).toEqual([true, false, false]);
   });
 
   test('ignores a cache that is damaged, cut or missing', () => {
@@ -140,9 +138,11 @@ describe('the tree of blocks', () => {
   });
 
   test('refuses to prove a row that was altered after its block was hashed', () => {
-    const altered = new SmallLog(BLOCK);
+    const altered = new SmallLog(ROWS_PER_BLOCK);
     const tree = cached(altered);
     altered.rows[4] = { ...(altered.rows[4] as StoredRow), data: '{}' };
-    expect(() => tree.rootOf(altered, [5, 6])).toThrow(`an entry from 1 to ${BLOCK} is missing or was altered`);
+    expect(() => tree.rootOf(altered, [5, 6])).toThrow(
+      `an entry from 1 to ${ROWS_PER_BLOCK} is missing or was altered`,
+    );
   });
 });

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { remoteLog, witness, type WitnessedLog } from '#history/proofs';
+import { remoteLog, witnessLog, type WitnessedLog } from '#history/proofs';
 import { consistencySpans } from '#history/proofs/tree.ts';
 import { signer, SmallLog, stranger } from './rows.ts';
 
@@ -24,11 +24,11 @@ test.each([
   ['a changed entry', serving(new SmallLog(20, 4)), 'rewritten'],
   ['a changed entry on a replica that is behind', serving(new SmallLog(20, 4), 11), 'rewritten'],
 ])('a witness judges %s', async (_, log, verdict) => {
-  expect(await witness(log, signer, kept)).toMatchObject({ verdict, checkpoint: await log.checkpoint() });
+  expect(await witnessLog(log, signer, kept)).toMatchObject({ verdict, checkpoint: await log.checkpoint() });
 });
 
 test('a witness refuses a checkpoint signed with another key, even on its first visit', async () => {
-  await expect(witness(serving(new SmallLog(5)), stranger, undefined)).rejects.toMatchObject({ flaw: 'other-key' });
+  await expect(witnessLog(serving(new SmallLog(5)), stranger, undefined)).rejects.toMatchObject({ flaw: 'other-key' });
 });
 
 describe('over HTTP, a witness gives up without an alarm on a server that', () => {

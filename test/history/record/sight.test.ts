@@ -4,7 +4,7 @@ import { afterAll, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import { PUBLIC } from '#community';
 import { derivedId, EventCatalogue, maySee, type Audience, type Viewer } from '#kernel';
-import { ballotRuns, positionAfter, positionsIn, type RecordAsked } from '#history/record/record.queries.ts';
+import { ballotRuns, positionAfter, findPositions, type RecordQuery } from '#history/record/record.queries.ts';
 import { recordView } from '#history/record/record.view.ts';
 import { catalogue as real } from '#registry.ts';
 import { layoutOf } from '#engine/runtime/views/layout.ts';
@@ -78,17 +78,17 @@ function indexOf(happenings: readonly Happening[]) {
 
 type Index = ReturnType<typeof indexOf>;
 
-async function pagesOf({ at }: Index, viewer: Viewer, first: RecordAsked) {
+async function pagesOf({ at }: Index, viewer: Viewer, first: RecordQuery) {
   const pages = [];
   for (let asked = first; ;) {
-    const found = positionsIn(at(asked.upTo), viewer, asked);
+    const found = findPositions(at(asked.upTo), viewer, asked);
     pages.push({ ...found, runs: await ballotRuns(async (position) => at(position), viewer, asked, found) });
     if (!found.hasOlder) return pages;
     asked = { ...asked, upTo: (found.positions.at(-1) as number) - 1 };
   }
 }
 
-async function checkPages(index: Index, viewer: Viewer, asked: RecordAsked): Promise<void> {
+async function checkPages(index: Index, viewer: Viewer, asked: RecordQuery): Promise<void> {
   const { about, by, after = 0, limit, eachBallot } = asked;
   const visible = index.events.filter((event) => maySee(viewer, catalogue.audienceOf(event)));
   const fitting = visible

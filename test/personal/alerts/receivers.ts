@@ -7,7 +7,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import ece from 'http_ece';
 import { Webhook } from 'standardwebhooks';
-import { keyPair } from '#personal/alerts/dispatch/web-push.ts';
+import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
 
 interface Received {
   readonly path: string;
@@ -49,7 +49,7 @@ export async function openReceivers() {
 
     /** Its endpoint has a public name, so a test must lead the connection to `port`. */
     phone(name: string) {
-      const [privateKey, auth] = [keyPair(), randomBytes(16).toString('base64url')];
+      const [privateKey, auth] = [createPushKeyPair(), randomBytes(16).toString('base64url')];
       const opened = ({ body }: Received) => ece.decrypt(body, { version: 'aes128gcm', privateKey, authSecret: auth });
       return {
         subscription: {

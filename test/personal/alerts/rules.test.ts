@@ -2,12 +2,12 @@
 import { randomBytes } from 'node:crypto';
 import type { LookupFunction } from 'node:net';
 import { describe, expect, test } from '@jest/globals';
-import { post } from '#personal/alerts/dispatch/posting.ts';
-import { encrypted, keyPair, WebPush } from '#personal/alerts/dispatch/web-push.ts';
-import { alerting, alertsView } from '#personal/alerts';
+import { post } from '#personal/alerts/dispatch/http-post.ts';
+import { encryptPushPayload, createPushKeyPair, WebPush } from '#personal/alerts/dispatch/web-push.ts';
+import { alertingProcess, alertsView } from '#personal/alerts';
 import { isPushKey } from '#personal/alerts/push-key.ts';
-import { subscribing, type SubscriptionEvent } from '#personal/alerts/subscription.ts';
-import { PUBLIC, signIns, type SignInEvent } from '#community';
+import { subscriptionDecider, type SubscriptionEvent } from '#personal/alerts/subscription.ts';
+import { PUBLIC, signInDecider, type SignInEvent } from '#community';
 import { readConfig } from '#app/config.ts';
 import { maySee, type Event, type Viewer } from '#kernel';
 import { isPublicHttps, publicAgent } from '#outbound';
@@ -30,7 +30,12 @@ const RFC = {
 
 describe('a push message', () => {
   test('is encrypted as in the example of RFC 8291', async () => {
-    const message = await encrypted(RFC.text, RFC, keyPair(Buffer.from(RFC.sender, 'base64url')), RFC.salt);
+    const message = await encryptPushPayload(
+      RFC.text,
+      RFC,
+      createPushKeyPair(Buffer.from(RFC.sender, 'base64url')),
+      RFC.salt,
+    );
     expect(message.toString('base64url')).toBe(RFC.message);
   });
 
@@ -144,21 +149,23 @@ describe('subscribing', () => {
     type: 'SignedIn',
     data: { person: 'someone', signIn: 'phone', identity: 'someone', expiresAt: CLOSES },
   };
-  const browsers = folded(signIns, signedIn);
+  const browsers = folded(signInDecider, signedIn);
   const nine = Array.from({ length: 9 }, (_, n) => on(`s${n}`));
 
   test('is limited to ten devices', () => {
-    given(subscribing, nine, on('s9'), { browsers }).when('SwitchPushOn', sealed).thenRefused('TooManyAlertDevices');
+    given(subscriptionDecider, nine, on('s9'), { browsers })
+      .when('SwitchPushOn', sealed)
+      .thenRefused('TooManyAlertDevices');
   });
 
   test('again in one browser replaces its subscription, also at the limit', () => {
-    given(subscribing, nine, on('old', 'phone'), { browsers })
+    given(subscriptionDecider, nine, on('old', 'phone'), { browsers })
       .when('SwitchPushOn', { ...sealed, signIn: 'phone' }, { newId: () => 'new' })
       .then({ type: 'PushSwitchedOff', data: { person: 'someone', subscription: 'old' } }, on('new', 'phone'));
   });
 
   test('ignores signed-out browsers in the limit, and is refused for them', () => {
-    const past = given(subscribing, nine, on('old', 'lost'), { browsers });
+    const past = given(subscriptionDecider, nine, on('old', 'lost'), { browsers });
     past.when('SwitchPushOn', sealed, { newId: () => 'new' }).then(on('new'));
     past.when('SwitchPushOn', { ...sealed, signIn: 'lost' }).thenRefused('NotSignedIn');
   });
@@ -169,8 +176,8 @@ describe('subscribing', () => {
 });
 
 test('an upgrade sends no alert for a vote that is over', () => {
-  given(alerting, opened).thenOwed(`vote-closes.${P}`);
-  given(alerting, opened, pollsClosed).thenOwed();
+  given(alertingProcess, opened).thenOwed(`vote-closes.${P}`);
+  given(alertingProcess, opened, pollsClosed).thenOwed();
 });
 
 test('members see an alarm’s delivery status, but not other people’s subscriptions or reminders', () => {

@@ -1,6 +1,6 @@
 // A tour of every route and event for push messages and webhooks.
 import { randomBytes } from 'node:crypto';
-import { keyPair } from '#personal/alerts/dispatch/web-push.ts';
+import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const alerts: Tour = {
@@ -13,7 +13,7 @@ export const alerts: Tour = {
     await does(kim, `POST /incidents/${incident}/false-alarm`, { reason: 'A drill' });
 
     // Rana is not a member, so nothing is ever sent to this endpoint.
-    const keys = { p256dh: keyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') };
+    const keys = { p256dh: createPushKeyPair().getPublicKey('base64url'), auth: randomBytes(16).toString('base64url') };
     const subscription = await makes(rana, 'POST /my-page/push', { endpoint: 'https://push.invalid/rana', ...keys });
     await reads(rana, '/my-page/push');
     await does(rana, `DELETE /my-page/push/${subscription}`);

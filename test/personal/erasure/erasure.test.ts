@@ -1,7 +1,7 @@
 // Who may ask for an erasure, and who may carry it out.
 import { describe, expect, test } from '@jest/globals';
 import { membership, type ErasureEvent, type Membership, type MembershipEvent } from '#community';
-import { erasing, type ErasureContext } from '#personal/erasure/erasure.ts';
+import { erasureDecider, type ErasureContext } from '#personal/erasure/erasure.ts';
 import { OPERATOR, SYSTEM_ACTOR, type Recorded } from '#kernel';
 
 type Happened = ErasureEvent | MembershipEvent;
@@ -19,17 +19,18 @@ const erased: Happened = { type: 'PersonErased', data: { person: MARA, by: ZARA 
 function outcome(
   given: Happened[],
   actor: string,
-  command: keyof typeof erasing.decide,
+  command: keyof typeof erasureDecider.decide,
   more: Partial<ErasureContext> = {},
 ): string {
   const state = given.reduce(
-    (before, event, at) => erasing.evolve(before, { ...event, position: at + 1, time: at } as Recorded<Happened>),
-    erasing.initial,
+    (before, event, at) =>
+      erasureDecider.evolve(before, { ...event, position: at + 1, time: at } as Recorded<Happened>),
+    erasureDecider.initial,
   );
   const officer = [ZARA, OREN].includes(actor) ? steward : membership.initial;
   const facts = { officer, isLinked: true, isRegistered: false, representsParty: false, indispensable: [], ...more };
   const act = { actor, commandId: 'command', now: '2147-03-01T09:00:00.000Z', newId: () => 'id' };
-  const decision = erasing.decide[command]({ person: MARA }, state, { ...facts, ...act });
+  const decision = erasureDecider.decide[command]({ person: MARA }, state, { ...facts, ...act });
   return decision.accepted ? decision.events.map(({ type }) => type).join(', ') : decision.rejection.name;
 }
 

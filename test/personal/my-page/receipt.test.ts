@@ -2,18 +2,26 @@
 import { createPublicKey, verify } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
-import { checkedReceipt, statementOf } from '#personal/my-page';
-import { isSigned, originOf, receiptIn, signedReceipt, signerOf, type Receipt, type Statement } from '#history/proofs';
+import { checkReceiptAgainstLog, buildReceiptStatement } from '#personal/my-page';
+import {
+  hasValidSignature,
+  logOriginOf,
+  parseReceipt,
+  signReceipt,
+  createSigner,
+  type Receipt,
+  type Statement,
+} from '#history/proofs';
 
 const SEED = new Uint8Array(32).fill(3);
 const signed = (stated: Statement, seed: Uint8Array) =>
-  signedReceipt(stated, signerOf(originOf(stated.community), seed));
+  signReceipt(stated, createSigner(logOriginOf(stated.community), seed));
 const entry = { position: 7, time: 0, void: false, data: { choice: 'yes' }, metadata: { actor: 'zara' } };
 const log = {
   readAll: (after: number) => (after === 6 ? [entry] : []),
   chainAt: (position: number) => `chain ${position}`,
 };
-const statement = statementOf(log as never, 'mossgate', 7, 'zara') as Statement;
+const statement = buildReceiptStatement(log as never, 'mossgate', 7, 'zara') as Statement;
 
 test('a receipt states the entry’s position, but not its content', () => {
   expect(statement).toEqual({
@@ -26,16 +34,16 @@ test('a receipt states the entry’s position, but not its content', () => {
 });
 
 test('a receipt is given only to the person who made the entry', () => {
-  expect(statementOf(log as never, 'mossgate', 7, 'oren')).toBeUndefined();
-  expect(statementOf(log as never, 'mossgate', 8, 'zara')).toBeUndefined();
+  expect(buildReceiptStatement(log as never, 'mossgate', 7, 'oren')).toBeUndefined();
+  expect(buildReceiptStatement(log as never, 'mossgate', 8, 'zara')).toBeUndefined();
 });
 
 test('a receipt is the same each time, and no other statement fits its signature', () => {
   const receipt = signed(statement, SEED);
   expect(signed(statement, SEED)).toEqual(receipt);
-  expect(isSigned(receipt)).toBe(true);
-  expect(isSigned({ ...receipt, statement: { ...statement, position: 8 } })).toBe(false);
-  expect(isSigned({ ...receipt, key: signed(statement, new Uint8Array(32)).key })).toBe(false);
+  expect(hasValidSignature(receipt)).toBe(true);
+  expect(hasValidSignature({ ...receipt, statement: { ...statement, position: 8 } })).toBe(false);
+  expect(hasValidSignature({ ...receipt, key: signed(statement, new Uint8Array(32)).key })).toBe(false);
 });
 
 test('a receipt in the documented format stays valid, and can be checked from the documentation alone', () => {
@@ -44,7 +52,7 @@ test('a receipt in the documented format stays valid, and can be checked from th
       readFileSync(new URL('../../../docs/api.md', import.meta.url), 'utf8'),
     ) ?? [];
   const receipt = JSON.parse(shown) as Receipt;
-  expect(isSigned(receipt)).toBe(true);
+  expect(hasValidSignature(receipt)).toBe(true);
   expect(signed(receipt.statement, new Uint8Array(32).fill(7))).toEqual(receipt);
   const canonical = JSON.stringify(
     Object.fromEntries(Object.entries(receipt.statement).toSorted(([a], [b]) => (a < b ? -1 : 1))),
@@ -58,14 +66,14 @@ describe('checking a receipt shows', () => {
   const hash = 'ab'.repeat(32);
   const receipt = signed({ ...statement, community, hash }, SEED);
   const checks = (shown: Receipt, { chain = hash, seed = SEED, here = community } = {}) =>
-    checkedReceipt(
+    checkReceiptAgainstLog(
       shown,
       { chainAt: (position) => (position === 7 ? chain : undefined) },
-      signerOf(originOf(here), seed),
+      createSigner(logOriginOf(here), seed),
     );
 
   test('that it is ours, and that the log is unchanged', () => {
-    expect(receiptIn(JSON.stringify(receipt, undefined, 2))).toEqual(receipt);
+    expect(parseReceipt(JSON.stringify(receipt, undefined, 2))).toEqual(receipt);
     expect(checks(receipt)).toMatchObject({ signature: 'ours', isFromHere: true, isInLog: true });
   });
 
@@ -99,6 +107,6 @@ describe('checking a receipt shows', () => {
     JSON.stringify({ ...receipt, key: '' }),
     JSON.stringify({ ...receipt, statement: { ...receipt.statement, position: '7' } }),
   ])('that the input is not a receipt: %s', (text) => {
-    expect(receiptIn(text)).toBeUndefined();
+    expect(parseReceipt(text)).toBeUndefined();
   });
 });

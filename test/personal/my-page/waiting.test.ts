@@ -9,21 +9,21 @@ import {
   type MembershipEvent,
   type PersonEvent,
 } from '#community';
-import { accounts, materialCustody } from '#custody';
-import { defenceLog } from '#defence/defence-log';
+import { accountsView, materialCustodyView } from '#custody';
+import { defenceLogView } from '#defence/defence-log';
 import {
   amendmentsView,
   commentsView,
   delegationsView,
   disputesView,
   pollingView,
-  protocolStatus,
+  protocolStatusView,
   sessionsView,
   trusteesView,
   type ProposalEvent,
 } from '#governance';
 import { after, type Event, type Viewer } from '#kernel';
-import { myPage, type MyPage } from '#personal/my-page';
+import { buildMyPage, type MyPage } from '#personal/my-page';
 import { NOON, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 
@@ -74,7 +74,7 @@ function waitingAfter(
   const tables = {
     community: tablesAfter(communityView, past),
     acts: tablesAfter(actsView, past),
-    governance: tablesAfter(protocolStatus, past),
+    governance: tablesAfter(protocolStatusView, past),
     comments: tablesAfter(commentsView, past),
     amendments: tablesAfter(amendmentsView, past),
     sessions: tablesAfter(sessionsView, past),
@@ -82,12 +82,12 @@ function waitingAfter(
     polling: tablesAfter(pollingView, past),
     delegations: tablesAfter(delegationsView, past),
     disputes: tablesAfter(disputesView, past),
-    custody: tablesAfter(materialCustody, past),
-    accounts: tablesAfter(accounts, past),
-    defence: tablesAfter(defenceLog, past),
+    custody: tablesAfter(materialCustodyView, past),
+    accounts: tablesAfter(accountsView, past),
+    defence: tablesAfter(defenceLogView, past),
   };
   return (viewer) =>
-    myPage(tables, { linked: true, member: false, parties: [], ...viewer }, (sealed) => sealed, NOON).waiting;
+    buildMyPage(tables, { linked: true, member: false, parties: [], ...viewer }, (sealed) => sealed, NOON).waiting;
 }
 
 /** Whom the charter waits for after these events. */

@@ -1,5 +1,5 @@
 import { expect, test } from '@jest/globals';
-import { worded } from '#personal/notices/letters.ts';
+import { composeNoticeEmail } from '#personal/notices/letters.ts';
 
 const town = { timeZone: 'Europe/Berlin', url: 'https://mossgate.example' };
 
@@ -8,5 +8,5 @@ test.each([
   ['appointment', 'Ferry', 'Ihr neues Amt: Vertretung von Ferry'],
   ['term-ends', 'steward', 'Ihre Amtszeit endet bald: Verwalter'],
 ] as const)('a German %s letter names the office in German: %s', (kind, title, subject) => {
-  expect(worded(kind, { title, path: '/' }, 'de', town).subject).toBe(subject);
+  expect(composeNoticeEmail(kind, { title, path: '/' }, 'de', town).subject).toBe(subject);
 });

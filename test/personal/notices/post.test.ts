@@ -1,6 +1,6 @@
 // Letters on their way: a mailbox that is gone, one that is full, a server that is away for hours, a service that starts again.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { letterOf } from '#personal/notices';
+import { letterIdOf } from '#personal/notices';
 import { Commons, Person, told } from '../../journeys/people.ts';
 import { startTestService } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
@@ -131,7 +131,7 @@ describe('given a mail server', () => {
     const report = (who: Person, id = letter) => who.posts('/notices/returns', { letter: id, status: '5.1.1' });
     // Whoever moves her relinking could else keep her from hearing of it.
     expect(told(await report(commons.zara))).toBe('403 OperatorOnly');
-    expect(told(await report(operator, letterOf({ kind: 'token', subject: 's', since: '' }, mara.id)))).toBe(
+    expect(told(await report(operator, letterIdOf({ kind: 'token', subject: 's', since: '' }, mara.id)))).toBe(
       '404 NotFound',
     );
     expect(told(await operator.posts('/notices/returns', { letter, status: '5.7.1' }))).toBe('200 NoticeFailed');

@@ -3,10 +3,10 @@ import { describe, expect, test } from '@jest/globals';
 import {
   communityView,
   contactCode,
-  contacting,
+  contactDecider,
   BINDING_NOTICES,
-  languageOf,
-  localeOf,
+  pickNoticeLanguage,
+  noticeLocaleOf,
   NOTICE_LANGUAGES,
   OPTIONAL_NOTICES,
   type ContactEvent,
@@ -15,22 +15,22 @@ import {
 import { after, derivedId, SimulatedClock, type Event } from '#kernel';
 import type { Tables, View } from '#runtime';
 import { casesView } from '#history/cases';
-import { materialCustody } from '#custody';
-import { disputesView, protocolStatus, type Certificate, type ProposalEvent } from '#governance';
+import { materialCustodyView } from '#custody';
+import { disputesView, protocolStatusView, type Certificate, type ProposalEvent } from '#governance';
 import {
-  addressed,
-  contactOfReceipt,
-  letterOf,
-  partsOfLetter,
-  Postman,
-  receiptOf,
-  recordingNotices,
-  returning,
-  telling,
-  worded,
+  addressNotice,
+  verifyUnsubscribeToken,
+  letterIdOf,
+  parseLetterId,
+  NoticeMailer,
+  unsubscribeTokenOf,
+  noticeRecordDecider,
+  bounceDecider,
+  noticesProcess,
+  composeNoticeEmail,
   type NoticeEvent,
   type NoticeKind,
-  type NoticeOwed,
+  type PendingNotice,
   type NoticeTables,
 } from '#personal/notices';
 import {
@@ -69,9 +69,9 @@ const confirmed: ContactEvent = { type: 'ContactConfirmed', data: { person: NOOR
 
 describe('an address', () => {
   const enter = (past: readonly ContactEvent[], now = NOON) =>
-    given(contacting, past, context).when('EnterContact', { address: 'sealed' }, { actor: NOOR, now });
+    given(contactDecider, past, context).when('EnterContact', { address: 'sealed' }, { actor: NOOR, now });
   const confirm = (past: readonly ContactEvent[], code: string, now = NOON) =>
-    given(contacting, past, context).when('ConfirmContact', { code }, { actor: NOOR, now });
+    given(contactDecider, past, context).when('ConfirmContact', { code }, { actor: NOOR, now });
 
   test('is confirmed with its own code, in time, in upper or lower case', () => {
     enter([]).then(entered());
@@ -101,7 +101,7 @@ describe('an address', () => {
       cause: '5.1.1',
     } as const;
     const report = (past: readonly NoticeEvent[], inUse = CONTACT) =>
-      given(returning, past, { contact: { inUse, off: [], entered: [] } }).when(
+      given(bounceDecider, past, { contact: { inUse, off: [], entered: [] } }).when(
         'RecordReturn',
         { ...letter, isGone: true },
         { actor: 'operator' },
@@ -114,7 +114,7 @@ describe('an address', () => {
 });
 
 describe('scheduled notices', () => {
-  const owed = (...events: readonly Event[]) => given(telling, events as never);
+  const owed = (...events: readonly Event[]) => given(noticesProcess, events as never);
 
   test('for a vote cover its opening and its end, until the polls close', () => {
     owed(opened).thenOwed(`vote-closes.${P}`, `vote-opens.${P}`);
@@ -218,13 +218,13 @@ describe('a notice', () => {
   const tables = (...events: readonly Past<Event>[]) =>
     ({
       community: tablesAfter(communityView, recorded<Event>([...inForce, admitted(ILMARI), admitted(NOOR)])),
-      governance: tablesAfter(protocolStatus, recorded<Event>(events)),
-      custody: tablesAfter(materialCustody, []),
+      governance: tablesAfter(protocolStatusView, recorded<Event>(events)),
+      custody: tablesAfter(materialCustodyView, []),
       disputes: tablesAfter(disputesView, recorded<Event>(events)),
       cases: tablesAfter(casesView, recorded<Event>(events)),
     }) as unknown as NoticeTables;
   const vote = (kind: NoticeKind, since: string, now: string, ...more: readonly Past<Event>[]) =>
-    addressed({ kind, subject: P, since }, tables(...invoting, ...more), now);
+    addressNotice({ kind, subject: P, since }, tables(...invoting, ...more), now);
 
   test('of a vote goes to people who can still vote and have not; after an outage of hours only the reminder is sent', () => {
     expect(vote('vote-opens', OPENS, OPENS)?.concerns?.(NOOR)).toBe(true);
@@ -253,7 +253,7 @@ describe('a notice', () => {
         certified(3, 4, 'NotApproved'),
         { type: 'ProposalContestable', data: { proposal: P, until, outcome: 'NotApproved' } },
       ];
-      return addressed(
+      return addressNotice(
         { kind: 'result', subject: P, since: CLOSES },
         tables(...invoting.with(3, at(freeze, { position: 6 })), ...counted),
         now,
@@ -270,7 +270,7 @@ describe('a notice', () => {
   test('is dropped when it is a week late, unless somebody’s rights depend on it', () => {
     const late = after(NOON, { days: 8 });
     const of = (kind: NoticeKind) =>
-      addressed(
+      addressNotice(
         { kind, subject: 's', since: NOON, persons: [NOOR], facts: { proposal: P, role: 'keeper' } },
         tables(...invoting),
         late,
@@ -280,11 +280,13 @@ describe('a notice', () => {
   });
 
   test('reaches a replacement arbiter, and is not repeated to anybody else', () => {
-    const { owed } = given(telling, {
+    const { owed } = given(noticesProcess, {
       type: 'ArbiterReplaced',
       data: { proposal: P, dispute: 'd', before: ZARA, arbiter: NOOR },
     } as Event).thenOwed(`arbiter.d.${NOOR}`);
-    expect(addressed(owed.get(`arbiter.d.${NOOR}`)?.data as NoticeOwed, tables(...invoting), NOON)).toMatchObject({
+    expect(
+      addressNotice(owed.get(`arbiter.d.${NOOR}`)?.data as PendingNotice, tables(...invoting), NOON),
+    ).toMatchObject({
       persons: [NOOR],
       facts: { path: `/proposals/${P}/disputes/d` },
     });
@@ -306,7 +308,7 @@ describe('a notice', () => {
           ...events,
         ]),
       );
-      return addressed(
+      return addressNotice(
         { kind: 'emergency', subject: 's', since: NOON, facts: { title: 'The gate', at: NOON, until } },
         { community } as unknown as NoticeTables,
         NOON,
@@ -322,7 +324,11 @@ describe('a notice', () => {
 
   test('of a dispute goes to the people concerned, but not to the person who opened it', () => {
     const hearing = (by: string) =>
-      addressed({ kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by } }, tables(...invoting), NOON);
+      addressNotice(
+        { kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by } },
+        tables(...invoting),
+        NOON,
+      );
     expect(hearing(NOOR)?.persons).toEqual([ILMARI]);
     expect(hearing(ILMARI)?.persons).toEqual([]);
     // Whoever acts for a party is heard for it.
@@ -339,7 +345,7 @@ describe('a notice', () => {
       ]),
     );
     const about = drafted(ILMARI, 1, { ...text, measure: { kind: 'expel-party', party: 'ferry' } });
-    const heard = addressed(
+    const heard = addressNotice(
       { kind: 'hearing', subject: 'd', since: NOON, facts: { proposal: P, by: NOOR } },
       { ...tables(about, ...invoting.slice(1)), community },
       NOON,
@@ -354,7 +360,7 @@ describe('a notice', () => {
       data: { ...claim, round: 1, by: NOOR, irregularity: 'miscount', remedy: 'recount', arbiters: 3 },
     };
     const joined = { type: 'DisputeJoined', data: { ...claim, claim: 'c', by: ZARA } };
-    const ruling = addressed(
+    const ruling = addressNotice(
       { kind: 'ruling', subject: 'd', since: NOON, facts: { proposal: P } },
       tables(...invoting, disputed, joined),
       NOON,
@@ -379,7 +385,7 @@ test('records its recipients by name if validity depends on it, and otherwise on
     rest: [],
   } as const;
   const types = (kind: NoticeKind): unknown => {
-    const { decision } = given(recordingNotices, []).when('RecordNotice', { ...body, kind });
+    const { decision } = given(noticeRecordDecider, []).when('RecordNotice', { ...body, kind });
     return decision.accepted && decision.events.map(({ type }) => type);
   };
   expect(types('arbiter')).toEqual(['NoticeServed', 'NoticeFailed', 'NoticesSent']);
@@ -388,32 +394,32 @@ test('records its recipients by name if validity depends on it, and otherwise on
 });
 
 test('a letter’s id reveals its kind and address, but not its subject', () => {
-  const id = letterOf({ kind: 'vote-opens', subject: P, since: NOON }, CONTACT);
-  expect(partsOfLetter(`<${id}@town.example>`)).toEqual({ letter: id, kind: 'vote-opens', contact: CONTACT });
+  const id = letterIdOf({ kind: 'vote-opens', subject: P, since: NOON }, CONTACT);
+  expect(parseLetterId(`<${id}@town.example>`)).toEqual({ letter: id, kind: 'vote-opens', contact: CONTACT });
   expect(id).not.toContain(P.slice(-4));
-  expect(letterOf({ kind: 'vote-opens', subject: P, since: CLOSES }, CONTACT)).not.toBe(id);
-  const receipt = receiptOf(KEY, id);
-  expect(contactOfReceipt(KEY, receipt)).toBe(CONTACT);
-  expect(contactOfReceipt(new Uint8Array(32), receipt)).toBeUndefined();
-  expect(contactOfReceipt(KEY, receipt.replace('vote-opens', 'vote-closes'))).toBeUndefined();
-  expect(contactOfReceipt(KEY, 'x')).toBeUndefined();
+  expect(letterIdOf({ kind: 'vote-opens', subject: P, since: CLOSES }, CONTACT)).not.toBe(id);
+  const receipt = unsubscribeTokenOf(KEY, id);
+  expect(verifyUnsubscribeToken(KEY, receipt)).toBe(CONTACT);
+  expect(verifyUnsubscribeToken(new Uint8Array(32), receipt)).toBeUndefined();
+  expect(verifyUnsubscribeToken(KEY, receipt.replace('vote-opens', 'vote-closes'))).toBeUndefined();
+  expect(verifyUnsubscribeToken(KEY, 'x')).toBeUndefined();
 });
 
 describe('a letter', () => {
   const place = { timeZone: 'Europe/Lisbon', url: 'https://commons.example' };
 
   test('uses the first preferred language that is available', () => {
-    expect(languageOf('de', 'en')).toBe('de');
-    expect(languageOf(null, 'de-AT')).toBe('de');
-    expect(languageOf(null, 'fi')).toBe('en');
-    expect(['en-GB', 'de-AT', 'fi'].map(localeOf)).toEqual(['en-GB', 'de-AT', 'en']);
+    expect(pickNoticeLanguage('de', 'en')).toBe('de');
+    expect(pickNoticeLanguage(null, 'de-AT')).toBe('de');
+    expect(pickNoticeLanguage(null, 'fi')).toBe('en');
+    expect(['en-GB', 'de-AT', 'fi'].map(noticeLocaleOf)).toEqual(['en-GB', 'de-AT', 'en']);
   });
 
   test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)(
     'of %s has a one-line subject and a link, and says why it was sent',
     (kind) => {
       for (const language of NOTICE_LANGUAGES) {
-        const { subject, text } = worded(
+        const { subject, text } = composeNoticeEmail(
           kind,
           { title: 'Lamps\r\nBcc: all', at: NOON, path: '/proposals/p' },
           language,
@@ -433,7 +439,7 @@ describe('a letter', () => {
   test('of a result says how the vote went, and mentions disputes only if one is possible', () => {
     const certificate = certified(3, 4, 'NotApproved').data as Certificate;
     const said = (language: 'en' | 'de', when: object) =>
-      worded('result', { title: 'Lamps', path: '/p', certificate, ...when }, language, place).text;
+      composeNoticeEmail('result', { title: 'Lamps', path: '/p', certificate, ...when }, language, place).text;
     expect(said('en', { at: NOON })).toMatch(
       /“Lamps” has been counted: not approved \(3 yes, 4 no, 0 abstentions\)\. .* dispute it until Sunday, June 21, 2026/,
     );
@@ -442,7 +448,8 @@ describe('a letter', () => {
 
   test('gives times in the community’s time zone', () => {
     expect(
-      worded('vote-opens', { title: 'Lamps', at: '2026-06-21T12:00:00.000Z', path: '/p' }, 'en', place).text,
+      composeNoticeEmail('vote-opens', { title: 'Lamps', at: '2026-06-21T12:00:00.000Z', path: '/p' }, 'en', place)
+        .text,
     ).toMatch(/June 21, 2026 at 1:00.PM \(Europe\/Lisbon\)/);
   });
 });
@@ -455,7 +462,7 @@ describe('when nobody has an address', () => {
       read: <T extends Tables>(of: View<T>) =>
         Promise.resolve({ position: 0, tables: tablesAfter(of, recorded(past)) }),
     };
-    const postman = new Postman({
+    const postman = new NoticeMailer({
       executor: {
         commandNamed: (_name: string, body: object) => body,
         execute: ({ command }: { readonly command: object }) =>
@@ -468,7 +475,7 @@ describe('when nobody has an address', () => {
       clock: new SimulatedClock(after(NOON, { days })),
       site: { url: '' },
     });
-    const owed: NoticeOwed = {
+    const owed: PendingNotice = {
       kind,
       subject: 's',
       since: NOON,

@@ -1,11 +1,11 @@
 // Times that readers mistake, as letters, calendars and pages give them.
 import { describe, expect, test } from '@jest/globals';
 import { calendarEntries, type Deadline } from '#governance';
-import { calendarOf } from '#http';
+import { renderCalendar } from '#http';
 import type { Instant } from '#kernel';
-import { worded } from '#personal/notices/letters.ts';
+import { composeNoticeEmail } from '#personal/notices/letters.ts';
 import type { NoticeKind } from '#personal/notices/notice.ts';
-import { Speech } from '#web/speech.ts';
+import { Formats } from '#web/formats.ts';
 import { reader } from '../../web/reader.ts';
 
 const town = {
@@ -15,12 +15,13 @@ const town = {
   language: 'de',
   url: 'https://mossgate.example',
 };
-const say = (timeZone = town.timeZone) => new Speech('en', timeZone, Date.UTC(2026, 5));
-const letter = (kind: NoticeKind, at: Instant) => worded(kind, { title: 'Moss', at, path: '/' }, 'de', town).text;
+const say = (timeZone = town.timeZone) => new Formats('en', timeZone, Date.UTC(2026, 5));
+const letter = (kind: NoticeKind, at: Instant) =>
+  composeNoticeEmail(kind, { title: 'Moss', at, path: '/' }, 'de', town).text;
 
 function calendar(what: Deadline['what'], at: Instant): string {
   const entries = calendarEntries([{ id: 'moss', at, what, title: 'Moss', path: '/', since: 1 }], town, town.url);
-  return calendarOf({ ...town, entries, timeOf: () => 0 }).replaceAll(/\r\n |\\/g, '');
+  return renderCalendar({ ...town, entries, timeOf: () => 0 }).replaceAll(/\r\n |\\/g, '');
 }
 
 describe('when clocks go back', () => {
@@ -53,7 +54,7 @@ describe('at midnight', () => {
   test('a vote closes at the end of the day before', () => {
     for (const text of [letter('vote-closes', at), calendar('closes', at)])
       expect(text).toContain('Freitag, 6. März 2026 um 24:00');
-    expect(worded('vote-opens', { title: 'Moss', at, path: '/' }, 'en', town).text).toContain(
+    expect(composeNoticeEmail('vote-opens', { title: 'Moss', at, path: '/' }, 'en', town).text).toContain(
       'until Friday, March 6, 2026 at 24:00 (',
     );
     expect(say().end.moment(at)).toBe('Friday 6 March, 24:00');

@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MatchProtocol } from '../commands/index.ts';
-import { matched, modelProtocols, type ProtocolFile } from '../index.ts';
+import { applyMatches, modelProtocols, type ProtocolFile } from '../index.ts';
 import { DraftProposal } from '#governance/commands';
 import { proposalRejections, type Measure } from '#governance';
 import {
@@ -22,14 +22,14 @@ import { Forms } from '#web/forms.ts';
 import type { Shown } from '#web/frame/frame.tsx';
 import { Pages } from '#web/pages.ts';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
-import { commandOf, openSheet, Sheets } from '#governance/proposals/pages/proposing/sheets.ts';
-import { textForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
+import { toValidatedCommand, openSheet, Sheets } from '#governance/proposals/pages/proposing/sheets.ts';
+import { proposalTextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
 import { FileForm, Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
 import { DraftPage, MatchingPage, mayAdopt, ModelPage, StartPage } from './adopting.page.tsx';
-import { answersTo, questionsOn } from './questions.ts';
-import { fetchedFile, keep, keptFile, uploadedFile } from './reading.ts';
+import { readMatchAnswers, buildMatchQuestions } from './questions.ts';
+import { fetchProtocolFile, toHiddenField, fromHiddenField, readUploadedProtocol } from './read-protocol-file.ts';
 
 const FETCHES_AN_HOUR = 60;
 
@@ -37,13 +37,13 @@ const FETCHES_AN_HOUR = 60;
  * Applies the submitted matches to the file, and builds the proposal form.
  * @throws Rejection
  */
-async function adopted(visit: Visit, file: ProtocolFile) {
-  const questions = await questionsOn(visit, file);
-  const { additions, ...answers } = answersTo(visit, file, questions);
-  const { draft, leftOut } = matched(file, await commandOf(MatchProtocol, { file, ...answers }));
+async function prepareDraft(visit: Visit, file: ProtocolFile) {
+  const questions = await buildMatchQuestions(visit, file);
+  const { additions, ...answers } = readMatchAnswers(visit, file, questions);
+  const { draft, leftOut } = applyMatches(file, await toValidatedCommand(MatchProtocol, { file, ...answers }));
   // Drop their protocol code, so that the form picks an unused one and never replaces one of our protocols.
   const { protocol: _theirs, ...measure } = draft.measure;
-  const form = textForm('settled', { ...draft, measure: measure as Measure });
+  const form = proposalTextForm('settled', { ...draft, measure: measure as Measure });
   const fields = [...questions.materials, ...questions.parties].map(({ field }) => field);
   const carried = fields.map((field): Entry => [field, visit.sent(field) ?? '']);
   return { form, leftOut, additions, carried };
@@ -83,18 +83,18 @@ export class AdoptingPages {
   ): Promise<Html> {
     if (!visit.viewer.member) throw proposalRejections.MembersOnly();
     const address = visit.sent('address');
-    if (address === undefined) return this.asking(visit, await uploadedFile(sent));
+    if (address === undefined) return this.asking(visit, await readUploadedProtocol(sent));
     this.limits.take('protocol-fetch', request, FETCHES_AN_HOUR);
-    return this.asking(visit, await fetchedFile(this.outbound, address));
+    return this.asking(visit, await fetchProtocolFile(this.outbound, address));
   }
 
   @Form('matching', 'askingAgain')
   @ForLinkedPersons()
   async match(@Visiting() visit: Visit, @Acting() acting: Acting, @Req() request: FastifyRequest): Promise<Html> {
-    const file = await keptFile(visit.sent('kept'));
-    for (const command of (await adopted(visit, file)).additions) {
+    const file = await fromHiddenField(visit.sent('kept'));
+    for (const command of (await prepareDraft(visit, file)).additions) {
       const commandId = derivedId(acting.commandId, command.material);
-      await this.visits.shown(await this.commands.run(command, { ...acting, commandId }));
+      await this.visits.waitForViews(await this.commands.run(command, { ...acting, commandId }));
     }
     return this.drafting(await openSheet(await this.visits.begin(request)), file);
   }
@@ -102,34 +102,34 @@ export class AdoptingPages {
   @Form('draft', 'draftingAgain')
   @ForLinkedPersons()
   async draft(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    const file = await keptFile(sheet.get('kept'));
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    const file = await fromHiddenField(sheet.get('kept'));
     if (sheet.isEdit) return this.drafting(sheet, file);
-    const { form } = await adopted(sheet.visit, file);
-    const command = await commandOf(DraftProposal, form.read(sheet));
+    const { form } = await prepareDraft(sheet.visit, file);
+    const command = await toValidatedCommand(DraftProposal, form.read(sheet));
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}/preview`);
   }
 
   async askingAgain(visit: Visit): Promise<Html> {
-    return this.asking(visit, await keptFile(visit.sent('kept')));
+    return this.asking(visit, await fromHiddenField(visit.sent('kept')));
   }
 
   async draftingAgain(visit: Visit): Promise<Html> {
-    return this.drafting(await openSheet(visit), await keptFile(visit.sent('kept')));
+    return this.drafting(await openSheet(visit), await fromHiddenField(visit.sent('kept')));
   }
 
   /** Shows the matching page, or skips to the draft if the protocol names no material or party. */
   private async asking(visit: Visit, file: ProtocolFile): Promise<Html> {
-    const questions = await questionsOn(visit, file);
+    const questions = await buildMatchQuestions(visit, file);
     if (questions.materials.length + questions.parties.length === 0) return this.drafting(await openSheet(visit), file);
-    return this.show(visit, MatchingPage({ visit, file, questions, kept: await keep(file) }));
+    return this.show(visit, MatchingPage({ visit, file, questions, kept: await toHiddenField(file) }));
   }
 
   private async drafting(typed: Sheet, file: ProtocolFile): Promise<Html> {
     const { visit } = typed;
-    const { form, leftOut, carried } = await adopted(visit, file);
+    const { form, leftOut, carried } = await prepareDraft(visit, file);
     const sheet = typed.isBlank('kind') ? form.filled(typed) : typed;
-    const kept: Entry = ['kept', await keep(file)];
+    const kept: Entry = ['kept', await toHiddenField(file)];
     return this.show(visit, DraftPage({ sheet, form, file, leftOut, carried: [kept, ...carried] }));
   }
 

@@ -1,19 +1,19 @@
 // The steps of adopting a protocol: choosing it, matching its materials and parties, and the ordinary proposal form.
-import { expires, isModel, type LeftOut, type Matched, type ProtocolFile } from '../index.ts';
+import { hasExpiryDate, isModel, type LeftOut, type MatchResult, type ProtocolFile } from '../index.ts';
 import type { Clause } from '#community';
-import { clauseInWords, materialInWords, materialWord } from '#web/kit/clause.ts';
+import { clauseInWords, materialInWords, humaniseCode } from '#web/kit/clause.ts';
 import { FileField } from '#web/kit/file.tsx';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
 import type { TextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
-import { MembersOnly, MendText, TextFields } from '#governance/proposals/pages/proposing/text.page.tsx';
+import { MembersOnly, ProposalErrorSummary, ProposalForm } from '#governance/proposals/pages/proposing/text.page.tsx';
 import type { Visit } from '#web/visit.ts';
-import { namingFrom } from './foreign.ts';
+import { withFileNames } from './file-names.ts';
 import { Models } from './offer.tsx';
 import { Origin } from './origin.tsx';
 import { mayAddMaterials, type Question, type Questions } from './questions.ts';
-import { UPLOAD } from './reading.ts';
+import { UPLOAD } from './read-protocol-file.ts';
 
 export const mayAdopt = ({ viewer, isPast }: Visit): boolean => viewer.member && !isPast;
 
@@ -62,7 +62,7 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
         <b>{adoption.title}</b>
       </h1>
       <p class="big">{adoption.start.lead}</p>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       <div class="two">
         <section>
           <h2>{adoption.start.another}</h2>
@@ -77,12 +77,12 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
   );
 }
 
-interface Adopting {
+interface AdoptionProps {
   readonly visit: Visit;
   readonly file: ProtocolFile;
 }
 
-const Heading = ({ visit, file }: Adopting) => (
+const Heading = ({ visit, file }: AdoptionProps) => (
   <>
     <p class="when">
       <a href={visit.to('/adoption')}>{visit.words.adoption.title}</a>
@@ -94,21 +94,21 @@ const Heading = ({ visit, file }: Adopting) => (
   </>
 );
 
-function TheirText({ visit, file }: Adopting) {
-  const theirs = namingFrom(visit, file);
+function TheirText({ visit, file }: AdoptionProps) {
+  const theirs = withFileNames(visit, file);
   return (
     <section>
       <h2>{visit.words.decisions.protocols.says}</h2>
       {file.clauses.map((clause) => (
         <p class="big">{clauseInWords(theirs, clause)}</p>
       ))}
-      <Written class="soft">{file.prose}</Written>
+      <UserText class="soft">{file.prose}</UserText>
     </section>
   );
 }
 
 /** Shows a model protocol to a reader who may not propose it. */
-export const ModelPage = (props: Adopting) => (
+export const ModelPage = (props: AdoptionProps) => (
   <>
     <Heading {...props} />
     <TheirText {...props} />
@@ -116,7 +116,7 @@ export const ModelPage = (props: Adopting) => (
   </>
 );
 
-export function MatchingPage({ kept, questions, ...props }: Adopting & { kept: string; questions: Questions }) {
+export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { kept: string; questions: Questions }) {
   const { visit } = props;
   const { materials, parties } = questions;
   const words = visit.words.adoption.matching;
@@ -136,7 +136,7 @@ export function MatchingPage({ kept, questions, ...props }: Adopting & { kept: s
   return (
     <>
       <Heading {...props} />
-      <Mend visit={visit} labels={labels} />
+      <ErrorSummary visit={visit} labels={labels} />
       <div class="two">
         <TheirText {...props} />
         <PostForm action="/adoption/matching">
@@ -165,15 +165,15 @@ export function MatchingPage({ kept, questions, ...props }: Adopting & { kept: s
   );
 }
 
-function NotCarriedOver({ visit, file, leftOut }: Adopting & { readonly leftOut: readonly LeftOut[] }) {
-  if (leftOut.length === 0 && !expires(file)) return null;
+function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly leftOut: readonly LeftOut[] }) {
+  if (leftOut.length === 0 && !hasExpiryDate(file)) return null;
   const words = visit.words.adoption.leftOut;
-  const theirs = namingFrom(visit, file);
+  const theirs = withFileNames(visit, file);
   const lost = ({ whole, materials, parties, protocols }: LeftOut): string => {
     const names = [
       ...materials.map((code) => materialInWords(theirs, code)),
       ...parties.map((id) => theirs.name(id)),
-      ...protocols.map((code) => words.mandate(materialWord(code))),
+      ...protocols.map((code) => words.mandate(humaniseCode(code))),
     ];
     return whole ? words.whole : words.without(visit.say.list(names));
   };
@@ -189,7 +189,7 @@ function NotCarriedOver({ visit, file, leftOut }: Adopting & { readonly leftOut:
             </span>
           </li>
         ))}
-        {expires(file) && (
+        {hasExpiryDate(file) && (
           <li>
             <b>{words.expiry}</b>
           </li>
@@ -199,7 +199,7 @@ function NotCarriedOver({ visit, file, leftOut }: Adopting & { readonly leftOut:
   );
 }
 
-interface Drafting extends Pick<Matched, 'leftOut'> {
+interface DraftProps extends Pick<MatchResult, 'leftOut'> {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly file: ProtocolFile;
@@ -207,15 +207,15 @@ interface Drafting extends Pick<Matched, 'leftOut'> {
   readonly carried: readonly Entry[];
 }
 
-export function DraftPage({ sheet, form, file, leftOut, carried }: Drafting) {
+export function DraftPage({ sheet, form, file, leftOut, carried }: DraftProps) {
   const { visit, words } = sheet;
   return (
     <>
       <Heading visit={visit} file={file} />
       <p class="big">{visit.words.adoption.adapt[isModel(file.source) ? 'model' : 'protocol']}</p>
-      <MendText visit={visit} />
+      <ProposalErrorSummary visit={visit} />
       <NotCarriedOver visit={visit} file={file} leftOut={leftOut} />
-      <TextFields sheet={sheet} form={form} action="/adoption/draft">
+      <ProposalForm sheet={sheet} form={form} action="/adoption/draft">
         {carried.map(([name, value]) => (
           <input type="hidden" name={name} value={value} />
         ))}
@@ -223,7 +223,7 @@ export function DraftPage({ sheet, form, file, leftOut, carried }: Drafting) {
           <button class="btn">{words.act}</button>
         </div>
         <p class="soft">{words.next}</p>
-      </TextFields>
+      </ProposalForm>
     </>
   );
 }

@@ -1,13 +1,13 @@
 // The matching page's questions: which of our materials and parties replaces each one in the file.
-import { namedIn, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
+import { idsToMatch, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
 import type { RegisterMaterial } from '#custody/commands';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { edgeRejections } from '#http';
-import { partiesNamed, type Named } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
-import { materialOf } from '#custody/lots/pages/intake.form.ts';
+import { listActiveParties, type Named } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
+import { toRegisterMaterialCommand } from '#custody/lots/pages/intake.form.ts';
 import type { Visit } from '#web/visit.ts';
-import { partyName } from './foreign.ts';
+import { partyName } from './file-names.ts';
 
 /** Special option values. They cannot clash with a code or id, as those never begin with a colon. */
 const [ADD, NONE] = [':add', ':none'];
@@ -34,10 +34,10 @@ export const mayAddMaterials = ({ viewer: { roles } }: Visit): boolean =>
 const optionsOf = (ours: readonly Named[]) => ours.map(({ id, name }) => [id, name] as const);
 
 /** Normalises a name, because names that look the same can encode accents and spaces differently. */
-const plainName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
+const normaliseName = (name: string): string => name.normalize('NFKC').trim().toLowerCase();
 
-const namesake = (ours: readonly Named[], theirs: string | undefined): Named | undefined =>
-  theirs === undefined ? undefined : ours.find(({ name }) => plainName(name) === plainName(theirs));
+const findByName = (ours: readonly Named[], theirs: string | undefined): Named | undefined =>
+  theirs === undefined ? undefined : ours.find(({ name }) => normaliseName(name) === normaliseName(theirs));
 
 type Catalogue = readonly (Named & { readonly wasteCode: string | null })[];
 
@@ -45,14 +45,14 @@ type Catalogue = readonly (Named & { readonly wasteCode: string | null })[];
  * Matches by name, or else by waste code, which works across languages. A waste code that several of our materials
  * share is ignored.
  */
-function likeliest(catalogue: Catalogue, { name, wasteCode }: FileMaterial): Named | undefined {
+function suggestMaterial(catalogue: Catalogue, { name, wasteCode }: FileMaterial): Named | undefined {
   const alike = catalogue.filter((one) => one.wasteCode === wasteCode);
-  return namesake(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
+  return findByName(catalogue, name) ?? (alike.length === 1 ? alike[0] : undefined);
 }
 
 function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMaterial, index: number): Question {
   const words = visit.words.adoption.matching;
-  const mayAdd = mayAddMaterials(visit) && !namesake(catalogue, theirs.name);
+  const mayAdd = mayAddMaterials(visit) && !findByName(catalogue, theirs.name);
   return {
     field: `material-${index}`,
     theirs: theirs.material,
@@ -63,17 +63,17 @@ function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMateri
       ...(mayAdd ? [[ADD, words.add(theirs.name)] as const] : []),
       [NONE, words.leaveOut],
     ],
-    suggested: likeliest(catalogue, theirs)?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),
+    suggested: suggestMaterial(catalogue, theirs)?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),
   };
 }
 
-export async function questionsOn(visit: Visit, file: ProtocolFile): Promise<Questions> {
+export async function buildMatchQuestions(visit: Visit, file: ProtocolFile): Promise<Questions> {
   const words = visit.words.adoption.matching;
-  const { material } = await visit.read(materialCustody);
-  const catalogue = byName([...material.scan()].map(({ key, name, wasteCode }) => ({ id: key, name, wasteCode })));
-  const named = namedIn(file);
-  const facilities = partiesNamed(visit, 'facility');
-  const outsiders = [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')];
+  const { material } = await visit.read(materialCustodyView);
+  const catalogue = sortByName([...material.scan()].map(({ key, name, wasteCode }) => ({ id: key, name, wasteCode })));
+  const named = idsToMatch(file);
+  const facilities = listActiveParties(visit, 'facility');
+  const outsiders = [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')];
   const parties = file.parties
     .filter(({ party }) => named.parties.includes(party))
     .map((theirs, index): Question => {
@@ -84,7 +84,7 @@ export async function questionsOn(visit: Visit, file: ProtocolFile): Promise<Que
         label: partyName(visit, file, theirs),
         hint: ours.length === 0 ? words.noneYet[theirs.kind === 'facility' ? 'facility' : 'outsider'] : undefined,
         options: [...optionsOf(ours), [NONE, words.leaveOut]],
-        suggested: ours.length === 0 ? NONE : (namesake(ours, theirs.name)?.id ?? ''),
+        suggested: ours.length === 0 ? NONE : (findByName(ours, theirs.name)?.id ?? ''),
       };
     });
   const materials = file.materials
@@ -104,7 +104,7 @@ export interface Answers {
  * Reads the submitted matches. A material that was already added is found by name rather than added twice.
  * @throws Rejection
  */
-export function answersTo(visit: Visit, file: ProtocolFile, questions: Questions): Answers {
+export function readMatchAnswers(visit: Visit, file: ProtocolFile, questions: Questions): Answers {
   const answer = ({ field }: Question): string => visit.sent(field) ?? '';
   const problems = [...questions.materials, ...questions.parties]
     .filter((one) => answer(one) === '')
@@ -114,7 +114,10 @@ export function answersTo(visit: Visit, file: ProtocolFile, questions: Questions
   const known = [...questions.catalogue];
   const additions: RegisterMaterial[] = [];
   const added = (theirs: string): string => {
-    const command = materialOf(file.materials.find(({ material }) => material === theirs) as FileMaterial, known);
+    const command = toRegisterMaterialCommand(
+      file.materials.find(({ material }) => material === theirs) as FileMaterial,
+      known,
+    );
     if (known.every(({ id }) => id !== command.material)) {
       known.push({ id: command.material, name: command.name });
       additions.push(command);

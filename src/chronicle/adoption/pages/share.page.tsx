@@ -1,13 +1,13 @@
 // The page that shares a protocol with other communities. Apart from the vote, it is rendered from the exported file,
 // so it reveals no more than that file.
 import type { ProtocolRecord, SharedProtocol } from '../index.ts';
-import type { Standing } from '#governance/proposals/pages/proposal.ts';
+import type { VoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Field } from '#web/kit/form.tsx';
 import { Roll } from '#web/kit/roll.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { namingFrom } from './foreign.ts';
+import { withFileNames } from './file-names.ts';
 import { Origin } from './origin.tsx';
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
   readonly file: SharedProtocol;
   /** The proposal that enacted the text, and how its vote came out. */
   readonly proposal: string;
-  readonly standing: Standing | undefined;
+  readonly standing: VoteStanding | undefined;
 }
 
 function statusOf({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
@@ -49,7 +49,7 @@ function Effect({ visit, file: { record, clauses } }: Props) {
   );
 }
 
-function TakeIt({ visit, file: { source } }: Props) {
+function HowToAdopt({ visit, file: { source } }: Props) {
   const words = visit.words.adoption.share;
   return (
     <section>
@@ -69,7 +69,7 @@ export function SharePage(props: Props) {
   const { visit, file, proposal, standing } = props;
   const { protocols, nothingElse } = visit.words.decisions;
   const words = visit.words.adoption.share;
-  const theirs = namingFrom(visit, file);
+  const theirs = withFileNames(visit, file);
   return (
     <>
       <p class="when">
@@ -78,7 +78,7 @@ export function SharePage(props: Props) {
       <h1>
         <b>{file.title}</b>
       </h1>
-      <Written class="quote">“{file.prose}”</Written>
+      <UserText class="quote">“{file.prose}”</UserText>
       <Origin visit={visit} origin={file.record.origin} />
       <div class="two">
         <div>
@@ -103,7 +103,7 @@ export function SharePage(props: Props) {
           <Effect {...props} />
         </div>
         <div>
-          <TakeIt {...props} />
+          <HowToAdopt {...props} />
         </div>
       </div>
     </>

@@ -1,10 +1,10 @@
 // Verifies a downloaded documentary using only the community's public key.
 import { createHash } from 'node:crypto';
-import { outcomeOf, type CharterEvent } from '#community';
+import { decideVoteOutcome, type CharterEvent } from '#community';
 import type { Certificate, ProposalEvent } from '#governance';
 import type { EventCatalogue, Recorded } from '#kernel';
-import { NotProven, openExcerpt, openNote, type VerifierKey } from '#history/proofs';
-import { recordedOf } from '#runtime';
+import { NotProven, verifyExcerpt, verifyNote, type VerifierKey } from '#history/proofs';
+import { toRecordedEvent } from '#runtime';
 import type { StoryEvent } from '../../stories/index.ts';
 import { RECORD, SIGNATURE, signedTextFor, SUMS, type BundledFile, type BundleRecord } from './format.ts';
 
@@ -30,7 +30,7 @@ const NOTE = /^[^\n]+\n[^\n]+\n\n[^\n]+\n$/;
 const SUM = /^([0-9a-f]{64}) {2}(.+)$/gm;
 const SYSTEM_FILES = ['.DS_Store', '._.DS_Store', 'Thumbs.db', 'desktop.ini'];
 
-async function bytesOf({ path, content }: BundledFile): Promise<Buffer> {
+async function readProofFile({ path, content }: BundledFile): Promise<Buffer> {
   const pieces: Uint8Array[] = [];
   let size = 0;
   for await (const piece of content()) {
@@ -41,14 +41,14 @@ async function bytesOf({ path, content }: BundledFile): Promise<Buffer> {
   return Buffer.concat(pieces);
 }
 
-async function sumOf({ content }: Pick<BundledFile, 'content'>): Promise<string> {
+async function sha256Of({ content }: Pick<BundledFile, 'content'>): Promise<string> {
   const sum = createHash('sha256');
   for await (const piece of content()) sum.update(piece);
   return sum.digest('hex');
 }
 
 /** Strips a common top-level folder from the paths. Unzipping or re-zipping often adds one. */
-function unwrapped(files: readonly BundledFile[]): readonly BundledFile[] {
+function stripWrapperFolder(files: readonly BundledFile[]): readonly BundledFile[] {
   const wrapper = files.find(({ path }) => path.endsWith(`/${SIGNATURE}`))?.path.slice(0, -SIGNATURE.length);
   if (wrapper === undefined || !files.every(({ path }) => path.startsWith(wrapper))) return files;
   return files.map((file) => ({ ...file, path: file.path.slice(wrapper.length) }));
@@ -64,12 +64,12 @@ function isSystemFile(path: string, expected: readonly string[]): boolean {
   return name.startsWith('._') && expected.some((one) => `${one}/`.startsWith(`${folder}${name.slice(2)}/`));
 }
 
-function eventsIn(record: BundleRecord, key: VerifierKey, catalogue: EventCatalogue): CheckedBundle['events'] {
-  return openExcerpt(record, key).events.map((entry) => {
-    const event = recordedOf(catalogue, { ...entry, attempt: 0, index: 0, recordedAt: entry.time });
+function verifyEvents(record: BundleRecord, key: VerifierKey, catalogue: EventCatalogue): CheckedBundle['events'] {
+  return verifyExcerpt(record, key).events.map((entry) => {
+    const event = toRecordedEvent(catalogue, { ...entry, attempt: 0, index: 0, recordedAt: entry.time });
     if (!event) throw new NotProven('malformed', `entry ${entry.position} is void, or unknown to this version`);
     const certificate = event.type === 'ProposalCertified' ? (event.data as Certificate) : undefined;
-    if (certificate && 'yes' in certificate && outcomeOf(certificate.rule, certificate) !== certificate.outcome)
+    if (certificate && 'yes' in certificate && decideVoteOutcome(certificate.rule, certificate) !== certificate.outcome)
       throw new NotProven('malformed', `the votes in entry ${entry.position} do not give its outcome`);
     return event as CheckedBundle['events'][number];
   });
@@ -86,13 +86,13 @@ export async function checkBundle(
   key: VerifierKey,
   catalogue: EventCatalogue,
 ): Promise<CheckedBundle | { readonly alterations: readonly Alteration[] }> {
-  const byPath = Map.groupBy(unwrapped(found), ({ path }) => path);
+  const byPath = Map.groupBy(stripWrapperFolder(found), ({ path }) => path);
   const [signature, list] = [byPath.get(SIGNATURE)?.[0], byPath.get(SUMS)?.[0]];
   if (!signature || !list)
     throw new NotProven('malformed', `${signature ? SUMS : SIGNATURE} is missing, so nothing can be checked`);
-  const [note, listed] = [String(await bytesOf(signature)), await bytesOf(list)];
+  const [note, listed] = [String(await readProofFile(signature)), await readProofFile(list)];
   if (!NOTE.test(note)) return { alterations: [{ path: SIGNATURE, how: 'changed' }] };
-  if (openNote(note, key) !== signedTextFor(listed)) return { alterations: [{ path: SUMS, how: 'changed' }] };
+  if (verifyNote(note, key) !== signedTextFor(listed)) return { alterations: [{ path: SUMS, how: 'changed' }] };
 
   const sums = new Map([...String(listed).matchAll(SUM)].map(([, sum, path]) => [path as string, sum]));
   const alterations: Alteration[] = [];
@@ -100,9 +100,9 @@ export async function checkBundle(
   for (const [path, sum] of sums) {
     const [file] = byPath.get(path) ?? [];
     // Read the record only once, so that the bytes we parse are the bytes we hashed.
-    const whole = file && path === RECORD ? (recorded = await bytesOf(file)) : undefined;
+    const whole = file && path === RECORD ? (recorded = await readProofFile(file)) : undefined;
     if (!file) alterations.push({ path, how: 'missing' });
-    else if ((await sumOf(whole ? { content: () => [whole] } : file)) !== sum)
+    else if ((await sha256Of(whole ? { content: () => [whole] } : file)) !== sum)
       alterations.push({ path, how: 'changed' });
   }
   const expected = [...sums.keys(), SUMS, SIGNATURE];
@@ -115,5 +115,5 @@ export async function checkBundle(
   if (alterations.length > 0) return { alterations };
   if (!recorded) throw new NotProven('malformed', `${RECORD} is not among the signed files`);
   const record = JSON.parse(String(recorded)) as BundleRecord;
-  return { record, files: sums.size, ignored, events: eventsIn(record, key, catalogue) };
+  return { record, files: sums.size, ignored, events: verifyEvents(record, key, catalogue) };
 }

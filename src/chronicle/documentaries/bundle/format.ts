@@ -42,7 +42,7 @@ export interface BundleRecord extends Excerpt {
 export const textFile = (path: string, text: string): BundledFile => ({ path, content: () => [Buffer.from(text)] });
 
 /** Formats the hashes as `sha256sum` does. */
-export const sumsText = (sums: ReadonlyMap<string, string>): string =>
+export const formatChecksums = (sums: ReadonlyMap<string, string>): string =>
   [...sums].map(([path, sum]) => `${sum}  ${path}\n`).join('');
 
 export const signedTextFor = (sums: string | Uint8Array): string => `${FORMAT}\n${hash('sha256', sums, 'base64')}\n`;

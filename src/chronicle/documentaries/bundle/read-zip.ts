@@ -9,7 +9,7 @@ import type { BundledFile } from './format.ts';
 
 /** The three kinds of zip header (PKWARE's APPNOTE, section 4.3). `length` is the fixed part, before any file name. */
 const LOCAL = { mark: 0x04034b50, length: 30 };
-const LISTED = { mark: 0x02014b50, length: 46 };
+const CENTRAL = { mark: 0x02014b50, length: 46 };
 const END = { mark: 0x06054b50, length: 22 };
 /** The maximum size of the data descriptor that may follow an entry. A gap this small cannot hide another entry. */
 const LONGEST_DESCRIPTOR = 24;
@@ -28,52 +28,52 @@ interface Entry {
   readonly offset: number;
 }
 
-function ensure(holds: boolean): void {
+function assertWellFormed(holds: boolean): void {
   if (!holds) throw new NotProven('malformed', 'the zip is incomplete, damaged or was tampered with');
 }
 
 async function bytesAt(file: FileHandle, position: number, length: number): Promise<Buffer> {
-  ensure(position >= 0);
+  assertWellFormed(position >= 0);
   const { buffer, bytesRead } = await file.read(Buffer.alloc(length), 0, length, position);
-  ensure(bytesRead === length);
+  assertWellFormed(bytesRead === length);
   return buffer;
 }
 
-function nameIn(bytes: Buffer, start: number, nameLength: number, extraLength: number): string {
+function readEntryName(bytes: Buffer, start: number, nameLength: number, extraLength: number): string {
   const extra = bytes.subarray(start + nameLength, start + nameLength + extraLength);
   for (let at = 0; at + 4 <= extra.length; at += 4 + extra.readUInt16LE(at + 2))
-    ensure(extra.readUInt16LE(at) !== UNICODE_PATH);
+    assertWellFormed(extra.readUInt16LE(at) !== UNICODE_PATH);
   return bytes.toString('utf8', start, start + nameLength);
 }
 
-function* entriesIn(directory: Buffer): Generator<Entry> {
+function* readDirectoryEntries(directory: Buffer): Generator<Entry> {
   for (let rest = directory; rest.length > 0;) {
-    ensure(rest.length >= LISTED.length && rest.readUInt32LE(0) === LISTED.mark);
-    ensure((rest.readUInt16LE(40) & FILE_TYPE) !== SYMBOLIC_LINK);
+    assertWellFormed(rest.length >= CENTRAL.length && rest.readUInt32LE(0) === CENTRAL.mark);
+    assertWellFormed((rest.readUInt16LE(40) & FILE_TYPE) !== SYMBOLIC_LINK);
     const [name, extra, comment] = [rest.readUInt16LE(28), rest.readUInt16LE(30), rest.readUInt16LE(32)];
     yield {
-      path: nameIn(rest, LISTED.length, name, extra),
+      path: readEntryName(rest, CENTRAL.length, name, extra),
       method: rest.readUInt16LE(10),
       checksum: rest.readUInt32LE(16),
       packedSize: rest.readUInt32LE(20),
       size: rest.readUInt32LE(24),
       offset: rest.readUInt32LE(42),
     };
-    rest = rest.subarray(LISTED.length + name + extra + comment);
+    rest = rest.subarray(CENTRAL.length + name + extra + comment);
   }
 }
 
 /** Checks that the entry's local header matches the central directory, and returns the offset of its data. */
-async function startOf(file: FileHandle, { path, method, offset, packedSize }: Entry): Promise<number> {
+async function findDataOffset(file: FileHandle, { path, method, offset, packedSize }: Entry): Promise<number> {
   const header = await bytesAt(file, offset, LOCAL.length);
-  ensure(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
-  ensure([STORED, DEFLATED].includes(method) && [0, packedSize].includes(header.readUInt32LE(18)));
+  assertWellFormed(header.readUInt32LE(0) === LOCAL.mark && header.readUInt16LE(8) === method);
+  assertWellFormed([STORED, DEFLATED].includes(method) && [0, packedSize].includes(header.readUInt32LE(18)));
   const [name, extra] = [header.readUInt16LE(26), header.readUInt16LE(28)];
-  ensure(nameIn(await bytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path);
+  assertWellFormed(readEntryName(await bytesAt(file, offset + LOCAL.length, name + extra), 0, name, extra) === path);
   return offset + LOCAL.length + name + extra;
 }
 
-async function* contentOf(zip: string, entry: Entry, start: number): AsyncGenerator<Buffer> {
+async function* streamEntry(zip: string, entry: Entry, start: number): AsyncGenerator<Buffer> {
   if (entry.packedSize === 0) return;
   const packed = createReadStream(zip, { start, end: start + entry.packedSize - 1 });
   const inflater = entry.method === DEFLATED ? createInflateRaw() : undefined;
@@ -83,15 +83,15 @@ async function* contentOf(zip: string, entry: Entry, start: number): AsyncGenera
     for await (const bytes of (inflater ? pipeline(packed, inflater, () => {}) : packed) as AsyncIterable<Buffer>) {
       size += bytes.length;
       checksum = crc32(bytes, checksum);
-      ensure(size <= entry.size);
+      assertWellFormed(size <= entry.size);
       yield bytes;
     }
   } catch (error) {
-    ensure(!(error as NodeJS.ErrnoException).code?.startsWith('Z_'));
+    assertWellFormed(!(error as NodeJS.ErrnoException).code?.startsWith('Z_'));
     throw error;
   }
-  ensure(size === entry.size && checksum === entry.checksum);
-  ensure(!inflater || inflater.bytesWritten === entry.packedSize);
+  assertWellFormed(size === entry.size && checksum === entry.checksum);
+  assertWellFormed(!inflater || inflater.bytesWritten === entry.packedSize);
 }
 
 /**
@@ -104,16 +104,18 @@ export async function filesInZip(zip: string): Promise<BundledFile[]> {
     const last = (await file.stat()).size - END.length;
     const end = await bytesAt(file, last, END.length);
     const [length, directory] = [end.readUInt32LE(12), end.readUInt32LE(16)];
-    ensure(end.readUInt32LE(0) === END.mark && length <= LONGEST_DIRECTORY && directory + length === last);
-    const entries = [...entriesIn(await bytesAt(file, directory, length))].toSorted((a, b) => a.offset - b.offset);
-    ensure(entries.length === end.readUInt16LE(10) && (entries[0]?.offset ?? directory) === 0);
+    assertWellFormed(end.readUInt32LE(0) === END.mark && length <= LONGEST_DIRECTORY && directory + length === last);
+    const entries = [...readDirectoryEntries(await bytesAt(file, directory, length))].toSorted(
+      (a, b) => a.offset - b.offset,
+    );
+    assertWellFormed(entries.length === end.readUInt16LE(10) && (entries[0]?.offset ?? directory) === 0);
     const files: BundledFile[] = [];
     for (const [index, entry] of entries.entries()) {
-      const start = await startOf(file, entry);
+      const start = await findDataOffset(file, entry);
       const gap = (entries[index + 1]?.offset ?? directory) - start - entry.packedSize;
-      ensure(gap >= 0 && gap <= LONGEST_DESCRIPTOR);
+      assertWellFormed(gap >= 0 && gap <= LONGEST_DESCRIPTOR);
       const isFolder = entry.path.endsWith('/') && entry.packedSize <= 2;
-      if (!isFolder) files.push({ path: entry.path, content: () => contentOf(zip, entry, start) });
+      if (!isFolder) files.push({ path: entry.path, content: () => streamEntry(zip, entry, start) });
     }
     return files;
   } finally {

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { pipeline } from 'node:stream';
 import { crc32, createDeflateRaw } from 'node:zlib';
 import { Zip, type ZipInputFile } from 'fflate';
-import { SIGNATURE, signedTextFor, SUMS, sumsText, textFile, type BundledFile } from './format.ts';
+import { SIGNATURE, signedTextFor, SUMS, formatChecksums, textFile, type BundledFile } from './format.ts';
 
 const DEFLATED = 8;
 const PIECE = 64 * 1024;
@@ -11,7 +11,7 @@ const TEXT = /\.(html|css|json|txt)$/;
 /** A fixed date, because zip timestamps only cover 1980 to 2099. The real time is in the bundle's record. */
 const UNDATED = new Date(2000, 0, 1);
 
-export async function* signedZip(
+export async function* streamSignedZip(
   files: readonly BundledFile[],
   signedNote: (text: string) => string,
 ): AsyncGenerator<Uint8Array> {
@@ -47,7 +47,7 @@ export async function* signedZip(
   }
 
   for (const file of files) yield* add(file);
-  const listed = sumsText(sums);
+  const listed = formatChecksums(sums);
   yield* add(textFile(SUMS, listed));
   yield* add(textFile(SIGNATURE, signedNote(signedTextFor(listed))));
   zip.end();

@@ -4,7 +4,7 @@ import { renderToString } from 'preact-render-to-string';
 import type { DocumentaryRow } from '../index.ts';
 import type { PublishedStory } from '../../stories/index.ts';
 import type { Visit } from '#web/visit.ts';
-import { Contents, HowToCheck, Opening } from './documentary.page.tsx';
+import { Contents, HowToCheck, Introduction } from './documentary.page.tsx';
 import { provenLists } from './proven.ts';
 
 export const FIRST_PAGE = 'index.html';
@@ -15,7 +15,7 @@ export const chapterPage = (index: number): string => `chapter-${index + 1}.html
 /** Allows `file:` because some browsers do not treat local files next to the page as `'self'`. */
 const POLICY = `default-src 'none'; ${['style', 'font', 'img', 'media'].map((kind) => `${kind}-src 'self' file:`).join('; ')}`;
 
-export interface Copy {
+export interface OfflineCopy {
   readonly visit: Visit;
   readonly documentary: DocumentaryRow;
   readonly chapters: readonly PublishedStory[];
@@ -29,10 +29,10 @@ export interface CopyPage {
   readonly main: ComponentChildren;
 }
 
-export function FirstPage(copy: Copy) {
+export function FirstPage(copy: OfflineCopy) {
   return (
     <>
-      <Opening {...copy} />
+      <Introduction {...copy} />
       <div class="lead">
         <Contents {...copy} links={{ chapter: (_, index) => chapterPage(index), report: REPORT_PAGE }} />
       </div>
@@ -40,7 +40,7 @@ export function FirstPage(copy: Copy) {
   );
 }
 
-export function CheckPage({ visit }: Copy) {
+export function CheckPage({ visit }: OfflineCopy) {
   const { copy } = visit.words.documentaries;
   const { headings } = visit.words.caseFiles;
   return (
@@ -65,7 +65,11 @@ export function CheckPage({ visit }: Copy) {
   );
 }
 
-export function documentOf({ visit, documentary, site }: Copy, page: CopyPage, next: CopyPage | undefined): string {
+export function renderOfflinePage(
+  { visit, documentary, site }: OfflineCopy,
+  page: CopyPage,
+  next: CopyPage | undefined,
+): string {
   const { say, words } = visit;
   const { copy } = words.documentaries;
   const community = visit.community?.name ?? '';

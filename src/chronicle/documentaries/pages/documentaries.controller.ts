@@ -1,13 +1,13 @@
 // The pages of documentaries.
 import { Controller } from '@nestjs/common';
-import { documentariesIn, documentariesView } from '../index.ts';
+import { listDocumentaries, documentariesView } from '../index.ts';
 import { SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
 import { Documentaries } from './documentaries.service.ts';
 import { DocumentaryPage, ListPage } from './documentary.page.tsx';
-import { ReportOf } from './report.page.tsx';
+import { OnlineReportPage } from './report.page.tsx';
 
 @Controller('documentaries')
 export class DocumentaryPages {
@@ -18,22 +18,26 @@ export class DocumentaryPages {
 
   @Page('')
   async list(@Visiting() visit: Visit): Promise<Html> {
-    const [tables, present] = [await visit.read(documentariesView), await this.documentaries.present()];
-    const main = ListPage({ visit, page: documentariesIn(tables, present, { after: visit.query['cursor'] }) });
+    const [tables, present] = [await visit.read(documentariesView), await this.documentaries.currentTables()];
+    const main = ListPage({ visit, page: listDocumentaries(tables, present, { after: visit.query['cursor'] }) });
     return this.pages.show(visit, { title: visit.words.documentaries.title, section: 'stories', main });
   }
 
   @Page(':documentary')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const shown = await this.documentaries.named(visit);
+    const shown = await this.documentaries.loadFromPath(visit);
     return this.pages.show(visit, { title: shown.documentary.title, section: 'stories', main: DocumentaryPage(shown) });
   }
 
   @Page(':documentary/report')
   async report(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const { documentary } = await this.documentaries.named(visit);
+    const { documentary } = await this.documentaries.loadFromPath(visit);
     if (!documentary.period) return new SeeOther(visit.to(`/documentaries/${documentary.key}`));
-    const main = ReportOf({ visit, documentary, report: await this.documentaries.report(visit, documentary.period) });
+    const main = OnlineReportPage({
+      visit,
+      documentary,
+      report: await this.documentaries.report(visit, documentary.period),
+    });
     return this.pages.show(visit, { title: visit.words.documentaries.report.title, section: 'stories', main });
   }
 }

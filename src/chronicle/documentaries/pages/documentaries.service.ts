@@ -4,33 +4,34 @@ import { Injectable } from '@nestjs/common';
 import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
 import { documentariesView, documentaryById, documentaryRejections, MOST_MEDIA, type Period } from '../index.ts';
 import { assetBytes, LogReader, PublicUrl, Views } from '#http';
-import { endingOf, type AvailableMedium } from '../../media/index.ts';
+import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
 import { MediaLibrary } from '../../media/services/index.ts';
 import { Proofs } from '#history/proofs/services';
 import { publishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
-import { StoryTeller, type Told } from '../../stories/services/index.ts';
+import { StoryResolver, type Resolved } from '../../stories/services/index.ts';
 import { storyBody } from '../../stories/pages/story.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   chapterPage,
   CHECK_PAGE,
   CheckPage,
-  documentOf,
+  renderOfflinePage,
   FIRST_PAGE,
   FirstPage,
   REPORT_PAGE,
-  type Copy,
+  type OfflineCopy,
   type CopyPage,
 } from './copy.page.tsx';
-import { recordOf } from './record.ts';
+import { buildBundleRecord } from './record.ts';
 import { ReportPage } from './report.page.tsx';
-import { reportOf, type Report } from './report.ts';
+import { buildPeriodReport, type Report } from './report.ts';
 
 const STYLE = ['style.css', 'latin.woff2', 'latin-ext.woff2', 'font-licence.txt'];
 
-const fileOf = ({ medium, mediaType }: AvailableMedium): string => `media/${medium}.${endingOf(mediaType)}`;
+const mediumFilePath = ({ medium, mediaType }: AvailableMedium): string =>
+  `media/${medium}.${mediaExtensionOf(mediaType)}`;
 
-const mediaOf = ({ media }: Told<PublishedStory>): AvailableMedium[] =>
+const availableMediaOf = ({ media }: Resolved<PublishedStory>): AvailableMedium[] =>
   media.filter((one) => one.state === 'available');
 
 const styleFile = (name: string): BundledFile => ({
@@ -45,14 +46,14 @@ export class Documentaries {
   constructor(
     private readonly views: Views,
     private readonly log: LogReader,
-    private readonly teller: StoryTeller,
+    private readonly teller: StoryResolver,
     private readonly library: MediaLibrary,
     private readonly proofs: Proofs,
     private readonly site: PublicUrl,
   ) {}
 
   /** The view's current tables, which show what has been withdrawn. */
-  async present() {
+  async currentTables() {
     return (await this.views.read(documentariesView, { waitFor: this.log.head().position })).tables;
   }
 
@@ -60,9 +61,9 @@ export class Documentaries {
    * Loads the documentary in the request's path.
    * @throws Rejection NoSuchDocumentary
    */
-  async named(visit: Visit): Promise<Copy> {
+  async loadFromPath(visit: Visit): Promise<OfflineCopy> {
     const [tables, stories] = [await visit.read(documentariesView), await visit.read(storiesView)];
-    const documentary = documentaryById(tables, await this.present(), visit.params['documentary'] ?? '');
+    const documentary = documentaryById(tables, await this.currentTables(), visit.params['documentary'] ?? '');
     const chapters = documentary.stories.flatMap((id) => publishedStory(stories, id) ?? []);
     return { visit, documentary, chapters, site: this.site.url };
   }
@@ -70,22 +71,25 @@ export class Documentaries {
   /** @throws Rejection PeriodTooLong */
   async report(visit: Visit, period: Period): Promise<Report> {
     const { totals } = await this.teller.publicity();
-    return reportOf(visit, period, { positionAt: (time) => this.log.positionAt(time), areTotalsPublic: totals });
+    return buildPeriodReport(visit, period, {
+      positionAt: (time) => this.log.positionAt(time),
+      areTotalsPublic: totals,
+    });
   }
 
   /**
    * Lists the download's files. Media files are opened only when the zip reaches them.
    * @throws Rejection PeriodTooLong, DocumentaryTooLarge
    */
-  async files(copy: Copy): Promise<BundledFile[]> {
+  async files(copy: OfflineCopy): Promise<BundledFile[]> {
     const { visit, documentary, site } = copy;
     const words = visit.words.documentaries;
     const link = (path: string): string => site + path;
-    const chapters: Told<PublishedStory>[] = [];
+    const chapters: Resolved<PublishedStory>[] = [];
     const pages: CopyPage[] = [{ path: FIRST_PAGE, title: documentary.title, main: FirstPage(copy) }];
     for (const [index, story] of copy.chapters.entries()) {
-      const told = await this.teller.tell(story, visit.position, visit.say.language);
-      const paths = new Map(mediaOf(told).map((one) => [one.medium, fileOf(one)]));
+      const told = await this.teller.resolve(story, visit.position, visit.say.language);
+      const paths = new Map(availableMediaOf(told).map((one) => [one.medium, mediumFilePath(one)]));
       const main = await storyBody(visit, told, { link, file: (medium) => paths.get(medium) ?? '' });
       chapters.push(told);
       pages.push({ path: chapterPage(index), title: story.title, main });
@@ -97,17 +101,19 @@ export class Documentaries {
 
     const files: BundledFile[] = [];
     for (const [index, page] of pages.entries()) {
-      files.push(textFile(page.path, documentOf(copy, page, pages[index + 1])));
+      files.push(textFile(page.path, renderOfflinePage(copy, page, pages[index + 1])));
       await turn();
     }
-    const media = this.mediaIn(chapters);
-    const record = await recordOf(copy, chapters, report, (shown) => this.proofs.excerpt(shown, visit.position));
+    const media = this.mediaFiles(chapters);
+    const record = await buildBundleRecord(copy, chapters, report, (shown) =>
+      this.proofs.excerpt(shown, visit.position),
+    );
     return [...files, ...STYLE.map(styleFile), ...media, textFile(RECORD, `${JSON.stringify(record, null, 1)}\n`)];
   }
 
   /** If a medium is withdrawn before the zip reaches it, its file is gone and the download is aborted. */
-  private mediaIn(chapters: readonly Told<PublishedStory>[]): BundledFile[] {
-    const byPath = new Map(chapters.flatMap(mediaOf).map((one) => [fileOf(one), one]));
+  private mediaFiles(chapters: readonly Resolved<PublishedStory>[]): BundledFile[] {
+    const byPath = new Map(chapters.flatMap(availableMediaOf).map((one) => [mediumFilePath(one), one]));
     const bytes = [...byPath.values()].reduce((sum, { size }) => sum + size, 0);
     if (bytes > MOST_MEDIA) throw documentaryRejections.DocumentaryTooLarge();
     const { library } = this;

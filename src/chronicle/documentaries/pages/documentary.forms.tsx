@@ -4,7 +4,7 @@ import { documentariesView, documentaryById } from '../index.ts';
 import { defined } from '#kernel';
 import { publishedStories, publishedStory, storiesView } from '../../stories/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
-import type { Kind } from '#web/command-form/fields.tsx';
+import type { FieldKind } from '#web/command-form/fields.tsx';
 import { Checkbox, Field, FieldGroup } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
@@ -13,13 +13,13 @@ import type { Visit } from '#web/visit.ts';
 const MOST_OFFERED = 200;
 const PLACE = 'place';
 
-const day: Kind = {
+const dayField: FieldKind = {
   Input: ({ field, initial }) => <Field {...field} type="date" value={initial?.toString()} />,
   read: (typed, name) => typed.get(name)?.trim() || undefined,
 };
 
 /** A checkbox for each story, with a number field for its place in the chapter order. */
-const storiesInOrder: Kind = {
+const orderedStoriesField: FieldKind = {
   Input({ field, options, initial = [] }) {
     const { visit, name } = field;
     return (
@@ -51,40 +51,40 @@ const storiesInOrder: Kind = {
 };
 
 /** The stories to offer: the chosen ones in chapter order, then the others, oldest first. */
-async function storiesNamed(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
+async function storyOptions(visit: Visit, chosen: readonly string[] = []): Promise<Named[]> {
   const tables = await visit.read(storiesView);
   const others = publishedStories(tables, { limit: MOST_OFFERED }).rows.filter(({ key }) => !chosen.includes(key));
   const stories = [...chosen.flatMap((id) => publishedStory(tables, id) ?? []), ...others.toReversed()];
   return stories.map(({ key, title }) => ({ id: key, name: title }));
 }
 
-async function theDocumentary(visit: Visit) {
+async function requireDocumentary(visit: Visit) {
   const tables = await visit.read(documentariesView);
   const documentary = documentaryById(tables, tables, visit.params['documentary'] ?? '');
   return { ...documentary, href: `/documentaries/${documentary.key}` };
 }
 
-const ofContents = {
+const sharedFormOptions = {
   section: 'stories',
-  lists: { stories: storiesInOrder, from: day, to: day },
+  lists: { stories: orderedStoriesField, from: dayField, to: dayField },
   sample: () => ({ title: '?', from: '2000-01-01', to: '2000-01-01' }),
 } as const;
 
 const publishingForm = commandForm(PublishDocumentary, {
-  ...ofContents,
+  ...sharedFormOptions,
   path: 'documentaries/new',
   subject: ({ words }) => ({ title: words.documentaries.title, href: '/documentaries' }),
   text: ({ documentaries: { publish, fields } }) => ({ ...publish, fields }),
-  pickers: { stories: (visit) => storiesNamed(visit) },
+  pickers: { stories: (visit) => storyOptions(visit) },
   next: (_, { id }) => `/documentaries/${id as string}`,
 });
 
 const changingForm = commandForm(ChangeDocumentary, {
-  ...ofContents,
+  ...sharedFormOptions,
   path: 'documentaries/:documentary/change',
-  subject: theDocumentary,
+  subject: requireDocumentary,
   text: ({ documentaries: { change, fields } }) => ({ ...change, fields }),
-  pickers: { stories: (visit, _, { stories }) => storiesNamed(visit, stories) },
+  pickers: { stories: (visit, _, { stories }) => storyOptions(visit, stories) },
   saved: ({ title, introduction, stories, period }) => ({
     title,
     stories,
@@ -96,7 +96,7 @@ const changingForm = commandForm(ChangeDocumentary, {
 const withdrawingForm = commandForm(WithdrawDocumentary, {
   path: 'documentaries/:documentary/withdrawal',
   section: 'stories',
-  subject: theDocumentary,
+  subject: requireDocumentary,
   text: (words) => words.documentaries.withdraw,
   next: () => '/documentaries',
 });

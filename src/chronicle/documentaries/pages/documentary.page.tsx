@@ -3,9 +3,9 @@ import type { DocumentaryRow } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
 import type { PublishedStory } from '../../stories/index.ts';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
-import { Verbatim } from '#history/proofs/pages/seal.tsx';
+import { Verbatim } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
 import { dayAndYear, periodText } from './report.ts';
 
@@ -45,7 +45,7 @@ export function Contents({ visit, documentary: { period }, chapters, links }: Pr
   );
 }
 
-export function Opening({ visit, documentary }: Omit<Props, 'chapters'>) {
+export function Introduction({ visit, documentary }: Omit<Props, 'chapters'>) {
   const { title, introduction, publishedAt, changedAt } = documentary;
   const { published, changed } = visit.words.documentaries;
   return (
@@ -53,7 +53,7 @@ export function Opening({ visit, documentary }: Omit<Props, 'chapters'>) {
       <h1>
         <b>{title}</b>
       </h1>
-      {introduction !== null && <Written class="big introduction">{introduction}</Written>}
+      {introduction !== null && <UserText class="big introduction">{introduction}</UserText>}
       <p class="soft">
         {published(dayAndYear(visit.say, publishedAt))} {changedAt && changed(dayAndYear(visit.say, changedAt))}
       </p>
@@ -81,7 +81,7 @@ export function DocumentaryPage(props: Props) {
       <p class="when">
         <a href={visit.to('/documentaries')}>{title}</a>
       </p>
-      <Opening {...props} />
+      <Introduction {...props} />
       <div class="two">
         <Contents {...props} links={links} />
         <div>

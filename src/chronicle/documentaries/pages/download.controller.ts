@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { Controller, Get, Req, Res, StreamableFile } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { signedZip } from '../bundle/index.ts';
+import { streamSignedZip } from '../bundle/index.ts';
 import { Answers, Describes, HourlyLimits, PathId, Public, Reading, Rejects } from '#http';
 import { Proofs } from '#history/proofs/services';
 import { Visits } from '#web/visits.ts';
@@ -49,14 +49,14 @@ export class DocumentaryDownloadController {
     @Res({ passthrough: true }) reply: FastifyReply,
   ): Promise<StreamableFile> {
     const visit = (await this.visits.begin(request)).asVisitor();
-    const copy = await this.documentaries.named(visit);
+    const copy = await this.documentaries.loadFromPath(visit);
     const files = await this.downloads.admit(request.ip, reply.raw, () => {
       this.limits.take('documentary', request, DOWNLOADS_AN_HOUR);
       return this.documentaries.files(copy);
     });
     // Skip the zip for HEAD requests. Fastify would still read all of it, long after the download's slot was released.
     const isWanted = files && !reply.raw.destroyed && request.method !== 'HEAD';
-    const pieces = isWanted ? signedZip(files, (text) => this.proofs.note(text)) : [];
+    const pieces = isWanted ? streamSignedZip(files, (text) => this.proofs.note(text)) : [];
     void reply.headers({ 'cache-control': 'no-store', 'biolithic-position': String(visit.position) });
     return new StreamableFile(Readable.from(pieces, { objectMode: false }), {
       type: 'application/zip',

@@ -3,10 +3,10 @@ import type { ServerResponse } from 'node:http';
 import { documentaryRejections } from '../index.ts';
 
 /** Each download holds its pages in memory until it ends. */
-const AT_ONCE = 16;
-const FROM_ONE_ADDRESS = 4;
+const MOST_CONCURRENT = 16;
+const MOST_PER_ADDRESS = 4;
 /** A download that transfers nothing for this long is aborted, which frees its slot. */
-const STALLED = 60_000;
+const STALL_TIMEOUT_MS = 60_000;
 
 export class Downloads {
   private readonly addresses: string[] = [];
@@ -19,7 +19,7 @@ export class Downloads {
    */
   async admit<R>(address: string, response: ServerResponse, prepare: () => Promise<R>): Promise<R | undefined> {
     const { addresses } = this;
-    if (addresses.length >= AT_ONCE || addresses.filter((one) => one === address).length >= FROM_ONE_ADDRESS)
+    if (addresses.length >= MOST_CONCURRENT || addresses.filter((one) => one === address).length >= MOST_PER_ADDRESS)
       throw documentaryRejections.TooManyDownloads({ retryAfter: 60 });
     if (response.destroyed) return undefined;
     addresses.push(address);
@@ -34,7 +34,7 @@ export class Downloads {
     this.last = settled;
     void Promise.all([ended, settled]).then(() => addresses.splice(addresses.indexOf(address), 1));
     const result = await prepared;
-    response.setTimeout(STALLED, () => response.destroy());
+    response.setTimeout(STALL_TIMEOUT_MS, () => response.destroy());
     return result;
   }
 }

@@ -1,2 +1,2 @@
 // The summary of a verified download, exported for the command line.
-export { accountOf } from './proven.ts';
+export { summariseBundle } from './proven.ts';

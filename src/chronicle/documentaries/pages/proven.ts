@@ -1,7 +1,7 @@
 // Describes how much of a downloaded documentary is proven. The download's own page and the command line share this
 // text.
 import type { CheckedBundle } from '../bundle/index.ts';
-import { Speech } from '#web/speech.ts';
+import { Formats } from '#web/formats.ts';
 import { WORDS, type Words } from '#web/words';
 import { dayAndYear, resultText } from './report.ts';
 
@@ -32,11 +32,11 @@ export function provenLists(
  * Summarises a verified download for the command line, in English. Results come from the proven entries, not from the
  * pages.
  */
-export function accountOf({ record, events }: CheckedBundle): {
+export function summariseBundle({ record, events }: CheckedBundle): {
   readonly heading: readonly string[];
   readonly lists: Lists;
 } {
-  const [words, say] = [WORDS.en, new Speech('en', record.timeZone, 0)];
+  const [words, say] = [WORDS.en, new Formats('en', record.timeZone, 0)];
   const entries = events.map((event) => {
     const { position, time } = event;
     const what =

@@ -1,15 +1,15 @@
 // Builds a download's proof record: the log entries it can prove, and the figures it can only assert.
 import type { BundleRecord, StatedFigure } from '../bundle/index.ts';
-import { protocolStatus, type Milestone } from '#governance';
+import { protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
 import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
-import type { Told } from '../../stories/services/index.ts';
-import { exactFigure, quoteInWords, quoteTitle, totalName } from '../../stories/pages/wording.ts';
+import type { Resolved } from '../../stories/services/index.ts';
+import { exactFigure, describeQuote, quoteTitle, totalName } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
-import type { Copy } from './copy.page.tsx';
+import type { OfflineCopy } from './copy.page.tsx';
 import { periodText, type Report } from './report.ts';
 
-type Chapters = readonly Told<PublishedStory>[];
+type Chapters = readonly Resolved<PublishedStory>[];
 
 /** The public milestone that proves each kind of quote. Totals and refusals have none. */
 const PROVEN_BY: Readonly<Partial<Record<QuoteKind, Milestone>>> = {
@@ -18,7 +18,7 @@ const PROVEN_BY: Readonly<Partial<Record<QuoteKind, Milestone>>> = {
 };
 
 async function publicEntries(visit: Visit, chapters: Chapters, report: Report | undefined) {
-  const { milestone, proposal } = await visit.read(protocolStatus);
+  const { milestone, proposal } = await visit.read(protocolStatusView);
   const quoted = chapters
     .flatMap(({ quotes }) => quotes)
     .flatMap(({ kind, subject, position }) => {
@@ -46,7 +46,7 @@ function statedFigures(visit: Visit, chapters: Chapters, report: Report | undefi
     .flatMap(({ quotes }) => quotes)
     .flatMap((quote) => {
       if (!quote.original || PROVEN_BY[quote.kind]) return [];
-      return { position: quote.position, text: `${quoteTitle(visit, quote)}: ${quoteInWords(visit, quote.original)}` };
+      return { position: quote.position, text: `${quoteTitle(visit, quote)}: ${describeQuote(visit, quote.original)}` };
     });
   if (!report?.totals) return quoted;
   const { totals, end: position, period } = report;
@@ -57,8 +57,8 @@ function statedFigures(visit: Visit, chapters: Chapters, report: Report | undefi
   return [...reported, ...quoted];
 }
 
-export async function recordOf(
-  { visit, documentary: { key, title, period } }: Copy,
+export async function buildBundleRecord(
+  { visit, documentary: { key, title, period } }: OfflineCopy,
   chapters: Chapters,
   report: Report | undefined,
   prove: (positions: readonly number[]) => Promise<Excerpt>,

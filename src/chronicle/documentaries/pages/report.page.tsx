@@ -1,7 +1,7 @@
 // A period's tonnage and decisions. The site and the download show the same page.
 import type { DocumentaryRow } from '../index.ts';
 import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import { exactFigure, totalName } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
 import { dayAndYear, periodText, type Report } from './report.ts';
@@ -14,7 +14,7 @@ interface Props {
 }
 
 function Materials({ visit, totals }: { readonly visit: Visit; readonly totals: Totals }) {
-  const rows = [...byName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
+  const rows = [...sortByName(totals.materials), { ...totals, name: visit.words.stories.totals.all }];
   return (
     <table class="report-table">
       <thead>
@@ -102,7 +102,7 @@ export function ReportPage({ visit, report, link }: Props) {
 }
 
 /** The report as shown on the site, below a link to its documentary. */
-export function ReportOf({
+export function OnlineReportPage({
   visit,
   documentary,
   report,

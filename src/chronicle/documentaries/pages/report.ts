@@ -1,12 +1,12 @@
 // Gathers a period's decisions and tonnage, using only what the public may see.
 import { setImmediate as turn } from 'node:timers/promises';
 import { documentaryRejections, MOST_VOTES, totalsBetween, type Period } from '../index.ts';
-import { decidedIn, protocolStatus, type Certificate, type Measure, type ProposalRow } from '#governance';
-import { inTurns } from '#http';
+import { decidedTextOf, protocolStatusView, type Certificate, type Measure, type ProposalRow } from '#governance';
+import { runInSteps } from '#http';
 import { boundsOfDay, type Instant } from '#kernel';
-import { totalsOf, type Totals } from '../../stories/index.ts';
-import { stateOf } from '#governance/proposals/pages/state.ts';
-import type { Speech } from '#web/speech.ts';
+import { computeTotals, type Totals } from '../../stories/index.ts';
+import { describeProposalState } from '#governance/proposals/pages/state.ts';
+import type { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
@@ -38,7 +38,7 @@ export interface Report extends Span {
 const MILESTONES_PER_TURN = 200;
 
 /** For example `31 December 2147`. The year is always included, because a download may be read years later. */
-export const dayAndYear = (say: Speech, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
+export const dayAndYear = (say: Formats, at: Instant | number): string => say.full(at).replace(/^\S+ /, '');
 
 export function periodText({ say, words }: Visit, { from, to }: Period): string {
   const named = (day: string): string => dayAndYear(say, boundsOfDay(day, say.timeZone).start);
@@ -46,7 +46,7 @@ export function periodText({ say, words }: Visit, { from, to }: Period): string 
 }
 
 /** @param winner the title of the winning option, if known */
-export function resultText({ say, words }: { say: Speech; words: Words }, of: Certificate, winner?: string): string {
+export function resultText({ say, words }: { say: Formats; words: Words }, of: Certificate, winner?: string): string {
   const { outcome } = words.caseFiles;
   const n = (count: number): string => say.number(count);
   const counts =
@@ -60,11 +60,11 @@ export function resultText({ say, words }: { say: Speech; words: Words }, of: Ce
 }
 
 const winnerOf = ({ title, prose, measure, elected }: ProposalRow): string | undefined =>
-  elected === null ? undefined : decidedIn({ title, prose, measure: measure as Measure }, elected).title;
+  elected === null ? undefined : decidedTextOf({ title, prose, measure: measure as Measure }, elected).title;
 
-async function votesIn(visit: Visit, { start, end }: Span): Promise<DecidedVote[]> {
+async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<DecidedVote[]> {
   const { report: words } = visit.words.documentaries;
-  const tables = await visit.read(protocolStatus);
+  const tables = await visit.read(protocolStatusView);
   function* search() {
     const found = [];
     let seen = 0;
@@ -76,13 +76,13 @@ async function votesIn(visit: Visit, { start, end }: Span): Promise<DecidedVote[
     return found;
   }
   const votes: DecidedVote[] = [];
-  for (const { about: proposal, since: position, at } of await inTurns(search())) {
+  for (const { about: proposal, since: position, at } of await runInSteps(search())) {
     // A proposal's row keeps only its latest certificate, so read the row as of this vote's position.
-    const then = (await visit.at(position).read(protocolStatus)).proposal.get(proposal) as ProposalRow;
+    const then = (await visit.at(position).read(protocolStatusView)).proposal.get(proposal) as ProposalRow;
     const now = tables.proposal.get(proposal) as ProposalRow;
     const certificate = then.certificate as Certificate;
     const isLatest = (now.certificate as Certificate | null)?.pollsClosedAt === certificate.pollsClosedAt;
-    const status = now.state === 'failed' ? undefined : words.status(stateOf(visit, now, tables));
+    const status = now.state === 'failed' ? undefined : words.status(describeProposalState(visit, now, tables));
     const result = resultText(visit, certificate, winnerOf(then));
     votes.push({
       proposal,
@@ -97,7 +97,8 @@ async function votesIn(visit: Visit, { start, end }: Span): Promise<DecidedVote[
   return votes;
 }
 
-const totalsAt = (visit: Visit, position: number): Promise<Totals> => totalsOf((view) => visit.at(position).read(view));
+const totalsAt = (visit: Visit, position: number): Promise<Totals> =>
+  computeTotals((view) => visit.at(position).read(view));
 
 interface Sources {
   readonly positionAt: (time: number) => number;
@@ -106,7 +107,7 @@ interface Sources {
 }
 
 /** @throws Rejection PeriodTooLong */
-export async function reportOf(reader: Visit, period: Period, sources: Sources): Promise<Report> {
+export async function buildPeriodReport(reader: Visit, period: Period, sources: Sources): Promise<Report> {
   const visit = reader.asVisitor();
   const { timeZone, now } = visit.say;
   const [from, until] = [boundsOfDay(period.from, timeZone).start, boundsOfDay(period.to, timeZone).end];
@@ -117,7 +118,7 @@ export async function reportOf(reader: Visit, period: Period, sources: Sources):
     isOver: until <= now,
     start,
     end,
-    votes: await votesIn(visit, { start, end }),
+    votes: await findDecidedVotes(visit, { start, end }),
     totals: sources.areTotalsPublic
       ? totalsBetween(await totalsAt(visit, start), await totalsAt(visit, end))
       : undefined,

@@ -3,20 +3,20 @@
 import { after } from '#kernel';
 import type { LiveLine } from '../services/index.ts';
 import type { Page } from '#runtime';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
-import { LinkToHand } from '#community/people/pages/link.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { WrittenPage } from './live.forms.ts';
+import type { UndelayedPage } from './live.forms.ts';
 import { Lines, OlderLines } from './live.page.tsx';
-import { livePath, openingPath } from './paths.ts';
+import { livePath, newLivePagePath } from './paths.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly page: WrittenPage;
+  readonly page: UndelayedPage;
 }
 
-function Posting({ visit, page }: Props) {
+function PostLineForm({ visit, page }: Props) {
   const words = visit.words.live.desk;
   return (
     <section>
@@ -32,7 +32,7 @@ function Posting({ visit, page }: Props) {
   );
 }
 
-function Posted({ visit, page, line }: Props & { readonly line: LiveLine }) {
+function LineActions({ visit, page, line }: Props & { readonly line: LiveLine }) {
   const words = visit.words.live.desk;
   const publicAt = after(line.at, { minutes: page.delayMinutes });
   return (
@@ -47,14 +47,14 @@ function Posted({ visit, page, line }: Props & { readonly line: LiveLine }) {
   );
 }
 
-function Steering({ visit, page: { key, occasion, isOn, sentence } }: Props) {
+function PageControls({ visit, page: { key, occasion, isOn, sentence } }: Props) {
   const { end, desk } = visit.words.live;
   if (!isOn)
     return (
       <section>
         <h2>{visit.words.live.states.ended}</h2>
         <p class="acts">
-          <a class="btn line" href={openingPath(occasion, key)}>
+          <a class="btn line" href={newLivePagePath(occasion, key)}>
             {desk.again}
           </a>
         </p>
@@ -64,7 +64,7 @@ function Steering({ visit, page: { key, occasion, isOn, sentence } }: Props) {
     <>
       <section class="share">
         <h2>{desk.share}</h2>
-        <LinkToHand visit={visit} url={visit.origin + livePath(key)} label={desk.code} subject={sentence} />
+        <ShareableLink visit={visit} url={visit.origin + livePath(key)} label={desk.code} subject={sentence} />
       </section>
       <section>
         <h2>{end.question}</h2>
@@ -94,23 +94,23 @@ export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<
           <a href={`${livePath(page.key)}/change`}>{words.change.title}</a>
         </p>
       )}
-      <Mend visit={visit} labels={{ text: words.desk.text, ...mediumLabels(visit) }} />
+      <ErrorSummary visit={visit} labels={{ text: words.desk.text, ...mediumLabels(visit) }} />
       <div class="two">
         <div>
           {/* If a post was rejected because the page had ended, keep showing the form so that the text is not lost. */}
-          {(isWritable || visit.refused?.typed.has('text')) && <Posting visit={visit} page={page} />}
+          {(isWritable || visit.refused?.typed.has('text')) && <PostLineForm visit={visit} page={page} />}
           <section id="lines">
             <h2>{words.lines}</h2>
             {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
             <Lines
               visit={visit}
               lines={lines.rows}
-              below={(line) => <Posted visit={visit} page={page} line={line} />}
+              below={(line) => <LineActions visit={visit} page={page} line={line} />}
             />
             <OlderLines visit={visit} next={lines.next} />
           </section>
         </div>
-        <div>{!visit.isPast && <Steering visit={visit} page={page} />}</div>
+        <div>{!visit.isPast && <PageControls visit={visit} page={page} />}</div>
       </div>
     </div>
   );

@@ -4,7 +4,7 @@ import type { FastifyRequest } from 'fastify';
 import { NOTICE_LANGUAGES } from '#community';
 import {
   Acting,
-  checked,
+  createValidationPipe,
   Command,
   ForCrowds,
   ForLinkedPersons,
@@ -25,19 +25,19 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { DeskPage } from './desk.page.tsx';
 import { ListPage } from './list.page.tsx';
-import { theWrittenPage } from './live.forms.ts';
+import { requireUndelayedPage } from './live.forms.ts';
 import { LivePage } from './live.page.tsx';
 import { deskPath, livePath } from './paths.ts';
 
 const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${NOTICE_LANGUAGES.join('|')})\\b`, 'i');
 
 /** Reduces `Accept-Language` to the first language we support. The raw header varies too much to use as a cache key. */
-const languageAskedFor = ({ headers }: FastifyRequest): string =>
+const requestedLanguage = ({ headers }: FastifyRequest): string =>
   OUR_LANGUAGE.exec(headers['accept-language'] ?? '')?.[1]?.toLowerCase() ?? '';
 
-const pageAskedFor = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
+const requestedPage = ({ query }: Visit) => ({ after: query['cursor'] || undefined });
 
-const lineValidation = checked(PostLiveLine);
+const lineValidation = createValidationPipe(PostLiveLine);
 
 @Controller('live')
 export class LivePages {
@@ -52,17 +52,17 @@ export class LivePages {
 
   @PageRoute('')
   @ForCrowds()
-  @Shared(languageAskedFor)
+  @Shared(requestedLanguage)
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const main = ListPage({ visit, pages: await this.reports.list(visit, pageAskedFor(visit)) });
+    const main = ListPage({ visit, pages: await this.reports.list(visit, requestedPage(visit)) });
     return this.pages.show(visit, { title: visit.words.live.title, section: 'stories', refreshesItself: true, main });
   }
 
   @PageRoute(':page')
   @ForCrowds()
-  @Shared(languageAskedFor)
+  @Shared(requestedLanguage)
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const report = await this.reports.report(visit.params['page'] ?? '', visit, pageAskedFor(visit));
+    const report = await this.reports.report(visit.params['page'] ?? '', visit, requestedPage(visit));
     return this.pages.show(visit, {
       title: report.sentence ?? visit.words.live.page,
       section: 'stories',
@@ -76,8 +76,8 @@ export class LivePages {
   @Page(':page/write')
   async desk(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const page = await theWrittenPage(visit);
-    const lines = await this.reports.lines(page.key, visit.position, visit.viewer, pageAskedFor(visit));
+    const page = await requireUndelayedPage(visit);
+    const lines = await this.reports.lines(page.key, visit.position, visit.viewer, requestedPage(visit));
     return this.pages.show(visit, {
       title: visit.words.live.desk.title,
       section: 'stories',
@@ -93,7 +93,7 @@ export class LivePages {
     const text = visit.sent('text')?.replaceAll('\r\n', '\n').trim() || undefined;
     const typed = { ...visit.params, ...defined({ text }) };
     const command = (await lineValidation.transform(typed, { type: 'custom' })) as PostLiveLine;
-    const medium = await this.mediumForms.take(visit, acting);
+    const medium = await this.mediumForms.describeAttachment(visit, acting);
     return this.forms.carryOut(Object.assign(command, defined({ medium })), acting, deskPath(command.page));
   }
 

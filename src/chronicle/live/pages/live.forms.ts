@@ -3,7 +3,7 @@ import { notFound } from '#http';
 import { ChangeLivePage, EndLivePage, OpenLivePage } from '../commands/index.ts';
 import { LIVE_OCCASIONS, liveRejections, liveView } from '../index.ts';
 import { mayWrite, mediaRejections } from '../../media/index.ts';
-import { causeShown } from '#defence/calls-for-help/pages/occasions.ts';
+import { describeCause } from '#defence/calls-for-help/pages/occasions.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 import { deskPath } from './paths.ts';
@@ -11,29 +11,29 @@ import { deskPath } from './paths.ts';
 /** The default delay in minutes. It gives people at an incident time to move before outsiders read where they are. */
 const INCIDENT_DELAY = 10;
 
-async function theOccasion(visit: Visit) {
+async function requireOccasion(visit: Visit) {
   const { page: subject = '' } = visit.params;
   const occasion = LIVE_OCCASIONS.find((one) => one === visit.params['occasion']);
-  const cause = (occasion && (await causeShown(visit, { occasion, subject }))) ?? notFound('page', subject);
+  const cause = (occasion && (await describeCause(visit, { occasion, subject }))) ?? notFound('page', subject);
   return { ...cause, earlier: mayWrite(visit) ? (await visit.read(liveView)).page.get(subject) : undefined };
 }
 
 /** Loads the page's latest state without its delay, so only writers may call this. */
-export async function theWrittenPage(visit: Visit) {
+export async function requireUndelayedPage(visit: Visit) {
   if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
   const row = (await visit.read(liveView)).page.get(visit.params['page'] ?? '');
   if (!row) throw liveRejections.NoSuchLivePage();
   return { ...row, title: row.sentence, href: deskPath(row.key) };
 }
 
-export type WrittenPage = Awaited<ReturnType<typeof theWrittenPage>>;
+export type UndelayedPage = Awaited<ReturnType<typeof requireUndelayedPage>>;
 
 const sample = () => ({ sentence: '?', delayMinutes: 0 });
 
 const openingForm = commandForm(OpenLivePage, {
   path: 'live/new/:occasion/:page',
   section: 'stories',
-  subject: theOccasion,
+  subject: requireOccasion,
   text: ({ live: { open, fields } }) => ({ ...open, fields }),
   initial: ({ occasion, earlier }) =>
     earlier
@@ -46,7 +46,7 @@ const openingForm = commandForm(OpenLivePage, {
 const changingForm = commandForm(ChangeLivePage, {
   path: 'live/:page/change',
   section: 'stories',
-  subject: theWrittenPage,
+  subject: requireUndelayedPage,
   text: ({ live: { change, fields } }) => ({ ...change, fields }),
   saved: ({ sentence, delayMinutes }) => ({ sentence, delayMinutes }),
   sample,
@@ -55,7 +55,7 @@ const changingForm = commandForm(ChangeLivePage, {
 const endingForm = commandForm(EndLivePage, {
   path: 'live/:page/end',
   section: 'stories',
-  subject: theWrittenPage,
+  subject: requireUndelayedPage,
   text: ({ live }) => ({ ...live.end, fields: {} }),
 });
 

@@ -4,8 +4,8 @@ import { isPositive } from '#kernel';
 import type { LiveFigures } from '../index.ts';
 import type { LiveLine, LiveReport } from '../services/index.ts';
 import { mayWrite } from '../../media/index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { Medium } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deskPath, livePath } from './paths.ts';
@@ -42,7 +42,7 @@ function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: 
       <ul>
         {isPositive(takenIn) && (
           <li>
-            <b>{exactAmount(visit, takenIn)}</b> {words.takenIn}
+            <b>{formatExactQuantity(visit, takenIn)}</b> {words.takenIn}
           </li>
         )}
         {helpers > 0 && (
@@ -84,7 +84,7 @@ export function Lines({ visit, lines, below }: LinesProps) {
           <li id={line.key}>
             <time datetime={line.at}>{say.time(line.at)}</time>
             <div>
-              {line.text !== null && <Written>{line.text}</Written>}
+              {line.text !== null && <UserText>{line.text}</UserText>}
               {line.medium && <Medium visit={visit} shown={line.medium} plain={!below} />}
               {below?.(line)}
             </div>

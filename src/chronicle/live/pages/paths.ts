@@ -3,4 +3,4 @@ export const livePath = (page: string): string => `/live/${page}`;
 
 export const deskPath = (page: string): string => `/live/${page}/write`;
 
-export const openingPath = (occasion: string, page: string): string => `/live/new/${occasion}/${page}`;
+export const newLivePagePath = (occasion: string, page: string): string => `/live/new/${occasion}/${page}`;

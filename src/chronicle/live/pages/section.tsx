@@ -6,7 +6,7 @@ import { liveView, type LiveOccasion } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
-import { deskPath, livePath, openingPath } from './paths.ts';
+import { deskPath, livePath, newLivePagePath } from './paths.ts';
 
 interface Occasion {
   readonly occasion: LiveOccasion;
@@ -16,7 +16,7 @@ interface Occasion {
 }
 
 /** The live page section on a gathering's or incident's page. It reveals nothing that the delay is still hiding. */
-export async function reportingSection(visit: Visit, { occasion, page, isAhead }: Occasion): Promise<VNode | null> {
+export async function livePageSection(visit: Visit, { occasion, page, isAhead }: Occasion): Promise<VNode | null> {
   const words = visit.words.live;
   const row = (await visit.read(liveView)).page.get(page);
   const writes = mayWrite(visit) && !visit.isPast;
@@ -28,7 +28,7 @@ export async function reportingSection(visit: Visit, { occasion, page, isAhead }
       {!row && !writes && <WhoWrites visit={visit} />}
       <p class="acts">
         {writes && (
-          <a class={row?.isOn ? 'btn' : 'btn line'} href={row ? deskPath(page) : openingPath(occasion, page)}>
+          <a class={row?.isOn ? 'btn' : 'btn line'} href={row ? deskPath(page) : newLivePagePath(occasion, page)}>
             {row ? words.desk.title : words.open.title}
           </a>
         )}
@@ -46,7 +46,7 @@ export async function reportingSection(visit: Visit, { occasion, page, isAhead }
  * Lists the live pages that the public currently sees as running, for the Today and stories pages. Null if there are
  * none.
  */
-export async function liveSection(visit: Visit): Promise<VNode | null> {
+export async function runningLivePagesSection(visit: Visit): Promise<VNode | null> {
   const words = visit.words.live;
   const running = (await visit.read(liveView)).page
     .list({ order: 'newest' })

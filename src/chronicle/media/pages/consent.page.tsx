@@ -1,7 +1,7 @@
 // A medium's page, where a chronicler shares the withdrawal link, and the withdrawal page that the link opens.
 import type { AvailableMedium, ShownMedium } from '../index.ts';
-import { Mend, PostForm } from '#web/kit/form.tsx';
-import { LinkToHand } from '#community/people/pages/link.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Medium } from './medium.tsx';
 
@@ -23,7 +23,7 @@ export function MediumPage({ visit, shown, link }: ConsentProps) {
         <>
           <p class="big">{handOver[shown.consent]}</p>
           <section class="yours withdrawal-link">
-            <LinkToHand
+            <ShareableLink
               visit={visit}
               url={link.href}
               how={handOver.how}
@@ -72,7 +72,7 @@ export function WithdrawalPage({ visit, shown, description }: WithdrawalProps) {
       <h1>
         <b>{words.title}</b>
       </h1>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       <p class="big">{words.intro(community)}</p>
       {shown.state === 'available' ? (
         <Medium visit={visit} shown={shown} plain />

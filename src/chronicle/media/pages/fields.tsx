@@ -1,6 +1,6 @@
 // The part of a form that attaches a picture, a sound or a film. `MediumForms` reads it.
 import { publicityOf } from '#community';
-import { CONSENTS, largestMedium, mediaRejections } from '../index.ts';
+import { CONSENTS, mediumSizeLimit, mediaRejections } from '../index.ts';
 import { refusalText } from '#web/frame/refused.tsx';
 import { Attachment } from '#web/kit/file.tsx';
 import { Field, Radios } from '#web/kit/form.tsx';
@@ -41,7 +41,7 @@ export function MediumFields({ visit, camera = false, required = false }: Props)
         label={camera ? words.photo : words.file}
         hint={camera ? words.photoHint : words.fileHint}
         accept={camera ? PICTURES : `${PICTURES},audio/*,video/*`}
-        limit={largestMedium(visit.evidenceLimit)}
+        limit={mediumSizeLimit(visit.evidenceLimit)}
         refusals={Object.fromEntries(refusals.map((one) => [one.name, refusalText(visit, one)]))}
         required={required}
         {...(camera && { camera: words.addPhoto })}

@@ -2,10 +2,10 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, Public, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { WithdrawMedium } from '../commands/index.ts';
-import { isWithdrawalCode, mayWrite, mediaRejections, mediaView, mustBeAvailable, withdrawalPath } from '../index.ts';
+import { isWithdrawalCode, mayWrite, mediaRejections, mediaView, requireAvailable, withdrawalPath } from '../index.ts';
 import { MediaLibrary } from '../services/index.ts';
 import { Pages } from '#web/pages.ts';
-import { reachedAt } from '#community/people/pages/reach.ts';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MediumPage, WithdrawalPage } from './consent.page.tsx';
@@ -22,10 +22,10 @@ export class MediaPages {
   @Page('')
   async medium(@Visiting() visit: Visit): Promise<Html> {
     const { medium = '' } = visit.params;
-    const shown = mustBeAvailable(await this.library.findOne(medium, visit.viewer));
+    const shown = requireAvailable(await this.library.findOne(medium, visit.viewer));
     const link =
       mayWrite(visit) && !visit.isPast
-        ? new URL(reachedAt(visit.origin, this.site) + withdrawalPath(this.secrets, medium))
+        ? new URL(shareableOriginOf(visit.origin, this.site) + withdrawalPath(this.secrets, medium))
         : undefined;
     const title = visit.words.media.kinds[shown.kind];
     const main = MediumPage({ visit, shown, link });

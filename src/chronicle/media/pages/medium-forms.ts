@@ -1,14 +1,14 @@
 // Reads the fields submitted by `<MediumFields>`.
 import { Injectable } from '@nestjs/common';
-import { checked, Commands, edgeRejections, type Acting } from '#http';
+import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { DescribeMedium } from '../commands/index.ts';
 import type { Visit } from '#web/visit.ts';
 
-const validation = checked(DescribeMedium);
+const validation = createValidationPipe(DescribeMedium);
 
 /** Rethrows a validation error with its properties renamed to match the form's fields. */
-function inForm(error: unknown): never {
+function rethrowWithFieldNames(error: unknown): never {
   if (!(error instanceof Rejection)) throw error;
   const problems = error.details['problems'] as readonly { readonly property: string }[];
   throw edgeRejections.MalformedRequest({
@@ -25,13 +25,15 @@ export class MediumForms {
    * @returns the medium's id, or undefined if no file is attached
    * @throws Rejection
    */
-  async take(visit: Visit, { actor, commandId }: Acting): Promise<string | undefined> {
+  async describeAttachment(visit: Visit, { actor, commandId }: Acting): Promise<string | undefined> {
     const [medium, description, consent] = ['file', 'description', 'consent'].map(
       (name) => visit.sent(`medium.${name}`)?.replaceAll('\r\n', '\n') || undefined,
     );
     if (medium === undefined) return undefined;
     const body = { medium, description, consent };
-    const command = (await validation.transform(body, { type: 'custom' }).catch(inForm)) as DescribeMedium;
+    const command = (await validation
+      .transform(body, { type: 'custom' })
+      .catch(rethrowWithFieldNames)) as DescribeMedium;
     // Derive the id from the content, so that this step never rejects a resubmitted form. The form's main command
     // detects duplicates.
     await this.commands.run(command, { actor, commandId: derivedId(commandId, JSON.stringify(body)) });

@@ -7,7 +7,7 @@ import type { Visit } from '#web/visit.ts';
 import { MediaPages } from './media.controller.ts';
 import { MediumForms } from './medium-forms.ts';
 
-async function theMedium(visit: Visit) {
+async function requireMedium(visit: Visit) {
   if (!mayWrite(visit)) throw mediaRejections.NotAChronicler();
   const row = (await visit.read(mediaView)).medium.get(visit.params['medium'] ?? '');
   if (row?.isWithdrawn) throw mediaRejections.MediumIsWithdrawn();
@@ -19,7 +19,7 @@ async function theMedium(visit: Visit) {
 const describeForm = commandForm(DescribeMedium, {
   path: 'media/:medium/description',
   section: 'stories',
-  subject: theMedium,
+  subject: requireMedium,
   text: (words) => words.media.describe,
   saved: ({ saved }) => saved,
 });

@@ -1,12 +1,12 @@
 // Tells a member without publishing rights who does have them.
-import { mayWrite, writersIn } from '../index.ts';
+import { mayWrite, listWriters } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 const MOST_NAMED = 5;
 
 export function WhoWrites({ visit }: { readonly visit: Visit }) {
   if (!visit.viewer.member || visit.isPast || mayWrite(visit)) return null;
-  const writers = writersIn(visit.people).slice(0, MOST_NAMED);
+  const writers = listWriters(visit.people).slice(0, MOST_NAMED);
   const names = writers.map((person) => visit.name(person));
   return <p class="soft">{visit.words.media.whoWrites(visit.say.list(names, 'disjunction'))}</p>;
 }

@@ -1,15 +1,15 @@
 // The page of one neighbour: its key, its last checkpoint, and the evidence if it rewrote its history.
 import { mayChooseNeighbours } from '../index.ts';
-import { Breach, hostOf, Standing, TheirLink, type OfNeighbour } from './parts.tsx';
+import { Breach, hostOf, NeighbourStatus, NeighbourLink, type NeighbourProps } from './parts.tsx';
 
-const Signed = ({ label, text }: { readonly label: string; readonly text: string }) => (
+const SignedNote = ({ label, text }: { readonly label: string; readonly text: string }) => (
   <details>
     <summary>{label}</summary>
     <pre>{text}</pre>
   </details>
 );
 
-export function NeighbourPage({ visit, neighbour }: OfNeighbour) {
+export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
   const { key, name, isListed, publicKey, checkpoint, keptAt, conflicts } = neighbour;
   const { title, witness, remove } = visit.words.neighbours;
   return (
@@ -21,22 +21,22 @@ export function NeighbourPage({ visit, neighbour }: OfNeighbour) {
         <b>{name}</b>
       </h1>
       <p>
-        <TheirLink neighbour={neighbour} path="/">
+        <NeighbourLink neighbour={neighbour} path="/">
           {hostOf(neighbour)}
-        </TheirLink>
+        </NeighbourLink>
       </p>
-      <p class="big">{isListed ? <Standing visit={visit} neighbour={neighbour} /> : witness.removed}</p>
+      <p class="big">{isListed ? <NeighbourStatus visit={visit} neighbour={neighbour} /> : witness.removed}</p>
       {conflicts.map((conflict) => (
         <Breach visit={visit} neighbour={neighbour} conflict={conflict}>
-          <Signed label={witness.before} text={conflict.before.note} />
-          <Signed label={witness.after} text={conflict.after.note} />
+          <SignedNote label={witness.before} text={conflict.before.note} />
+          <SignedNote label={witness.after} text={conflict.after.note} />
         </Breach>
       ))}
       <section class="lead">
         <h2>{witness.title}</h2>
         <p>{witness.how}</p>
         {checkpoint && keptAt && (
-          <Signed
+          <SignedNote
             label={witness.kept(visit.say.day(keptAt), visit.say.number(checkpoint.size))}
             text={checkpoint.note}
           />

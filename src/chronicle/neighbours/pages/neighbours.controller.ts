@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Viewing, type Html } from '#http';
 import type { Viewer } from '#kernel';
 import { NeighbourAddress, RemoveNeighbour } from '../commands/index.ts';
-import { allNeighbours, neighbourById, neighboursView, type NeighbourSeen } from '../index.ts';
+import { allNeighbours, neighbourById, neighboursView, type NeighbourDetails } from '../index.ts';
 import { Neighbourhood } from '../services/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Pages } from '#web/pages.ts';
@@ -14,7 +14,7 @@ import { Visits } from '#web/visits.ts';
 import { NeighbourPage } from './neighbour.page.tsx';
 import { NeighboursPage } from './neighbours.page.tsx';
 
-async function theNeighbour(visit: Visit): Promise<NeighbourSeen> {
+async function requireNeighbour(visit: Visit): Promise<NeighbourDetails> {
   const id = visit.params['neighbour'] ?? '';
   return neighbourById(await visit.read(neighboursView), id) ?? notFound('neighbour', id);
 }
@@ -36,7 +36,7 @@ export class NeighbourPages {
 
   @Page(':neighbour')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const neighbour = await theNeighbour(visit);
+    const neighbour = await requireNeighbour(visit);
     return this.pages.show(visit, {
       title: neighbour.name,
       section: 'stories',
@@ -53,7 +53,7 @@ export class NeighbourPages {
     @Viewing() viewer: Viewer,
   ): Promise<SeeOther> {
     const done = await this.neighbourhood.add(address, acting, viewer);
-    await this.visits.shown(done);
+    await this.visits.waitForViews(done);
     return new SeeOther('/neighbours');
   }
 }
@@ -62,7 +62,7 @@ export const removingForm = commandForm(RemoveNeighbour, {
   path: 'neighbours/:neighbour/removal',
   section: 'stories',
   async subject(visit) {
-    const { key, name } = await theNeighbour(visit);
+    const { key, name } = await requireNeighbour(visit);
     return { title: name, href: `/neighbours/${key}` };
   },
   text: (words) => words.neighbours.remove,

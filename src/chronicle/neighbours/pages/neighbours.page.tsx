@@ -1,14 +1,14 @@
 // The page that lists all neighbours' rallies, rules and stories.
 import type { ComponentChildren } from 'preact';
 import { msOf } from '#kernel';
-import { mayChooseNeighbours, type Headline, type NeighbourSeen } from '../index.ts';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { mayChooseNeighbours, type Headline, type NeighbourDetails } from '../index.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Breach, hostOf, recentConflict, Standing, TheirLink } from './parts.tsx';
+import { Breach, hostOf, recentConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly neighbours: readonly NeighbourSeen[];
+  readonly neighbours: readonly NeighbourDetails[];
 }
 
 function Rallies({ visit, neighbours }: Props) {
@@ -23,9 +23,9 @@ function Rallies({ visit, neighbours }: Props) {
       <ul class="news">
         {running.map(({ neighbour, title, place, until }) => (
           <li>
-            <TheirLink neighbour={neighbour} path="/rallies">
+            <NeighbourLink neighbour={neighbour} path="/rallies">
               {title}
-            </TheirLink>
+            </NeighbourLink>
             <span>
               {neighbour.name} · {rallies.on(place, visit.deadline(until))}
             </span>
@@ -39,7 +39,7 @@ function Rallies({ visit, neighbours }: Props) {
 interface HeadlinesProps extends Props {
   readonly kind: 'rules' | 'stories';
   readonly pathOf: (id: string) => `/${string}`;
-  readonly action?: (neighbour: NeighbourSeen, headline: Headline) => ComponentChildren;
+  readonly action?: (neighbour: NeighbourDetails, headline: Headline) => ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
@@ -55,9 +55,9 @@ function Headlines({ visit, neighbours, kind, pathOf, action, children }: Headli
         {all.map(({ neighbour, headline }) => (
           <li>
             <div>
-              <TheirLink neighbour={neighbour} path={pathOf(headline.id)}>
+              <NeighbourLink neighbour={neighbour} path={pathOf(headline.id)}>
                 {headline.title}
-              </TheirLink>
+              </NeighbourLink>
               <span>
                 {neighbour.name} · {visit.say.day(headline.at)}
               </span>
@@ -74,7 +74,7 @@ function Headlines({ visit, neighbours, kind, pathOf, action, children }: Headli
 function Rules(props: Props) {
   const { viewer, isPast, words } = props.visit;
   const { adopt, whoCan } = words.neighbours.rules;
-  const button = ({ address }: NeighbourSeen, { id, title }: Headline) => (
+  const button = ({ address }: NeighbourDetails, { id, title }: Headline) => (
     <a
       class="btn line"
       href={`/adoption?address=${encodeURIComponent(`${address}/protocols/${id}`)}`}
@@ -104,7 +104,7 @@ function Communities({ visit, neighbours }: Props) {
           <li>
             <a href={visit.to(`/neighbours/${neighbour.key}`)}>{neighbour.name}</a>
             <span>{hostOf(neighbour)}</span>
-            <Standing visit={visit} neighbour={neighbour} />
+            <NeighbourStatus visit={visit} neighbour={neighbour} />
           </li>
         ))}
       </ul>
@@ -112,7 +112,7 @@ function Communities({ visit, neighbours }: Props) {
   );
 }
 
-function Adding({ visit }: Pick<Props, 'visit'>) {
+function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
   const { title, label, hint, consequence, submit, whoCan } = visit.words.neighbours.add;
   if (!mayChooseNeighbours(visit.viewer) || visit.isPast) return <p class="soft">{whoCan}</p>;
   return (
@@ -138,7 +138,7 @@ export function NeighboursPage(props: Props) {
         <b>{title}</b>
       </h1>
       <p class="big">{about}</p>
-      <Mend visit={visit} labels={{ address: add.label }} />
+      <ErrorSummary visit={visit} labels={{ address: add.label }} />
     </>
   );
   if (neighbours.length === 0)
@@ -147,7 +147,7 @@ export function NeighboursPage(props: Props) {
         {head}
         <p>{none}</p>
         <div class="lead">
-          <Adding visit={visit} />
+          <AddNeighbourForm visit={visit} />
         </div>
       </div>
     );
@@ -174,7 +174,7 @@ export function NeighboursPage(props: Props) {
         </div>
         <div>
           <Communities {...props} />
-          <Adding visit={visit} />
+          <AddNeighbourForm visit={visit} />
         </div>
       </div>
     </div>

@@ -1,30 +1,30 @@
 // Components shared by the two neighbour pages: the status of a neighbour's history, and links to its site.
 import type { ComponentChildren } from 'preact';
 import { after } from '#kernel';
-import type { ConflictFound, NeighbourSeen } from '../index.ts';
+import type { ConflictFound, NeighbourDetails } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface OfNeighbour {
+export interface NeighbourProps {
   readonly visit: Visit;
-  readonly neighbour: NeighbourSeen;
+  readonly neighbour: NeighbourDetails;
 }
 
 /** Pages show the host next to the name, because a neighbour can claim any name. */
-export const hostOf = ({ address }: NeighbourSeen): string => new URL(address).host;
+export const hostOf = ({ address }: NeighbourDetails): string => new URL(address).host;
 
 interface LinkProps {
-  readonly neighbour: NeighbourSeen;
+  readonly neighbour: NeighbourDetails;
   readonly path: `/${string}`;
   readonly children: ComponentChildren;
 }
 
-export const TheirLink = ({ neighbour, path, children }: LinkProps) => (
+export const NeighbourLink = ({ neighbour, path, children }: LinkProps) => (
   <a href={neighbour.address + path} rel="external nofollow noreferrer">
     {children}
   </a>
 );
 
-interface BreachProps extends OfNeighbour {
+interface BreachProps extends NeighbourProps {
   readonly conflict: ConflictFound;
   readonly children: ComponentChildren;
 }
@@ -44,13 +44,13 @@ export function Breach({ visit: { words, say }, neighbour, conflict, children }:
  * How long a rewritten history is flagged at the top of the page and on stewards' Today page. The list of neighbours
  * always shows it.
  */
-const NEWS = { days: 14 };
+const CONFLICT_FLAGGED_FOR = { days: 14 };
 
-export const recentConflict = ({ now }: Visit, { conflicts: [latest] }: NeighbourSeen): ConflictFound | undefined =>
-  latest && now < after(latest.foundAt, NEWS) ? latest : undefined;
+export const recentConflict = ({ now }: Visit, { conflicts: [latest] }: NeighbourDetails): ConflictFound | undefined =>
+  latest && now < after(latest.foundAt, CONFLICT_FLAGGED_FOR) ? latest : undefined;
 
 /** Says whether the neighbour's history is intact and its site is reachable. */
-export function Standing({ visit: { words, say }, neighbour }: OfNeighbour) {
+export function NeighbourStatus({ visit: { words, say }, neighbour }: NeighbourProps) {
   const { trouble, troubleSince, conflicts, checkpoint } = neighbour;
   const { troubles, standing } = words.neighbours;
   if (!trouble && !conflicts[0]) return <span>{checkpoint ? standing.intact : standing.unchecked}</span>;

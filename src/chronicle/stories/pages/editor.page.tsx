@@ -1,26 +1,26 @@
 // The forms for writing a story and for adding a quote to one.
 import type { VNode } from 'preact';
 import type { StoryDraft } from '../index.ts';
-import type { Told } from '../services/index.ts';
-import { Editing, Saved } from '#web/kit/editing.tsx';
-import { Field, Mend, NEW, PostForm, SelectOrNew } from '#web/kit/form.tsx';
+import type { Resolved } from '../services/index.ts';
+import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { Field, ErrorSummary, NEW_OPTION, PostForm, SelectOrNew } from '#web/kit/form.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
 import { markerOf } from './markdown.tsx';
-import { quoteInWords, quoteTitle } from './wording.ts';
+import { describeQuote, quoteTitle } from './wording.ts';
 
-export const wordingOf = ({ title, text, claim }: Pick<StoryDraft, 'title' | 'text' | 'claim'>) => ({
+export const editableFieldsOf = ({ title, text, claim }: Pick<StoryDraft, 'title' | 'text' | 'claim'>) => ({
   title,
   text,
   claim,
 });
 
 /** A draft's quotes and media, with their marker numbers and labels for the editor. */
-export function itemsIn(visit: Visit, { quotes, media }: Told<StoryDraft>): { number: number; label: string }[] {
+export function draftItems(visit: Visit, { quotes, media }: Resolved<StoryDraft>): { number: number; label: string }[] {
   const labelled = [
     ...quotes.map((one) => ({
       number: one.number,
-      label: [quoteTitle(visit, one), one.kind === 'protocol' ? [] : quoteInWords(visit, one.original)]
+      label: [quoteTitle(visit, one), one.kind === 'protocol' ? [] : describeQuote(visit, one.original)]
         .flat()
         .join(': '),
     })),
@@ -55,13 +55,13 @@ export const NotAWriter = ({ visit, title }: { readonly visit: Visit; readonly t
 interface EditorProps {
   readonly visit: Visit;
   readonly title: string;
-  readonly draft: Told<StoryDraft> | undefined;
+  readonly draft: Resolved<StoryDraft> | undefined;
   readonly namesParties: boolean;
 }
 
 function Markers({ visit, draft }: EditorProps) {
   const { editing } = visit.words.stories;
-  const items = draft ? itemsIn(visit, draft) : [];
+  const items = draft ? draftItems(visit, draft) : [];
   if (items.length === 0) return <p class="hint">{editing.quoteLater}</p>;
   return (
     <>
@@ -93,7 +93,7 @@ export function EditorPage(props: EditorProps) {
     <div class="slim">
       <Heading visit={visit} title={title} />
       <PostForm action={visit.path} class="story-editor" data-keep>
-        <Mend visit={visit} labels={labels} />
+        <ErrorSummary visit={visit} labels={labels} />
         <div class="meanwhile" data-restored hidden role="status">
           <p>{editing.restored}</p>
           <button type="button" class="btn line">
@@ -101,11 +101,11 @@ export function EditorPage(props: EditorProps) {
           </button>
         </div>
         {draft && (
-          <Editing visit={visit} saved={wordingOf(draft)}>
-            <Saved label={labels.title} text={draft.title} />
-            <Saved label={labels.text} text={draft.text} />
-            {claim && <Saved label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
-          </Editing>
+          <EditGuard visit={visit} saved={editableFieldsOf(draft)}>
+            <SavedValue label={labels.title} text={draft.title} />
+            <SavedValue label={labels.text} text={draft.text} />
+            {claim && <SavedValue label={editing.claim} text={[claim.by, claim.text, claim.source].join('\n')} />}
+          </EditGuard>
         )}
         <Field {...field('title')} value={draft?.title} required autocomplete="off" />
         <Field {...field('text')} hint={editing.markdown} value={draft?.text} rows={12} />
@@ -142,7 +142,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
   return (
     <div class="slim">
       <Heading visit={visit} title={title} />
-      <Mend visit={visit} labels={{ story: into, title: newTitle }} />
+      <ErrorSummary visit={visit} labels={{ story: into, title: newTitle }} />
       <p class="quote">{about}</p>
       {card}
       <PostForm action={action}>
@@ -151,7 +151,7 @@ export function QuotingPage({ visit, action, card, stories, latestDraft }: Quoti
           name="story"
           label={stories.length === 0 ? newTitle : into}
           options={stories}
-          value={latestDraft ?? NEW}
+          value={latestDraft ?? NEW_OPTION}
           other={other}
           newName="title"
           newLabel={newTitle}

@@ -1,7 +1,7 @@
 // Published stories as an Atom feed. It has only summaries, because feed readers keep copies and a picture may be
 // withdrawn later.
 import type { Visit } from '#web/visit.ts';
-import { FEED_PATH, type Summarised } from './list.page.tsx';
+import { FEED_PATH, type StoryWithSummary } from './list.page.tsx';
 
 export const ATOM = 'application/atom+xml; charset=utf-8';
 
@@ -12,9 +12,13 @@ const forXml = (text: string): string => text.replaceAll(/[\p{Cc}\uFFFE\uFFFF]/g
 const asHtml = (text: string): string =>
   forXml(text).replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
-const changedAt = ({ corrections, publishedAt }: Summarised): string => corrections.at(-1)?.at ?? publishedAt;
+const changedAt = ({ corrections, publishedAt }: StoryWithSummary): string => corrections.at(-1)?.at ?? publishedAt;
 
-export async function feedOf(visit: Visit, site: string, stories: readonly Summarised[]): Promise<string> {
+export async function renderAtomFeed(
+  visit: Visit,
+  site: string,
+  stories: readonly StoryWithSummary[],
+): Promise<string> {
   const { Feed } = await import('feed');
   const { community, words, say } = visit;
   const name = forXml(community?.name ?? 'Biolithic');

@@ -9,9 +9,9 @@ import { bylineOf } from './story.tsx';
 export const FEED_PATH = '/stories.atom';
 const MOST_ON_TODAY = 3;
 
-export type Summarised = PublishedStory & { readonly summary?: string };
+export type StoryWithSummary = PublishedStory & { readonly summary?: string };
 
-function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: readonly Summarised[] }) {
+function Stories({ visit, stories }: { readonly visit: Visit; readonly stories: readonly StoryWithSummary[] }) {
   return (
     <ul class="news stories">
       {stories.map((story) => (
@@ -44,7 +44,7 @@ export async function storiesOnToday(visit: Visit): Promise<VNode | null> {
 
 interface Props {
   readonly visit: Visit;
-  readonly stories: readonly Summarised[];
+  readonly stories: readonly StoryWithSummary[];
   readonly next: string | undefined;
   readonly drafts: readonly StoryDraft[];
   readonly seesTotals: boolean;

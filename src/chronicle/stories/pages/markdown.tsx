@@ -17,24 +17,24 @@ export interface Passage {
   readonly numbers: readonly number[];
 }
 
-const flattened = (tokens: readonly Token[]): Token[] => tokens.flatMap((token) => token.children ?? token);
+const flattenTokens = (tokens: readonly Token[]): Token[] => tokens.flatMap((token) => token.children ?? token);
 
-const numbersIn = (text: string): number[] =>
+const markerNumbers = (text: string): number[] =>
   text
     .split(MARKER)
     .filter((_, index) => index % 2 === 1)
     .map(Number);
 
-export function passagesOf(text: string): Passage[] {
+export function parsePassages(text: string): Passage[] {
   const passages: Passage[] = [];
   let open: Token[] = [];
   for (const token of parser.parse(text, {})) {
     open.push(token);
     if (token.level > 0 || token.nesting > 0) continue;
-    const tokens = flattened(open);
+    const tokens = flattenTokens(open);
     passages.push({
       tokens,
-      numbers: tokens.flatMap(({ type, content }) => (type === 'text' ? numbersIn(content) : [])),
+      numbers: tokens.flatMap(({ type, content }) => (type === 'text' ? markerNumbers(content) : [])),
     });
     open = [];
   }
@@ -42,14 +42,14 @@ export function passagesOf(text: string): Passage[] {
 }
 
 /** Replaces each marker. If `replace` returns undefined, the marker stays as typed. */
-const withMarkers = <T,>(text: string, replace: (number: number) => T | undefined): (T | string)[] =>
+const replaceMarkers = <T,>(text: string, replace: (number: number) => T | undefined): (T | string)[] =>
   text.split(MARKER).map((part, index) => (index % 2 === 0 ? part : (replace(Number(part)) ?? markerOf(Number(part)))));
 
 /** The passage on one line, without its formatting. */
 export const plainText = ({ tokens }: Passage, replace: (number: number) => string | undefined): string =>
   tokens
     .map(({ type, content, block }) => {
-      if (type === 'text') return withMarkers(content, replace).join('');
+      if (type === 'text') return replaceMarkers(content, replace).join('');
       return block || type.endsWith('break') ? ` ${content} ` : content;
     })
     .join('')
@@ -64,7 +64,7 @@ interface Rendering {
   readonly link: (path: string) => string;
 }
 
-function element(token: Token, children: ComponentChildren[], { link }: Rendering): ComponentChildren {
+function renderElement(token: Token, children: ComponentChildren[], { link }: Rendering): ComponentChildren {
   if (token.hidden) return children;
   if (token.type === 'link_open') {
     const href = String(token.attrGet('href'));
@@ -76,22 +76,22 @@ function element(token: Token, children: ComponentChildren[], { link }: Renderin
   return h(token.tag, { start: token.attrGet('start') ?? undefined }, children);
 }
 
-function leaf({ type, content }: Token, { marker }: Rendering): ComponentChildren {
-  if (type === 'text') return withMarkers(content, marker);
+function renderLeaf({ type, content }: Token, { marker }: Rendering): ComponentChildren {
+  if (type === 'text') return replaceMarkers(content, marker);
   if (type === 'hr') return <hr />;
   if (type === 'fence') return <pre>{content}</pre>;
   return type.endsWith('break') ? <br /> : <code>{content}</code>;
 }
 
-export function rendered({ tokens }: Passage, rendering: Rendering): ComponentChildren {
+export function renderPassage({ tokens }: Passage, rendering: Rendering): ComponentChildren {
   const root: ComponentChildren[] = [];
   const open: { readonly token: Token; readonly children: ComponentChildren[] }[] = [];
   const add = (child: ComponentChildren) => (open.at(-1)?.children ?? root).push(child);
   for (const token of tokens) {
     const closed = token.nesting < 0 ? open.pop() : undefined;
-    if (closed) add(element(closed.token, closed.children, rendering));
+    if (closed) add(renderElement(closed.token, closed.children, rendering));
     else if (token.nesting > 0) open.push({ token, children: [] });
-    else add(leaf(token, rendering));
+    else add(renderLeaf(token, rendering));
   }
   return root;
 }

@@ -1,10 +1,10 @@
 // Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
-import type { ToldQuote } from '../services/index.ts';
+import type { ResolvedQuote } from '../services/index.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
-import { amountOf, changeSince, exactFigure, quoteTitle, voteState } from './wording.ts';
+import { describeMaterialAmount, describeChange, exactFigure, quoteTitle, voteState } from './wording.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
 
@@ -12,7 +12,7 @@ const CHOICES = ['yes', 'no', 'abstain'] as const;
  * A copy of the visit that hides names. Only outside parties are named, and only if the charter makes their names
  * public.
  */
-export function inPublic(visit: Visit, namesParties: boolean): Visit {
+export function withPublicNames(visit: Visit, namesParties: boolean): Visit {
   const { people, words } = visit;
   return visit.naming((id) => {
     if (!isOutsideParty(people, id)) return people.party.get(id) ? words.stories.quote.facility : words.people.member;
@@ -57,7 +57,7 @@ function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: 
   const { isOffer, partyName, quantity, materialName, at, rules, finding } = refusal;
   return (
     <>
-      <p class="figure">{amountOf(visit, quantity, materialName)}</p>
+      <p class="figure">{describeMaterialAmount(visit, quantity, materialName)}</p>
       <p>
         {(isOffer ? quote.offered : quote.asked)(partyName, say.day(at))}{' '}
         {rules.length > 0 && quote.refusedUnder(say.list(rules.map(({ title }) => words.people.said(title))))}{' '}
@@ -67,7 +67,7 @@ function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: 
   );
 }
 
-function Shown({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quoted }) {
+function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quoted }) {
   if (quoted.kind === 'vote') return <Vote visit={visit} vote={quoted} />;
   if (quoted.kind === 'refusal') return <Refusal visit={visit} refusal={quoted} />;
   if (quoted.kind === 'total') return <p class="figure">{exactFigure(visit, quoted.figure)}</p>;
@@ -87,15 +87,15 @@ function Shown({ visit, quoted }: { readonly visit: Visit; readonly quoted: Quot
 }
 
 /** The page to link to. A refusal links to the rule behind it, because the refusal's own page names people and lots. */
-function pageOf({ subject }: ToldQuote, quoted: Quoted): string {
+function sourcePathOf({ subject }: ResolvedQuote, quoted: Quoted): string {
   if (quoted.kind === 'refusal') return quoted.rules[0]?.path ?? '/totals';
   return { vote: `/proposals/${subject}`, protocol: `/protocols/${subject}`, total: '/totals' }[quoted.kind];
 }
 
 interface Props {
-  /** Must come from `withPublicNames` and have read `protocolStatus`, which clauses need for their names. */
+  /** Must come from `withPublicNames` and have read `protocolStatusView`, which clauses need for their names. */
   readonly visit: Visit;
-  readonly quote: ToldQuote;
+  readonly quote: ResolvedQuote;
   readonly id?: string;
   readonly link?: (path: string) => string;
 }
@@ -104,14 +104,14 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
   const { words, say } = visit;
   const { original, latest, at, position, kind } = quote;
   const { since, quote: text } = words.stories;
-  const change = original && changeSince(visit, original, latest);
+  const change = original && describeChange(visit, original, latest);
   return (
     <figure class="quoted" id={id}>
       <figcaption>
         <b>{quoteTitle(visit, quote)}</b>
         <span>{text.asOf(`${say.full(at)}, ${say.time(at)}`, say.number(position))}</span>
       </figcaption>
-      {original ? <Shown visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
+      {original ? <QuoteBody visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
       {original && (
         <div class="since">
           {change ? (
@@ -121,10 +121,10 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
           ) : (
             <p>{since.nothing}</p>
           )}
-          <a href={link(`${pageOf(quote, original)}?asOf=${position}`)}>
+          <a href={link(`${sourcePathOf(quote, original)}?asOf=${position}`)}>
             {kind === 'refusal' ? text.openRule : text.open}
           </a>
-          {change && kind !== 'refusal' && <a href={link(visit.to(pageOf(quote, original)))}>{text.openNow}</a>}
+          {change && kind !== 'refusal' && <a href={link(visit.to(sourcePathOf(quote, original)))}>{text.openNow}</a>}
         </div>
       )}
     </figure>

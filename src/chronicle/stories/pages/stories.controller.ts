@@ -4,19 +4,19 @@ import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type 
 import { maySee } from '#kernel';
 import { mediumPath } from '../../media/index.ts';
 import { publishedStories, publishedStory, storiesView, storyDrafts, type PublishedStory } from '../index.ts';
-import { StoryTeller } from '../services/index.ts';
-import { liveSection } from '../../live/pages/section.tsx';
+import { StoryResolver } from '../services/index.ts';
+import { runningLivePagesSection } from '../../live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { ATOM, feedOf } from './feed.ts';
-import { FEED_PATH, ListPage, type Summarised } from './list.page.tsx';
+import { ATOM, renderAtomFeed } from './feed.ts';
+import { FEED_PATH, ListPage, type StoryWithSummary } from './list.page.tsx';
 import { StoryPage } from './story.page.tsx';
-import { openingOf, storyBody, summaryOf } from './story.tsx';
+import { firstParagraphOf, storyBody, summaryOf } from './story.tsx';
 import { TotalsPage } from './totals.page.tsx';
 
-const ON_A_PAGE = 20;
+const PAGE_SIZE = 20;
 
 @Controller()
 export class StoryPages {
@@ -24,21 +24,21 @@ export class StoryPages {
     private readonly histories: Histories,
     private readonly pages: Pages,
     private readonly site: PublicUrl,
-    private readonly teller: StoryTeller,
+    private readonly teller: StoryResolver,
   ) {}
 
   @Page('stories')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
     const tables = await visit.read(storiesView);
-    const { rows, next } = publishedStories(tables, { limit: ON_A_PAGE, after: query['cursor'] || undefined });
+    const { rows, next } = publishedStories(tables, { limit: PAGE_SIZE, after: query['cursor'] || undefined });
     const main = ListPage({
       visit,
       stories: await this.summarised(visit, rows),
       next,
       drafts: storyDrafts(tables, viewer),
       seesTotals: maySee(viewer, ['community']) || (await this.teller.publicity()).totals,
-      live: await liveSection(visit),
+      live: await runningLivePagesSection(visit),
     });
     return this.pages.show(visit, { title: words.stories.title, section: 'stories', feed: FEED_PATH, main });
   }
@@ -47,7 +47,7 @@ export class StoryPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const id = visit.params['story'] ?? '';
     const published = publishedStory(await visit.read(storiesView), id) ?? notFound('story', id);
-    const story = await this.teller.tell(published, visit.position, visit.say.language);
+    const story = await this.teller.resolve(published, visit.position, visit.say.language);
     const url = `${this.site.url}/stories/${id}`;
     const [picture] = story.media.flatMap((one) => (one.state === 'available' && one.kind === 'picture' ? one : []));
     return this.pages.show(visit, {
@@ -67,11 +67,11 @@ export class StoryPages {
 
   @Get('stories.atom')
   @Public()
-  @Describes('Published stories as a feed', `In Atom format: the latest ${ON_A_PAGE}, with their corrections.`)
+  @Describes('Published stories as a feed', `In Atom format: the latest ${PAGE_SIZE}, with their corrections.`)
   @Answers({ type: 'string' }, 'one', { mediaType: 'application/atom+xml' })
   async feed(@Reading() _: Reading, @Visiting() visit: Visit) {
-    const { rows } = publishedStories(await visit.read(storiesView), { limit: ON_A_PAGE });
-    return answer(visit.position, await feedOf(visit, this.site.url, await this.summarised(visit, rows)), ATOM);
+    const { rows } = publishedStories(await visit.read(storiesView), { limit: PAGE_SIZE });
+    return answer(visit.position, await renderAtomFeed(visit, this.site.url, await this.summarised(visit, rows)), ATOM);
   }
 
   @Page('totals')
@@ -82,11 +82,11 @@ export class StoryPages {
   }
 
   /** Adds a summary to each story, resolving only the quotes in its first paragraph. */
-  private summarised(visit: Visit, stories: readonly PublishedStory[]): Promise<Summarised[]> {
-    const summarised = async (story: PublishedStory): Promise<Summarised> => {
-      const opening = openingOf(story);
+  private summarised(visit: Visit, stories: readonly PublishedStory[]): Promise<StoryWithSummary[]> {
+    const summarised = async (story: PublishedStory): Promise<StoryWithSummary> => {
+      const opening = firstParagraphOf(story);
       const quotes = story.quotes.filter(({ number }) => opening?.numbers.includes(number));
-      const told = await this.teller.tell({ ...story, quotes }, visit.position, visit.say.language);
+      const told = await this.teller.resolve({ ...story, quotes }, visit.position, visit.say.language);
       return { ...story, summary: summaryOf(visit, told, opening) };
     };
     return Promise.all(stories.map(summarised));

@@ -6,22 +6,22 @@ import { storiesView, storyDraft, type StoryDraft } from '../index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
-export async function theDraft(visit: Visit): Promise<StoryDraft & { readonly href: string }> {
+export async function requireDraft(visit: Visit): Promise<StoryDraft & { readonly href: string }> {
   const id = visit.params['story'] ?? '';
   const draft = storyDraft(await visit.read(storiesView), visit.viewer, id) ?? notFound('story', id);
   return { ...draft, href: `/stories/${id}/draft` };
 }
 
-const ofPublishing = {
+const sharedFormOptions = {
   section: 'stories',
-  subject: theDraft,
+  subject: requireDraft,
   /** `since` comes from the preview's link, and identifies the version of the draft that the writer read. */
   hidden: (draft: StoryDraft, { query }: Visit) => ({ since: Number(query['since']) || draft.since }),
   next: ({ story }: { readonly story: string }) => `/stories/${story}`,
 } as const;
 
 const publishingForm = commandForm(PublishStory, {
-  ...ofPublishing,
+  ...sharedFormOptions,
   path: 'stories/:story/publication',
   text: (words) => words.stories.publishing,
   initial: (_, visit) => defined({ byline: visit.nameOf(visit.viewer.person ?? '') }),
@@ -29,7 +29,7 @@ const publishingForm = commandForm(PublishStory, {
 });
 
 const correctingForm = commandForm(CorrectStory, {
-  ...ofPublishing,
+  ...sharedFormOptions,
   path: 'stories/:story/corrections',
   text: (words) => words.stories.correcting,
   sample: () => ({ note: '?' }),
@@ -38,7 +38,7 @@ const correctingForm = commandForm(CorrectStory, {
 const discardingForm = commandForm(DiscardStoryDraft, {
   path: 'stories/:story/discarding',
   section: 'stories',
-  subject: theDraft,
+  subject: requireDraft,
   text: (words) => words.stories.discarding,
   next: () => '/stories',
 });

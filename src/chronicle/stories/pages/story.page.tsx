@@ -2,12 +2,12 @@
 import type { VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import type { StoryDraft } from '../index.ts';
-import type { Told } from '../services/index.ts';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import type { Resolved } from '../services/index.ts';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
 import type { Visit } from '#web/visit.ts';
-import { itemsIn } from './editor.page.tsx';
+import { draftItems } from './editor.page.tsx';
 import { markerOf } from './markdown.tsx';
 
 export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; url: string; body: VNode }) {
@@ -32,7 +32,7 @@ export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; 
 
 interface Props {
   readonly visit: Visit;
-  readonly draft: Told<StoryDraft>;
+  readonly draft: Resolved<StoryDraft>;
   readonly body: VNode;
   readonly isPublished: boolean;
   /** False for a published story that nobody has changed. */
@@ -46,7 +46,7 @@ function Items({ visit, draft }: Props) {
     <section>
       <h2>{words.items}</h2>
       <ul class="story-items">
-        {itemsIn(visit, draft).map(({ number, label }) => (
+        {draftItems(visit, draft).map(({ number, label }) => (
           <li>
             <span>
               <b>{markerOf(number)}</b> {label}
@@ -99,7 +99,7 @@ export function DraftPage(props: Props) {
   const [path, { title: publish }] = isPublished ? ['corrections', correcting] : ['publication', publishing];
   return (
     <>
-      <Mend visit={visit} labels={mediumLabels(visit)} />
+      <ErrorSummary visit={visit} labels={mediumLabels(visit)} />
       <section class="draft-note">
         <p>
           <b>{words.saved(visit.when(draft.savedAt))}</b> {isPublished ? words.ofCorrection : words.notPublic}

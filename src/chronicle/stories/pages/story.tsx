@@ -1,17 +1,17 @@
 // Renders a story's body. It has no forms or scripts, so it also works in an offline copy.
 import type { ComponentChildren, VNode } from 'preact';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
-import type { Told } from '../services/index.ts';
+import type { Resolved } from '../services/index.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { Medium } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
-import { isParagraph, passagesOf, plainText, rendered, type Passage } from './markdown.tsx';
-import { inPublic, QuoteCard } from './quote.tsx';
-import { isCount, quoteInWords, quoteTitle } from './wording.ts';
+import { isParagraph, parsePassages, plainText, renderPassage, type Passage } from './markdown.tsx';
+import { withPublicNames, QuoteCard } from './quote.tsx';
+import { isCount, describeQuote, quoteTitle } from './wording.ts';
 
-type ToldStory = Told<PublishedStory> | Told<StoryDraft>;
+type ResolvedStory = Resolved<PublishedStory> | Resolved<StoryDraft>;
 
 /** URL overrides for an offline copy. */
 interface Addresses {
@@ -21,22 +21,23 @@ interface Addresses {
   readonly file?: (medium: string) => string;
 }
 
-const has = (items: readonly { readonly number: number }[], number: number): boolean =>
+const hasItem = (items: readonly { readonly number: number }[], number: number): boolean =>
   items.some((one) => one.number === number);
 
 /** False if the passage has only markers, in which case only their cards and pictures are shown. */
-const hasWords = (passage: Passage, { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ToldStory): boolean =>
-  !isParagraph(passage) || plainText(passage, (number) => (has([...quotes, ...media], number) ? '' : undefined)) !== '';
+const hasWords = (passage: Passage, { quotes, media }: Pick<StoryDraft, 'quotes' | 'media'> | ResolvedStory): boolean =>
+  !isParagraph(passage) ||
+  plainText(passage, (number) => (hasItem([...quotes, ...media], number) ? '' : undefined)) !== '';
 
 /** The first paragraph, which is used in lists, feeds and link previews. */
-export const openingOf = (story: PublishedStory | ToldStory): Passage | undefined =>
-  passagesOf(story.text).find((passage) => isParagraph(passage) && hasWords(passage, story));
+export const firstParagraphOf = (story: PublishedStory | ResolvedStory): Passage | undefined =>
+  parsePassages(story.text).find((passage) => isParagraph(passage) && hasWords(passage, story));
 
-export function summaryOf(visit: Visit, story: ToldStory, opening = openingOf(story)): string {
+export function summaryOf(visit: Visit, story: ResolvedStory, opening = firstParagraphOf(story)): string {
   const inWords = (number: number): string | undefined => {
     const quote = story.quotes.find((one) => one.number === number);
-    if (quote) return quoteInWords(visit, quote.original);
-    return has(story.media, number) ? '' : undefined;
+    if (quote) return describeQuote(visit, quote.original);
+    return hasItem(story.media, number) ? '' : undefined;
   };
   return opening ? excerpt(plainText(opening, inWords), 280) : '';
 }
@@ -55,7 +56,7 @@ function Corrections({
   link,
 }: {
   readonly visit: Visit;
-  readonly story: Told<PublishedStory>;
+  readonly story: Resolved<PublishedStory>;
   readonly link: (path: string) => string;
 }) {
   const { corrected, before } = visit.words.stories;
@@ -63,7 +64,7 @@ function Corrections({
     <>
       {story.corrections.toReversed().map(({ note, at, position }) => (
         <p class="correction">
-          <b>{corrected(visit.say.day(at))}</b> <Written as="span">{note}</Written>{' '}
+          <b>{corrected(visit.say.day(at))}</b> <UserText as="span">{note}</UserText>{' '}
           <a href={link(`/stories/${story.key}?asOf=${position - 1}`)}>{before}</a>
         </p>
       ))}
@@ -86,9 +87,9 @@ function ClaimAndRecord({
       <div class="claim">
         <h2>{claims(claim.by)}</h2>
         <blockquote>
-          <Written>{visit.words.people.said(claim.text)}</Written>
+          <UserText>{visit.words.people.said(claim.text)}</UserText>
         </blockquote>
-        {claim.source !== undefined && <Written class="source">{claim.source}</Written>}
+        {claim.source !== undefined && <UserText class="source">{claim.source}</UserText>}
       </div>
       <div class="shown">
         <h2>{shows}</h2>
@@ -102,11 +103,11 @@ function ClaimAndRecord({
  * A quote or medium appears after the first passage that has its marker. Those without a marker are placed as follows:
  * the first medium goes at the top, quotes go beside the claim if there is one, and the rest go after the text.
  */
-export async function storyBody(reader: Visit, story: ToldStory, addresses: Addresses = {}): Promise<VNode> {
+export async function storyBody(reader: Visit, story: ResolvedStory, addresses: Addresses = {}): Promise<VNode> {
   const { link = (path: string) => path, file } = addresses;
   const { key, quotes, media, claim } = story;
-  const visit = inPublic(reader, story.namesParties);
-  if (quotes.some(({ kind }) => kind === 'protocol')) await visit.read(protocolStatus);
+  const visit = withPublicNames(reader, story.namesParties);
+  if (quotes.some(({ kind }) => kind === 'protocol')) await visit.read(protocolStatusView);
   const anchor = (number: number): string => `quote-${key}-${number}`;
   const items = new Map<number, VNode>([
     ...quotes.map((one) => [one.number, QuoteCard({ visit, quote: one, id: anchor(one.number), link })] as const),
@@ -119,11 +120,11 @@ export async function storyBody(reader: Visit, story: ToldStory, addresses: Addr
     if (!quote) return items.has(number) ? '' : undefined;
     return (
       <a class="cited" href={`#${anchor(number)}`}>
-        {quoteInWords(visit, quote.original)}
+        {describeQuote(visit, quote.original)}
       </a>
     );
   };
-  const passages = passagesOf(story.text);
+  const passages = parsePassages(story.text);
   const placeOf = (number: number) => passages.find(({ numbers }) => numbers.includes(number));
   const unplaced = ({ number }: { readonly number: number }): boolean => !placeOf(number);
   const [lead, ...moreMedia] = media.filter(unplaced).map(({ number }) => items.get(number));
@@ -152,7 +153,7 @@ export async function storyBody(reader: Visit, story: ToldStory, addresses: Addr
       <div class="passages">
         <div class="prose">
           {passages.map((passage) => [
-            hasWords(passage, story) && rendered(passage, { marker, link }),
+            hasWords(passage, story) && renderPassage(passage, { marker, link }),
             [...new Set(passage.numbers)].map((number) => placeOf(number) === passage && items.get(number)),
           ])}
           {moreMedia}

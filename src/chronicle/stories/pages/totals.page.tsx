@@ -1,7 +1,7 @@
 // The community's totals, each of which a writer can quote.
 import { mayWrite } from '../../media/index.ts';
 import { MASSES, TOTALS, type MaterialTotals, type Total, type Totals } from '../index.ts';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { quotingPath } from './quote-this.tsx';
 import { exactFigure, totalName } from './wording.ts';
@@ -61,7 +61,7 @@ export function TotalsPage(props: Props) {
           <h2>{words.all}</h2>
           <Figures {...props} />
         </section>
-        {byName(totals.materials).map((material) => (
+        {sortByName(totals.materials).map((material) => (
           <section>
             <h2>{material.name}</h2>
             <Figures {...props} of={material} />

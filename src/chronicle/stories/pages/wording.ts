@@ -2,55 +2,57 @@
 import type { ProposalState } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
-import type { ToldQuote } from '../services/index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
+import type { ResolvedQuote } from '../services/index.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** Never rounds, so that the figure can be compared with the ledger. */
 export const exactFigure = (visit: Visit, figure: Quantity | number): string =>
-  typeof figure === 'number' ? visit.say.number(figure) : exactAmount(visit, figure);
+  typeof figure === 'number' ? visit.say.number(figure) : formatExactQuantity(visit, figure);
 
-export const amountOf = (visit: Visit, quantity: Quantity, materialName: string): string =>
-  visit.words.materials.of(exactAmount(visit, quantity), visit.words.materials.stuff(materialName));
+export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
+  visit.words.materials.of(formatExactQuantity(visit, quantity), visit.words.materials.stuff(materialName));
 
 export function totalName({ words }: Visit, total: Total, materialName: string | null): string {
   const name = words.stories.totals.names[total];
   return materialName === null ? name : `${materialName}: ${name}`;
 }
 
-function totalInWords(visit: Visit, { total, figure, materialName }: QuotedTotal): string {
+function describeTotal(visit: Visit, { total, figure, materialName }: QuotedTotal): string {
   if (typeof figure === 'number')
     return visit.words.stories.quote[total === 'deniedOffers' ? total : 'refusals'](figure, visit.say.number(figure));
-  return materialName === null ? exactAmount(visit, figure) : amountOf(visit, figure, materialName);
+  return materialName === null
+    ? formatExactQuantity(visit, figure)
+    : describeMaterialAmount(visit, figure, materialName);
 }
 
 /** Whether the quote is a count. A count's text already says what was counted, so it needs no title. */
 export const isCount = (quoted: Quoted | null): boolean =>
   quoted?.kind === 'total' && typeof quoted.figure === 'number';
 
-function voteInWords({ words, say }: Visit, { counts, ballots }: QuotedVote): string {
+function describeVote({ words, say }: Visit, { counts, ballots }: QuotedVote): string {
   const { quote } = words.stories;
   return counts ? quote.yesAndNo(say.number(counts.yes), say.number(counts.no)) : quote.ballots(say.number(ballots));
 }
 
 /** The short text that replaces a quote's marker within a sentence. */
-export function quoteInWords(visit: Visit, quoted: Quoted | null): string {
+export function describeQuote(visit: Visit, quoted: Quoted | null): string {
   switch (quoted?.kind) {
     case 'vote':
-      return voteInWords(visit, quoted);
+      return describeVote(visit, quoted);
     case 'protocol':
       return visit.words.people.said(quoted.title);
     case 'total':
-      return totalInWords(visit, quoted);
+      return describeTotal(visit, quoted);
     case 'refusal':
-      return amountOf(visit, quoted.quantity, quoted.materialName);
+      return describeMaterialAmount(visit, quoted.quantity, quoted.materialName);
     default:
       return visit.words.stories.quote.withheldFigure;
   }
 }
 
 /** What a quote is about, as a heading. */
-export function quoteTitle(visit: Visit, { original, kind }: Pick<ToldQuote, 'original' | 'kind'>): string {
+export function quoteTitle(visit: Visit, { original, kind }: Pick<ResolvedQuote, 'original' | 'kind'>): string {
   if (original?.kind === 'total') return totalName(visit, original.total, original.materialName);
   return original && 'title' in original ? original.title : visit.words.stories.quote.kinds[kind];
 }
@@ -60,7 +62,7 @@ export const voteState = ({ words }: Visit, { state }: QuotedVote): string =>
 
 function voteChange(visit: Visit, original: QuotedVote, latest: Quoted | null): string | undefined {
   if (latest?.kind !== 'vote') return visit.words.stories.since.votingAgain;
-  const [before, now] = [original, latest].map((vote) => `${voteState(visit, vote)} (${voteInWords(visit, vote)}).`);
+  const [before, now] = [original, latest].map((vote) => `${voteState(visit, vote)} (${describeVote(visit, vote)}).`);
   return before === now ? undefined : now;
 }
 
@@ -72,7 +74,7 @@ function protocolChange({ words, say }: Visit, original: QuotedProtocol, latest:
 }
 
 /** Describes how the quoted fact has changed. Returns undefined if it has not. */
-export function changeSince(visit: Visit, original: Quoted, latest: Quoted | null): string | undefined {
+export function describeChange(visit: Visit, original: Quoted, latest: Quoted | null): string | undefined {
   const { since } = visit.words.stories;
   if (original.kind === 'vote') return voteChange(visit, original, latest);
   if (original.kind === 'protocol') return protocolChange(visit, original, latest);
@@ -80,6 +82,6 @@ export function changeSince(visit: Visit, original: Quoted, latest: Quoted | nul
     const isNew = latest.finding !== null && !('finding' in original && original.finding === latest.finding);
     return isNew ? visit.words.stories.quote.findings[latest.finding] : undefined;
   }
-  const now = quoteInWords(visit, latest);
-  return now === quoteInWords(visit, original) ? undefined : since.figure(now);
+  const now = describeQuote(visit, latest);
+  return now === describeQuote(visit, original) ? undefined : since.figure(now);
 }

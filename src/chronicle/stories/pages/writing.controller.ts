@@ -1,7 +1,7 @@
 // The pages for writing a story: the editor, the draft preview, and "Quote this".
 import { Controller } from '@nestjs/common';
-import { protocolStatus } from '#governance';
-import { Acting, checked, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { protocolStatusView } from '#governance';
+import { Acting, createValidationPipe, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined } from '#kernel';
 import { mayWrite } from '../../media/index.ts';
 import {
@@ -13,36 +13,36 @@ import {
   SaveStoryDraft,
 } from '../commands/index.ts';
 import {
-  obstacleToQuoting,
+  whyCannotQuote,
   publishedStories,
   publishedStory,
   storiesView,
   storyDrafts,
   type Reference,
 } from '../index.ts';
-import { StoryTeller, type ToldQuote } from '../services/index.ts';
+import { StoryResolver, type ResolvedQuote } from '../services/index.ts';
 import { Forms } from '#web/forms.ts';
 import { refusalText } from '#web/frame/refused.tsx';
-import { NEW } from '#web/kit/form.tsx';
+import { NEW_OPTION } from '#web/kit/form.tsx';
 import { MediumForms } from '../../media/pages/medium-forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { EditorPage, NotAWriter, NotQuotable, QuotingPage, wordingOf } from './editor.page.tsx';
+import { EditorPage, NotAWriter, NotQuotable, QuotingPage, editableFieldsOf } from './editor.page.tsx';
 import { quotingPath } from './quote-this.tsx';
-import { inPublic, QuoteCard } from './quote.tsx';
-import { theDraft } from './story.forms.ts';
+import { withPublicNames, QuoteCard } from './quote.tsx';
+import { requireDraft } from './story.forms.ts';
 import { DraftPage } from './story.page.tsx';
 import { storyBody } from './story.tsx';
 
-const valid = async <C extends object>(of: new () => C, body: object): Promise<C> =>
-  (await checked(of).transform(body, { type: 'custom' })) as C;
+const validateAs = async <C extends object>(of: new () => C, body: object): Promise<C> =>
+  (await createValidationPipe(of).transform(body, { type: 'custom' })) as C;
 
-const referenceIn = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
-  valid(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
+const referenceFromQuery = ({ query: { kind, subject, material, position } }: Visit): Promise<Reference> =>
+  validateAs(QuoteReference, { ...defined({ kind, subject, material }), position: Number(position) });
 
 /** The `saved` parameter tells the browser to discard its local copy of the text. */
-const afterSaving = (story: string): string => `/stories/${story}/draft?saved`;
+const savedDraftPath = (story: string): string => `/stories/${story}/draft?saved`;
 
 @Controller('stories')
 export class StoryWritingPages {
@@ -50,7 +50,7 @@ export class StoryWritingPages {
     private readonly forms: Forms,
     private readonly mediumForms: MediumForms,
     private readonly pages: Pages,
-    private readonly teller: StoryTeller,
+    private readonly teller: StoryResolver,
   ) {}
 
   @Page('new')
@@ -63,7 +63,7 @@ export class StoryWritingPages {
   @Form('new', 'start')
   @ForLinkedPersons()
   create(@Command(DraftStory) command: DraftStory, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, ({ id }) => afterSaving(id as string));
+    return this.forms.carryOut(command, acting, ({ id }) => savedDraftPath(id as string));
   }
 
   @Page(':story/edit')
@@ -71,7 +71,12 @@ export class StoryWritingPages {
     const { editing, draft: words } = visit.words.stories;
     const away = this.turnAway(visit, words.edit);
     if (away) return away;
-    const draft = await this.teller.tell(await theDraft(visit), visit.position, visit.say.language, visit.viewer);
+    const draft = await this.teller.resolve(
+      await requireDraft(visit),
+      visit.position,
+      visit.say.language,
+      visit.viewer,
+    );
     const title = publishedStory(await visit.read(storiesView), draft.key) ? editing.correct : words.edit;
     return this.editor({ visit, title, draft, namesParties: draft.namesParties });
   }
@@ -83,14 +88,19 @@ export class StoryWritingPages {
     @Command(SaveStoryDraft) command: SaveStoryDraft,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const saved = wordingOf(await theDraft(visit));
-    return this.forms.edit(command, acting, afterSaving(command.story), { visit, saved });
+    const saved = editableFieldsOf(await requireDraft(visit));
+    return this.forms.edit(command, acting, savedDraftPath(command.story), { visit, saved });
   }
 
   @Page(':story/draft')
   async draft(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const draft = await this.teller.tell(await theDraft(visit), visit.position, visit.say.language, visit.viewer);
+    const draft = await this.teller.resolve(
+      await requireDraft(visit),
+      visit.position,
+      visit.say.language,
+      visit.viewer,
+    );
     const tables = await visit.read(storiesView);
     const main = DraftPage({
       visit,
@@ -106,9 +116,9 @@ export class StoryWritingPages {
   @Form(':story/draft/media', 'draft')
   @ForLinkedPersons()
   async illustrate(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
-    const { key: story, href } = await theDraft(visit);
-    const medium = await this.mediumForms.take(visit, acting);
-    return this.forms.carryOut(await valid(AddStoryMedium, { story, medium }), acting, href);
+    const { key: story, href } = await requireDraft(visit);
+    const medium = await this.mediumForms.describeAttachment(visit, acting);
+    return this.forms.carryOut(await validateAs(AddStoryMedium, { story, medium }), acting, href);
   }
 
   @Form(':story/draft/items/:number/removal', 'draft')
@@ -122,11 +132,11 @@ export class StoryWritingPages {
     const { title, published } = visit.words.stories.quoting;
     const away = this.turnAway(visit, title);
     if (away) return away;
-    const reference = await referenceIn(visit);
+    const reference = await referenceFromQuery(visit);
     const publicity = await this.teller.publicity();
     const alone = { quotes: [{ ...reference, number: 1 }], media: [] };
-    const quote = (await this.teller.tell(alone, visit.position, visit.say.language)).quotes[0] as ToldQuote;
-    const obstacle = obstacleToQuoting(reference, { publicity, isOnRecord: quote.original !== null });
+    const quote = (await this.teller.resolve(alone, visit.position, visit.say.language)).quotes[0] as ResolvedQuote;
+    const obstacle = whyCannotQuote(reference, { publicity, isOnRecord: quote.original !== null });
     if (obstacle) {
       const main = NotQuotable({
         visit,
@@ -141,8 +151,8 @@ export class StoryWritingPages {
       ...drafts.map((draft) => [draft.key, draft.title] as const),
       ...publishedStories(tables).rows.map((story) => [story.key, published(story.title)] as const),
     ]);
-    const seen = inPublic(visit, publicity.names);
-    await seen.read(protocolStatus);
+    const seen = withPublicNames(visit, publicity.names);
+    await seen.read(protocolStatusView);
     const card = QuoteCard({ visit: seen, quote });
     const main = QuotingPage({
       visit,
@@ -157,12 +167,12 @@ export class StoryWritingPages {
   @Form('quote', 'quoting')
   @ForLinkedPersons()
   async quote(@Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
-    const quote = await referenceIn(visit);
+    const quote = await referenceFromQuery(visit);
     const story = visit.sent('story');
     const command =
-      story === NEW
-        ? await valid(DraftStory, { title: visit.sent('title') || undefined, quote })
-        : await valid(QuoteInStory, { ...quote, story });
+      story === NEW_OPTION
+        ? await validateAs(DraftStory, { title: visit.sent('title') || undefined, quote })
+        : await validateAs(QuoteInStory, { ...quote, story });
     return this.forms.carryOut(command, acting, ({ id = story }) => `/stories/${id as string}/edit`);
   }
 

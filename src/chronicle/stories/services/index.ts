@@ -1,2 +1,2 @@
 // Services that pages inject. They are not in the main index, because worker threads cannot load decorators.
-export * from '../story-teller.service.ts';
+export * from '../story-resolver.service.ts';

@@ -1,8 +1,8 @@
 // The form that proposes a change to one rule.
 import type { CommunityShown, Rules } from '#community';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ruleInWords } from './sentences.ts';
+import { describeCharterRule } from './sentences.ts';
 import { labelsOf, SettingFields, type RulesForm } from './settings.tsx';
 
 interface Props {
@@ -16,7 +16,7 @@ function ChangeForm({ visit, community, rule, form }: Props) {
   const { change, rules } = visit.words.charter;
   return (
     <PostForm action={visit.path}>
-      <Mend visit={visit} labels={{ ...labelsOf(visit, form), title: change.title, prose: change.why }} />
+      <ErrorSummary visit={visit} labels={{ ...labelsOf(visit, form), title: change.title, prose: change.why }} />
       <input type="hidden" name="writtenAgainst:number" value={community.charterRevision} />
       <section>
         <h2>{change.instead}</h2>
@@ -45,7 +45,7 @@ export function RuleChangePage(props: Props) {
         <b>{charter.rules[rule]}</b>
       </h1>
       <p class="rule-now">
-        <b>{charter.change.now}</b> {ruleInWords(visit, community.rules, rule)}
+        <b>{charter.change.now}</b> {describeCharterRule(visit, community.rules, rule)}
       </p>
       {visit.viewer.member ? <ChangeForm {...props} /> : <p class="big">{charter.change.membersOnly}</p>}
     </div>

@@ -1,8 +1,8 @@
 // What a proposal would change in the rules.
-import { changed, FOUNDING_RULES } from '#community';
+import { applyRulesChange, FOUNDING_RULES } from '#community';
 import type { Measure } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { isRule, ruleInWords } from './sentences.ts';
+import { isRule, describeCharterRule } from './sentences.ts';
 
 export interface RuleChange {
   readonly rule: string;
@@ -11,15 +11,15 @@ export interface RuleChange {
   readonly becomes: string;
 }
 
-export function rulesInWords(visit: Visit, measure: Measure): readonly RuleChange[] {
+export function describeRuleChanges(visit: Visit, measure: Measure): readonly RuleChange[] {
   if (measure.kind !== 'change-rules') return [];
   const present = visit.community?.rules ?? FOUNDING_RULES;
-  const proposed = changed(present, measure.rules);
+  const proposed = applyRulesChange(present, measure.rules);
   return Object.keys(measure.rules)
     .filter(isRule)
     .map((rule) => ({
       rule: visit.words.charter.rules[rule],
-      was: ruleInWords(visit, present, rule),
-      becomes: ruleInWords(visit, proposed, rule),
+      was: describeCharterRule(visit, present, rule),
+      becomes: describeCharterRule(visit, proposed, rule),
     }));
 }

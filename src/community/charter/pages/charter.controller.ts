@@ -2,7 +2,15 @@
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { DraftProposal } from '#governance/commands';
-import { Acting, checked, ForLinkedPersons, notFound, SeeOther, typedIn, type Html } from '#http';
+import {
+  Acting,
+  createValidationPipe,
+  ForLinkedPersons,
+  notFound,
+  SeeOther,
+  submittedFieldsOf,
+  type Html,
+} from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -11,13 +19,13 @@ import { RuleChangePage } from './change.page.tsx';
 import { CharterPage } from './charter.page.tsx';
 import { isRule } from './sentences.ts';
 import { readSettings, settingsOf } from './settings.tsx';
-import { withSuggestions } from './usual.ts';
+import { withSuggestions } from './suggested-rules.ts';
 
-const validation = checked(DraftProposal);
+const validation = createValidationPipe(DraftProposal);
 
 const communityOf = ({ community }: Visit) => community ?? notFound('community', 'community');
 
-function ruleIn(visit: Visit) {
+function requestedRuleOf(visit: Visit) {
   const community = communityOf(visit);
   const name = visit.params['rule'] ?? '';
   const rule = isRule(name) ? name : notFound('rule', name);
@@ -42,7 +50,7 @@ export class CharterPages {
   change(@Visiting() visit: Visit): Html | SeeOther {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/charter'));
-    const subject = ruleIn(visit);
+    const subject = requestedRuleOf(visit);
     const title = visit.words.charter.rules[subject.rule];
     return this.pages.show(visit, { title, section: 'decisions', main: RuleChangePage({ visit, ...subject }) });
   }
@@ -55,8 +63,8 @@ export class CharterPages {
     @Body() { title, prose, writtenAgainst }: Partial<DraftProposal> = {},
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const { community, form } = ruleIn(visit);
-    const rules = readSettings(form, new Map(typedIn(request)), visit.say.language, community.rules);
+    const { community, form } = requestedRuleOf(visit);
+    const rules = readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language, community.rules);
     const draft = { title, prose, writtenAgainst, measure: { kind: 'change-rules', rules } };
     const command = (await validation.transform(draft, { type: 'custom' })) as DraftProposal;
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}`);

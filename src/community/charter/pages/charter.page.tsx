@@ -1,8 +1,8 @@
 // The charter page: its agreed text, and each rule in plain sentences.
 import type { CommunityShown, Rules } from '#community';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ruleInWords } from './sentences.ts';
+import { describeCharterRule } from './sentences.ts';
 
 export const RULE_GROUPS = {
   deciding: ['sponsors', 'reading', 'voting', 'decision', 'earlyClose', 'showOfHands', 'emergency'],
@@ -21,7 +21,7 @@ export function CharterPage({ visit, community }: { readonly visit: Visit; reado
       <h1>
         <b>{charter.of(community.name)}</b>
       </h1>
-      <Written class="big">“{community.charterText}”</Written>
+      <UserText class="big">“{community.charterText}”</UserText>
       <p class="soft">{charter.howToChange}</p>
       {(Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[]).map((group) => (
         <section>
@@ -29,7 +29,7 @@ export function CharterPage({ visit, community }: { readonly visit: Visit; reado
           {RULE_GROUPS[group].map((rule) => (
             <div class="rule" id={rule}>
               <h3 id={`${rule}-name`}>{charter.rules[rule]}</h3>
-              <p>{ruleInWords(visit, community.rules, rule)}</p>
+              <p>{describeCharterRule(visit, community.rules, rule)}</p>
               {mayPropose && (
                 <a href={`/charter/rules/${rule}`} aria-describedby={`${rule}-name`}>
                   {charter.propose}

@@ -3,14 +3,14 @@ import type { VNode } from 'preact';
 import { inLowestTerms, MOST_IN_A_FRACTION, type Fraction, type Threshold } from '#community';
 import { msOfDuration, type Duration } from '#kernel';
 import { shareInWords } from '#web/kit/clause.ts';
-import { codeOf } from '#web/kit/code.ts';
+import { slugify } from '#web/kit/slugify.ts';
 import { Checkbox, Field, FieldGroup, Select } from '#web/kit/form.tsx';
-import { plainAmount } from '#web/kit/typed-amount.ts';
+import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
 /** An error in a typed value. `code` selects the error message, and `limit` is the bound for `min` and `max`. */
-export class Mistake {
+export class InputError {
   constructor(
     readonly code: string,
     readonly limit?: number,
@@ -27,22 +27,31 @@ interface Props<V> {
 export interface Input<V> {
   show(props: Props<V>): VNode;
   /** `typed` gives the text of the field, or of one of its parts. */
-  read(typed: (part?: string) => string | undefined, language: string, present: V | undefined): V | undefined | Mistake;
+  read(
+    typed: (part?: string) => string | undefined,
+    language: string,
+    present: V | undefined,
+  ): V | undefined | InputError;
 }
 
 /** Joins a part's name with a hyphen, because a dot would nest it inside the field. */
 export const partName = (name: string, part?: string): string => (part === undefined ? name : `${name}-${part}`);
 
-function wholeNumber(text: string | undefined, language: string, least: number, most: number): number | Mistake {
-  const number = Number(plainAmount(text?.trim() || '?', language));
-  if (!Number.isInteger(number)) return new Mistake('isInt');
-  if (number < least) return new Mistake('min', least);
-  return number > most ? new Mistake('max', most) : number;
+function parseWholeNumber(
+  text: string | undefined,
+  language: string,
+  least: number,
+  most: number,
+): number | InputError {
+  const number = Number(parseAmount(text?.trim() || '?', language));
+  if (!Number.isInteger(number)) return new InputError('isInt');
+  if (number < least) return new InputError('min', least);
+  return number > most ? new InputError('max', most) : number;
 }
 
 export const count = (least: number, most: number): Input<number> => ({
   show: ({ value = least, ...field }) => <Field {...field} value={String(value)} inputMode="numeric" />,
-  read: (typed, language) => wholeNumber(typed(), language, least, most),
+  read: (typed, language) => parseWholeNumber(typed(), language, least, most),
 });
 
 /** Empty means no limit. */
@@ -50,7 +59,7 @@ export const limit = (most: number): Input<number> => ({
   show: ({ value, ...field }) => (
     <Field {...field} hint={field.visit.words.charter.noLimit} value={value?.toString()} inputMode="numeric" />
   ),
-  read: (typed, language) => (typed()?.trim() ? wholeNumber(typed(), language, 1, most) : undefined),
+  read: (typed, language) => (typed()?.trim() ? parseWholeNumber(typed(), language, 1, most) : undefined),
 });
 
 const UNITS = ['days', 'hours', 'minutes', 'seconds'] as const;
@@ -76,8 +85,8 @@ export const period = (least: Duration, most: Duration, { mayBeOff = false } = {
     if (mayBeOff && typed()?.trim() === '0') return {};
     const unit = UNITS.find((one) => one === typed('unit')) ?? 'days';
     const [from, to] = [Math.ceil(msOfDuration(least) / msIn(unit)), Math.floor(msOfDuration(most) / msIn(unit))];
-    const amount = wholeNumber(typed(), language, from, to);
-    return amount instanceof Mistake ? amount : { [unit]: amount };
+    const amount = parseWholeNumber(typed(), language, from, to);
+    return amount instanceof InputError ? amount : { [unit]: amount };
   },
 });
 
@@ -86,7 +95,7 @@ const ALL: Fraction = { n: 1, d: 1 };
 const HALF: Fraction = { n: 1, d: 2 };
 
 /** Parses `1/3`, `40%` or `12.5`. A bare number is a percentage. */
-function fractionOf(text = ''): Fraction | undefined {
+function parseFraction(text = ''): Fraction | undefined {
   const [, above, below] = /^\s*(\d+)\s*\/\s*(\d+)\s*$/.exec(text) ?? [];
   const [, percent = 'NaN'] = /^\s*(\d+(?:[.,]\d{1,2})?)\s*%?\s*$/.exec(text) ?? [];
   const [n, d] = above ? [Number(above), Number(below)] : [Math.round(Number(percent.replace(',', '.')) * 100), 10_000];
@@ -96,21 +105,21 @@ function fractionOf(text = ''): Fraction | undefined {
 
 const isBelow = (a: Fraction, b: Fraction): boolean => a.n * b.d < b.n * a.d;
 
-const shareWithin = (isAllowed: (share: Fraction) => boolean, fault: string): Input<Fraction> => ({
+const restrictedShareInput = (isAllowed: (share: Fraction) => boolean, fault: string): Input<Fraction> => ({
   show: ({ value = NONE, ...field }) => (
     <Field {...field} hint={field.visit.words.charter.shareHint} value={shareInWords(field.visit, value)} />
   ),
   read(typed) {
-    const fraction = fractionOf(typed());
-    if (!fraction) return new Mistake('share');
-    return isAllowed(fraction) ? fraction : new Mistake(fault);
+    const fraction = parseFraction(typed());
+    if (!fraction) return new InputError('share');
+    return isAllowed(fraction) ? fraction : new InputError(fault);
   },
 });
 
-export const share = shareWithin(() => true, 'share');
-export const someShare = shareWithin(({ n }) => n > 0, 'shareAboveZero');
-export const halfAtMost = shareWithin((one) => !isBelow(HALF, one), 'halfAtMost');
-const majority = shareWithin((one) => !isBelow(one, HALF), 'halfAtLeast');
+export const share = restrictedShareInput(() => true, 'share');
+export const someShare = restrictedShareInput(({ n }) => n > 0, 'shareAboveZero');
+export const halfAtMost = restrictedShareInput((one) => !isBelow(HALF, one), 'halfAtMost');
+const majority = restrictedShareInput((one) => !isBelow(one, HALF), 'halfAtLeast');
 
 export const threshold: Input<Threshold> = {
   show({ value, ...field }) {
@@ -129,10 +138,10 @@ export const threshold: Input<Threshold> = {
     );
   },
   read(typed, language, present) {
-    const fraction = majority.read(typed, language, present) as Fraction | Mistake;
-    if (fraction instanceof Mistake) return fraction;
+    const fraction = majority.read(typed, language, present) as Fraction | InputError;
+    if (fraction instanceof InputError) return fraction;
     const strict = typed('how') === 'more';
-    if (strict && !isBelow(fraction, ALL)) return new Mistake('moreThanAll');
+    if (strict && !isBelow(fraction, ALL)) return new InputError('moreThanAll');
     const mayTie = !strict && !isBelow(HALF, fraction);
     return { ...fraction, strict, ...(mayTie && { tie: present?.tie ?? 'passes' }) };
   },
@@ -153,7 +162,7 @@ export const oneOf = <V extends string | number>(values: readonly V[], nameOf: N
       options={values.map((one) => [String(one), nameOf(field.visit.words, one)])}
     />
   ),
-  read: (typed) => values.find((one) => String(one) === typed()) ?? new Mistake('isIn'),
+  read: (typed) => values.find((one) => String(one) === typed()) ?? new InputError('isIn'),
 });
 
 export const severalOf = <V extends string>(values: readonly V[], nameOf: Naming<V>, least = 1): Input<V[]> => ({
@@ -171,7 +180,7 @@ export const severalOf = <V extends string>(values: readonly V[], nameOf: Naming
   ),
   read(typed) {
     const ticked = values.filter((one) => typed(one) !== undefined);
-    return ticked.length < least ? new Mistake('ticked') : ticked;
+    return ticked.length < least ? new InputError('ticked') : ticked;
   },
 });
 
@@ -183,8 +192,8 @@ export const topics: Input<string[]> = {
   ),
   read(typed, _language, present = []) {
     const names = (typed() ?? '').split(/[,;]/).flatMap((name) => name.trim() || []);
-    const codes = [...new Set(names.map((name) => (present.includes(name) ? name : codeOf(name))))];
-    if (codes.length > MOST_TOPICS) return new Mistake('maxLength');
-    return codes.includes('') ? new Mistake('topics') : codes;
+    const codes = [...new Set(names.map((name) => (present.includes(name) ? name : slugify(name))))];
+    if (codes.length > MOST_TOPICS) return new InputError('maxLength');
+    return codes.includes('') ? new InputError('topics') : codes;
   },
 };

@@ -1,37 +1,37 @@
 // Describes each of the charter's rules in a sentence or two.
 import {
-  minimumOf,
+  minimumHoldersOf,
   NOTHING_PUBLIC,
   OFFICES,
-  sponsorsAsked,
+  requiredSponsors,
   USUAL_LARGE_DIFFERENCE,
   USUAL_PRIVACY,
   type DecisionRule,
   type Fraction,
   type Rules,
 } from '#community';
-import { closeWaitIn } from '#governance';
+import { closeResultWaitOf } from '#governance';
 import { msOfDuration, type Duration } from '#kernel';
-import { lasting, materialWord, shareInWords } from '#web/kit/clause.ts';
+import { formatDuration, humaniseCode, shareInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** Formatters for the values of rules. Zero is returned as undefined, so that the text can say that a rule is off. */
-function phrasing(visit: Visit) {
+function ruleFormatters(visit: Visit) {
   const { charter } = visit.words;
-  const time = (of: Duration = {}) => (msOfDuration(of) === 0 ? undefined : lasting(visit, of));
+  const time = (of: Duration = {}) => (msOfDuration(of) === 0 ? undefined : formatDuration(visit, of));
   const share = (of?: Fraction) => (of?.n ? shareInWords(visit, of) : undefined);
   const needs = ({ quorum, threshold, turnout, floor }: DecisionRule): string => {
     const isStrict = threshold.strict || threshold.tie === 'status-quo';
     const majority = charter[isStrict ? 'moreThan' : 'atLeast'](shareInWords(visit, threshold));
     return charter.needs(majority, share(quorum), share(turnout), share(floor));
   };
-  return { ...charter.says, time, share, needs, span: (of: Duration) => lasting(visit, of) };
+  return { ...charter.says, time, share, needs, span: (of: Duration) => formatDuration(visit, of) };
 }
 
-type Telling = (rules: Rules, says: ReturnType<typeof phrasing>, visit: Visit) => string;
+type RuleDescriber = (rules: Rules, says: ReturnType<typeof ruleFormatters>, visit: Visit) => string;
 
-const TELLINGS: Readonly<Record<keyof Rules, Telling>> = {
-  sponsors: (rules, says) => says.sponsors(sponsorsAsked(rules)),
+const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
+  sponsors: (rules, says) => says.sponsors(requiredSponsors(rules)),
   reading: ({ reading }, says) => says.reading(says.time(reading)),
   voting: ({ voting }, says) => says.voting(says.span(voting)),
   decision: ({ decision }, says) => says.decision(says.needs(decision.ordinary), says.needs(decision.charter)),
@@ -49,14 +49,14 @@ const TELLINGS: Readonly<Record<keyof Rules, Telling>> = {
   },
   delegation: ({ delegation }, says, { say }) =>
     delegation?.allowed
-      ? says.delegation(say.list(delegation.topics.map(materialWord)), delegation.cap)
+      ? says.delegation(say.list(delegation.topics.map(humaniseCode)), delegation.cap)
       : says.noDelegation,
   lateSwing: ({ lateSwing }, says) => says.lateSwing(says.share(lateSwing)),
   outage: ({ outage }, says) => says.outage(says.time(outage)),
   objections: ({ objections }, says) => says.objections(says.time(objections)),
   contest(rules, says, { words }) {
     const { close, ordinary, charter } = rules.contest ?? {};
-    const [stated, applied] = rules.disputes?.arbiters ? [says.time(close), says.time(closeWaitIn(rules))] : [];
+    const [stated, applied] = rules.disputes?.arbiters ? [says.time(close), says.time(closeResultWaitOf(rules))] : [];
     const told = says.contest(applied, says.time(ordinary), says.time(charter));
     return stated && !applied ? `${told} ${words.disputes.needsLongVote(stated)}` : told;
   },
@@ -86,8 +86,10 @@ const TELLINGS: Readonly<Record<keyof Rules, Telling>> = {
   admission: ({ admission = 1 }, says) => says.admission(admission),
   membershipBeforeFreeze: ({ membershipBeforeFreeze: wait }, says) => says.membershipBeforeFreeze(says.time(wait)),
   roleMinimum(rules, says, { words, say }) {
-    const needed = OFFICES.filter((role) => minimumOf(rules, role) > 0);
-    return says.roleMinimum(say.list(needed.map((role) => `${words.clauses.roles[role]} (${minimumOf(rules, role)})`)));
+    const needed = OFFICES.filter((role) => minimumHoldersOf(rules, role) > 0);
+    return says.roleMinimum(
+      say.list(needed.map((role) => `${words.clauses.roles[role]} (${minimumHoldersOf(rules, role)})`)),
+    );
   },
   invitation: ({ invitation }, says) => says.invitation(says.span(invitation)),
   token: ({ token }, says) => says.token(says.span(token)),
@@ -98,7 +100,7 @@ const TELLINGS: Readonly<Record<keyof Rules, Telling>> = {
     says.largeDifference(say.number(largeDifference)),
 };
 
-export const isRule = (name: string): name is keyof Rules => Object.hasOwn(TELLINGS, name);
+export const isRule = (name: string): name is keyof Rules => Object.hasOwn(RULE_DESCRIBERS, name);
 
-export const ruleInWords = (visit: Visit, rules: Rules, rule: keyof Rules): string =>
-  TELLINGS[rule](rules, phrasing(visit), visit);
+export const describeCharterRule = (visit: Visit, rules: Rules, rule: keyof Rules): string =>
+  RULE_DESCRIBERS[rule](rules, ruleFormatters(visit), visit);

@@ -1,10 +1,10 @@
 // Every setting of the charter's rules as a form field. Founding and rule changes share them.
 import {
-  changed,
-  faultOfEmergency,
-  faultOfPrivacy,
-  faultOfRules,
-  minimumOf,
+  applyRulesChange,
+  findEmergencyRuleFault,
+  findPrivacyRuleFault,
+  findRulesFault,
+  minimumHoldersOf,
   MOST_OPENING,
   MOST_SPONSORS,
   OFFICES,
@@ -156,11 +156,11 @@ export function SettingFields({ visit, form }: { readonly visit: Visit; readonly
 }
 
 /** Once every value is within its bounds, only these clashes between rules are left. */
-function clashIn(rules: Rules, before: Rules): string | undefined {
-  if (faultOfRules(rules, before) === undefined) return undefined;
-  if (faultOfPrivacy(rules)) return 'privacyClash';
-  if (faultOfEmergency(rules.emergency, rules.decision.ordinary)) return 'emergencyClash';
-  return (rules.admission ?? 1) > minimumOf(rules, 'steward') ? 'admissionClash' : 'ratifyingClash';
+function findRuleClash(rules: Rules, before: Rules): string | undefined {
+  if (findRulesFault(rules, before) === undefined) return undefined;
+  if (findPrivacyRuleFault(rules)) return 'privacyClash';
+  if (findEmergencyRuleFault(rules.emergency, rules.decision.ordinary)) return 'emergencyClash';
+  return (rules.admission ?? 1) > minimumHoldersOf(rules, 'steward') ? 'admissionClash' : 'ratifyingClash';
 }
 
 /**
@@ -180,11 +180,11 @@ export function readSettings(
     const property = fieldName(form, setting);
     const text = (part?: string) => typed.get(input.partName(property, part));
     const value = (SETTINGS[setting] as input.Input<unknown>).read(text, language, valueAt(form.rules, setting));
-    if (value instanceof input.Mistake)
+    if (value instanceof input.InputError)
       problems.push({ property, problem: `${value.code} ${value.limit ?? ''}`, code: value.code });
     else change = withValue(change, setting.split('.'), value);
   }
-  const clash = problems.length === 0 && clashIn(changed(before, change as RulesChange), before);
+  const clash = problems.length === 0 && findRuleClash(applyRulesChange(before, change as RulesChange), before);
   if (clash) problems.push({ property: fieldName(form, form.settings[0] as Setting), problem: clash, code: clash });
   if (problems.length > 0) throw edgeRejections.MalformedRequest({ problems });
   return change as RulesChange;

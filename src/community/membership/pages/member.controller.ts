@@ -1,16 +1,16 @@
 // Serves a member's page, and the forms that change their roles and membership.
 import { Controller } from '@nestjs/common';
 import {
-  appointmentsShown,
-  devicesLost,
-  memberShown,
-  possibleWithMember,
-  rolesShown,
-  strikingShown,
-  suspensionShown,
+  listAppointments,
+  listLostDeviceRelinkings,
+  readMember,
+  availableMemberActions,
+  listRoleHolders,
+  readStrikingOff,
+  readMemberSuspension,
 } from '#community';
 import { ConfirmStriking, LayDownRole, MoveStriking, StopStriking } from '../../commands/index.ts';
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../services/index.ts';
 import { Forms } from '#web/forms.ts';
@@ -20,7 +20,7 @@ import type { Visit } from '#web/visit.ts';
 import { MemberPage } from './member.page.tsx';
 import { isPending } from '../../people/pages/pending-claim.ts';
 
-const pageOf = ({ person }: { readonly person: string }): string => `/members/${person}`;
+const memberPagePath = ({ person }: { readonly person: string }): string => `/members/${person}`;
 
 @Controller()
 export class MemberStandingPages {
@@ -35,11 +35,13 @@ export class MemberStandingPages {
     const { people, viewer, open, now, params } = visit;
     // A refused resignation returns here with no person in the URL, so default to the reader.
     const id = params['person'] ?? viewer.person ?? '';
-    if (viewer.person !== id) membersOnly(viewer);
-    const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
-    const striking = strikingShown(people, viewer, id);
-    const suspension = suspensionShown(people, viewer, () => undefined, id);
-    const isLost = devicesLost(people, viewer, 200).some((lost) => lost.person === id && isPending(lost, now));
+    if (viewer.person !== id) assertMembersOnly(viewer);
+    const member = readMember(people, viewer, open, id) ?? notFound('member', id);
+    const striking = readStrikingOff(people, viewer, id);
+    const suspension = readMemberSuspension(people, viewer, () => undefined, id);
+    const isLost = listLostDeviceRelinkings(people, viewer, 200).some(
+      (lost) => lost.person === id && isPending(lost, now),
+    );
     // A pending suspension and a lost device are confidential, so record who reads them, as the API does.
     if (suspension?.state === 'moved') await this.disclosures.record(viewer, 'suspension', [id]);
     if (isLost) await this.disclosures.record(viewer, 'relinking', [id]);
@@ -49,9 +51,9 @@ export class MemberStandingPages {
       striking,
       suspension,
       isLost,
-      roles: rolesShown(people, viewer, open, { person: id }).rows,
-      parties: appointmentsShown(people, viewer, id, now),
-      possible: possibleWithMember(people, viewer, id, striking),
+      roles: listRoleHolders(people, viewer, open, { person: id }).rows,
+      parties: listAppointments(people, viewer, id, now),
+      possible: availableMemberActions(people, viewer, id, striking),
     });
     return this.pages.show(visit, { title: visit.name(id), section: 'people', main });
   }
@@ -59,25 +61,25 @@ export class MemberStandingPages {
   @Form('members/:person/striking', 'one')
   @ForLinkedPersons()
   strike(@Command(MoveStriking) command: MoveStriking, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, memberPagePath(command));
   }
 
   @Form('members/:person/striking/confirmation', 'one')
   @ForLinkedPersons()
   confirm(@Command(ConfirmStriking) command: ConfirmStriking, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, memberPagePath(command));
   }
 
   @Form('members/:person/striking/end', 'one')
   @ForLinkedPersons()
   stop(@Command(StopStriking) command: StopStriking, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, memberPagePath(command));
   }
 
   /** The reader resigns from one of their own roles. */
   @Form('roles/:role/resignation', 'one')
   @ForLinkedPersons()
   layDown(@Command(LayDownRole) command: LayDownRole, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf({ person: acting.actor }));
+    return this.forms.carryOut(command, acting, memberPagePath({ person: acting.actor }));
   }
 }

@@ -1,21 +1,21 @@
 // A member's page: their status, roles and history, and the actions open to the reader.
 import {
   OFFICES,
-  WAYS_GONE,
+  DEPARTURE_REASONS,
   type AppointmentShown,
   type HolderShown,
   type MemberShown,
-  type PossibleWithMember,
+  type AvailableMemberActions,
   type StrikingShown,
   type SuspensionShown,
 } from '#community';
 import type { Instant } from '#kernel';
 import { ErasureLink } from '#personal/erasure/pages/erasure.page.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
-interface MemberSeen {
+interface MemberPageProps {
   readonly visit: Visit;
   readonly member: MemberShown;
   readonly roles: readonly HolderShown[];
@@ -25,11 +25,11 @@ interface MemberSeen {
   readonly suspension: SuspensionShown | undefined;
   /** True if the member has lost all their devices and the reader may know that. */
   readonly isLost: boolean;
-  readonly possible: PossibleWithMember;
+  readonly possible: AvailableMemberActions;
 }
 
 /** Shows a steward's motion to strike off a member who is gone, which others can confirm or stop. */
-function Gone({ visit, member: { person }, striking, possible }: MemberSeen) {
+function StrikingSection({ visit, member: { person }, striking, possible }: MemberPageProps) {
   const {
     words: {
       standing: { striking: words },
@@ -63,7 +63,7 @@ function Gone({ visit, member: { person }, striking, possible }: MemberSeen) {
   );
 }
 
-const capital = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
+const capitalise = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 
 function Role({
   visit,
@@ -81,7 +81,7 @@ function Role({
     isPast,
     viewer,
   } = visit;
-  const title = capital(mine.roles[role]);
+  const title = capitalise(mine.roles[role]);
   const term = [words.since(say.day(grantedAt)), ...(until === null ? [] : [words.until(say.end.day(until))])].join(
     ', ',
   );
@@ -93,7 +93,7 @@ function Role({
       </span>
       <span>
         {proposal === null ? (
-          capital(term)
+          capitalise(term)
         ) : (
           <>
             <a class="quietly" href={visit.to(`/proposals/${proposal}`)}>
@@ -114,7 +114,7 @@ function Role({
   );
 }
 
-function Does({ visit, member, roles, parties }: MemberSeen) {
+function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
   const {
     words: {
       standing: { member: words },
@@ -144,7 +144,10 @@ function Does({ visit, member, roles, parties }: MemberSeen) {
 }
 
 /** When the person asked to join, was let in, and left. */
-function Story({ visit, member: { status, as, appliedAt, admittedAt, admittedBy, endedAt } }: MemberSeen) {
+function MembershipHistory({
+  visit,
+  member: { status, as, appliedAt, admittedAt, admittedBy, endedAt },
+}: MemberPageProps) {
   const { member: words } = visit.words.standing;
   const entered =
     as === 'founder' ? words.founded : admittedBy === null ? words.registered : words.letInBy(visit.name(admittedBy));
@@ -164,7 +167,7 @@ function Story({ visit, member: { status, as, appliedAt, admittedAt, admittedBy,
   );
 }
 
-function Propose({ visit, member: { person }, roles }: MemberSeen) {
+function ProposalLinks({ visit, member: { person }, roles }: MemberPageProps) {
   const { standing, joining } = visit.words;
   const { member: words } = standing;
   const about = (kind: string): string => `/proposals/new?kind=${kind}&person=${person}`;
@@ -195,7 +198,7 @@ function Propose({ visit, member: { person }, roles }: MemberSeen) {
 const mayCorrectName = ({ viewer, people }: Visit, person: string): boolean =>
   viewer.roles.includes('steward') && people.member.get(person)?.onPaper === true;
 
-function Acts(seen: MemberSeen) {
+function MemberActions(seen: MemberPageProps) {
   const {
     visit,
     member: { person },
@@ -204,7 +207,7 @@ function Acts(seen: MemberSeen) {
   const { member: words } = visit.words.standing;
   return (
     <section class="fold">
-      {possible.propose && <Propose {...seen} />}
+      {possible.propose && <ProposalLinks {...seen} />}
       {mayCorrectName(visit, person) && (
         <details>
           <summary>{words.misspelt}</summary>
@@ -244,7 +247,7 @@ function Acts(seen: MemberSeen) {
           <p>{words.goneHow}</p>
           <PostForm action={`/members/${person}/striking`}>
             <div class="acts">
-              {WAYS_GONE.map((way) => (
+              {DEPARTURE_REASONS.map((way) => (
                 <button class="btn line" name="because" value={way}>
                   {words.ways[way]}
                 </button>
@@ -257,7 +260,7 @@ function Acts(seen: MemberSeen) {
   );
 }
 
-export function MemberPage(seen: MemberSeen) {
+export function MemberPage(seen: MemberPageProps) {
   const {
     visit,
     member: { person, status, roles },
@@ -290,7 +293,7 @@ export function MemberPage(seen: MemberSeen) {
           {words.you} <a href="/my-page">{words.yourPage}</a>
         </p>
       )}
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {possible.admit && !isPast && (
         <p class="acts">
           <a class="btn" href="/members">
@@ -300,7 +303,7 @@ export function MemberPage(seen: MemberSeen) {
       )}
       <div class="two">
         <div>
-          <Gone {...seen} />
+          <StrikingSection {...seen} />
           {suspension && (
             <section>
               <p>
@@ -315,11 +318,11 @@ export function MemberPage(seen: MemberSeen) {
               </p>
             </section>
           )}
-          <Does {...seen} />
-          {canAct && <Acts {...seen} />}
+          <RolesAndParties {...seen} />
+          {canAct && <MemberActions {...seen} />}
           <ErasureLink visit={visit} person={person} />
         </div>
-        <Story {...seen} />
+        <MembershipHistory {...seen} />
       </div>
     </>
   );

@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { invitationShown, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
+import { readOpenInvitation, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
 import { AdmitMember, InviteMember, RefuseApplication, RevokeInvitation } from '../../commands/index.ts';
 import { MemberController } from '../../routes/index.ts';
 import {
@@ -18,19 +18,23 @@ import {
   type Html,
 } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { reachNobody } from '#personal/notices';
+import { shouldWarnOfNoMail } from '#personal/notices';
 import { Forms } from '#web/forms.ts';
-import { searchIn } from '#web/kit/find.tsx';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { OneInvitation, Poster, ToAct } from '../../people/pages/invitation.page.tsx';
+import {
+  MemberInvitationPage,
+  InvitationPosterPage,
+  RepresentativeInvitationPage,
+} from '../../people/pages/invitation.page.tsx';
 import { AdmitSeveral } from './members.commands.ts';
-import { formerMembers, membersIn, peopleFound } from './members.ts';
-import { ForMembers, MembersPage } from './members.page.tsx';
-import { FormerMembers, PeopleFound } from './members.lists.tsx';
-import { reachedAt } from '../../people/pages/reach.ts';
+import { formerMembers, loadMembersOverview, loadPeopleSearchResults } from './members.ts';
+import { MembersOnlyNotice, MembersPage } from './members.page.tsx';
+import { FormerMembers, PeopleSearchPage } from './members.lists.tsx';
+import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
 
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 
@@ -54,11 +58,12 @@ export class MemberPages {
     const { viewer, query } = visit;
     const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: visit.words.frame.people, section: 'people', main });
-    if (!viewer.member && !viewer.roles.includes('auditor')) return show(ForMembers({ visit }));
-    if (searchIn(visit) !== '') return show(PeopleFound({ visit, page: await peopleFound(visit) }));
+    if (!viewer.member && !viewer.roles.includes('auditor')) return show(MembersOnlyNotice({ visit }));
+    if (searchQueryOf(visit) !== '')
+      return show(PeopleSearchPage({ visit, page: await loadPeopleSearchResults(visit) }));
     if (query['status'] === 'left') return show(FormerMembers({ visit, page: await formerMembers(visit) }));
-    const noLetters = reachNobody(this.post.means, viewer) && !visit.isPast;
-    return show(MembersPage({ visit, shown: await membersIn(visit), noLetters }));
+    const noLetters = shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast;
+    return show(MembersPage({ visit, shown: await loadMembersOverview(visit), noLetters }));
   }
 
   /** Calls the API's controller, which first checks whether a member imported from a register has the same name. */
@@ -70,7 +75,7 @@ export class MemberPages {
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
     const members = this.modules.get(MemberController, { strict: false });
-    await this.visits.shown(await members.admit(command, acting, callerOf(request).viewer));
+    await this.visits.waitForViews(await members.admit(command, acting, callerOf(request).viewer));
     return new SeeOther(PATH);
   }
 
@@ -116,7 +121,7 @@ export class MemberPages {
   @Page('invitations/:invitation')
   async invitation(@Visiting() visit: Visit): Promise<Html> {
     const { invitation = '' } = visit.params;
-    const shown = invitationShown(visit.people, invitation);
+    const shown = readOpenInvitation(visit.people, invitation);
     if (
       !shown ||
       shown.purpose === 'founder' ||
@@ -124,13 +129,17 @@ export class MemberPages {
       !visit.viewer.roles.includes('steward')
     )
       return notFound('invitation', invitation);
-    const url = reachedAt(visit.origin, this.site) + joinPath(this.secrets.key(INVITATION_KEY), invitation);
+    const url = shareableOriginOf(visit.origin, this.site) + joinPath(this.secrets.key(INVITATION_KEY), invitation);
     return this.pages.show(visit, {
       title: visit.words.joining.join.title,
       section: 'people',
       alone: true,
       scripts: ['share'],
-      main: (shown.several ? Poster : shown.party === null ? OneInvitation : ToAct)({ visit, shown, url }),
+      main: (shown.several
+        ? InvitationPosterPage
+        : shown.party === null
+          ? MemberInvitationPage
+          : RepresentativeInvitationPage)({ visit, shown, url }),
     });
   }
 
@@ -141,7 +150,7 @@ export class MemberPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const party = invitationShown(visit.people, command.invitation)?.party ?? null;
+    const party = readOpenInvitation(visit.people, command.invitation)?.party ?? null;
     return this.forms.carryOut(command, acting, party === null ? PATH : `/parties/${party}`);
   }
 }

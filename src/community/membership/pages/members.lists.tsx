@@ -1,6 +1,6 @@
 // Lists of people: search results, and former members.
 import type { Page } from '#runtime';
-import { Find, searchIn } from '#web/kit/find.tsx';
+import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -15,11 +15,15 @@ export const Person = ({ visit, person }: { readonly visit: Visit; readonly pers
 );
 
 export const FindPerson = ({ visit }: Pick<Props, 'visit'>) => (
-  <Find visit={visit} path="/members" label={visit.words.joining.members.search} />
+  <SearchForm visit={visit} path="/members" label={visit.words.joining.members.search} />
 );
 
 /** The link to the next page. It jumps straight to the list, past the sections above it. */
-export function More({ visit, page: { next }, filter }: Props & { readonly filter?: Record<string, string> }) {
+export function MorePeopleLink({
+  visit,
+  page: { next },
+  filter,
+}: Props & { readonly filter?: Record<string, string> }) {
   if (next === undefined) return null;
   const address = visit.to(`/members?${new URLSearchParams({ ...filter, cursor: next }).toString()}`);
   return (
@@ -30,7 +34,7 @@ export function More({ visit, page: { next }, filter }: Props & { readonly filte
 }
 
 /** A note for an applicant, a suspended member or a former member. undefined for anybody else. */
-function standingOf({ people, say, words }: Visit, person: string): string | undefined {
+function describeMemberStatus({ people, say, words }: Visit, person: string): string | undefined {
   const { standing } = words.joining.members;
   const { status, endedAt } = people.member.get(person) ?? {};
   if (status === 'applied' || status === 'suspended') return standing[status];
@@ -40,7 +44,7 @@ function standingOf({ people, say, words }: Visit, person: string): string | und
 const List = ({ visit, page }: Props) => (
   <ul class="news" id="everybody">
     {page.rows.map((person) => {
-      const standing = standingOf(visit, person);
+      const standing = describeMemberStatus(visit, person);
       return (
         <li>
           <Person visit={visit} person={person} />
@@ -62,8 +66,8 @@ const Heading = ({ visit, title }: { readonly visit: Visit; readonly title: stri
   </>
 );
 
-export function PeopleFound({ visit, page }: Props) {
-  const search = searchIn(visit);
+export function PeopleSearchPage({ visit, page }: Props) {
+  const search = searchQueryOf(visit);
   return (
     <div class="slim">
       <Heading visit={visit} title={visit.words.joining.members.search} />
@@ -71,7 +75,7 @@ export function PeopleFound({ visit, page }: Props) {
       <section class="lead">
         {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody(search)}</p>}
         <List visit={visit} page={page} />
-        <More visit={visit} page={page} filter={{ search }} />
+        <MorePeopleLink visit={visit} page={page} filter={{ search }} />
       </section>
     </div>
   );
@@ -85,7 +89,7 @@ export function FormerMembers({ visit, page }: Props) {
       <section class="lead">
         {page.rows.length === 0 && <p>{members.nobodyLeft}</p>}
         <List visit={visit} page={page} />
-        <More visit={visit} page={page} filter={{ status: 'left' }} />
+        <MorePeopleLink visit={visit} page={page} filter={{ status: 'left' }} />
         {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
       </section>
     </>

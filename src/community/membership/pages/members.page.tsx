@@ -1,15 +1,15 @@
 // The members page: applicants, members, role holders and invitations.
 import type { InvitationShown, MemberShown } from '#community';
-import { Mend, PostForm } from '#web/kit/form.tsx';
-import { NoLetters } from '#web/kit/no-letters.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { compareNames } from '#web/kit/order.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FindPerson, More, Person } from './members.lists.tsx';
+import { FindPerson, MorePeopleLink, Person } from './members.lists.tsx';
 import type { Members } from './members.ts';
 
 /** Shown instead to readers who may not see members' names. */
-export function ForMembers({ visit }: { readonly visit: Visit }) {
+export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
   const { members } = visit.words.joining;
   const isKnown = visit.viewer.person !== undefined;
   return (
@@ -38,7 +38,7 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
     <li>
       <h3>{name}</h3>
       <p class="soft">{members.since(appliedAt === null ? '' : visit.when(appliedAt))}</p>
-      {isRefused && <Mend visit={visit} labels={{ reasons: members.reasons }} />}
+      {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
       <PostForm action={`/members/${person}/admission`}>
         <label class="tick-box">
           <input type="checkbox" name="roles[]" value="keeper" />
@@ -71,7 +71,13 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
   );
 }
 
-function Several({ visit, applicants }: { readonly visit: Visit; readonly applicants: readonly MemberShown[] }) {
+function AdmitSeveralForm({
+  visit,
+  applicants,
+}: {
+  readonly visit: Visit;
+  readonly applicants: readonly MemberShown[];
+}) {
   const { several } = visit.words.joining.members;
   // After a refusal we no longer know which boxes were ticked. Untick them all, so that nobody is admitted by accident.
   const isTicked = !visit.refused;
@@ -113,7 +119,13 @@ function Invitation({
   );
 }
 
-function Invite({ visit, invitations }: { readonly visit: Visit; readonly invitations: readonly InvitationShown[] }) {
+function InviteSection({
+  visit,
+  invitations,
+}: {
+  readonly visit: Visit;
+  readonly invitations: readonly InvitationShown[];
+}) {
   const {
     joining: { members },
     register,
@@ -181,7 +193,7 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
   );
 }
 
-const inOrder = (visit: Visit, people: readonly MemberShown[]): string[] =>
+const idsSortedByName = (visit: Visit, people: readonly MemberShown[]): string[] =>
   people.map(({ person }) => person).toSorted((a, b) => compareNames(visit.name(a), visit.name(b)));
 
 function Names({ visit, people }: { readonly visit: Visit; readonly people: readonly string[] }) {
@@ -197,7 +209,7 @@ function Names({ visit, people }: { readonly visit: Visit; readonly people: read
 }
 
 /** Links to the other pages about people. */
-function Elsewhere({ visit }: { readonly visit: Visit }) {
+function RelatedPageLinks({ visit }: { readonly visit: Visit }) {
   const { unreached } = visit.words.membership;
   const { members } = visit.words.joining;
   return (
@@ -243,16 +255,16 @@ export function MembersPage({
         <b>{who}</b> {decide}
         {applicants.length > 0 && ` ${members.waiting(members.few(applicants.length), applicants.length)}`}
       </h1>
-      {isElsewhere && <Mend visit={visit} labels={{ persons: members.several.title }} />}
+      {isElsewhere && <ErrorSummary visit={visit} labels={{ persons: members.several.title }} />}
       <FindPerson visit={visit} />
       <div class="two">
         <div>
-          {noLetters && applicants.length === 0 && <NoLetters visit={visit} />}
+          {noLetters && applicants.length === 0 && <NoEmailWarning visit={visit} />}
           {applicants.length > 0 &&
             (mayAct ? (
               <section class="yours">
                 <h2>{members.letIn}</h2>
-                {applicants.length > 1 && <Several visit={visit} applicants={applicants} />}
+                {applicants.length > 1 && <AdmitSeveralForm visit={visit} applicants={applicants} />}
                 <ul class="applicants">
                   {applicants.map((person) => (
                     <Applicant visit={visit} person={person} />
@@ -263,30 +275,30 @@ export function MembersPage({
               <section>
                 <h2>{members.applied}</h2>
                 <p>{members.aSteward}</p>
-                <Names visit={visit} people={inOrder(visit, applicants)} />
+                <Names visit={visit} people={idsSortedByName(visit, applicants)} />
               </section>
             ))}
           <Offices visit={visit} offices={shown.offices} />
         </div>
         <div>
-          {mayAct && <Invite visit={visit} invitations={shown.invitations} />}
+          {mayAct && <InviteSection visit={visit} invitations={shown.invitations} />}
           {!mayAct && !visit.isPast && (
             <section>
               <h2>{members.invite}</h2>
               <p>{members.askASteward}</p>
             </section>
           )}
-          <Elsewhere visit={visit} />
+          <RelatedPageLinks visit={visit} />
         </div>
       </div>
       <section>
         <h2 id="everybody">{members.everybody}</h2>
         <Names visit={visit} people={shown.members.rows} />
-        <More visit={visit} page={shown.members} />
+        <MorePeopleLink visit={visit} page={shown.members} />
         {suspended.length > 0 && (
           <>
             <h3 class="apart">{members.suspended}</h3>
-            <Names visit={visit} people={inOrder(visit, suspended)} />
+            <Names visit={visit} people={idsSortedByName(visit, suspended)} />
           </>
         )}
         {shown.hasLeft && (

@@ -1,21 +1,21 @@
 // Loads the data for the members page: members, applicants, role holders and invitations.
 import {
-  invitationsShown,
-  membersShown,
+  listOpenInvitations,
+  listMembers,
   OFFICES,
-  rolesShown,
+  listRoleHolders,
   type InvitationShown,
   type MemberShown,
   type Office,
 } from '#community';
 import type { Instant } from '#kernel';
-import { cursorRejections, inTurns, type Page } from '#runtime';
-import { pageOfPeople, peopleOn } from '#web/kit/members.ts';
+import { cursorRejections, runInSteps, type Page } from '#runtime';
+import { pageOfPeople, collectPeople } from '#web/kit/members.ts';
 import { compareNames } from '#web/kit/order.ts';
-import { searchIn } from '#web/kit/find.tsx';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const MOST = 200;
+const NAMES_PER_PAGE = 200;
 
 export interface Holder {
   readonly person: string;
@@ -38,30 +38,31 @@ export interface Members {
 }
 
 /** Returns the page of people that the query string asks for, among those that pass `keep`. */
-function pageAmong(visit: Visit, keep: (person: string) => boolean): Promise<Page<string>> {
+function loadPeoplePage(visit: Visit, keep: (person: string) => boolean): Promise<Page<string>> {
   const after = visit.query['cursor'] || undefined;
   if (after !== undefined && !visit.people.member.get(after)) throw cursorRejections.InvalidCursor();
-  return pageOfPeople(visit, { search: searchIn(visit), after, limit: MOST, keep });
+  return pageOfPeople(visit, { search: searchQueryOf(visit), after, limit: NAMES_PER_PAGE, keep });
 }
 
 /** Meant for members. Any other reader sees only themselves. */
-export async function membersIn(visit: Visit): Promise<Members> {
+export async function loadMembersOverview(visit: Visit): Promise<Members> {
   const { people: tables, viewer, open } = visit;
-  const of = (status: string, more = {}) => membersShown(tables, viewer, open, { status, limit: MOST, ...more });
-  const roles = rolesShown(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
+  const of = (status: string, more = {}) =>
+    listMembers(tables, viewer, open, { status, limit: NAMES_PER_PAGE, ...more });
+  const roles = listRoleHolders(tables, viewer, open, { limit: 500 }).rows.toSorted((a, b) =>
     compareNames(a.name ?? '', b.name ?? ''),
   );
   return {
     total: tables.member.count({ status: 'member' }),
     applicants: of('applied', { order: 'newest' }).rows,
-    members: await pageAmong(visit, (person) => tables.member.get(person)?.status === 'member'),
+    members: await loadPeoplePage(visit, (person) => tables.member.get(person)?.status === 'member'),
     suspended: of('suspended').rows,
     hasLeft: tables.member.count({ status: 'left' }) > 0,
     offices: OFFICES.map((role) => ({ role, holders: roles.filter((one) => one.role === role) })).filter(
       ({ holders }) => holders.length > 0,
     ),
     invitations: viewer.roles.includes('steward')
-      ? invitationsShown(tables, viewer, { limit: MOST, order: 'newest' }).rows.filter(
+      ? listOpenInvitations(tables, viewer, { limit: NAMES_PER_PAGE, order: 'newest' }).rows.filter(
           ({ purpose }) => purpose === 'member',
         )
       : [],
@@ -70,12 +71,12 @@ export async function membersIn(visit: Visit): Promise<Members> {
 
 /** People whose membership has ended, other than by expulsion. */
 export async function formerMembers(visit: Visit): Promise<Page<string>> {
-  const left = await inTurns(peopleOn(visit.people.member.scan({ status: 'left' }), ({ key }) => key));
-  return pageAmong(visit, (person) => left.has(person));
+  const left = await runInSteps(collectPeople(visit.people.member.scan({ status: 'left' }), ({ key }) => key));
+  return loadPeoplePage(visit, (person) => left.has(person));
 }
 
-const LISTED = ['member', 'suspended', 'applied', 'left'];
+const SEARCHABLE_STATUSES = ['member', 'suspended', 'applied', 'left'];
 
 /** The search includes applicants and former members, because the reader may not know a person's status. */
-export const peopleFound = (visit: Visit): Promise<Page<string>> =>
-  pageAmong(visit, (person) => LISTED.includes(visit.people.member.get(person)?.status ?? ''));
+export const loadPeopleSearchResults = (visit: Visit): Promise<Page<string>> =>
+  loadPeoplePage(visit, (person) => SEARCHABLE_STATUSES.includes(visit.people.member.get(person)?.status ?? ''));

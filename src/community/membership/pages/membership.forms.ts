@@ -1,14 +1,14 @@
 // Forms for your own membership, and for correcting a name.
 import { ApplyAnew, CorrectName, LeaveCommunity } from '../../commands/index.ts';
-import { nameOf } from '#community';
+import { readPersonName } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
 
 const myPage = ({ words }: Visit) => ({ title: words.frame.me, href: '/my-page' });
 
-function thePerson({ people, viewer, open, params: { person = '' } }: Visit) {
-  const title = nameOf(people, person, viewer, open) ?? notFound('person', person);
+function loadPersonSubject({ people, viewer, open, params: { person = '' } }: Visit) {
+  const title = readPersonName(people, person, viewer, open) ?? notFound('person', person);
   return { title, href: person === viewer.person ? '/my-page' : `/members/${person}` };
 }
 
@@ -29,7 +29,7 @@ const applicationForm = commandForm(ApplyAnew, {
 const nameForm = commandForm(CorrectName, {
   path: 'persons/:person/name',
   section: 'people',
-  subject: thePerson,
+  subject: loadPersonSubject,
   text: (words) => words.membership.rename,
   saved: ({ title }) => ({ name: title }),
   sample: ({ title }) => ({ name: title }),

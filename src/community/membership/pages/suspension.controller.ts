@@ -1,8 +1,8 @@
 // Serves a member's suspension: one steward moves it, another confirms it, the member may appeal, and judges rule.
 import { Controller } from '@nestjs/common';
-import { memberShown, possibleWithMember, possibleWithSuspension, suspensionShown } from '#community';
+import { readMember, availableMemberActions, availableSuspensionActions, readMemberSuspension } from '#community';
 import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../../commands/index.ts';
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Disclosures } from '../../services/index.ts';
 import { Forms } from '#web/forms.ts';
@@ -11,7 +11,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { NoSuspension, SuspensionPage } from './suspension.page.tsx';
 
-const pageOf = ({ person }: { readonly person: string }): string => `/members/${person}/suspension`;
+const suspensionPagePath = ({ person }: { readonly person: string }): string => `/members/${person}/suspension`;
 
 @Controller('members/:person/suspension')
 export class SuspensionPages {
@@ -25,40 +25,40 @@ export class SuspensionPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, now, params } = visit;
     const id = params['person'] ?? '';
-    if (viewer.person !== id) membersOnly(viewer);
-    const member = memberShown(people, viewer, open, id) ?? notFound('member', id);
-    const shown = suspensionShown(people, viewer, open, id);
+    if (viewer.person !== id) assertMembersOnly(viewer);
+    const member = readMember(people, viewer, open, id) ?? notFound('member', id);
+    const shown = readMemberSuspension(people, viewer, open, id);
     const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: visit.words.standing.suspension.title, section: 'people', main });
     if (!shown)
-      return show(NoSuspension({ visit, member, possible: possibleWithMember(people, viewer, id, undefined) }));
+      return show(NoSuspension({ visit, member, possible: availableMemberActions(people, viewer, id, undefined) }));
     // These details are confidential, so record who reads them, as the API does.
     if (shown.state === 'moved' || shown.reasons !== null || shown.statement !== null)
       await this.disclosures.record(viewer, 'suspension', [id]);
-    return show(SuspensionPage({ visit, shown, possible: possibleWithSuspension(viewer, shown, now) }));
+    return show(SuspensionPage({ visit, shown, possible: availableSuspensionActions(viewer, shown, now) }));
   }
 
   @Form('', 'one')
   @ForLinkedPersons()
   move(@Command(MoveSuspension) command: MoveSuspension, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, suspensionPagePath(command));
   }
 
   @Form('confirmation', 'one')
   @ForLinkedPersons()
   confirm(@Command(ConfirmSuspension) command: ConfirmSuspension, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, suspensionPagePath(command));
   }
 
   @Form('end', 'one')
   @ForLinkedPersons()
   lift(@Command(LiftSuspension) command: LiftSuspension, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, suspensionPagePath(command));
   }
 
   @Form('opinions', 'one')
   @ForLinkedPersons()
   judge(@Command(JudgeSuspension) command: JudgeSuspension, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, suspensionPagePath(command));
   }
 }

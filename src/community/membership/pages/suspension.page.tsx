@@ -1,27 +1,27 @@
 // A suspension's page: the accusation, the possible responses and their deadlines, and what suspension means.
 import {
   APPEAL_FINDINGS,
-  mayConfirm,
+  mayConfirmSuspension,
   MISCONDUCT,
   type MemberShown,
   type MotionShown,
-  type PossibleWithMember,
-  type PossibleWithSuspension,
+  type AvailableMemberActions,
+  type AvailableSuspensionActions,
   type SuspensionShown,
 } from '#community';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from './terms.ts';
 
-const Back = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
+const BackToMemberLink = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
   <p class="when">
     <a href={visit.to(`/members/${person}`)}>{visit.words.standing.suspension.back(visit.name(person))}</a>
   </p>
 );
 
 /** The stewards' accusation, with their reasons if the reader may see them. */
-function Said({
+function Accusation({
   visit,
   person,
   by,
@@ -43,7 +43,7 @@ function Said({
       {reasons === null ? (
         <p class="soft">{words.inConfidence}</p>
       ) : (
-        <Written class="quote">{people.said(reasons)}</Written>
+        <UserText class="quote">{people.said(reasons)}</UserText>
       )}
     </>
   );
@@ -67,10 +67,16 @@ function Motion({
     isPast,
     now,
   } = visit;
-  const isAsked = !isPast && mayConfirm(viewer, shown, motion, now);
+  const isAsked = !isPast && mayConfirmSuspension(viewer, shown, motion, now);
   return (
     <section class={isAsked ? 'yours' : undefined}>
-      <Said visit={visit} person={shown.person} by={[motion.by]} ground={motion.ground} reasons={motion.reasons} />
+      <Accusation
+        visit={visit}
+        person={shown.person}
+        by={[motion.by]}
+        ground={motion.ground}
+        reasons={motion.reasons}
+      />
       {isAsked && (
         <PostForm action={`/members/${shown.person}/suspension/confirmation`}>
           <input type="hidden" name="motion:number" value={motion.motion} />
@@ -84,7 +90,7 @@ function Motion({
   );
 }
 
-function Judge({ visit, person }: { readonly visit: Visit; readonly person: string }) {
+function AppealRulingForm({ visit, person }: { readonly visit: Visit; readonly person: string }) {
   const { suspension: words } = visit.words.standing;
   return (
     <section class="yours">
@@ -131,7 +137,7 @@ function Appeal({
       {statement !== null && (
         <section>
           <h2>{words.answer(visit.name(person))}</h2>
-          <Written class="quote">{people.said(statement)}</Written>
+          <UserText class="quote">{people.said(statement)}</UserText>
         </section>
       )}
       {lot && (
@@ -151,21 +157,21 @@ function Appeal({
   );
 }
 
-function InForce({
+function SuspensionInForce({
   visit,
   shown,
   possible,
 }: {
   readonly visit: Visit;
   readonly shown: SuspensionShown;
-  readonly possible: PossibleWithSuspension;
+  readonly possible: AvailableSuspensionActions;
 }) {
   const { suspension: words } = visit.words.standing;
   const { person, state, nextUntil } = shown;
   return (
     <>
       <section>
-        <Said visit={visit} {...shown} />
+        <Accusation visit={visit} {...shown} />
         {state === 'suspended' && nextUntil !== null && (
           <p>{words.canAppeal(visit.name(person), visit.deadline(nextUntil))}</p>
         )}
@@ -197,7 +203,7 @@ export function SuspensionPage({
 }: {
   readonly visit: Visit;
   readonly shown: SuspensionShown;
-  readonly possible: PossibleWithSuspension;
+  readonly possible: AvailableSuspensionActions;
 }) {
   const {
     words: {
@@ -216,18 +222,18 @@ export function SuspensionPage({
         : words.is(name, say.end.day(until));
   return (
     <>
-      <Back visit={visit} person={person} />
+      <BackToMemberLink visit={visit} person={person} />
       <h1>
         {who} <b>{what}</b>
       </h1>
-      <Mend visit={visit} labels={{ finding: words.judge, reasons: words.reasons }} />
+      <ErrorSummary visit={visit} labels={{ finding: words.judge, reasons: words.reasons }} />
       <div class="two">
         <div>
-          {possible.judge && !isPast && <Judge visit={visit} person={person} />}
+          {possible.judge && !isPast && <AppealRulingForm visit={visit} person={person} />}
           {state === 'moved' ? (
             motions.map((motion) => <Motion visit={visit} shown={shown} motion={motion} />)
           ) : (
-            <InForce visit={visit} shown={shown} possible={possible} />
+            <SuspensionInForce visit={visit} shown={shown} possible={possible} />
           )}
         </div>
         <section>
@@ -249,7 +255,7 @@ export function NoSuspension({
 }: {
   readonly visit: Visit;
   readonly member: MemberShown;
-  readonly possible: PossibleWithMember;
+  readonly possible: AvailableMemberActions;
 }) {
   const {
     words: {
@@ -266,7 +272,7 @@ export function NoSuspension({
     const isOfficer = viewer.roles.includes('steward') && roles.length > 1;
     return (
       <>
-        <Back visit={visit} person={person} />
+        <BackToMemberLink visit={visit} person={person} />
         <h1>
           <b>{words.none(name)}</b>
         </h1>
@@ -280,11 +286,11 @@ export function NoSuspension({
   );
   return (
     <>
-      <Back visit={visit} person={person} />
+      <BackToMemberLink visit={visit} person={person} />
       <h1>
         {suspend} <b>{whom}</b>
       </h1>
-      <Mend visit={visit} labels={{ ground: words.ground, reasons: words.happened, until: words.howLong }} />
+      <ErrorSummary visit={visit} labels={{ ground: words.ground, reasons: words.happened, until: words.howLong }} />
       <div class="two">
         <section>
           <PostForm action={`/members/${person}/suspension`}>

@@ -1,6 +1,6 @@
 // Serves the pages for parties (outside organisations and the community's own facilities) and their representatives.
 import { Controller } from '@nestjs/common';
-import { kindsRegisteredBy, partyShown, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
+import { registrablePartyKinds, readParty, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
 import {
   InviteRepresentative,
   RegisterParty,
@@ -8,17 +8,17 @@ import {
   RetireParty,
   StrikeOffAffiliate,
 } from '../../commands/index.ts';
-import { materialCustody, requests, summing } from '#custody';
-import { defenceLog, refusedRequests } from '#defence/defence-log';
-import { protocolStatus } from '#governance';
-import { Acting, Command, Commands, ForLinkedPersons, inTurns, notFound, SeeOther, type Html } from '#http';
-import { matching } from '#engine/kernel/search';
+import { materialCustodyView, listRequests, sumBalances } from '#custody';
+import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
+import { protocolStatusView } from '#governance';
+import { Acting, Command, Commands, ForLinkedPersons, runInSteps, notFound, SeeOther, type Html } from '#http';
+import { matchesSearch } from '#engine/kernel/search';
 import { Forms } from '#web/forms.ts';
-import { searchIn } from '#web/kit/find.tsx';
-import { byName } from '#web/kit/order.ts';
-import { pageOf } from '#custody/ledger/pages/links.tsx';
-import { reportsOfParty } from '#custody/limits/pages/reports.page.tsx';
-import { stockOf } from '#custody/lots/pages/stock.ts';
+import { searchQueryOf } from '#web/kit/find.tsx';
+import { sortByName } from '#web/kit/order.ts';
+import { paginate } from '#custody/ledger/pages/links.tsx';
+import { renderPartyReports } from '#custody/limits/pages/reports.page.tsx';
+import { summariseStock } from '#custody/lots/pages/stock.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -29,9 +29,9 @@ import { PartyPage, type Dealings } from './party.page.tsx';
 type Issued = Extract<InvitationEvent, { type: 'InvitationIssued' }>;
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
-const MOST = 200;
+const PARTIES_PER_PAGE = 200;
 /** How many recent requests a party's page shows. The rest are on a separate page. */
-const LAST = 5;
+const RECENT_REQUESTS_SHOWN = 5;
 
 @Controller('parties')
 export class PartyPages {
@@ -44,12 +44,12 @@ export class PartyPages {
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, words } = visit;
-    const fits = matching(searchIn(visit));
-    const found = byName(people.party.scan()).filter(({ name, formerNames }) =>
+    const fits = matchesSearch(searchQueryOf(visit));
+    const found = sortByName(people.party.scan()).filter(({ name, formerNames }) =>
       fits([name, ...(formerNames as readonly string[])].join(', ')),
     );
-    const { rows: listed, next } = pageOf(visit, found, MOST);
-    const rows = listed.flatMap(({ key }) => partyShown(people, viewer, open, key) ?? []);
+    const { rows: listed, next } = paginate(visit, found, PARTIES_PER_PAGE);
+    const rows = listed.flatMap(({ key }) => readParty(people, viewer, open, key) ?? []);
     return this.pages.show(visit, {
       title: words.parties.title,
       section: 'people',
@@ -61,7 +61,7 @@ export class PartyPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, open, params } = visit;
     const id = params['party'] ?? '';
-    const party = partyShown(people, viewer, open, id) ?? notFound('party', id);
+    const party = readParty(people, viewer, open, id) ?? notFound('party', id);
     const main = PartyPage({
       visit,
       party,
@@ -105,7 +105,7 @@ export class PartyPages {
   }
 
   private async mayRetire({ viewer: { person, roles }, isPast }: Visit, { party, kind }: PartyShown): Promise<boolean> {
-    if (person === undefined || isPast || !kindsRegisteredBy(roles).includes(kind)) return false;
+    if (person === undefined || isPast || !registrablePartyKinds(roles).includes(kind)) return false;
     return (await this.commands.refusalOf(Object.assign(new RetireParty(), { party }), person)) === undefined;
   }
 
@@ -114,9 +114,9 @@ export class PartyPages {
     if (!representatives) return undefined;
     const { viewer } = visit;
     const [custody, governance, defence] = [
-      await visit.read(materialCustody),
-      await visit.read(protocolStatus),
-      await visit.read(defenceLog),
+      await visit.read(materialCustodyView),
+      await visit.read(protocolStatusView),
+      await visit.read(defenceLogView),
     ];
     const asked = { custodian: party };
     return {
@@ -125,10 +125,10 @@ export class PartyPages {
       holds:
         custody.lot.count({ custodian: party }) === 0
           ? undefined
-          : stockOf(visit, custody, asked, await inTurns(summing(custody, viewer, asked))).heading,
-      requests: requests(custody, viewer, { party, limit: LAST }).rows,
-      refused: refusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
-      reports: await reportsOfParty(visit, party),
+          : summariseStock(visit, custody, asked, await runInSteps(sumBalances(custody, viewer, asked))).heading,
+      requests: listRequests(custody, viewer, { party, limit: RECENT_REQUESTS_SHOWN }).rows,
+      refused: listRefusedRequests(defence, viewer, { party, limit: 1 }).rows.length > 0,
+      reports: await renderPartyReports(visit, party),
     };
   }
 }

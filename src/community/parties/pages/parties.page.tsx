@@ -1,22 +1,22 @@
 // Lists all parties: outsiders, and the community's own facilities.
-import { kindsRegisteredBy, type PartyKind, type PartyShown } from '#community';
-import { Find, searchIn } from '#web/kit/find.tsx';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { registrablePartyKinds, type PartyKind, type PartyShown } from '#community';
+import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actingFor } from './parties.ts';
+import { currentRepresentativesOf } from './parties.ts';
 
 /** A list this short needs no search. */
-const FEW = 10;
+const MAX_WITHOUT_SEARCH = 10;
 
 /** Names the party's representatives, if the reader may see them. */
-function whoActs(
+function describeRepresentatives(
   { words: { parties: words }, say, name, now }: Pick<Visit, 'words' | 'say' | 'name' | 'now'>,
   party: PartyShown,
 ): string | undefined {
   if (party.standing === 'expelled') return words.expelled;
   if (!party.representatives || party.standing === 'retired') return undefined;
-  const names = actingFor(party, now).map(({ person }) => name(person));
+  const names = currentRepresentativesOf(party, now).map(({ person }) => name(person));
   return names.length === 0 ? words.nobodyActs : words.act(say.list(names), names.length);
 }
 
@@ -36,7 +36,7 @@ function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly 
             {[
               one.formerNames.length > 0 && words.formerly(say.list(one.formerNames)),
               one.kind === 'carrier' && words.carrier,
-              whoActs(told, one),
+              describeRepresentatives(told, one),
             ]
               .filter(Boolean)
               .join('. ')}
@@ -47,7 +47,7 @@ function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly 
   );
 }
 
-function Add({ visit }: { readonly visit: Visit }) {
+function RegisterPartyForm({ visit }: { readonly visit: Visit }) {
   const {
     words: { parties: words },
     viewer,
@@ -62,7 +62,7 @@ function Add({ visit }: { readonly visit: Visit }) {
           visit={visit}
           name="kind"
           label={words.kind}
-          options={kindsRegisteredBy(viewer.roles).map((kind) => [kind, words.kinds[kind]] as const)}
+          options={registrablePartyKinds(viewer.roles).map((kind) => [kind, words.kinds[kind]] as const)}
         />
         <div class="acts">
           <button class="btn">{words.enter}</button>
@@ -87,8 +87,8 @@ export function PartiesPage({
     viewer,
     isPast,
   } = visit;
-  const mayAdd = kindsRegisteredBy(viewer.roles).length > 0 && !isPast;
-  const search = searchIn(visit);
+  const mayAdd = registrablePartyKinds(viewer.roles).length > 0 && !isPast;
+  const search = searchQueryOf(visit);
   const counted = (kind: PartyKind): number =>
     people.party.count({ kind }) - people.party.count({ kind, standing: 'retired' });
   const {
@@ -107,8 +107,10 @@ export function PartiesPage({
       <h1>
         <b>{who}</b> {deal}
       </h1>
-      <Mend visit={visit} labels={{ name: words.name, kind: words.kind }} />
-      {(search !== '' || people.party.count() > FEW) && <Find visit={visit} path="/parties" label={words.search} />}
+      <ErrorSummary visit={visit} labels={{ name: words.name, kind: words.kind }} />
+      {(search !== '' || people.party.count() > MAX_WITHOUT_SEARCH) && (
+        <SearchForm visit={visit} path="/parties" label={words.search} />
+      )}
       <div class={mayAdd ? 'two' : 'lead'}>
         <div>
           {rows.length === 0 && <p class="big">{search === '' ? words.none : polling.search.nobody(search)}</p>}
@@ -143,7 +145,7 @@ export function PartiesPage({
           )}
           {rows.length > 0 && search === '' && <SpreadsheetLink visit={visit} list="/parties" />}
         </div>
-        {mayAdd && <Add visit={visit} />}
+        {mayAdd && <RegisterPartyForm visit={visit} />}
       </div>
     </>
   );

@@ -1,37 +1,37 @@
 // Look-ups for the party pages: representatives, their possible terms, open invitations and possible affiliates.
 import {
-  invitationsShown,
+  listOpenInvitations,
   type CommunityTables,
   type InvitationShown,
   type PartyShown,
   type RepresentativeShown,
 } from '#community';
 import type { Viewer, Duration, Instant } from '#kernel';
-import { partiesNamed, type Named } from '#web/kit/members.ts';
+import { listActiveParties, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from '../../membership/pages/terms.ts';
 
 /** The representatives whose term has not ended. */
-export const actingFor = (
+export const currentRepresentativesOf = (
   { representatives = [] }: Pick<PartyShown, 'representatives'>,
   now: Instant,
 ): readonly RepresentativeShown[] => representatives.filter(({ until }) => until > now);
 
 /** The terms offered when appointing a representative. The last one is the maximum allowed. */
 const TERMS: readonly Duration[] = [{ days: 91 }, { days: 365 }, { days: 3 * 365 }];
-export const USUAL_TERM = 1;
+export const DEFAULT_TERM_INDEX = 1;
 
-export const termsFrom = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
+export const termEndsFrom = (now: Instant): readonly Instant[] => TERMS.map((term) => endOfTerm(now, term));
 
 /** The open invitations to represent a party. Empty unless the reader is a steward. */
 export function invitationsFor(tables: CommunityTables, viewer: Viewer, party: string): readonly InvitationShown[] {
   return viewer.roles.includes('steward')
-    ? invitationsShown(tables, viewer, { limit: 500, order: 'newest' }).rows.filter((one) => one.party === party)
+    ? listOpenInvitations(tables, viewer, { limit: 500, order: 'newest' }).rows.filter((one) => one.party === party)
     : [];
 }
 
 /** Outside parties that could share this party's quotas but do not yet. */
 export const possibleAffiliates = (visit: Visit, { party, affiliates }: PartyShown): Named[] =>
-  [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')].filter(
+  [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].filter(
     ({ id }) => id !== party && !affiliates.includes(id),
   );

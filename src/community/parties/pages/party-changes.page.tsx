@@ -1,5 +1,5 @@
 // The parts of a party's page that change it: its name, its affiliates, and its standing.
-import { isActiveParty, kindsRegisteredBy, type PartyShown } from '#community';
+import { isActiveParty, registrablePartyKinds, type PartyShown } from '#community';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { possibleAffiliates } from './parties.ts';
@@ -71,12 +71,12 @@ export function Affiliates({ visit, party }: Props) {
   );
 }
 
-export function Changes({ visit, party, mayRetire }: Props & { readonly mayRetire: boolean }) {
+export function PartyChangeLinks({ visit, party, mayRetire }: Props & { readonly mayRetire: boolean }) {
   const { viewer, isPast } = visit;
   const { party: id, kind, standing } = party;
   if (!viewer.member || isPast || standing === 'retired') return null;
   const { parties: words } = visit.words;
-  const mayCorrect = kindsRegisteredBy(viewer.roles).includes(kind);
+  const mayCorrect = registrablePartyKinds(viewer.roles).includes(kind);
   const isOutsider = kind !== 'facility';
   const links = [
     [mayCorrect, `/parties/${id}/name`, words.rename.title],

@@ -1,6 +1,6 @@
 // Forms about parties.
 import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../../commands/index.ts';
-import { partyShown, type PartyEvent } from '#community';
+import { readParty, type PartyEvent } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
@@ -8,8 +8,8 @@ import { possibleAffiliates } from './parties.ts';
 
 type Registered = Extract<PartyEvent, { type: 'PartyRegistered' }>;
 
-function theParty({ people, viewer, open, params: { party: id = '' } }: Visit) {
-  const party = partyShown(people, viewer, open, id) ?? notFound('party', id);
+function loadPartySubject({ people, viewer, open, params: { party: id = '' } }: Visit) {
+  const party = readParty(people, viewer, open, id) ?? notFound('party', id);
   return { title: party.name, href: `/parties/${id}`, party };
 }
 
@@ -26,7 +26,7 @@ const facilityForm = commandForm(RegisterParty, {
 const nameForm = commandForm(RenameParty, {
   path: 'parties/:party/name',
   section: 'people',
-  subject: theParty,
+  subject: loadPartySubject,
   text: (words) => words.parties.rename,
   saved: ({ party }) => ({ name: party.name }),
   sample: () => ({ name: '' }),
@@ -35,14 +35,14 @@ const nameForm = commandForm(RenameParty, {
 const retirementForm = commandForm(RetireParty, {
   path: 'parties/:party/retirement',
   section: 'people',
-  subject: theParty,
+  subject: loadPartySubject,
   text: (words) => words.parties.retire,
 });
 
 const affiliateForm = commandForm(DeclareAffiliate, {
   path: 'parties/:party/affiliates',
   section: 'people',
-  subject: theParty,
+  subject: loadPartySubject,
   text: (words) => words.parties.declare,
   pickers: { affiliate: (visit, _, { party }) => possibleAffiliates(visit, party) },
   sample: ({ party }, visit) => ({ affiliate: possibleAffiliates(visit, party)[0]?.id ?? party.party }),

@@ -3,13 +3,13 @@ import type { VNode } from 'preact';
 import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
-import { Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
-import { becameOf, whatWasAsked } from '#custody/lots/pages/requests.ts';
-import { summaryPath } from '#defence/siphoning/pages/naming.ts';
+import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
+import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import type { Visit } from '#web/visit.ts';
-import { actingFor, termsFrom, USUAL_TERM } from './parties.ts';
-import { Affiliates, Changes, ProposedName } from './party-changes.page.tsx';
+import { currentRepresentativesOf, termEndsFrom, DEFAULT_TERM_INDEX } from './parties.ts';
+import { Affiliates, PartyChangeLinks, ProposedName } from './party-changes.page.tsx';
 
 /** A party's holdings, requests and reports. */
 export interface Dealings {
@@ -25,7 +25,7 @@ export interface Dealings {
   readonly reports: VNode | undefined;
 }
 
-interface PartySeen {
+interface PartyPageProps {
   readonly visit: Visit;
   readonly party: PartyShown;
   /** Open invitations to represent the party. */
@@ -35,13 +35,13 @@ interface PartySeen {
   readonly mayRetire: boolean;
 }
 
-function Invite({ visit, party: { party, name } }: Pick<PartySeen, 'visit' | 'party'>) {
+function InviteRepresentativeForm({ visit, party: { party, name } }: Pick<PartyPageProps, 'visit' | 'party'>) {
   const {
     words: { parties: words },
     say,
     now,
   } = visit;
-  const terms = termsFrom(now);
+  const terms = termEndsFrom(now);
   return (
     <PostForm action={`/parties/${party}/invitations`}>
       <fieldset class="field">
@@ -57,7 +57,7 @@ function Invite({ visit, party: { party, name } }: Pick<PartySeen, 'visit' | 'pa
         visit={visit}
         name="until"
         label={words.howLong}
-        value={terms[USUAL_TERM]}
+        value={terms[DEFAULT_TERM_INDEX]}
         options={terms.map((until, i) => [until, words.terms[i]?.(say.end.day(until)) ?? until] as const)}
       />
       <div class="acts">
@@ -67,7 +67,7 @@ function Invite({ visit, party: { party, name } }: Pick<PartySeen, 'visit' | 'pa
   );
 }
 
-function Invited({ visit, invitations }: Pick<PartySeen, 'visit' | 'invitations'>) {
+function OpenInvitations({ visit, invitations }: Pick<PartyPageProps, 'visit' | 'invitations'>) {
   const {
     words: {
       parties: words,
@@ -100,7 +100,11 @@ function Invited({ visit, invitations }: Pick<PartySeen, 'visit' | 'invitations'
   );
 }
 
-function Acting({ visit, party, invitations }: Pick<PartySeen, 'visit' | 'party' | 'invitations'>) {
+function RepresentativesSection({
+  visit,
+  party,
+  invitations,
+}: Pick<PartyPageProps, 'visit' | 'party' | 'invitations'>) {
   const {
     words: { parties: words },
     say,
@@ -110,7 +114,7 @@ function Acting({ visit, party, invitations }: Pick<PartySeen, 'visit' | 'party'
     people,
   } = visit;
   const mayAct = viewer.roles.includes('steward') && !isPast;
-  const acting = actingFor(party, now);
+  const acting = currentRepresentativesOf(party, now);
   const mayInvite = mayAct && isActiveParty(party);
   const isMissing = mayInvite && acting.length === 0 && invitations.every(({ expiresAt }) => expiresAt <= now);
   const named = (person: string) =>
@@ -142,19 +146,19 @@ function Acting({ visit, party, invitations }: Pick<PartySeen, 'visit' | 'party'
       )}
       {mayInvite &&
         (isMissing ? (
-          <Invite visit={visit} party={party} />
+          <InviteRepresentativeForm visit={visit} party={party} />
         ) : (
           <details>
             <summary>{words.another}</summary>
-            <Invite visit={visit} party={party} />
+            <InviteRepresentativeForm visit={visit} party={party} />
           </details>
         ))}
-      <Invited visit={visit} invitations={invitations} />
+      <OpenInvitations visit={visit} invitations={invitations} />
     </section>
   );
 }
 
-function Held({
+function HoldingsSection({
   visit,
   party: { party },
   dealings: { holds },
@@ -183,7 +187,7 @@ function Held({
   );
 }
 
-function Asked({
+function RequestsSection({
   visit,
   party: { party },
   dealings: { custody, governance, requests, refused },
@@ -203,9 +207,9 @@ function Asked({
       <ul class="news">
         {requests.map((row) => (
           <li>
-            <a href={visit.to(`/requests/${row.key}`)}>{whatWasAsked(visit, custody, row)}</a>
+            <a href={visit.to(`/requests/${row.key}`)}>{describeRequestedMaterial(visit, custody, row)}</a>
             <span>
-              {becameOf(visit, governance, row)}, {say.day(row.requestedAt)}
+              {describeRequestOutcome(visit, governance, row)}, {say.day(row.requestedAt)}
             </span>
           </li>
         ))}
@@ -222,7 +226,7 @@ function Asked({
   );
 }
 
-export function PartyPage({ visit, party, invitations, dealings, mayRetire }: PartySeen) {
+export function PartyPage({ visit, party, invitations, dealings, mayRetire }: PartyPageProps) {
   const {
     words: { parties: words },
     say,
@@ -240,19 +244,19 @@ export function PartyPage({ visit, party, invitations, dealings, mayRetire }: Pa
         {words.since(say.date(registeredAt))} {standing !== 'registered' && words.standing[standing]}
       </p>
       {formerNames.length > 0 && <p class="soft">{words.formerly(say.list(formerNames))}</p>}
-      <Mend visit={visit} labels={{ scope: words.may(name), until: words.howLong }} />
+      <ErrorSummary visit={visit} labels={{ scope: words.may(name), until: words.howLong }} />
       {dealings && standing !== 'retired' && (
         <div class="two">
           <div>
             <ProposedName visit={visit} party={party} />
-            <Held visit={visit} party={party} dealings={dealings} />
-            {kind !== 'facility' && <Asked visit={visit} party={party} dealings={dealings} />}
+            <HoldingsSection visit={visit} party={party} dealings={dealings} />
+            {kind !== 'facility' && <RequestsSection visit={visit} party={party} dealings={dealings} />}
             {dealings.reports}
             <Affiliates visit={visit} party={party} />
           </div>
           <div>
-            <Acting visit={visit} party={party} invitations={invitations} />
-            <Changes visit={visit} party={party} mayRetire={mayRetire} />
+            <RepresentativesSection visit={visit} party={party} invitations={invitations} />
+            <PartyChangeLinks visit={visit} party={party} mayRetire={mayRetire} />
           </div>
         </div>
       )}

@@ -2,7 +2,7 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
-import { communityShown, communityView, type SignInEvent } from '#community';
+import { readCommunity, communityView, type SignInEvent } from '#community';
 import { SignIn } from '../../commands/index.ts';
 import {
   BrowserSessions,
@@ -22,8 +22,8 @@ import { commandIdOfRequest, instantOf } from '#kernel';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { isExpectedAt, ownPage } from './account.ts';
-import { deviceOf } from './device.ts';
+import { acceptsUnknownAccount, safeRedirectPath } from './account.ts';
+import { describeDevice } from './device.ts';
 import { pendingClaimOf } from './pending-claim.ts';
 import { SignInPages } from './sign-in.controller.ts';
 
@@ -46,13 +46,13 @@ export class AccountPages {
   @Page('issuer')
   async leave(@Visiting() { query }: Visit, @Req() request: FastifyRequest): Promise<Html | SeeOther> {
     if (!this.issuer) return new SeeOther('/sign-in');
-    const to = ownPage(query['to']);
+    const to = safeRedirectPath(query['to']);
     try {
       const { url, challenge } = await this.issuer.begin(query['another'] !== undefined);
       const { founds = false } = (await this.pendingSignIns.of(request)) ?? {};
       return new SeeOther(url, await this.pendingSignIns.keep(request, { to, founds, challenge }));
     } catch (error) {
-      return this.refused(request, error, to);
+      return this.showSignInError(request, error, to);
     }
   }
 
@@ -63,17 +63,17 @@ export class AccountPages {
     try {
       if (!pending?.challenge) throw issuerRejections.SignInLapsed();
       const identity = await this.issuer.identify(request.url.split('?')[1] ?? '', pending.challenge);
-      return await this.admit(request, identity, pending, pending.challenge.state);
+      return await this.completeSignIn(request, identity, pending, pending.challenge.state);
     } catch (error) {
       // The browser's Back button resends the issuer's response.
       const isRepeated =
         rejectionOf(error)?.name === 'SignInLapsed' && (await this.browsers.identify(request)) !== undefined;
-      return isRepeated ? new SeeOther(pending?.to ?? '/') : this.refused(request, error, pending?.to);
+      return isRepeated ? new SeeOther(pending?.to ?? '/') : this.showSignInError(request, error, pending?.to);
     }
   }
 
   /** @param key an idempotency key, which stays the same if the issuer's response arrives twice */
-  private async admit(
+  private async completeSignIn(
     request: FastifyRequest,
     identity: string,
     pending: PendingSignIn,
@@ -84,14 +84,14 @@ export class AccountPages {
     const person = this.standing.personBehind({ id: identity });
     if (person === undefined) throw issuerRejections.AccountNotTaken();
     const { tables } = await this.views.read(communityView);
-    const community = communityShown(tables);
+    const community = readCommunity(tables);
     const now = instantOf(this.clock.now());
     const isKnown = this.standing.isLinked(person);
     const claimed = isKnown ? undefined : pendingClaimOf(tables, person, now);
     const isWelcome =
-      isKnown || claimed !== undefined || (community ? isExpectedAt(pending.to, tables, now) : pending.founds);
+      isKnown || claimed !== undefined || (community ? acceptsUnknownAccount(pending.to, tables, now) : pending.founds);
     if (!isWelcome) return new SeeOther(community ? '/sign-in?unknown' : '/founding');
-    const device = deviceOf(request.headers['user-agent']);
+    const device = describeDevice(request.headers['user-agent']);
     const command = Object.assign(new SignIn(), { person, ...(device === undefined ? {} : { device }) });
     const ack = await this.commands.run(command, { actor: person, commandId: commandIdOfRequest(person, key) });
     const wanted = pending.to === '/' && community?.status !== 'in-force' ? '/founding' : pending.to;
@@ -100,7 +100,7 @@ export class AccountPages {
   }
 
   /** Renders the sign-in page with the error and a button to try again. */
-  private async refused(request: FastifyRequest, error: unknown, to = '/'): Promise<Html> {
+  private async showSignInError(request: FastifyRequest, error: unknown, to = '/'): Promise<Html> {
     const rejection = rejectionOf(error);
     if (!rejection) throw error;
     const { why } = rejection.details;

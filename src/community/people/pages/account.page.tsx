@@ -1,8 +1,8 @@
 // Pages for external accounts: signing in, an account that the community does not know, and having signed out.
-import { Mend } from '#web/kit/form.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { leavingPath } from './account.ts';
-import { LetterForm, OtherWays } from './sign-in.page.tsx';
+import { issuerSignInPath } from './account.ts';
+import { SignInByEmailForm, OtherWaysToSignIn } from './sign-in.page.tsx';
 
 interface AccountProps {
   readonly visit: Visit;
@@ -11,7 +11,7 @@ interface AccountProps {
 }
 
 /** @param isPosted whether the service is set up to send email */
-export function ByAccount({
+export function AccountSignInPage({
   visit,
   issuer,
   to,
@@ -25,9 +25,9 @@ export function ByAccount({
         <b>{signIn.title}</b>
       </h1>
       <p class="big">{visit.community ? account.how(issuer) : account.beforeFounding}</p>
-      <Mend visit={visit} labels={{ address: signIn.address }} />
+      <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
-        <a class="btn wide" href={leavingPath(to)}>
+        <a class="btn wide" href={issuerSignInPath(to)}>
           {account.with(issuer)}
         </a>
       </p>
@@ -35,16 +35,16 @@ export function ByAccount({
         <details open={visit.refused?.typed.has('address')}>
           <summary>{account.orByMail}</summary>
           <p>{signIn.how}</p>
-          <LetterForm visit={visit} />
+          <SignInByEmailForm visit={visit} />
         </details>
       )}
-      {visit.community && <OtherWays visit={visit} ways={account.ways} />}
+      {visit.community && <OtherWaysToSignIn visit={visit} ways={account.ways} />}
     </div>
   );
 }
 
 /** Shown to somebody who has an account with the issuer but is unknown to the community. */
-export function Stranger({ visit, issuer }: AccountProps) {
+export function UnknownAccountPage({ visit, issuer }: AccountProps) {
   const {
     words: {
       signIn: { account },
@@ -63,7 +63,7 @@ export function Stranger({ visit, issuer }: AccountProps) {
       <h2>{account.isIn}</h2>
       <p>{account.askSteward}</p>
       <p>
-        <a class="btn line" href={`${leavingPath('/')}&another`}>
+        <a class="btn line" href={`${issuerSignInPath('/')}&another`}>
           {account.another}
         </a>
       </p>
@@ -72,7 +72,7 @@ export function Stranger({ visit, issuer }: AccountProps) {
 }
 
 /** @param url the issuer's sign-out page, if it publishes one */
-export function SignedOut({ visit, issuer, url }: AccountProps & { readonly url: string | undefined }) {
+export function SignedOutPage({ visit, issuer, url }: AccountProps & { readonly url: string | undefined }) {
   const { account } = visit.words.signIn;
   return (
     <div class="slim">

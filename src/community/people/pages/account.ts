@@ -1,15 +1,15 @@
 // Builds and checks the URLs for going to an account's issuer and coming back.
-import { invitationShown, relinkingOf, type CommunityTables } from '#community';
+import { readOpenInvitation, relinkingOf, type CommunityTables } from '#community';
 import type { Instant } from '#kernel';
 
 /** The URL that sends the user to the issuer and, after signing in, on to the page `to`. */
-export const leavingPath = (to: string): string => `/sign-in/issuer?to=${encodeURIComponent(to)}`;
+export const issuerSignInPath = (to: string): string => `/sign-in/issuer?to=${encodeURIComponent(to)}`;
 
 /**
  * Returns `to` if it is a page of this service, and the home page otherwise. Anybody can craft a link, so this prevents
  * open redirects.
  */
-export function ownPage(to: string | undefined = '/'): string {
+export function safeRedirectPath(to: string | undefined = '/'): string {
   const here = 'http://here.invalid';
   const url = URL.canParse(to, here) ? new URL(to, here) : undefined;
   // Browsers treat a path that starts with two slashes as another site.
@@ -20,21 +20,21 @@ export function ownPage(to: string | undefined = '/'): string {
  * Whether somebody with an unknown account may go on to this page, because its invitation, letter or steward's link is
  * still valid.
  */
-export function isExpectedAt(to: string, tables: CommunityTables, now: Instant): boolean {
+export function acceptsUnknownAccount(to: string, tables: CommunityTables, now: Instant): boolean {
   if (to === '/letter') {
     for (const { letter, expiresAt } of tables.relinking.scan()) if (letter !== null && expiresAt > now) return true;
     return false;
   }
   const [, page, id = ''] = /^\/(join|return)\/([^/?]+)/.exec(to) ?? [];
-  const link = page === 'return' ? relinkingOf(tables, id) : invitationShown(tables, id);
+  const link = page === 'return' ? relinkingOf(tables, id) : readOpenInvitation(tables, id);
   return link ? link.expiresAt > now : false;
 }
 
 /** None of our pages has a longer URL, and a longer one should not end up in an email. */
-const LONGEST_PATH = 500;
+const MAX_PATH_LENGTH = 500;
 
 /** The query string that remembers, during sign-in, which page the user wanted. Empty if there is none. */
-export function onwardQuery(to: string | undefined): string {
-  const page = ownPage(to);
-  return page === '/' || page.length > LONGEST_PATH ? '' : `?to=${encodeURIComponent(page)}`;
+export function returnToQuery(to: string | undefined): string {
+  const page = safeRedirectPath(to);
+  return page === '/' || page.length > MAX_PATH_LENGTH ? '' : `?to=${encodeURIComponent(page)}`;
 }

@@ -21,11 +21,13 @@ const SYSTEMS = [
   ['Linux', 'Linux'],
 ] as const;
 
-const foundIn = (text: string, names: readonly (readonly [sign: string, name: string])[]): string | undefined =>
-  names.find(([sign]) => text.includes(sign))?.[1];
+const firstNameMatching = (
+  text: string,
+  names: readonly (readonly [sign: string, name: string])[],
+): string | undefined => names.find(([sign]) => text.includes(sign))?.[1];
 
 /** Returns undefined if neither the browser nor the operating system is recognised. */
-export function deviceOf(userAgent: string | undefined = ''): string | undefined {
-  const [browser, system] = [foundIn(userAgent, BROWSERS), foundIn(userAgent, SYSTEMS)];
+export function describeDevice(userAgent: string | undefined = ''): string | undefined {
+  const [browser, system] = [firstNameMatching(userAgent, BROWSERS), firstNameMatching(userAgent, SYSTEMS)];
   return browser !== undefined && system !== undefined ? `${browser} · ${system}` : (browser ?? system);
 }

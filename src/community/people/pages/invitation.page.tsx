@@ -1,12 +1,12 @@
 // An invitation as its issuer sees it: a link for one person, or a poster to hang up.
 import type { InvitationShown } from '#community';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { AsText, LinkToHand, Reach } from './link.tsx';
+import { LinkAsText, ShareableLink, LocalOnlyWarning } from './link.tsx';
 
-function Revoke({ visit, invitation }: { readonly visit: Visit; readonly invitation: string }) {
+function RevokeInvitationForm({ visit, invitation }: { readonly visit: Visit; readonly invitation: string }) {
   return (
     <PostForm action={`/invitations/${invitation}/revocation`}>
       <button class="as-link">{visit.words.joining.invitation.revoke}</button>
@@ -20,14 +20,14 @@ interface Invitation {
   readonly url: string;
 }
 
-interface ForOne extends Invitation {
+interface SingleUseInvitation extends Invitation {
   readonly title: readonly [string, string];
   readonly subject: string;
   readonly oneUse: string;
   readonly back: readonly [to: string, text: string];
 }
 
-function ForOne({
+function SingleUseInvitation({
   visit,
   shown: { invitation },
   url,
@@ -35,7 +35,7 @@ function ForOne({
   subject,
   oneUse,
   back: [to, text],
-}: ForOne) {
+}: SingleUseInvitation) {
   const { link } = visit.words.joining;
   return (
     <div class="slim">
@@ -45,24 +45,24 @@ function ForOne({
       <h1>
         {invite} <b>{one}</b>
       </h1>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       <section class="yours">
-        <LinkToHand visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
+        <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
       </section>
       <p class="soft">{oneUse}</p>
-      <Revoke visit={visit} invitation={invitation} />
+      <RevokeInvitationForm visit={visit} invitation={invitation} />
     </div>
   );
 }
 
-export function OneInvitation(one: Invitation) {
+export function MemberInvitationPage(one: Invitation) {
   const {
     visit,
     shown: { expiresAt },
   } = one;
   const { invitation: words, members } = visit.words.joining;
   return (
-    <ForOne
+    <SingleUseInvitation
       {...one}
       title={words.one}
       subject={words.subject(visit.community?.name ?? '')}
@@ -73,7 +73,7 @@ export function OneInvitation(one: Invitation) {
 }
 
 /** An invitation to represent a party. */
-export function ToAct(one: Invitation) {
+export function RepresentativeInvitationPage(one: Invitation) {
   const {
     visit,
     shown: { expiresAt, party },
@@ -81,7 +81,7 @@ export function ToAct(one: Invitation) {
   const { link: words } = visit.words.parties;
   const name = visit.name(party ?? '');
   return (
-    <ForOne
+    <SingleUseInvitation
       {...one}
       title={words.title(name)}
       subject={words.subject(name, visit.community?.name ?? '')}
@@ -92,7 +92,7 @@ export function ToAct(one: Invitation) {
 }
 
 /** When this page is printed, only the poster itself appears. */
-export function Poster({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
+export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
   const { invitation: words, link, members } = visit.words.joining;
   const { name = '', charterText = '' } = visit.community ?? {};
   const [join, community] = words.join(name);
@@ -104,19 +104,19 @@ export function Poster({ visit, shown: { invitation, expiresAt }, url }: Invitat
       <h1>
         {join} <b>{community}</b>
       </h1>
-      <Written class="big">“{charterText}”</Written>
-      <Reach visit={visit} url={url} />
+      <UserText class="big">“{charterText}”</UserText>
+      <LocalOnlyWarning visit={visit} url={url} />
       <Qr text={url} label={link.label} />
       <p class="big">{words.scan}</p>
       <div class="no-print">
-        <Mend visit={visit} />
+        <ErrorSummary visit={visit} />
         <h2>{words.hangUp}</h2>
         <p>{words.print}</p>
         <p class="soft">{words.anybody(visit.say.end.day(expiresAt))}</p>
         <div class="hand">
-          <AsText visit={visit} url={url} />
+          <LinkAsText visit={visit} url={url} />
         </div>
-        <Revoke visit={visit} invitation={invitation} />
+        <RevokeInvitationForm visit={visit} invitation={invitation} />
       </div>
     </div>
   );

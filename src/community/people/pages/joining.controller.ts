@@ -2,17 +2,23 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import {
-  ANSWERS_AN_HOUR,
+  POSTER_ANSWERS_PER_HOUR,
   communityRejections,
   communityView,
-  invitationShown,
-  linkingPersons,
+  readOpenInvitation,
+  personLinkingProcess,
   type InvitationEvent,
   type InvitationShown,
   type SignInEvent,
 } from '#community';
-import { AcceptCharter, acceptanceOf, EnterContact, SignIn, type AcceptInvitation } from '../../commands/index.ts';
-import { protocolStatus } from '#governance';
+import {
+  AcceptCharter,
+  buildAcceptanceCommand,
+  EnterContact,
+  SignIn,
+  type AcceptInvitation,
+} from '../../commands/index.ts';
+import { protocolStatusView } from '#governance';
 import {
   Acting,
   BrowserSessions,
@@ -35,10 +41,10 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { deviceOf } from './device.ts';
+import { describeDevice } from './device.ts';
 import { Join } from './joining.commands.ts';
-import { deedsIn, stepsFor, type Offer } from './joining.ts';
-import { Closed, Invited, SomebodyElses } from './joining.page.tsx';
+import { publicFiguresOf, joiningStepsOf, type Offer } from './joining.ts';
+import { ClosedInvitationPage, JoinPage, AlreadyJoinedPage } from './joining.page.tsx';
 
 type Accepted = Extract<InvitationEvent, { type: 'InvitationAccepted' }>;
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
@@ -66,7 +72,7 @@ export class JoiningPages {
   @Page('join/:invitation')
   async join(@Visiting() visit: Visit): Promise<Html> {
     const { join } = visit.words.joining;
-    const row = invitationShown(visit.people, visit.params['invitation'] ?? '');
+    const row = readOpenInvitation(visit.people, visit.params['invitation'] ?? '');
     // A poster's readers do not need to know who issued it.
     const scripts = row?.several ? ['code'] : ['code', 'inviter'];
     const show = (main: Parameters<Pages['show']>[1]['main'], status = 200): Html =>
@@ -77,19 +83,19 @@ export class JoiningPages {
         status: visit.refused?.rejection.status ?? status,
         main,
       });
-    if (!row || row.expiresAt <= visit.now) return show(Closed({ visit }), 410);
+    if (!row || row.expiresAt <= visit.now) return show(ClosedInvitationPage({ visit }), 410);
     const { person, linked } = visit.viewer;
     // Somebody who has only signed in with an external account is not linked to a person yet, so has no name.
     const name = person === undefined || !linked ? undefined : (visit.nameOf(person) ?? '');
-    if (name !== undefined && row.purpose !== 'representative') return show(SomebodyElses({ visit, name }));
+    if (name !== undefined && row.purpose !== 'representative') return show(AlreadyJoinedPage({ visit, name }));
     const offer = offerOf(visit, row);
-    const deeds = deedsIn(await visit.read(protocolStatus));
+    const deeds = publicFiguresOf(await visit.read(protocolStatusView));
     return show(
-      Invited({
+      JoinPage({
         visit,
         offer,
         deeds,
-        steps: stepsFor(visit, offer.purpose),
+        steps: joiningStepsOf(visit, offer.purpose),
         as: name,
         isPosted: this.post.means !== 'file',
         account: person === undefined ? this.account?.name : undefined,
@@ -106,12 +112,12 @@ export class JoiningPages {
   ): Promise<SeeOther> {
     const { tables } = await this.views.read(communityView, { waitFor: this.log.head().position });
     const isPoster = tables.invitation.get(said.invitation)?.several ?? false;
-    if (isPoster) this.hourly.take('poster', request, ANSWERS_AN_HOUR);
-    const command = acceptanceOf(said, isPoster, asking.commandId);
+    if (isPoster) this.hourly.take('poster', request, POSTER_ANSWERS_PER_HOUR);
+    const command = buildAcceptanceCommand(said, isPoster, asking.commandId);
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `invitation:${command.invitation}`)) : asking;
-    const { purpose } = await this.linked(command, acting);
-    const device = deviceOf(request.headers['user-agent']);
+    const { purpose } = await this.acceptAndAwaitLink(command, acting);
+    const device = describeDevice(request.headers['user-agent']);
     // Each command gets its own id, which stays the same if the form is submitted again.
     const next = (what: string): Acting => ({ ...acting, commandId: derivedId(acting.commandId, what) });
     const signedIn = isNew
@@ -124,7 +130,7 @@ export class JoiningPages {
     // The form shows the charter above its button, so a founder who submits it also accepts the charter.
     if (purpose === 'founder')
       await this.obligations.settled((await this.commands.run(new AcceptCharter(), next('charter'))).position);
-    await this.visits.shown(this.log.head());
+    await this.visits.waitForViews(this.log.head());
     return new SeeOther(
       purpose === 'founder' ? '/founding' : '/my-page',
       signedIn && this.browsers.cookie(request, signedIn.dataOf<SignedIn>('SignedIn')),
@@ -135,10 +141,10 @@ export class JoiningPages {
    * Accepts the invitation and waits until the person is linked.
    * @throws Rejection LinkingDelayed, or any rejection of the invitation
    */
-  private async linked(command: AcceptInvitation, acting: Acting): Promise<Accepted['data']> {
+  private async acceptAndAwaitLink(command: AcceptInvitation, acting: Acting): Promise<Accepted['data']> {
     const ack = await this.commands.run(command, acting);
     const owed = await this.obligations.settled(ack.position);
-    if (owed.some(({ process, key }) => process === linkingPersons.name && key === command.invitation))
+    if (owed.some(({ process, key }) => process === personLinkingProcess.name && key === command.invitation))
       throw communityRejections.LinkingDelayed({ retryAfter: 1 });
     return ack.dataOf<Accepted>('InvitationAccepted');
   }

@@ -1,13 +1,13 @@
 // The page for accepting an invitation: who invites, to which community, the charter's text, and one button.
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { leavingPath } from './account.ts';
-import type { Deeds, Offer } from './joining.ts';
+import { issuerSignInPath } from './account.ts';
+import type { PublicFigures, Offer } from './joining.ts';
 import { Steps, type Step } from './steps.tsx';
 
 /** Introduces the community to a newcomer with two figures: its voters and its decisions. */
-function Strata({ visit, deeds }: { readonly visit: Visit; readonly deeds: Deeds }) {
+function CommunityFigures({ visit, deeds }: { readonly visit: Visit; readonly deeds: PublicFigures }) {
   const { join } = visit.words.joining;
   const rows = [
     ['community', join.people(visit.say.number(deeds.people))],
@@ -29,7 +29,7 @@ function Strata({ visit, deeds }: { readonly visit: Visit; readonly deeds: Deeds
 }
 
 /** Shown for an invitation that has been used, replaced or revoked, or has expired. */
-export function Closed({ visit }: { readonly visit: Visit }) {
+export function ClosedInvitationPage({ visit }: { readonly visit: Visit }) {
   const { join } = visit.words.joining;
   return (
     <div class="slim">
@@ -48,7 +48,7 @@ export function Closed({ visit }: { readonly visit: Visit }) {
 }
 
 /** Shown to somebody who is already signed in, and so cannot join again. */
-export function SomebodyElses({ visit, name }: { readonly visit: Visit; readonly name: string }) {
+export function AlreadyJoinedPage({ visit, name }: { readonly visit: Visit; readonly name: string }) {
   const { join } = visit.words.joining;
   return (
     <div class="slim">
@@ -69,7 +69,7 @@ export function SomebodyElses({ visit, name }: { readonly visit: Visit; readonly
 interface InvitedProps {
   readonly visit: Visit;
   readonly offer: Offer;
-  readonly deeds: Deeds | undefined;
+  readonly deeds: PublicFigures | undefined;
   /** What happens after joining. */
   readonly steps: readonly Step[];
   /** The reader's name, if they are already signed in and will accept under that name. */
@@ -85,7 +85,7 @@ interface FormProps extends Pick<InvitedProps, 'visit' | 'as' | 'isPosted'> {
   readonly class: string;
 }
 
-function Accept({ visit, offer: { invitation, purpose }, as, isPosted, class: look }: FormProps) {
+function AcceptInvitationForm({ visit, offer: { invitation, purpose }, as, isPosted, class: look }: FormProps) {
   const {
     words: {
       joining: { join },
@@ -124,7 +124,7 @@ function Accept({ visit, offer: { invitation, purpose }, as, isPosted, class: lo
  * Asks the reader to sign in with an external account first. The code in the URL is lost on the way to the issuer, so a
  * script saves it. Without JavaScript, the reader must open the link again.
  */
-export function AccountFirst({
+export function SignInWithAccountFirst({
   visit,
   to,
   why,
@@ -141,14 +141,14 @@ export function AccountFirst({
   return (
     <div class={look}>
       <p>{why}</p>
-      <a class="btn wide" href={leavingPath(to)} data-leaves="">
+      <a class="btn wide" href={issuerSignInPath(to)} data-leaves="">
         {account.with(issuer)}
       </a>
     </div>
   );
 }
 
-export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: InvitedProps) {
+export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: InvitedProps) {
   const { join } = visit.words.joining;
   const { invitation, party, expiresAt } = offer;
   const { name = '', charterText = '' } = visit.community ?? {};
@@ -166,15 +166,15 @@ export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: I
         <span data-inviter="" /> <b>{invites}</b> {toIt}
       </h1>
       {party !== undefined && <p class="big">{join.actFor(party)}</p>}
-      <Written class="big">“{charterText}”</Written>
+      <UserText class="big">“{charterText}”</UserText>
       <p>
         <a href="/charter">{join.rules}</a>
       </p>
-      <Mend visit={visit} labels={labels} />
+      <ErrorSummary visit={visit} labels={labels} />
       {account === undefined ? (
-        <Accept visit={visit} offer={offer} as={as} isPosted={isPosted} class={look} />
+        <AcceptInvitationForm visit={visit} offer={offer} as={as} isPosted={isPosted} class={look} />
       ) : (
-        <AccountFirst
+        <SignInWithAccountFirst
           visit={visit}
           to={`/join/${invitation}`}
           why={visit.words.signIn.account.beforeJoining}
@@ -182,7 +182,7 @@ export function Invited({ visit, offer, deeds, steps, as, account, isPosted }: I
           class={look}
         />
       )}
-      {deeds && <Strata visit={visit} deeds={deeds} />}
+      {deeds && <CommunityFigures visit={visit} deeds={deeds} />}
       {steps.length > 0 && (
         <>
           <h2>{join.next}</h2>

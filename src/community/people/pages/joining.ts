@@ -14,29 +14,29 @@ export interface Offer {
 }
 
 /** Public figures about a community that has enacted at least one decision. */
-export interface Deeds {
+export interface PublicFigures {
   /** The size of the roll in the latest enacted decision. */
   readonly people: number;
   readonly decisions: number;
 }
 
-export function deedsIn({ proposal }: GovernanceTables): Deeds | undefined {
+export function publicFiguresOf({ proposal }: GovernanceTables): PublicFigures | undefined {
   const [last] = proposal.list({ where: { state: 'enacted' }, order: 'newest', limit: 1 }).rows;
   const roll = (last?.certificate as { readonly roll?: number } | null | undefined)?.roll;
   return roll === undefined ? undefined : { people: roll, decisions: proposal.count({ state: 'enacted' }) };
 }
 
 /** When a member admitted now could first vote. Returns undefined if they could vote at once. */
-export const votesFrom = (now: Instant, wait: Duration): Instant | undefined =>
+export const votingRightsStartAt = (now: Instant, wait: Duration): Instant | undefined =>
   msOfDuration(wait) === 0 ? undefined : after(now, wait);
 
 /** The steps after accepting: who admits the applicant, and when they can first vote. */
-export function stepsFor(visit: Visit, purpose: Offer['purpose']): readonly Step[] {
+export function joiningStepsOf(visit: Visit, purpose: Offer['purpose']): readonly Step[] {
   const { join } = visit.words.joining;
   const { rules } = visit.community ?? {};
   if (!rules || purpose === 'representative') return [];
   if (purpose === 'founder') return join.foundingSteps;
-  const from = votesFrom(visit.now, rules.membershipBeforeFreeze);
+  const from = votingRightsStartAt(visit.now, rules.membershipBeforeFreeze);
   return [
     [join.now, join.admission(visit.words.founding.few(rules.admission ?? 1), rules.admission ?? 1)],
     [from === undefined ? join.onceIn : join.from(visit.say.day(from)), join.vote],

@@ -1,7 +1,7 @@
 // Shares a link: as a QR code for somebody nearby, and as text for somebody who is not.
 import { Qr } from '#web/kit/qr.tsx';
 import type { Visit } from '#web/visit.ts';
-import { isHereAlone } from './reach.ts';
+import { isLocalOrigin } from './shareable-origin.ts';
 
 interface LinkProps {
   readonly visit: Visit;
@@ -15,9 +15,9 @@ interface LinkProps {
 }
 
 /** Warns if the link works only on this computer, so that a phone could not open it, and says what to do. */
-export function Reach({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
+export function LocalOnlyWarning({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
   const { link } = visit.words.joining;
-  if (!isHereAlone(new URL(url).origin)) return null;
+  if (!isLocalOrigin(new URL(url).origin)) return null;
   return (
     <div class="wrong no-print">
       <p>
@@ -31,18 +31,18 @@ export function Reach({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) {
 }
 
 /** Shows the link as text, for copying by hand. */
-export const AsText = ({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) => (
+export const LinkAsText = ({ visit, url }: Pick<LinkProps, 'visit' | 'url'>) => (
   <details>
     <summary>{visit.words.joining.link.read}</summary>
     <p class="address">{url}</p>
   </details>
 );
 
-export function LinkToHand({ visit, url, label, subject, how }: LinkProps) {
+export function ShareableLink({ visit, url, label, subject, how }: LinkProps) {
   const { link } = visit.words.joining;
   return (
     <div class="hand">
-      <Reach visit={visit} url={url} />
+      <LocalOnlyWarning visit={visit} url={url} />
       {how !== undefined && <p>{how}</p>}
       <Qr text={url} label={label} />
       {subject !== undefined && (
@@ -55,7 +55,7 @@ export function LinkToHand({ visit, url, label, subject, how }: LinkProps) {
           {link.send}
         </a>
       )}
-      <AsText visit={visit} url={url} />
+      <LinkAsText visit={visit} url={url} />
     </div>
   );
 }

@@ -2,7 +2,7 @@
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AccountPages } from './account.controller.ts';
 import { CalendarPages } from '#personal/my-page/pages/calendar.controller.ts';
-import { ComingBack } from './coming-back.ts';
+import { SignInMailer } from './sign-in-mailer.ts';
 import { JoiningPages } from './joining.controller.ts';
 import { MemberStandingPages } from '../../membership/pages/member.controller.ts';
 import { MemberPages } from '../../membership/pages/members.controller.ts';
@@ -34,6 +34,6 @@ export const peoplePages: FeaturePages = {
     ...membershipForms,
     ...partyForms,
   ],
-  providers: [ComingBack],
+  providers: [SignInMailer],
   tasks: peopleTasks,
 };

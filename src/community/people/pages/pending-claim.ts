@@ -1,6 +1,6 @@
 // Finds a pending claim to a member's identity. It waits for a second steward, or for the week in which others can
 // object.
-import { relinkingClaimedBy, type CommunityTables, type RelinkingShown } from '#community';
+import { findRelinkingClaimedBy, type CommunityTables, type RelinkingShown } from '#community';
 import type { Instant } from '#kernel';
 
 /** A relinking lapses unless a second steward confirms it in time. */
@@ -8,6 +8,6 @@ export const isPending = ({ identity, expiresAt }: RelinkingShown, now: Instant)
   identity !== null || expiresAt > now;
 
 export function pendingClaimOf(tables: CommunityTables, identity: string, now: Instant): RelinkingShown | undefined {
-  const claimed = relinkingClaimedBy(tables, identity);
+  const claimed = findRelinkingClaimedBy(tables, identity);
   return claimed && isPending(claimed, now) ? claimed : undefined;
 }

@@ -2,9 +2,9 @@
 // person is, and a week later the new device takes over.
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { devicesLost, INVITATION_KEY, returnPath, type SignInEvent } from '#community';
+import { listLostDeviceRelinkings, INVITATION_KEY, recoveryLinkPath, type SignInEvent } from '#community';
 import { ClaimPerson, ConfirmRelinking, MoveRelinking, SignIn, StopRelinking } from '../../commands/index.ts';
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import {
   Acting,
   BrowserSessions,
@@ -31,13 +31,13 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { recognisingIn } from '../../register/pages/recognising.ts';
+import { listAwaitingRecognition } from '../../register/pages/recognising.ts';
 import { RecognisingPage } from '../../register/pages/recognising.page.tsx';
-import { deviceOf } from './device.ts';
+import { describeDevice } from './device.ts';
 import { pendingClaimOf } from './pending-claim.ts';
-import { reachedAt } from './reach.ts';
+import { shareableOriginOf } from './shareable-origin.ts';
 import { ComeBack } from './relinking.form.ts';
-import { LinkBack, Relinkings, Return } from './relinking.page.tsx';
+import { RelinkingLinkPage, RelinkingsPage, RecoverAccessPage } from './relinking.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -71,9 +71,9 @@ export class RelinkingPages {
   @Page('relinkings')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { people, viewer, words } = visit;
-    if (viewer.person === undefined) membersOnly(viewer);
-    const rows = devicesLost(people, viewer, 200);
-    const answers = recognisingIn(visit, { ...viewer, person: viewer.person as string });
+    if (viewer.person === undefined) assertMembersOnly(viewer);
+    const rows = listLostDeviceRelinkings(people, viewer, 200);
+    const answers = listAwaitingRecognition(visit, { ...viewer, person: viewer.person as string });
     const told = [...answers.waiting, ...answers.own];
     await this.disclosures.record(
       viewer,
@@ -88,7 +88,7 @@ export class RelinkingPages {
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
       section: 'people',
-      main: Relinkings({ visit, rows }),
+      main: RelinkingsPage({ visit, rows }),
     });
   }
 
@@ -99,15 +99,15 @@ export class RelinkingPages {
     const person = params['person'] ?? '';
     const isOpen = people.relinking.get(person)?.identity === null && viewer.roles.includes('steward');
     const path = isOpen
-      ? returnPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
+      ? recoveryLinkPath(this.log, this.secrets.key(INVITATION_KEY), person, viewer.person as string)
       : undefined;
-    const url = reachedAt(visit.origin, this.site) + (path ?? notFound('relinking', person));
+    const url = shareableOriginOf(visit.origin, this.site) + (path ?? notFound('relinking', person));
     return this.pages.show(visit, {
       title: words.standing.relinking.title,
       section: 'people',
       alone: true,
       scripts: ['share'],
-      main: LinkBack({ visit, person, url }),
+      main: RelinkingLinkPage({ visit, person, url }),
     });
   }
 
@@ -123,7 +123,7 @@ export class RelinkingPages {
     const { position } = await this.commands.run(command, acting);
     // A member who never had an account gets access at once, so wait for the linking to finish.
     await this.obligations.settled(position);
-    await this.visits.shown(this.log.head());
+    await this.visits.waitForViews(this.log.head());
     return new SeeOther(`${PATH}?confirmed=${command.person}`);
   }
 
@@ -142,7 +142,7 @@ export class RelinkingPages {
     const claimed = viewer.person === undefined ? undefined : pendingClaimOf(people, viewer.person, visit.now);
     // Somebody who is answering a printed letter has lost no device and need not wait a week. They have their own page.
     if (claimed && typeof people.relinking.get(claimed.person)?.letter === 'string') return new SeeOther('/letter');
-    const main = Return({
+    const main = RecoverAccessPage({
       visit,
       person: params['person'] ?? '',
       claimed,
@@ -158,12 +158,12 @@ export class RelinkingPages {
     @Acting() asking: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    if (this.isRecognised(request, person)) return this.signedIn(person, asking.as(person), request, '/');
+    if (this.isRecognised(request, person)) return this.signInAndRedirect(person, asking.as(person), request, '/');
     const isNew = asking.actor === NOBODY && this.issuer.enabled;
     // Derives the same id as a claim made through the API.
     const acting = isNew ? asking.as(personIdOf(this.issuer.issuer, `relinking:${code}`)) : asking;
     await this.commands.run(Object.assign(new ClaimPerson(), { person, code }), acting);
-    return this.signedIn(
+    return this.signInAndRedirect(
       acting.actor,
       { ...acting, commandId: derivedId(acting.commandId, 'sign-in') },
       request,
@@ -182,13 +182,18 @@ export class RelinkingPages {
     );
   }
 
-  private async signedIn(person: string, acting: Acting, request: FastifyRequest, to: string): Promise<SeeOther> {
-    const device = deviceOf(request.headers['user-agent']);
+  private async signInAndRedirect(
+    person: string,
+    acting: Acting,
+    request: FastifyRequest,
+    to: string,
+  ): Promise<SeeOther> {
+    const device = describeDevice(request.headers['user-agent']);
     const done = await this.commands.run(
       Object.assign(new SignIn(), { person, ...(device === undefined ? {} : { device }) }),
       acting,
     );
-    await this.visits.shown(this.log.head());
+    await this.visits.waitForViews(this.log.head());
     return new SeeOther(to, this.browsers.cookie(request, done.dataOf<SignedIn>('SignedIn')));
   }
 }

@@ -1,13 +1,19 @@
 // Pages for members who have lost all their devices: stewards confirm who they are, and the new device makes its claim.
-import { possibleWithRelinking, type RelinkingShown } from '#community';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { availableRelinkingActions, type RelinkingShown } from '#community';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { numberOf } from './device-number.ts';
-import { AccountFirst } from './joining.page.tsx';
-import { LinkToHand } from './link.tsx';
+import { deviceNumberOf } from './device-number.ts';
+import { SignInWithAccountFirst } from './joining.page.tsx';
+import { ShareableLink } from './link.tsx';
 import { Steps } from './steps.tsx';
 
-function Recognise({ visit, row: { person, claimedBy } }: { readonly visit: Visit; readonly row: RelinkingShown }) {
+function ConfirmIdentityForm({
+  visit,
+  row: { person, claimedBy },
+}: {
+  readonly visit: Visit;
+  readonly row: RelinkingShown;
+}) {
   const { relinking: words } = visit.words.standing;
   return (
     <>
@@ -19,7 +25,7 @@ function Recognise({ visit, row: { person, claimedBy } }: { readonly visit: Visi
         {claimedBy.map((identity) => (
           <PostForm action={`/persons/${person}/relinking/confirmation`}>
             <input type="hidden" name="identity" value={identity} />
-            <button class="btn">{words.confirm(numberOf(identity))}</button>
+            <button class="btn">{words.confirm(deviceNumberOf(identity))}</button>
           </PostForm>
         ))}
       </div>
@@ -27,7 +33,7 @@ function Recognise({ visit, row: { person, claimedBy } }: { readonly visit: Visi
   );
 }
 
-function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingShown }) {
+function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row: RelinkingShown }) {
   const {
     words: {
       standing: { relinking: words },
@@ -38,7 +44,7 @@ function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingSh
     isPast,
   } = visit;
   const { person, movedBy, confirmedBy, effectiveAt, claimedBy, expiresAt } = row;
-  const possible = possibleWithRelinking(viewer, row, now);
+  const possible = availableRelinkingActions(viewer, row, now);
   const name = visit.name(person);
   const isAsked = possible.confirm && !isPast;
   return (
@@ -56,7 +62,7 @@ function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingSh
         </p>
       )}
       {effectiveAt === null && claimedBy.length === 0 && <p>{words.unclaimed(name, say.end.day(expiresAt))}</p>}
-      {isAsked && <Recognise visit={visit} row={row} />}
+      {isAsked && <ConfirmIdentityForm visit={visit} row={row} />}
       {possible.show && (
         <p>
           {words.own} <a href={`/persons/${person}/relinking`}>{words.showLink}</a>
@@ -73,7 +79,7 @@ function Lost({ visit, row }: { readonly visit: Visit; readonly row: RelinkingSh
   );
 }
 
-export function Relinkings({ visit, rows }: { readonly visit: Visit; readonly rows: readonly RelinkingShown[] }) {
+export function RelinkingsPage({ visit, rows }: { readonly visit: Visit; readonly rows: readonly RelinkingShown[] }) {
   const {
     standing: { relinking: words },
     joining: { members },
@@ -87,18 +93,18 @@ export function Relinkings({ visit, rows }: { readonly visit: Visit; readonly ro
       <h1>
         <b>{who}</b> {what}
       </h1>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {rows.length === 0 && visit.viewer.roles.includes('steward') && <p class="big">{words.how}</p>}
       <div class="lead slim">
         {rows.map((row) => (
-          <Lost visit={visit} row={row} />
+          <RelinkingSection visit={visit} row={row} />
         ))}
       </div>
     </>
   );
 }
 
-export function LinkBack({
+export function RelinkingLinkPage({
   visit,
   person,
   url,
@@ -125,7 +131,7 @@ export function LinkBack({
         {give} <b>{back}</b>
       </h1>
       <section class="yours">
-        <LinkToHand
+        <ShareableLink
           visit={visit}
           url={url}
           how={words.how}
@@ -140,7 +146,7 @@ export function LinkBack({
 }
 
 /** Tells the new device what its claim is still waiting for. */
-function Claimed({
+function PendingClaimNotice({
   visit,
   claimed: { effectiveAt, identity },
 }: {
@@ -149,7 +155,7 @@ function Claimed({
 }) {
   const { back: words } = visit.words.standing.relinking;
   const own = visit.viewer.person ?? '';
-  if (identity !== null && identity !== own) return <Over visit={visit} />;
+  if (identity !== null && identity !== own) return <ClaimEndedNotice visit={visit} />;
   const [who, what] = effectiveAt === null ? words.waits : words.recognised(visit.when(effectiveAt));
   return (
     <div class="slim" data-live="page">
@@ -160,7 +166,7 @@ function Claimed({
         <>
           <section class="yours">
             <p>{words.tell}</p>
-            <p class="told">{numberOf(own)}</p>
+            <p class="told">{deviceNumberOf(own)}</p>
           </section>
           <p>{words.later}</p>
         </>
@@ -171,7 +177,7 @@ function Claimed({
   );
 }
 
-function Over({ visit }: { readonly visit: Visit }) {
+function ClaimEndedNotice({ visit }: { readonly visit: Visit }) {
   const { back: words } = visit.words.standing.relinking;
   return (
     <div class="slim">
@@ -183,7 +189,7 @@ function Over({ visit }: { readonly visit: Visit }) {
   );
 }
 
-interface ReturnProps {
+interface RecoverAccessProps {
   readonly visit: Visit;
   readonly person: string;
   readonly claimed: RelinkingShown | undefined;
@@ -191,7 +197,7 @@ interface ReturnProps {
   readonly account: string | undefined;
 }
 
-export function Return({ visit, person, claimed, account }: ReturnProps) {
+export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAccessProps) {
   const {
     words: {
       standing: {
@@ -203,7 +209,7 @@ export function Return({ visit, person, claimed, account }: ReturnProps) {
     viewer,
     community,
   } = visit;
-  if (claimed) return <Claimed visit={visit} claimed={claimed} />;
+  if (claimed) return <PendingClaimNotice visit={visit} claimed={claimed} />;
   if (viewer.person !== undefined && viewer.linked)
     return (
       <div class="slim">
@@ -220,9 +226,15 @@ export function Return({ visit, person, claimed, account }: ReturnProps) {
         {come} <b>{to}</b>
       </h1>
       <p class="big">{words.how}</p>
-      <Mend visit={visit} labels={{ code: signIn.code }} />
+      <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
       {account !== undefined ? (
-        <AccountFirst visit={visit} to={`/return/${person}`} why={words.accountFirst} issuer={account} class="yours" />
+        <SignInWithAccountFirst
+          visit={visit}
+          to={`/return/${person}`}
+          why={words.accountFirst}
+          issuer={account}
+          class="yours"
+        />
       ) : (
         <PostForm action={`/return/${person}`} class="yours" data-code="">
           <Field

@@ -10,7 +10,7 @@ import {
   Command,
   Commands,
   PendingSignIns,
-  hourly,
+  createHourlyLimit,
   HourlyLimits,
   NOBODY,
   OpenIdIssuer,
@@ -23,17 +23,17 @@ import {
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { ownPage } from './account.ts';
-import { ByAccount, SignedOut, Stranger } from './account.page.tsx';
-import { ComingBack } from './coming-back.ts';
-import { deviceOf } from './device.ts';
+import { safeRedirectPath } from './account.ts';
+import { AccountSignInPage, SignedOutPage, UnknownAccountPage } from './account.page.tsx';
+import { SignInMailer } from './sign-in-mailer.ts';
+import { describeDevice } from './device.ts';
 import { AskForLink } from './sign-in.commands.ts';
-import { ByLink, HowToSignIn } from './sign-in.page.tsx';
+import { SignInByLinkPage, HowToSignIn } from './sign-in.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
 /** Reads the sign-in link from the URL, or from the form if it was refused. */
-function linkIn({ params, refused }: Visit): SignInLink | undefined {
+function readSignInLink({ params, refused }: Visit): SignInLink | undefined {
   const typed = refused?.typed;
   if (!typed) return readSignInPath(params['link'] ?? '');
   return { person: typed.get('person') ?? '', link: typed.get('link') ?? '', until: typed.get('until') ?? '' };
@@ -42,19 +42,19 @@ function linkIn({ params, refused }: Visit): SignInLink | undefined {
 /**
  * Hourly limits on requests per client and on links per mailbox, so that nobody can flood another person with email.
  */
-const ASKED_AN_HOUR = 30;
-const LINKS_AN_HOUR = 5;
+const REQUESTS_PER_HOUR = 30;
+const LINKS_PER_HOUR = 5;
 
 @Controller()
 export class SignInPages {
-  private readonly toMailbox = hourly(LINKS_AN_HOUR);
+  private readonly toMailbox = createHourlyLimit(LINKS_PER_HOUR);
 
   constructor(
     private readonly commands: Commands,
     private readonly pages: Pages,
     private readonly browsers: BrowserSessions,
     private readonly views: Views,
-    private readonly comingBack: ComingBack,
+    private readonly comingBack: SignInMailer,
     private readonly limits: HourlyLimits,
     private readonly post: Post,
     private readonly pendingSignIns: PendingSignIns,
@@ -66,17 +66,17 @@ export class SignInPages {
     const [isAsked, isPosted] = [visit.query['asked'] !== undefined, this.post.means !== 'file'];
     const main =
       this.issuer && !isAsked
-        ? await this.withAccount(visit, this.issuer, isPosted)
+        ? await this.renderAccountSignIn(visit, this.issuer, isPosted)
         : HowToSignIn({ visit, isAsked, isPosted });
     return this.pages.show(visit, { title: visit.words.frame.signIn, main });
   }
 
-  private async withAccount(visit: Visit, of: OpenIdIssuer, isPosted: boolean): Promise<VNode> {
+  private async renderAccountSignIn(visit: Visit, of: OpenIdIssuer, isPosted: boolean): Promise<VNode> {
     const { query, community } = visit;
     const issuer = of.name;
-    if (query['out'] !== undefined) return SignedOut({ visit, issuer, url: await of.signOutUrl() });
-    if (query['unknown'] !== undefined && community) return Stranger({ visit, issuer });
-    return ByAccount({ visit, issuer, to: community ? ownPage(query['to']) : '/founding', isPosted });
+    if (query['out'] !== undefined) return SignedOutPage({ visit, issuer, url: await of.signOutUrl() });
+    if (query['unknown'] !== undefined && community) return UnknownAccountPage({ visit, issuer });
+    return AccountSignInPage({ visit, issuer, to: community ? safeRedirectPath(query['to']) : '/founding', isPosted });
   }
 
   /**
@@ -89,12 +89,12 @@ export class SignInPages {
     @Command(AskForLink) { address, to }: AskForLink,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    this.limits.take('link by mail', request, ASKED_AN_HOUR);
-    if (this.toMailbox.take(this.comingBack.markOf(address)))
+    this.limits.take('link by mail', request, REQUESTS_PER_HOUR);
+    if (this.toMailbox.take(this.comingBack.rateLimitKeyOf(address)))
       setImmediate(
         () =>
           void this.comingBack
-            .writeTo(address, to)
+            .sendLinkTo(address, to)
             .catch((error: unknown) => request.log.error({ err: error }, 'a link could not be sent')),
       );
     return new SeeOther('/sign-in?asked');
@@ -106,7 +106,7 @@ export class SignInPages {
       title: visit.words.frame.signIn,
       alone: true,
       scripts: ['code'],
-      main: ByLink({ visit, link: linkIn(visit) }),
+      main: SignInByLinkPage({ visit, link: readSignInLink(visit) }),
     });
   }
 
@@ -118,7 +118,7 @@ export class SignInPages {
     @Req() request: FastifyRequest,
     @Visiting() { query }: Visit,
   ): Promise<SeeOther> {
-    const device = said.device ?? deviceOf(request.headers['user-agent']);
+    const device = said.device ?? describeDevice(request.headers['user-agent']);
     const command = Object.assign(new SignInByLink(), said, device === undefined ? {} : { device });
     const ack = await this.commands.run(command, acting.as(command.person));
     const { tables } = await this.views.read(communityView);
@@ -127,7 +127,7 @@ export class SignInPages {
     if (this.issuer && !community)
       return new SeeOther('/sign-in', await this.pendingSignIns.keep(request, { to: '/founding', founds: true }));
     return new SeeOther(
-      community?.status === 'in-force' ? ownPage(query['to']) : '/founding',
+      community?.status === 'in-force' ? safeRedirectPath(query['to']) : '/founding',
       this.browsers.cookie(request, ack.dataOf<SignedIn>('SignedIn')),
     );
   }

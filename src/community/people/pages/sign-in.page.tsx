@@ -1,7 +1,7 @@
 import type { SignInLink } from '#community';
-import { Mend, PostForm, Field } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onwardQuery, ownPage } from './account.ts';
+import { returnToQuery, safeRedirectPath } from './account.ts';
 
 interface HowProps {
   readonly visit: Visit;
@@ -12,11 +12,11 @@ interface HowProps {
 }
 
 /** The form that requests a sign-in link by email. */
-export function LetterForm({ visit }: { readonly visit: Visit }) {
+export function SignInByEmailForm({ visit }: { readonly visit: Visit }) {
   const { signIn } = visit.words;
   return (
     <PostForm action="/sign-in/letters">
-      <input type="hidden" name="to" value={visit.refused?.typed.get('to') ?? ownPage(visit.query['to'])} />
+      <input type="hidden" name="to" value={visit.refused?.typed.get('to') ?? safeRedirectPath(visit.query['to'])} />
       <Field visit={visit} name="address" label={signIn.address} type="email" autocomplete="email" required />
       <div class="acts">
         <button class="btn">{signIn.sendLink}</button>
@@ -25,7 +25,7 @@ export function LetterForm({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function OtherWays({ visit, ways }: { readonly visit: Visit; readonly ways: readonly string[] }) {
+export function OtherWaysToSignIn({ visit, ways }: { readonly visit: Visit; readonly ways: readonly string[] }) {
   const {
     signIn,
     register: { claim },
@@ -60,9 +60,9 @@ export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
         </p>
       )}
       {isAsked && <p>{signIn.nothingCame}</p>}
-      <Mend visit={visit} labels={{ address: signIn.address }} />
-      {(!isAsked || isReturned) && <LetterForm visit={visit} />}
-      <OtherWays visit={visit} ways={signIn.ways} />
+      <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
+      {(!isAsked || isReturned) && <SignInByEmailForm visit={visit} />}
+      <OtherWaysToSignIn visit={visit} ways={signIn.ways} />
     </div>
   );
 }
@@ -70,7 +70,7 @@ export function HowToSignIn({ visit, isAsked, isPosted }: HowProps) {
 /**
  * The code is in the URL's fragment, which no server sees. A script copies it into the field, or else the reader does.
  */
-export function ByLink({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
+export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; readonly link: SignInLink | undefined }) {
   const { signIn } = visit.words;
   if (!link)
     return (
@@ -92,10 +92,10 @@ export function ByLink({ visit, link }: { readonly visit: Visit; readonly link: 
       <h1>
         {signIn.into} <b>{visit.community?.name ?? 'Biolithic'}</b>
       </h1>
-      <Mend visit={visit} labels={{ code: signIn.code }} />
+      <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
       {isOver && (
         <p>
-          <a class="btn line" href={`/sign-in${onwardQuery(visit.query['to'])}`}>
+          <a class="btn line" href={`/sign-in${returnToQuery(visit.query['to'])}`}>
             {signIn.getAnother}
           </a>
         </p>
@@ -103,7 +103,7 @@ export function ByLink({ visit, link }: { readonly visit: Visit; readonly link: 
       {!isOver && (
         <>
           <p class="big">{signIn.stays}</p>
-          <PostForm action={`/sign-in${onwardQuery(visit.query['to'])}`} data-code={visit.community ? '' : 'send'}>
+          <PostForm action={`/sign-in${returnToQuery(visit.query['to'])}`} data-code={visit.community ? '' : 'send'}>
             <input type="hidden" name="person" value={link.person} />
             <input type="hidden" name="link" value={link.link} />
             <input type="hidden" name="until" value={link.until} />

@@ -1,6 +1,6 @@
 // Tasks that come from the founding, from membership and from parties.
 import type { Task, Waiting } from '#personal/my-page';
-import { tasksFrom } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/feature-pages.ts';
 import { Visit } from '#web/visit.ts';
 
 /** New names of parties that wait for a second steward. */
@@ -21,7 +21,7 @@ function namesToConfirm(visit: Visit): Task[] {
 
 export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
   const { waits } = visit.words.today;
-  const from = tasksFrom(visit, waiting);
+  const from = taskListMapper(visit, waiting);
   const founding: Task[] = waiting.charter
     ? [
         {

@@ -1,9 +1,9 @@
 // Shows what a register would change: who is new, renamed or missing, and the new quorum.
-import type { Effect, ImportShown } from '#community';
-import type { Brought, Concerned } from '../../routes/index.ts';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import type { ImportEffect, ImportShown } from '#community';
+import type { ImportResult, AffectedPerson } from '../../routes/index.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Carried, HowRead, HowReadForm, type Looked } from './start.page.tsx';
+import { CarriedRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
 
 interface NamedChanges {
   readonly new: readonly string[];
@@ -46,7 +46,7 @@ function NameList({ visit, names }: { readonly visit: Visit; readonly names: rea
 }
 
 /** Says how many more names there are than the list shows. */
-function More({ visit, all, here }: { readonly visit: Visit; readonly all: number; readonly here: number }) {
+function MoreNamesNote({ visit, all, here }: { readonly visit: Visit; readonly all: number; readonly here: number }) {
   return all > here ? <p class="soft">{visit.words.register.moreNames(visit.say.number(all - here))}</p> : null;
 }
 
@@ -71,7 +71,7 @@ function Names({
           <h2>{register.missing(say.number(counts.missing))}</h2>
           <p>{register.missingHow}</p>
           <NameList visit={visit} names={names.missing} />
-          <More visit={visit} all={counts.missing} here={names.missing.length} />
+          <MoreNamesNote visit={visit} all={counts.missing} here={names.missing.length} />
         </section>
       )}
       {names.renamed.length > 0 && (
@@ -87,14 +87,14 @@ function Names({
               );
             })}
           </ul>
-          <More visit={visit} all={counts.renamed} here={names.renamed.length} />
+          <MoreNamesNote visit={visit} all={counts.renamed} here={names.renamed.length} />
         </section>
       )}
       {names.new.length > 0 && (
         <section>
           <h2>{register.new(say.number(counts.persons))}</h2>
           <NameList visit={visit} names={names.new} />
-          <More visit={visit} all={counts.persons} here={names.new.length} />
+          <MoreNamesNote visit={visit} all={counts.persons} here={names.new.length} />
         </section>
       )}
       {numbers.length > 0 && (
@@ -108,7 +108,13 @@ function Names({
 }
 
 /** Warns if too few members can vote online to reach the quorum, because most votes have no polling station. */
-function Votes({ visit, effect: { members, quorum } }: { readonly visit: Visit; readonly effect: Effect }) {
+function QuorumEffect({
+  visit,
+  effect: { members, quorum },
+}: {
+  readonly visit: Visit;
+  readonly effect: ImportEffect;
+}) {
   const {
     words: { register },
     say,
@@ -148,11 +154,11 @@ function Votes({ visit, effect: { members, quorum } }: { readonly visit: Visit; 
   );
 }
 
-function Skipped({ visit, lines = 0 }: { readonly visit: Visit; readonly lines: number | undefined }) {
+function SkippedLinesNote({ visit, lines = 0 }: { readonly visit: Visit; readonly lines: number | undefined }) {
   return lines > 0 ? <p class="big">{visit.words.register.skipped(visit.say.number(lines), lines)}</p> : null;
 }
 
-function Former({ visit, former }: { readonly visit: Visit } & Pick<Brought, 'former'>) {
+function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & Pick<ImportResult, 'former'>) {
   const {
     words: { register },
     say,
@@ -167,7 +173,7 @@ function Former({ visit, former }: { readonly visit: Visit } & Pick<Brought, 'fo
   );
 }
 
-export function NothingNew(looked: Looked, { former = [] }: Partial<Pick<Brought, 'former'>>) {
+export function NoChangesPage(looked: UploadState, { former = [] }: Partial<Pick<ImportResult, 'former'>>) {
   const { visit } = looked;
   const { register } = visit.words;
   const [it, nothing] = register.nobodyNew;
@@ -176,8 +182,12 @@ export function NothingNew(looked: Looked, { former = [] }: Partial<Pick<Brought
       <h1>
         {it} <b>{nothing}</b>
       </h1>
-      {former.length === 0 ? <p class="big">{register.nobodyNewWhy}</p> : <Former visit={visit} former={former} />}
-      <HowReadForm {...looked} />
+      {former.length === 0 ? (
+        <p class="big">{register.nobodyNewWhy}</p>
+      ) : (
+        <FormerMembersOnRegister visit={visit} former={former} />
+      )}
+      <ColumnSummaryForm {...looked} />
       <p>
         <a class="btn line" href="/register">
           {register.otherFile}
@@ -188,7 +198,7 @@ export function NothingNew(looked: Looked, { former = [] }: Partial<Pick<Brought
 }
 
 /** The dry run's result, shown before the import is proposed to the other stewards. */
-export function Preview(looked: Looked, says: Brought) {
+export function ImportPreview(looked: UploadState, says: ImportResult) {
   const { visit } = looked;
   const {
     words: { register },
@@ -197,47 +207,48 @@ export function Preview(looked: Looked, says: Brought) {
   const [who, become] = register.says(say.number(says.persons), says.persons);
   return (
     <PostForm action="/register" enctype="multipart/form-data">
-      <Carried {...looked} />
+      <CarriedRegisterFields {...looked} />
       <h1>
         <b>{who}</b> {become}
       </h1>
       {says.known > 0 && <p class="big">{register.known(say.number(says.known), says.known)}</p>}
-      <Skipped visit={visit} lines={says.skipped} />
+      <SkippedLinesNote visit={visit} lines={says.skipped} />
       <div class="two">
         <div>
           {says.names && <Names visit={visit} names={says.names} counts={says} />}
-          <Former visit={visit} former={says.former} />
+          <FormerMembersOnRegister visit={visit} former={says.former} />
         </div>
         <div>
           <div class="yours">
             <button class="btn wide">{register.ask}</button>
             <p class="apart">{register.askHow}</p>
           </div>
-          <Votes visit={visit} effect={says} />
+          <QuorumEffect visit={visit} effect={says} />
           <p>
             <a href="/register">{register.otherFile}</a>
           </p>
         </div>
       </div>
-      <HowRead {...looked} />
+      <ColumnSummary {...looked} />
     </PostForm>
   );
 }
 
-export interface ImportSeen {
+export interface ImportPageData {
   readonly shown: ImportShown;
   /** How many lines of the file were filtered out. */
   readonly skipped: number;
-  readonly rows: readonly Concerned[];
+  readonly rows: readonly AffectedPerson[];
   /** The number of the next part of the names, or null after the last. */
   readonly next: number | null;
   /** How many more stewards must confirm it. Undefined if the community has too few. */
   readonly wanting: number | undefined;
 }
 
-function namesIn(rows: readonly Concerned[]): NamedChanges {
-  const of = (change: Concerned['change']): readonly Concerned[] => rows.filter((row) => row.change === change);
-  const names = (change: Concerned['change']): string[] => of(change).map(({ name }) => name ?? '');
+function groupNamesByChange(rows: readonly AffectedPerson[]): NamedChanges {
+  const of = (change: AffectedPerson['change']): readonly AffectedPerson[] =>
+    rows.filter((row) => row.change === change);
+  const names = (change: AffectedPerson['change']): string[] => of(change).map(({ name }) => name ?? '');
   return {
     new: names('new'),
     missing: names('missing'),
@@ -246,7 +257,7 @@ function namesIn(rows: readonly Concerned[]): NamedChanges {
   };
 }
 
-function Decide({ visit, seen: { shown, wanting } }: { readonly visit: Visit; readonly seen: ImportSeen }) {
+function ImportDecision({ visit, seen: { shown, wanting } }: { readonly visit: Visit; readonly seen: ImportPageData }) {
   const { register } = visit.words;
   const [bringer = ''] = shown.by;
   const isOwn = shown.by.includes(visit.viewer.person ?? '');
@@ -276,7 +287,7 @@ function Decide({ visit, seen: { shown, wanting } }: { readonly visit: Visit; re
   );
 }
 
-export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportSeen }) {
+export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly seen: ImportPageData }) {
   const {
     words: { register },
     isPast,
@@ -293,11 +304,11 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
       <p class="big">
         {who} {become}
       </p>
-      <Skipped visit={visit} lines={seen.skipped} />
-      <Mend visit={visit} labels={{ reason: register.rejectReason }} />
+      <SkippedLinesNote visit={visit} lines={seen.skipped} />
+      <ErrorSummary visit={visit} labels={{ reason: register.rejectReason }} />
       <div class="two">
         <div>
-          <Names visit={visit} names={namesIn(rows)} counts={shown} />
+          <Names visit={visit} names={groupNamesByChange(rows)} counts={shown} />
           {next !== null && (
             <p>
               <a href={visit.to(`/register/imports/${shown.import}/persons?part=${next}`)}>{register.next}</a>
@@ -305,8 +316,8 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
           )}
         </div>
         <div>
-          {!isPast && <Decide visit={visit} seen={seen} />}
-          <Votes visit={visit} effect={shown} />
+          {!isPast && <ImportDecision visit={visit} seen={seen} />}
+          <QuorumEffect visit={visit} effect={shown} />
         </div>
       </div>
     </>

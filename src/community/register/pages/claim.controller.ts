@@ -3,7 +3,7 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { IsString, Length } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { codeHash, communityRejections, communityView, typedLetterCode, type SignInEvent } from '#community';
+import { codeHash, communityRejections, communityView, normaliseLetterCode, type SignInEvent } from '#community';
 import { ClaimPerson, SignIn } from '../../commands/index.ts';
 import {
   Acting,
@@ -21,11 +21,11 @@ import {
 import { Standing } from '../../services/index.ts';
 import { derivedId, personIdOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
-import { deviceOf } from '../../people/pages/device.ts';
+import { describeDevice } from '../../people/pages/device.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { AlmostIn, IsIn, TypeCode } from './claim.page.tsx';
+import { AwaitingRecognitionPage, AccessGrantedPage, EnterCodePage } from './claim.page.tsx';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
@@ -61,7 +61,7 @@ export class ClaimPages {
     } = visit;
     const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: claim.title, alone: true, scripts: ['code'], main });
-    if (person !== undefined && linked) return show(IsIn({ visit }));
+    if (person !== undefined && linked) return show(AccessGrantedPage({ visit }));
     const of = person === undefined ? undefined : this.standing.claimOf(person);
     const relinking = of === undefined ? undefined : people.relinking.get(of);
     const isOpen =
@@ -70,8 +70,12 @@ export class ClaimPages {
       (relinking.claimedBy as readonly string[]).includes(person as string);
     return show(
       isOpen
-        ? AlmostIn({ visit, identity: person as string, name: open(people.person.get(of as string)?.name ?? '') ?? '' })
-        : TypeCode({ visit, account: person === undefined ? this.account?.name : undefined }),
+        ? AwaitingRecognitionPage({
+            visit,
+            identity: person as string,
+            name: open(people.person.get(of as string)?.name ?? '') ?? '',
+          })
+        : EnterCodePage({ visit, account: person === undefined ? this.account?.name : undefined }),
     );
   }
 
@@ -83,7 +87,7 @@ export class ClaimPages {
     @Acting() asking: Acting,
     @Req() request: FastifyRequest,
   ): Promise<SeeOther> {
-    const typed = typedLetterCode(code);
+    const typed = normaliseLetterCode(code);
     const { tables } = await this.views.read(communityView);
     const [found] = tables.relinking.list({ where: { letterHash: codeHash(typed) }, limit: 1 }).rows;
     if (!found) throw communityRejections.RelinkingNotValid();
@@ -93,9 +97,9 @@ export class ClaimPages {
       Object.assign(new ClaimPerson(), { person: found.key, code: typed }),
       acting,
     );
-    await this.visits.shown(claimed);
+    await this.visits.waitForViews(claimed);
     if (!isNew) return new SeeOther('/letter');
-    const device = deviceOf(request.headers['user-agent']);
+    const device = describeDevice(request.headers['user-agent']);
     const signingIn = Object.assign(new SignIn(), {
       person: acting.actor,
       ...(device === undefined ? {} : { device }),

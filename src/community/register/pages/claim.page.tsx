@@ -1,11 +1,11 @@
 // Pages for a member with a letter: they enter its code, then get a short number to show a steward.
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { numberOf } from '../../people/pages/device-number.ts';
-import { AccountFirst } from '../../people/pages/joining.page.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { deviceNumberOf } from '../../people/pages/device-number.ts';
+import { SignInWithAccountFirst } from '../../people/pages/joining.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** `account` names the identity provider to sign in with first, if any. A script keeps the code during that sign-in. */
-export function TypeCode({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
+export function EnterCodePage({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
   const { claim } = visit.words.register;
   const [vote, here] = claim.headline(visit.community?.name ?? 'Biolithic');
   return (
@@ -14,7 +14,7 @@ export function TypeCode({ visit, account }: { readonly visit: Visit; readonly a
         {vote} <b>{here}</b>
       </h1>
       <p class="big">{claim.how}</p>
-      <Mend visit={visit} labels={{ code: claim.code }} />
+      <ErrorSummary visit={visit} labels={{ code: claim.code }} />
       {account === undefined ? (
         <PostForm action="/letter" class="yours" data-code="">
           <Field
@@ -30,13 +30,13 @@ export function TypeCode({ visit, account }: { readonly visit: Visit; readonly a
           <button class="btn wide">{claim.act}</button>
         </PostForm>
       ) : (
-        <AccountFirst visit={visit} to="/letter" why={claim.accountFirst} issuer={account} class="yours" />
+        <SignInWithAccountFirst visit={visit} to="/letter" why={claim.accountFirst} issuer={account} class="yours" />
       )}
     </div>
   );
 }
 
-function NotYours({ visit }: { readonly visit: Visit }) {
+function WrongPersonNote({ visit }: { readonly visit: Visit }) {
   const {
     register: { claim },
     joining: { mine },
@@ -52,7 +52,7 @@ function NotYours({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function AlmostIn({
+export function AwaitingRecognitionPage({
   visit,
   identity,
   name,
@@ -70,7 +70,7 @@ export function AlmostIn({
       </h1>
       <section class="yours">
         <p>{claim.tell}</p>
-        <p class="check">{numberOf(identity)}</p>
+        <p class="check">{deviceNumberOf(identity)}</p>
       </section>
       <p>{claim.why}</p>
       <p>
@@ -78,12 +78,12 @@ export function AlmostIn({
           {claim.look}
         </a>
       </p>
-      <NotYours visit={visit} />
+      <WrongPersonNote visit={visit} />
     </div>
   );
 }
 
-export function IsIn({ visit }: { readonly visit: Visit }) {
+export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
   const {
     register: { claim },
     refused,
@@ -103,7 +103,7 @@ export function IsIn({ visit }: { readonly visit: Visit }) {
           {claim.addAddress}
         </a>
       </p>
-      <NotYours visit={visit} />
+      <WrongPersonNote visit={visit} />
     </div>
   );
 }

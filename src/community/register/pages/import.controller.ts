@@ -1,9 +1,9 @@
 // The page on which stewards review a pending import, and confirm or reject it.
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { communityRejections, communityView, importUnderWay, stewardsWanting } from '#community';
+import { communityRejections, communityView, findPendingImport, countMissingConfirmations } from '#community';
 import { ConfirmImport, RejectImport } from '../../commands/index.ts';
-import { RegisterImports, registerLayouts } from '../../routes/index.ts';
+import { RegisterImports, registerLayoutsView } from '../../routes/index.ts';
 import { unlessLagging } from '../../sheets/index.ts';
 import { Acting, Command, Commands, ForLinkedPersons, LogReader, Obligations, SeeOther, Views, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -29,16 +29,18 @@ export class ImportPages {
   async persons(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, people, params, query, position, words } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    const shown = importUnderWay(people);
+    const shown = findPendingImport(people);
     const show = (main: Parameters<Pages['show']>[1]['main']): Html =>
       this.pages.show(visit, { title: words.register.title, section: 'people', main });
     if (shown === undefined || shown.import !== params['import']) return show(ImportOver({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
     const names = await this.modules
       .get(RegisterImports, { strict: false })
-      .concerned(shown.import, part, viewer, position);
-    const skipped = (await visit.read(registerLayouts)).skipped.get(shown.import)?.lines ?? 0;
-    return show(ImportPage({ visit, seen: { shown, skipped, ...names, wanting: stewardsWanting(people, shown) } }));
+      .listAffectedPeople(shown.import, part, viewer, position);
+    const skipped = (await visit.read(registerLayoutsView)).skipped.get(shown.import)?.lines ?? 0;
+    return show(
+      ImportPage({ visit, seen: { shown, skipped, ...names, wanting: countMissingConfirmations(people, shown) } }),
+    );
   }
 
   /** If there is no objection period, the import takes effect at once, so go on to the letters for the new members. */
@@ -59,7 +61,7 @@ export class ImportPages {
         main: SavedPage({ visit }),
       });
     return new SeeOther(
-      importUnderWay(now.tables) ? `/register/imports/${command.import}/persons` : '/register/letters',
+      findPendingImport(now.tables) ? `/register/imports/${command.import}/persons` : '/register/letters',
     );
   }
 

@@ -15,14 +15,14 @@ import {
   type Html,
 } from '#http';
 import { derivedId, instantOf } from '#kernel';
-import { inTurns } from '#runtime';
+import { runInSteps } from '#runtime';
 import { IsText } from '#validation';
 import { Pages } from '#web/pages.ts';
-import { reachedAt } from '../../people/pages/reach.ts';
+import { shareableOriginOf } from '../../people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { lettersIn, MOST_LETTERS, type Letters } from './letters.ts';
+import { surveyLetters, MOST_LETTERS, type Letters } from './letters.ts';
 import { LettersPage, PrintedLetters } from './letters.page.tsx';
 
 class MakeLetters {
@@ -57,7 +57,7 @@ export class LetterPages {
     if (isPast) return new SeeOther('/register/letters');
     const letters = await this.lettersOf(visit);
     const made = since === undefined ? [] : letters.own.filter(({ madeAt }) => madeAt >= since);
-    const site = reachedAt(visit.origin, this.site);
+    const site = shareableOriginOf(visit.origin, this.site);
     const main =
       made.length > 0
         ? PrintedLetters({ visit, letters: made, contact: contact ?? visit.name(viewer.person ?? ''), site })
@@ -85,13 +85,13 @@ export class LetterPages {
         return this.commands.run(command, { ...acting, commandId: commandIdFor(person) });
       }),
     );
-    await this.visits.shown(this.log.head());
+    await this.visits.waitForViews(this.log.head());
     // Use the events' timestamps too, because the log's clock can be behind this machine's.
     const since = instantOf(Math.min(this.clock.now(), ...before, ...timesOf(next)));
     return new SeeOther(`/register/letters?${new URLSearchParams({ since, contact })}`);
   }
 
   private lettersOf({ people, viewer, now }: Visit): Promise<Letters> {
-    return inTurns(lettersIn(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
+    return runInSteps(surveyLetters(people, (viewer as Somebody).person, now, this.secrets.key(INVITATION_KEY)));
   }
 }

@@ -1,9 +1,9 @@
 // The page that shows who still needs a letter, and the printable letters.
-import { languageOf } from '#community';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { pickNoticeLanguage } from '#community';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
-import { isHereAlone } from '../../people/pages/reach.ts';
-import { Speech } from '#web/speech.ts';
+import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
+import { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import { WORDS } from '#web/words';
 import type { LetterMade, Letters } from './letters.ts';
@@ -35,7 +35,7 @@ export function LettersPage({
         <b>{who}</b> {cannot}
       </h1>
       {letters.waiting > 0 && <p class="big">{words.how}</p>}
-      <Mend visit={visit} labels={{ contact: words.contact }} />
+      <ErrorSummary visit={visit} labels={{ contact: words.contact }} />
       {next > 0 && (
         <PostForm action="/register/letters" class="yours">
           <Field visit={visit} name="contact" label={words.contact} hint={words.contactHint} value={asked} required />
@@ -83,11 +83,11 @@ function Letter({
   readonly site: string;
 }) {
   const { name = '', language = null, timeZone = 'UTC' } = visit.community ?? {};
-  const spoken = languageOf(language);
+  const spoken = pickNoticeLanguage(language);
   const {
     register: { letter: words },
   } = WORDS[spoken];
-  const say = new Speech(spoken, timeZone, visit.say.now);
+  const say = new Formats(spoken, timeZone, visit.say.now);
   const [your, here] = words.subject(name);
   return (
     <article class="letter" lang={spoken}>
@@ -151,7 +151,7 @@ export function PrintedLetters({
         </h1>
         <p class="big">{words.print}</p>
         <p>{words.secret}</p>
-        {isHereAlone(site) && <p class="wrong">{words.hereAlone}</p>}
+        {isLocalOrigin(site) && <p class="wrong">{words.hereAlone}</p>}
       </div>
       {inOrder.map((letter) => (
         <Letter visit={visit} letter={letter} contact={contact} site={site} />

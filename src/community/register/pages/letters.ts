@@ -29,7 +29,7 @@ export const MOST_LETTERS = 100;
 const STEP = 500;
 
 /** `key` is the service's key from which the codes are derived. */
-export function* lettersIn(
+export function* surveyLetters(
   { member, relinking }: CommunityTables,
   by: string,
   now: Instant,

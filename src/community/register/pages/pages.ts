@@ -1,5 +1,5 @@
 // Pages for a town's register: uploading it, confirming it, printing letters with codes and answering them.
-import { tasksFrom, type FeaturePages } from '#web/feature-pages.ts';
+import { taskListMapper, type FeaturePages } from '#web/feature-pages.ts';
 import { ClaimPages } from './claim.controller.ts';
 import { ImportPages } from './import.controller.ts';
 import { LetterPages } from './letters.controller.ts';
@@ -8,7 +8,7 @@ import { RegisterPages } from './register.controller.ts';
 export const registerPages: FeaturePages = {
   routes: [RegisterPages, ImportPages, LetterPages, ClaimPages],
   tasks: (visit, waiting) =>
-    tasksFrom(visit, waiting)('imports', 'normal', ({ import: id, persons }) => ({
+    taskListMapper(visit, waiting)('imports', 'normal', ({ import: id, persons }) => ({
       href: `/register/imports/${id}/persons`,
       title: visit.words.today.waits.imports.title(persons),
     })),

@@ -1,8 +1,8 @@
 // The page on which a steward confirms the identity of people who have answered a letter.
 import type { RelinkingShown } from '#community';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { numberOf } from '../../people/pages/device-number.ts';
+import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import type { Recognising } from './recognising.ts';
 
 /** If several identities claim to be one person, each gets its own number and button. */
@@ -15,7 +15,7 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
         <PostForm action={`/persons/${person}/relinking/confirmation`}>
           <input type="hidden" name="identity" value={identity} />
           <p>
-            {recognise.number} <b class="check">{numberOf(identity)}</b>
+            {recognise.number} <b class="check">{deviceNumberOf(identity)}</b>
           </p>
           <button class="btn wide">{recognise.confirm(visit.name(person))}</button>
         </PostForm>
@@ -27,7 +27,7 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
   );
 }
 
-interface RecognisingSeen {
+interface RecognisingProps {
   readonly visit: Visit;
   readonly seen: Recognising;
   /** How many members have lost every device. They are listed on a separate page. */
@@ -35,7 +35,7 @@ interface RecognisingSeen {
   readonly confirmed: string | undefined;
 }
 
-export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingSeen) {
+export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingProps) {
   const { recognise } = visit.words.register;
   const [who, wait] = recognise.headline(waiting.length);
   return (
@@ -48,7 +48,7 @@ export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed
           <b>{recognise.done(visit.name(confirmed))}</b>
         </p>
       )}
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {waiting.length > 0 && (
         <>
           <p class="big">{recognise.how}</p>

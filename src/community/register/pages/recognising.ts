@@ -1,6 +1,6 @@
 // Lists the people who have answered a letter and must be recognised. Each shows a number on their screen, which the
 // steward compares with the list.
-import { lettersAnswered, type RelinkingShown, type Somebody } from '#community';
+import { listAnsweredLetters, type RelinkingShown, type Somebody } from '#community';
 import type { Visit } from '#web/visit.ts';
 
 const MOST = 200;
@@ -12,8 +12,8 @@ export interface Recognising {
   readonly own: readonly RelinkingShown[];
 }
 
-export function recognisingIn({ people, now }: Pick<Visit, 'people' | 'now'>, viewer: Somebody): Recognising {
-  const answered = lettersAnswered(people, viewer, now, MOST);
+export function listAwaitingRecognition({ people, now }: Pick<Visit, 'people' | 'now'>, viewer: Somebody): Recognising {
+  const answered = listAnsweredLetters(people, viewer, now, MOST);
   return {
     waiting: answered.filter(({ movedBy }) => movedBy !== viewer.person),
     own: answered.filter(({ movedBy }) => movedBy === viewer.person),

@@ -1,22 +1,22 @@
 // Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { importUnderWay, type RowFault } from '#community';
-import { assertSteward, REGISTER_UPLOAD, RegisterImports, type RegisterBrought } from '../../routes/index.ts';
+import { findPendingImport, type RowFault } from '#community';
+import { assertSteward, REGISTER_UPLOAD, RegisterImports, type RegisterUpload } from '../../routes/index.ts';
 import { unlessLagging, type ColumnReport } from '../../sheets/index.ts';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
 import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
-import { keptOf, sentBytes } from '#web/kit/kept-file.ts';
+import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { NothingNew, Preview } from './changes.page.tsx';
+import { NoChangesPage, ImportPreview } from './changes.page.tsx';
 import { SentRegister } from './register.commands.ts';
-import { columnStepOf, FaultsPage, SavedPage, StartPage, WhoIsWho, type Looked } from './start.page.tsx';
+import { columnStepProps, FaultsPage, SavedPage, StartPage, NamesakesPage, type UploadState } from './start.page.tsx';
 
-const brought = ({ whole, who }: SentRegister, table: RegisterBrought['table']): RegisterBrought => ({
+const toRegisterUpload = ({ whole, who }: SentRegister, table: RegisterUpload['table']): RegisterUpload => ({
   table,
   isWhole: whole,
   answers: new Map(Object.entries(who).map(([line, member]) => [Number(line), member])),
@@ -39,7 +39,7 @@ export class RegisterPages {
 
   @Page('')
   async start(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const underWay = importUnderWay(visit.people);
+    const underWay = findPendingImport(visit.people);
     if (underWay && visit.viewer.roles.includes('steward') && !visit.refused)
       return new SeeOther(`/register/imports/${underWay.import}/persons`);
     return this.show(visit, StartPage({ visit }));
@@ -54,17 +54,20 @@ export class RegisterPages {
     @Visiting() visit: Visit,
   ): Promise<Html> {
     assertSteward(visit.viewer);
-    const bytes = await sentBytes(file, sent.kept, REGISTER_UPLOAD);
-    let looked: Looked = { visit, sent, kept: await keptOf(bytes) };
+    const bytes = await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD);
+    let looked: UploadState = { visit, sent, kept: await encodeCarriedFile(bytes) };
     try {
-      const table = await this.imports.opened(bytes, sent);
+      const table = await this.imports.openFile(bytes, sent);
       const { report } = table.step;
       looked = { ...looked, report };
-      if (sent.show) return this.show(visit, ColumnsPage({ ...columnStepOf(looked), report }));
-      return this.show(visit, Preview(looked, await this.imports.tries(brought(sent, table), visit.viewer)));
+      if (sent.show) return this.show(visit, ColumnsPage({ ...columnStepProps(looked), report }));
+      return this.show(
+        visit,
+        ImportPreview(looked, await this.imports.dryRun(toRegisterUpload(sent, table), visit.viewer)),
+      );
     } catch (error) {
       if (!(error instanceof Rejection)) throw error;
-      if (error.name === 'NobodyNew') return this.show(visit, NothingNew(looked, error.details));
+      if (error.name === 'NobodyNew') return this.show(visit, NoChangesPage(looked, error.details));
       if (error.name !== 'InvalidRegister') throw error;
       return this.faulty(looked, error);
     }
@@ -79,20 +82,20 @@ export class RegisterPages {
     @Visiting() visit: Visit,
   ): Promise<Html | SeeOther> {
     assertSteward(visit.viewer);
-    const table = await this.imports.opened(await sentBytes(file, sent.kept, REGISTER_UPLOAD), sent);
-    const done = await this.imports.brings(brought(sent, table), acting, visit.viewer);
-    const next = this.visits.shown(done).then(() => new SeeOther(`/register/imports/${done.import}/persons`));
+    const table = await this.imports.openFile(await readSubmittedFile(file, sent.kept, REGISTER_UPLOAD), sent);
+    const done = await this.imports.stageAndPropose(toRegisterUpload(sent, table), acting, visit.viewer);
+    const next = this.visits.waitForViews(done).then(() => new SeeOther(`/register/imports/${done.import}/persons`));
     return (await unlessLagging(next)) ?? this.show(visit, SavedPage({ visit }));
   }
 
   /** Shows a question that the steward can answer here, or else the errors to correct in the file. */
-  private faulty(looked: Looked, { details, status }: Rejection): Html {
+  private faulty(looked: UploadState, { details, status }: Rejection): Html {
     const { visit } = looked;
     const { faults, total, sheets, question } = details as unknown as Invalid;
-    if (sheets) return this.show(visit, SheetPage({ ...columnStepOf(looked), sheets }));
-    if (question) return this.show(visit, ColumnsPage({ ...columnStepOf(looked), report: question }));
+    if (sheets) return this.show(visit, SheetPage({ ...columnStepProps(looked), sheets }));
+    if (question) return this.show(visit, ColumnsPage({ ...columnStepProps(looked), report: question }));
     const isUnclear = total === faults.length && faults.every(({ fault }) => fault === 'namesake');
-    return this.show(visit, isUnclear ? WhoIsWho(looked, faults) : FaultsPage(looked, faults, total), status);
+    return this.show(visit, isUnclear ? NamesakesPage(looked, faults) : FaultsPage(looked, faults, total), status);
   }
 
   private get imports(): RegisterImports {

@@ -3,15 +3,15 @@ import type { RowFault } from '#community';
 import { REGISTER_UPLOAD } from '../../routes/index.ts';
 import type { ColumnReport } from '../../sheets/index.ts';
 import { defined } from '#kernel';
-import { CarriedColumns, ReadAs, TABLE_TYPES } from '#web/kit/columns.tsx';
+import { CarriedColumns, ColumnMappingSummary, TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { ToldFault } from '../texts.ts';
 import type { SentRegister } from './register.commands.ts';
 
 /** A file that a steward has uploaded, and their answers so far. */
-export interface Looked {
+export interface UploadState {
   readonly visit: Visit;
   readonly sent: SentRegister;
   readonly kept: string;
@@ -20,7 +20,7 @@ export interface Looked {
 }
 
 /** A sample table that shows which columns a register needs, and what a number looks like. */
-function Example({ visit }: { readonly visit: Visit }) {
+function ExampleTable({ visit }: { readonly visit: Visit }) {
   const {
     example: {
       caption,
@@ -58,7 +58,7 @@ function hasHadRegister({ people }: Visit): boolean {
 }
 
 /** Asks whether the file lists everybody only after an earlier import, because nobody can be missing from the first. */
-function Choose({ visit }: { readonly visit: Visit }) {
+function ChooseFileForm({ visit }: { readonly visit: Visit }) {
   const { register } = visit.words;
   return (
     <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
@@ -105,11 +105,11 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
         {bring} <b>{it}</b>
       </h1>
       <p class="big">{mayBring ? register.what : register.stewardsOnly}</p>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {mayBring && (
         <>
-          <Choose visit={visit} />
-          <Example visit={visit} />
+          <ChooseFileForm visit={visit} />
+          <ExampleTable visit={visit} />
         </>
       )}
       {mayBring && visit.people.member.count({ status: 'member', onPaper: true }) > 0 && (
@@ -121,7 +121,7 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function FaultsPage(looked: Looked, faults: readonly RowFault[], total: number) {
+export function FaultsPage(looked: UploadState, faults: readonly RowFault[], total: number) {
   const { visit } = looked;
   const {
     words: { register },
@@ -148,14 +148,17 @@ export function FaultsPage(looked: Looked, faults: readonly RowFault[], total: n
         ))}
       </dl>
       {total > faults.length && <p>{register.moreFaults(say.number(total - faults.length))}</p>}
-      <Choose visit={visit} />
-      <HowReadForm {...looked} />
+      <ChooseFileForm visit={visit} />
+      <ColumnSummaryForm {...looked} />
     </div>
   );
 }
 
 /** Hidden fields that carry the file and the answers to the next step. */
-export function Carried({ sent: { whole, who, sheet, column, lines }, kept }: Pick<Looked, 'sent' | 'kept'>) {
+export function CarriedRegisterFields({
+  sent: { whole, who, sheet, column, lines },
+  kept,
+}: Pick<UploadState, 'sent' | 'kept'>) {
   return (
     <>
       <input type="hidden" name="whole:boolean" value={String(whole)} />
@@ -170,30 +173,30 @@ export function Carried({ sent: { whole, who, sheet, column, lines }, kept }: Pi
 }
 
 /** Shows how the columns were read. It must be inside a form that carries the file. */
-export function HowRead({ visit, report }: Looked) {
+export function ColumnSummary({ visit, report }: UploadState) {
   return report ? (
-    <ReadAs visit={visit} words={visit.words.register.columns} report={report} action="/register/look" />
+    <ColumnMappingSummary visit={visit} words={visit.words.register.columns} report={report} action="/register/look" />
   ) : null;
 }
 
 /** The column summary in a form of its own, for pages that have no other form with the file. */
-export function HowReadForm(looked: Looked) {
+export function ColumnSummaryForm(looked: UploadState) {
   if (!looked.report) return null;
   return (
     <PostForm action="/register/look" enctype="multipart/form-data">
-      <Carried {...looked} />
-      <HowRead {...looked} />
+      <CarriedRegisterFields {...looked} />
+      <ColumnSummary {...looked} />
     </PostForm>
   );
 }
 
 /** Leaves out the earlier column answers, because the column step's own fields replace them. */
-export const columnStepOf = ({ visit, sent: { whole, who, sheet }, kept }: Looked) => ({
+export const columnStepProps = ({ visit, sent: { whole, who, sheet }, kept }: UploadState) => ({
   visit,
   words: visit.words.register.columns,
   action: '/register/look',
   start: '/register',
-  carried: <Carried sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
+  carried: <CarriedRegisterFields sent={{ whole, who, ...defined({ sheet }) }} kept={kept} />,
 });
 
 /** Shown instead of an error when the import was saved but the views have not caught up. */
@@ -214,7 +217,7 @@ export function SavedPage({ visit }: { readonly visit: Visit }) {
   );
 }
 
-export function WhoIsWho({ visit, sent, kept }: Looked, faults: readonly RowFault[]) {
+export function NamesakesPage({ visit, sent, kept }: UploadState, faults: readonly RowFault[]) {
   const { register } = visit.words;
   const [are, same] = register.whoIsWho;
   return (
@@ -224,7 +227,7 @@ export function WhoIsWho({ visit, sent, kept }: Looked, faults: readonly RowFaul
       </h1>
       <p class="big">{register.whoHow}</p>
       <PostForm action="/register/look" enctype="multipart/form-data" class="yours">
-        <Carried sent={sent} kept={kept} />
+        <CarriedRegisterFields sent={sent} kept={kept} />
         {faults.map(({ line, text = '', persons = [] }) => (
           <fieldset class="field">
             <legend>{register.onRegister(text, String(line))}</legend>

@@ -4,7 +4,7 @@ import { IntersectionType, OmitType } from '@nestjs/mapped-types';
 import {
   AcceptContainer,
   containerById,
-  containersSeen,
+  listVisibleContainers,
   containersView,
   DeclineContainer,
   lotsInside,
@@ -16,16 +16,23 @@ import {
   WithdrawContainer,
   type ContainerRow,
 } from '../index.ts';
-import { actsAs, closedTo, lotById, materialCustody, missingSeconds, transferById } from '#custody';
-import { mandatesView, protocolStatus } from '#governance';
+import {
+  viewerActsFor,
+  partiesBarredFrom,
+  lotById,
+  materialCustodyView,
+  missingConfirmationRoles,
+  transferById,
+} from '#custody';
+import { mandatesView, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, PublicUrl, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { Adding, ChosenPlace, hostFor } from '../../lots/pages/adding.ts';
-import { recipientsOf } from '../../lots/pages/recipients.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { InlineRegistration, ChosenPlace, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
+import { listRecipients } from '../../lots/pages/recipients.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { ContainerPage } from './container.page.tsx';
 import { ContainersPage } from './containers.page.tsx';
 import { PackPage } from './pack.page.tsx';
@@ -44,7 +51,7 @@ export class ContainerPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
     private readonly publicUrl: PublicUrl,
   ) {}
 
@@ -52,7 +59,7 @@ export class ContainerPages {
   async containers(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const tables = await visit.read(containersView);
-    const page = containersSeen(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
+    const page = listVisibleContainers(tables, visit.viewer, { after: visit.query['cursor'] || undefined, limit: 25 });
     const rows = page.rows.map((row) => ({ ...row, lots: tables.packed.count({ container: row.key }) }));
     const main = ContainersPage({ visit, rows, next: page.next });
     return this.pages.show(visit, { title: visit.words.custody.containers.title, section: 'materials', main });
@@ -74,17 +81,21 @@ export class ContainerPages {
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const [row, tables, governance] = [
       await containerOf(visit),
-      await visit.read(materialCustody),
-      await visit.read(protocolStatus),
+      await visit.read(materialCustodyView),
+      await visit.read(protocolStatusView),
     ];
     const lots = lotsInside(await visit.read(containersView), row.key).flatMap(
       (lot) => lotById(tables, viewer, lot) ?? [],
     );
     const offers = lots.flatMap(({ transfer }) => transferById(tables, viewer, transfer ?? '') ?? []);
-    const holds = !isPast && actsAs(visit, row.custodian, 'transfers');
+    const holds = !isPast && viewerActsFor(visit, row.custodian, 'transfers');
     const rules = { people, governance, now };
     const closed = () =>
-      new Map([...new Set(lots.map(({ material }) => material))].flatMap((material) => [...closedTo(rules, material)]));
+      new Map(
+        [...new Set(lots.map(({ material }) => material))].flatMap((material) => [
+          ...partiesBarredFrom(rules, material),
+        ]),
+      );
     const mayOffer = holds && row.offer === null && lots.length > 0;
     const main = ContainerPage({
       visit,
@@ -94,12 +105,15 @@ export class ContainerPages {
       holds,
       offer: offers[0],
       unconfirmed: offers
-        .filter((offer) => missingSeconds(rules, { ...offer, madeOf: tables.lot.get(offer.lot)?.madeOf }).length > 0)
+        .filter(
+          (offer) =>
+            missingConfirmationRoles(rules, { ...offer, madeOf: tables.lot.get(offer.lot)?.madeOf }).length > 0,
+        )
         .map(({ lot }) => lot),
       recipients: mayOffer
-        ? await recipientsOf(visit, row.custodian, closed(), query['member'] || undefined)
+        ? await listRecipients(visit, row.custodian, closed(), query['member'] || undefined)
         : undefined,
-      refusal: explainedRefusal(visit, governance, await visit.read(mandatesView)),
+      refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)),
       address: `${this.publicUrl.url}/containers/${row.key}`,
     });
     return this.pages.show(visit, { title: row.name, section: 'materials', main });
@@ -113,10 +127,12 @@ export class ContainerPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { name, lots = [] } = filled;
-    const tables = await visit.read(materialCustody);
+    const tables = await visit.read(materialCustodyView);
     const first = lots[0] && (lotById(tables, visit.viewer, lots[0]) ?? notFound('lot', lots[0]));
     // Without a lot, the command is rejected before its place is checked.
-    const place = first ? await this.adding.chosenPlace(visit, acting, filled, hostFor(visit, first)) : filled.place;
+    const place = first
+      ? await this.adding.resolvePlace(visit, acting, filled, ownerOfNewPlace(visit, first))
+      : filled.place;
     const command = Object.assign(new RegisterContainer(), { name, lots, place });
     return this.forms.carryOut(command, acting, ({ id }) => `/containers/${id as string}`);
   }
@@ -141,7 +157,7 @@ export class ContainerPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { key: container, custodian } = await containerOf(visit);
-    const place = await this.adding.chosenPlace(visit, acting, filled, custodian);
+    const place = await this.adding.resolvePlace(visit, acting, filled, custodian);
     const command = Object.assign(new MoveContainer(), { container, place });
     return this.forms.carryOut(command, acting, `/containers/${command.container}`);
   }
@@ -173,7 +189,7 @@ export class ContainerPages {
   private async packing(visit: Visit, container: ContainerRow | undefined): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     if (visit.isPast) return new SeeOther(visit.to('/containers'));
-    const main = PackPage({ visit, container, tables: await visit.read(materialCustody) });
+    const main = PackPage({ visit, container, tables: await visit.read(materialCustodyView) });
     return this.pages.show(visit, {
       title: visit.words.custody.containers.pack.title,
       section: 'materials',

@@ -4,15 +4,15 @@ import { PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Qr } from '#web/kit/qr.tsx';
-import { destinations, placesSeen } from '../../heaps/pages/possible.ts';
+import { possibleDestinations, visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
-import { what, whom } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
 import { HandOver, OpenOffer, type Handover } from './handover.page.tsx';
 
-interface Seen extends Handover {
+interface ContainerPageProps extends Handover {
   /** Lots whose offer a second person has yet to confirm. */
   readonly unconfirmed: readonly string[];
   readonly refusal: RefusalExplained | undefined;
@@ -20,9 +20,9 @@ interface Seen extends Handover {
   readonly address: string;
 }
 
-const isFree = ({ holds, row }: Seen): boolean => holds && row.offer === null;
+const canChangeContainer = ({ holds, row }: ContainerPageProps): boolean => holds && row.offer === null;
 
-function Contents(seen: Seen) {
+function Contents(seen: ContainerPageProps) {
   const { visit, tables, row, lots, unconfirmed } = seen;
   const { containers: words } = visit.words.custody;
   const unpack = (some: readonly LotRow[], text: string, label?: string) => (
@@ -43,15 +43,15 @@ function Contents(seen: Seen) {
           <li>
             <Swatch code={lot.material} />
             <div>
-              <a href={visit.to(`/lots/${lot.key}`)}>{what(visit, tables, lot)}</a>
+              <a href={visit.to(`/lots/${lot.key}`)}>{describeMaterialAmount(visit, tables, lot)}</a>
               <span>{lotName(visit, lot.key)}</span>
               {unconfirmed.includes(lot.key) && <b>{words.unconfirmed}</b>}
             </div>
-            {isFree(seen) && unpack([lot], words.unpack, `${words.unpack}: ${lotName(visit, lot.key)}`)}
+            {canChangeContainer(seen) && unpack([lot], words.unpack, `${words.unpack}: ${lotName(visit, lot.key)}`)}
           </li>
         ))}
       </ul>
-      {isFree(seen) && (
+      {canChangeContainer(seen) && (
         <div class="acts">
           <a class="btn" href={`/containers/${row.key}/packings/new`}>
             {words.add}
@@ -63,11 +63,11 @@ function Contents(seen: Seen) {
   );
 }
 
-function Move({ visit, tables, row, lots: [lot] }: Seen) {
+function MoveForm({ visit, tables, row, lots: [lot] }: ContainerPageProps) {
   const { move: words } = visit.words.custody.containers;
   const reachable = lot
-    ? destinations(visit, tables, lot)
-    : placesSeen(visit, tables).filter(({ key }) => key !== row.place);
+    ? possibleDestinations(visit, tables, lot)
+    : visiblePlaces(visit, tables).filter(({ key }) => key !== row.place);
   const places = reachable.map(({ key, name }) => [key, name] as const);
   return (
     <section>
@@ -83,7 +83,7 @@ function Move({ visit, tables, row, lots: [lot] }: Seen) {
 }
 
 /** The label does not list the contents, so it stays correct when the container is repacked. */
-function Label({ visit: { words, community }, row, address }: Seen) {
+function Label({ visit: { words, community }, row, address }: ContainerPageProps) {
   const { label } = words.materials;
   return (
     <section class="print">
@@ -100,7 +100,7 @@ function Label({ visit: { words, community }, row, address }: Seen) {
   );
 }
 
-export function ContainerPage(seen: Seen) {
+export function ContainerPage(seen: ContainerPageProps) {
   const { visit, row, lots, refusal } = seen;
   const { containers: words } = visit.words.custody;
   return (
@@ -113,15 +113,18 @@ export function ContainerPage(seen: Seen) {
         <Phrase of={words.holds(linkTo(undefined), row.name, lots.length)} />
       </h1>
       <p class="quote">
-        {words.stands(seen.tables.place.get(row.place ?? '')?.name ?? row.location, whom(visit, row.custodian))}
+        {words.stands(
+          seen.tables.place.get(row.place ?? '')?.name ?? row.location,
+          partyAsObject(visit, row.custodian),
+        )}
       </p>
       <Refusal visit={visit} refusal={refusal} />
       <RefusedLot visit={visit} />
       <OpenOffer {...seen} />
       <div class="two near container-parts">
         <div>
-          {(lots.length > 0 || isFree(seen)) && <Contents {...seen} />}
-          {isFree(seen) && <Move {...seen} />}
+          {(lots.length > 0 || canChangeContainer(seen)) && <Contents {...seen} />}
+          {canChangeContainer(seen) && <MoveForm {...seen} />}
         </div>
         <div>
           <HandOver {...seen} />

@@ -1,18 +1,18 @@
 // The list of containers, and the link from a packed lot to its container.
 import type { ContainerRow } from '../index.ts';
-import { actsAs } from '#custody';
+import { viewerActsFor } from '#custody';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { whom } from '../../lots/pages/naming.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
 import { WaitingList } from '../../lots/pages/waiting.tsx';
 
-interface Listed {
+interface ContainersPageProps {
   readonly visit: Visit;
   readonly rows: readonly (ContainerRow & { readonly lots: number })[];
   readonly next: string | undefined;
 }
 
-export function ContainersPage({ visit, rows, next }: Listed) {
+export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
   const { containers: words } = visit.words.custody;
   return (
     <>
@@ -32,7 +32,7 @@ export function ContainersPage({ visit, rows, next }: Listed) {
           {rows.map(({ key, name, lots, location, custodian }) => (
             <li>
               <Phrase of={words.holds(linkTo(visit.to(`/containers/${key}`)), name, lots)} />
-              <span>{words.stands(location, whom(visit, custodian))}</span>
+              <span>{words.stands(location, partyAsObject(visit, custodian))}</span>
             </li>
           ))}
         </ul>
@@ -58,7 +58,7 @@ export function PackedIn({
     materials,
   } = visit.words;
   const href = visit.to(`/containers/${key}`);
-  return !visit.isPast && offeredTo !== null && actsAs(visit, offeredTo, 'transfers') ? (
+  return !visit.isPast && offeredTo !== null && viewerActsFor(visit, offeredTo, 'transfers') ? (
     <WaitingList waiting={[{ title: words.offeredIn(name), href, action: materials.waits.answer }]} />
   ) : (
     <p class="quote">

@@ -1,9 +1,9 @@
 // Offering a container, and answering the offer.
 import type { ContainerRow } from '../index.ts';
-import { actsAs, type CustodyTables, type LotRow, type TransferRow } from '#custody';
+import { viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { whoIs, whom } from '../../lots/pages/naming.ts';
+import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { placeOptions } from '../../lots/pages/place-options.ts';
 import type { Recipients } from '../../lots/pages/recipients.ts';
@@ -28,12 +28,18 @@ export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
     custody: { containers: words },
   } = visit.words;
   const path = `/containers/${row.key}/offers/${row.offer}`;
-  const answers = !visit.isPast && actsAs(visit, offer.to, 'transfers');
+  const answers = !visit.isPast && viewerActsFor(visit, offer.to, 'transfers');
   const places = answers ? placeOptions(visit, tables, offer.to) : [];
   return (
     <section class={answers ? 'yours deed' : 'deed'}>
-      <h2>{answers ? answer.title(whoIs(visit, offer.to)) : offered.title}</h2>
-      <p>{offered.text(visit.name(offer.offeredBy), whom(visit, offer.to), visit.say.dayAndTime(offer.offeredAt))}</p>
+      <h2>{answers ? answer.title(partyRelativeToReader(visit, offer.to)) : offered.title}</h2>
+      <p>
+        {offered.text(
+          visit.name(offer.offeredBy),
+          partyAsObject(visit, offer.to),
+          visit.say.dayAndTime(offer.offeredAt),
+        )}
+      </p>
       <p>{offer.passes === 'custody' ? words.custody : words.ownership}.</p>
       {answers && (
         <PostForm id="accept" action={`${path}/acceptance`} onBehalfOf={onBehalfOf(visit, offer.to)}>
@@ -99,7 +105,7 @@ export function HandOver({ visit, row, lots, recipients }: Handover) {
             ))}
           </select>
         </div>
-        {lots.every(({ owner }) => actsAs(visit, owner, 'transfers')) ? (
+        {lots.every(({ owner }) => viewerActsFor(visit, owner, 'transfers')) ? (
           <Select visit={visit} name="passes" label={words.passes} options={passes} />
         ) : (
           <input type="hidden" name="passes" value="custody" />

@@ -1,32 +1,32 @@
 // Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
 import { containerById, containersView } from '../index.ts';
-import { materialCustody, offersTo, type CustodyTables, type TransferRow } from '#custody';
+import { materialCustodyView, offersTo, type CustodyTables, type TransferRow } from '#custody';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { partiesTended } from '../../lots/pages/worked.ts';
-import { whom } from '../../lots/pages/naming.ts';
+import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
 
 const MOST_OFFERS = 200;
 
-export const looseOffers = (custody: CustodyTables, offers: readonly TransferRow[]): TransferRow[] =>
+export const offersOfUnpackedLots = (custody: CustodyTables, offers: readonly TransferRow[]): TransferRow[] =>
   offers.filter(({ lot }) => !custody.lot.get(lot)?.container);
 
-export async function offeredContainers(visit: Visit): Promise<Task[]> {
+export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
   const {
     viewer,
     words: {
       materials: { waits },
     },
   } = visit;
-  const [custody, containers] = await Promise.all([visit.read(materialCustody), visit.read(containersView)]);
-  return partiesTended(visit).flatMap((party) => {
+  const [custody, containers] = await Promise.all([visit.read(materialCustodyView), visit.read(containersView)]);
+  return partiesForReaderTasks(visit).flatMap((party) => {
     const offers = Map.groupBy(offersTo(custody, party, MOST_OFFERS), ({ lot }) => custody.lot.get(lot)?.container);
     return [...offers.keys()]
       .flatMap((id) => (id && containerById(containers, viewer, id)) || [])
       .map(({ key, name }) => ({
         kind: 'containers',
         urgency: 'normal',
-        title: waits.offer(name, whom(visit, party)),
+        title: waits.offer(name, partyAsObject(visit, party)),
         href: `/containers/${key}`,
         action: waits.answer,
         deadline: offers.get(key)?.[0]?.expiresAt ?? undefined,

@@ -1,16 +1,16 @@
 // The page for choosing lots to pack into a new or existing container. It lists nearby lots; a search finds others.
 import type { ContainerRow } from '../index.ts';
-import { actsAs, lotById, lotsFound, type CustodyTables, type LotRow } from '#custody';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { viewerActsFor, lotById, searchLots, type CustodyTables, type LotRow } from '#custody';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { what } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { placeOptions } from '../../lots/pages/place-options.ts';
 import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
 
-interface Packing {
+interface PackPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly container: ContainerRow | undefined;
@@ -20,24 +20,24 @@ const MOST_READ = 500;
 const MOST_SHOWN = 30;
 
 /** The lot's id is appended to this checkbox name, because a rejected form remembers only one value per name. */
-const BOX = 'lots[]:';
+const CHECKBOX_PREFIX = 'lots[]:';
 
 export const mayPack = (visit: Visit, { custodian, container, transfer, amount }: LotRow): boolean =>
-  actsAs(visit, custodian, 'transfers') && container === null && transfer === null && amount !== '0';
+  viewerActsFor(visit, custodian, 'transfers') && container === null && transfer === null && amount !== '0';
 
-function choicesOf({ visit, tables, container }: Packing) {
+function findPackableLots({ visit, tables, container }: PackPageProps) {
   const { refused, query, viewer } = visit;
   const ids = refused
-    ? [...refused.typed].flatMap(([name, id]) => (name.startsWith(BOX) ? id : []))
+    ? [...refused.typed].flatMap(([name, id]) => (name.startsWith(CHECKBOX_PREFIX) ? id : []))
     : [query['lot'] ?? ''];
   const chosen = ids.flatMap((id) => lotById(tables, viewer, id) ?? []);
   const near = container ?? chosen[0];
   const search = (query['search'] ?? near?.location)?.trim().slice(0, 200) || undefined;
-  const { rows } = lotsFound(tables, viewer, { custodian: near?.custodian, search, limit: MOST_READ });
+  const { rows } = searchLots(tables, viewer, { custodian: near?.custodian, search, limit: MOST_READ });
   return { chosen, search, others: rows.filter((lot) => mayPack(visit, lot) && !ids.includes(lot.key)) };
 }
 
-function NewContainer({ visit, tables, lot }: Omit<Packing, 'container'> & { readonly lot: LotRow | undefined }) {
+function NewContainer({ visit, tables, lot }: Omit<PackPageProps, 'container'> & { readonly lot: LotRow | undefined }) {
   const {
     custody: {
       containers: { pack: words },
@@ -54,10 +54,10 @@ function NewContainer({ visit, tables, lot }: Omit<Packing, 'container'> & { rea
   );
 }
 
-export function PackPage(packing: Packing) {
+export function PackPage(packing: PackPageProps) {
   const { visit, tables, container } = packing;
   const { pack: words, title } = visit.words.custody.containers;
-  const { chosen, search, others } = choicesOf(packing);
+  const { chosen, search, others } = findPackableLots(packing);
   const lots = [...chosen, ...others.slice(0, MOST_SHOWN)];
   const back = container ? `/containers/${container.key}` : '/containers';
   return (
@@ -66,7 +66,10 @@ export function PackPage(packing: Packing) {
       <h1>
         <Phrase of={words.heading(container?.name)} />
       </h1>
-      <Mend visit={visit} labels={{ name: words.name, place: words.place, newPlace: words.place, lots: words.lots }} />
+      <ErrorSummary
+        visit={visit}
+        labels={{ name: words.name, place: words.place, newPlace: words.place, lots: words.lots }}
+      />
       <RefusedLot visit={visit} />
       <form class="seek" action={visit.path}>
         {chosen[0] && <input type="hidden" name="lot" value={chosen[0].key} />}
@@ -82,12 +85,17 @@ export function PackPage(packing: Packing) {
             <label class="tick-box">
               <Swatch code={lot.material} />
               <span>
-                {what(visit, tables, lot)}
+                {describeMaterialAmount(visit, tables, lot)}
                 <span class="hint">
                   {lotName(visit, lot.key)}, {lot.location}
                 </span>
               </span>
-              <input type="checkbox" name={`${BOX}${lot.key}`} value={lot.key} checked={chosen.includes(lot)} />
+              <input
+                type="checkbox"
+                name={`${CHECKBOX_PREFIX}${lot.key}`}
+                value={lot.key}
+                checked={chosen.includes(lot)}
+              />
             </label>
           ))}
         </fieldset>

@@ -3,7 +3,7 @@ import { containerById, containersView } from '../index.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { ContainerPages } from './container.controller.ts';
 import { PackedIn } from './containers.page.tsx';
-import { offeredContainers } from './offers.ts';
+import { containerOfferTasks } from './offers.ts';
 import { mayPack } from './pack.page.tsx';
 
 export const containersPages: CustodyPages = {
@@ -14,7 +14,7 @@ export const containersPages: CustodyPages = {
       ? []
       : [{ href: visit.to('/containers'), text: visit.words.custody.containers.title, isRare: true }],
 
-  tasks: offeredContainers,
+  tasks: containerOfferTasks,
 
   async onLot(visit, lot) {
     if (mayPack(visit, lot))

@@ -1,18 +1,18 @@
 // One correction: what it changes, who signed it, and what the reader has to do.
-import { secondsFor, type CorrectionRow } from '../index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { possibleConfirmersOf, type CorrectionRow } from '../index.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, isSecond, type Shown } from './corrections.ts';
+import { entryName, mayConfirmCorrection, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot } from './lists.page.tsx';
-import { Refused } from './refused.page.tsx';
+import { CorrectionErrors } from './refused.page.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly row: CorrectionRow;
 }
 
-function Answer({ visit, row }: Props) {
+function AnswerCorrectionForm({ visit, row }: Props) {
   const words = visit.words.custody.corrections;
   const because = row.because && words.because[row.because];
   const drop = (label: string) => (
@@ -20,7 +20,7 @@ function Answer({ visit, row }: Props) {
       <button class="btn line">{label}</button>
     </PostForm>
   );
-  if (isSecond(visit, row)) {
+  if (mayConfirmCorrection(visit, row)) {
     return (
       <div class="yours">
         <h2>{words.isItRight}</h2>
@@ -34,7 +34,7 @@ function Answer({ visit, row }: Props) {
       </div>
     );
   }
-  const seconds = secondsFor(visit.people, row).flatMap((person) => visit.nameOf(person) ?? []);
+  const seconds = possibleConfirmersOf(visit.people, row).flatMap((person) => visit.nameOf(person) ?? []);
   return (
     <>
       <p>
@@ -67,7 +67,12 @@ function Signatures({ visit, row: { state, proposedBy, proposedAt, settledBy, se
   );
 }
 
-export function CorrectionPage({ visit, custody, row, isUnread }: Shown & Props & { readonly isUnread: boolean }) {
+export function CorrectionPage({
+  visit,
+  custody,
+  row,
+  isUnread,
+}: CorrectionPageProps & Props & { readonly isUnread: boolean }) {
   const words = visit.words.custody.corrections;
   const isMade = row.state === 'made';
   const [before, after] = isMade ? words.figures.made : words.figures.proposed;
@@ -78,13 +83,13 @@ export function CorrectionPage({ visit, custody, row, isUnread }: Shown & Props 
       <h1>
         {entryName(visit, custody, row)}. <b>{words.states[row.state]}</b>
       </h1>
-      <Refused visit={visit} />
+      <CorrectionErrors visit={visit} />
       <dl class="before-after">
         <dt>{before}</dt>
-        <dd>{isMade ? <del>{exactAmount(visit, row.was)}</del> : exactAmount(visit, row.was)}</dd>
+        <dd>{isMade ? <del>{formatExactQuantity(visit, row.was)}</del> : formatExactQuantity(visit, row.was)}</dd>
         <dt>{after}</dt>
         <dd>
-          <b>{row.quantity.amount === '0' ? words.struck : exactAmount(visit, row.quantity)}</b>
+          <b>{row.quantity.amount === '0' ? words.struck : formatExactQuantity(visit, row.quantity)}</b>
         </dd>
       </dl>
       {row.reason !== null && (
@@ -92,7 +97,7 @@ export function CorrectionPage({ visit, custody, row, isUnread }: Shown & Props 
           <q>{row.reason}</q>
         </p>
       )}
-      {row.state === 'waiting' && !visit.isPast && <Answer visit={visit} row={row} />}
+      {row.state === 'waiting' && !visit.isPast && <AnswerCorrectionForm visit={visit} row={row} />}
       {isUnread && !visit.isPast && (
         <PostForm action={`/corrections/${row.key}/acknowledgement`} class="yours">
           <h2>{words.concernsYou}</h2>

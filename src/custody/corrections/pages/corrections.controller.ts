@@ -6,26 +6,26 @@ import {
   ConfirmCorrection,
   correctionById,
   correctionsView,
-  correctionsWhere,
+  findCorrections,
   DropCorrection,
-  entriesOn,
-  entryOf,
+  listLotEntries,
+  findLotEntry,
   isUnread,
   type CorrectionTables,
 } from '../index.ts';
-import { anyLot, materialCustody, type CustodyTables } from '#custody';
+import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
-import { typedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CorrectionPage } from './correction.page.tsx';
-import { correctionOf, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
+import { toCorrectEntryCommand, FilledCorrection, FilledStrikingOut } from './entry.form.ts';
 import { EntryPage } from './entry.page.tsx';
 import { EntriesPage } from './lists.page.tsx';
 
-const toCorrection = ({ id }: Acknowledgement): string => `/corrections/${id as string}`;
+const correctionPathOf = ({ id }: Acknowledgement): string => `/corrections/${id as string}`;
 
 @Controller()
 export class CorrectionPages {
@@ -42,8 +42,8 @@ export class CorrectionPages {
       query: { cursor },
     } = visit;
     return this.show(visit, (tables, custody) => {
-      if (!anyLot(custody, lot)) notFound('lot', lot);
-      return EntriesPage({ visit, custody, lot, page: entriesOn(tables, viewer, lot, { after: cursor }) });
+      if (!findLotUnchecked(custody, lot)) notFound('lot', lot);
+      return EntriesPage({ visit, custody, lot, page: listLotEntries(tables, viewer, lot, { after: cursor }) });
     });
   }
 
@@ -54,12 +54,12 @@ export class CorrectionPages {
       params: { lot = '', entry: position = '' },
     } = visit;
     return this.show(visit, (tables, custody) => {
-      const entry = entryOf(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
+      const entry = findLotEntry(tables, viewer, lot, Number(position)) ?? notFound('entry', position);
       return EntryPage({
         visit,
         custody,
         entry,
-        rows: correctionsWhere(tables, viewer, { lot, entry: entry.entry }).rows,
+        rows: findCorrections(tables, viewer, { lot, entry: entry.entry }).rows,
       });
     });
   }
@@ -71,14 +71,14 @@ export class CorrectionPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const quantity = typedQuantity(visit, 'amount', filled.amount, filled.unit);
-    return this.forms.carryOut(correctionOf(filled, filled.reason, quantity), acting, toCorrection);
+    const quantity = parseTypedQuantity(visit, 'amount', filled.amount, filled.unit);
+    return this.forms.carryOut(toCorrectEntryCommand(filled, filled.reason, quantity), acting, correctionPathOf);
   }
 
   @Form('lots/:lot/entries/:entry/striking', 'entry')
   @ForLinkedPersons()
   strike(@Command(FilledStrikingOut) filled: FilledStrikingOut, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(correctionOf(filled, filled.why), acting, toCorrection);
+    return this.forms.carryOut(toCorrectEntryCommand(filled, filled.why), acting, correctionPathOf);
   }
 
   @Page('corrections/:correction')
@@ -120,7 +120,7 @@ export class CorrectionPages {
     draw: (tables: CorrectionTables, custody: CustodyTables) => VNode,
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const main = draw(await visit.read(correctionsView), await visit.read(materialCustody));
+    const main = draw(await visit.read(correctionsView), await visit.read(materialCustodyView));
     return this.pages.show(visit, { title: visit.words.custody.corrections.title, section: 'materials', main });
   }
 }

@@ -1,21 +1,22 @@
 // Titles and links for entries and their corrections.
-import { secondsFor, type CorrectionRow, type EntryRow } from '../index.ts';
-import { numberOf, type CustodyTables } from '#custody';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { possibleConfirmersOf, type CorrectionRow, type EntryRow } from '../index.ts';
+import { lotNumberOf, type CustodyTables } from '#custody';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { numberShown, stuffOf } from '../../lots/pages/naming.ts';
+import { formatLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
 
-export interface Shown {
+export interface CorrectionPageProps {
   readonly visit: Visit;
   readonly custody: CustodyTables;
 }
 
 export const entryPath = ({ lot, entry }: Pick<EntryRow, 'lot' | 'entry'>): string => `/lots/${lot}/entries/${entry}`;
 
-export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+export const lotName = ({ words }: Visit, lot: string): string =>
+  words.materials.number(formatLotNumber(lotNumberOf(lot)));
 
-export const isSecond = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
-  secondsFor(people, row).includes(viewer.person ?? '');
+export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
+  possibleConfirmersOf(people, row).includes(viewer.person ?? '');
 
 /** For example, `Intake of glass`. */
 export function entryName(
@@ -24,12 +25,12 @@ export function entryName(
   { cause, material }: Pick<EntryRow, 'cause' | 'material'>,
 ): string {
   const { entryOf, kinds } = visit.words.custody.corrections;
-  return entryOf(kinds[cause], stuffOf(visit, custody, material));
+  return entryOf(kinds[cause], materialInSentence(visit, custody, material));
 }
 
 /** For example, `Intake of glass: 12.5 kg instead of 12,500 kg`. */
-export function summaryOf(visit: Visit, custody: CustodyTables, row: CorrectionRow): string {
+export function summariseCorrection(visit: Visit, custody: CustodyTables, row: CorrectionRow): string {
   const { insteadOf, nothing } = visit.words.custody.corrections;
-  const right = row.quantity.amount === '0' ? nothing : exactAmount(visit, row.quantity);
-  return `${entryName(visit, custody, row)}: ${insteadOf(right, exactAmount(visit, row.was))}`;
+  const right = row.quantity.amount === '0' ? nothing : formatExactQuantity(visit, row.quantity);
+  return `${entryName(visit, custody, row)}: ${insteadOf(right, formatExactQuantity(visit, row.was))}`;
 }

@@ -29,5 +29,8 @@ export class FilledStrikingOut extends OnEntry {
   readonly why!: string;
 }
 
-export const correctionOf = ({ lot, entry }: OnEntry, reason: string | undefined, quantity?: Quantity): CorrectEntry =>
-  Object.assign(new CorrectEntry(), { lot, entry: Number(entry), ...defined({ reason, quantity }) });
+export const toCorrectEntryCommand = (
+  { lot, entry }: OnEntry,
+  reason: string | undefined,
+  quantity?: Quantity,
+): CorrectEntry => Object.assign(new CorrectEntry(), { lot, entry: Number(entry), ...defined({ reason, quantity }) });

@@ -1,11 +1,11 @@
 // One entry, with the forms that correct it or strike it out.
 import { mayCorrect, type CorrectionRow, type EntryRow } from '../index.ts';
-import { AmountField, exactAmount } from '#web/kit/amount.tsx';
+import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, entryPath, type Shown } from './corrections.ts';
+import { entryName, entryPath, type CorrectionPageProps } from './corrections.ts';
 import { BackToLot, CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
-import { Refused } from './refused.page.tsx';
+import { CorrectionErrors } from './refused.page.tsx';
 
 function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: EntryRow }) {
   const words = visit.words.custody.corrections;
@@ -38,19 +38,20 @@ function EntryForms({ visit, entry }: { readonly visit: Visit; readonly entry: E
 export function EntryPage({
   entry,
   ...shown
-}: Shown & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
+}: CorrectionPageProps & { readonly entry: EntryRow; readonly rows: readonly CorrectionRow[] }) {
   const { visit, custody } = shown;
   const words = visit.words.custody.corrections;
   return (
     <div class="slim corrections">
       <BackToLot visit={visit} lot={entry.listedOn} />
       <h1>
-        {entryName(visit, custody, entry)}: <b>{entry.amount === '0' ? words.struck : exactAmount(visit, entry)}</b>
+        {entryName(visit, custody, entry)}:{' '}
+        <b>{entry.amount === '0' ? words.struck : formatExactQuantity(visit, entry)}</b>
       </h1>
       <p class="quote">
         {words.enteredBy(visit.name(entry.by))}, {visit.when(entry.at)}
       </p>
-      <Refused visit={visit} />
+      <CorrectionErrors visit={visit} />
       <WaitingCorrections {...shown} />
       {!visit.isPast && mayCorrect(visit.viewer, entry) && <EntryForms visit={visit} entry={entry} />}
       {!visit.isPast && entry.cause === 'intake' && mayCorrect(visit.viewer, entry) && (

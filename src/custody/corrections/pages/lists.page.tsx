@@ -1,11 +1,11 @@
 // Lists of entries and of corrections.
 import type { CorrectionRow, EntryRow } from '../index.ts';
 import type { Page } from '#runtime';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryName, entryPath, lotName, summaryOf, type Shown } from './corrections.ts';
+import { entryName, entryPath, lotName, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
 
-type Corrections = Shown & { readonly rows: readonly CorrectionRow[] };
+type Corrections = CorrectionPageProps & { readonly rows: readonly CorrectionRow[] };
 
 export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot: string }) => (
   <p class="when">
@@ -13,8 +13,8 @@ export const BackToLot = ({ visit, lot }: { readonly visit: Visit; readonly lot:
   </p>
 );
 
-const CorrectionLink = ({ visit, custody, row }: Shown & { readonly row: CorrectionRow }) => (
-  <a href={visit.to(`/corrections/${row.key}`)}>{summaryOf(visit, custody, row)}</a>
+const CorrectionLink = ({ visit, custody, row }: CorrectionPageProps & { readonly row: CorrectionRow }) => (
+  <a href={visit.to(`/corrections/${row.key}`)}>{summariseCorrection(visit, custody, row)}</a>
 );
 
 export function WaitingCorrections({ rows, ...shown }: Corrections) {
@@ -56,7 +56,7 @@ export function EntriesPage({
   custody,
   lot,
   page: { rows, next },
-}: Shown & { readonly lot: string; readonly page: Page<EntryRow> }) {
+}: CorrectionPageProps & { readonly lot: string; readonly page: Page<EntryRow> }) {
   const {
     custody: { corrections: words },
     readable,
@@ -72,7 +72,7 @@ export function EntriesPage({
         {rows.map((row) => (
           <li>
             <a href={visit.to(entryPath(row))}>
-              {entryName(visit, custody, row)}: {row.amount === '0' ? words.struck : exactAmount(visit, row)}
+              {entryName(visit, custody, row)}: {row.amount === '0' ? words.struck : formatExactQuantity(visit, row)}
             </a>
             <span>
               {visit.name(row.by)}, {visit.when(row.at)}

@@ -1,17 +1,17 @@
 // The pages for correcting entries.
-import { correctionsView, correctionsWhere, entriesOn, mayCorrect, unreadCorrections } from '../index.ts';
-import { anyLot, materialCustody, type CustodyTables } from '#custody';
+import { correctionsView, findCorrections, listLotEntries, mayCorrect, unreadCorrections } from '../index.ts';
+import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { CorrectionPages } from './corrections.controller.ts';
-import { entryPath, isSecond, summaryOf } from './corrections.ts';
+import { entryPath, mayConfirmCorrection, summariseCorrection } from './corrections.ts';
 import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
 
 const MOST_ON_A_LOT = 20;
 const MOST_WAITING = 200;
 
-function wentInto(custody: CustodyTables, load: string, heap: string): boolean {
-  let lot = anyLot(custody, load)?.mergedInto;
-  while (lot && lot !== heap) lot = anyLot(custody, lot)?.mergedInto;
+function wasMergedInto(custody: CustodyTables, load: string, heap: string): boolean {
+  let lot = findLotUnchecked(custody, load)?.mergedInto;
+  while (lot && lot !== heap) lot = findLotUnchecked(custody, lot)?.mergedInto;
   return lot === heap;
 }
 
@@ -25,13 +25,13 @@ export const correctionsPages: CustodyPages = {
         custody: { corrections: words },
       },
     } = visit;
-    const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustody)]);
+    const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
     const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
     const toConfirm = isOfficer
-      ? correctionsWhere(tables, viewer, { state: 'waiting' }).rows.filter((row) => isSecond(visit, row))
+      ? findCorrections(tables, viewer, { state: 'waiting' }).rows.filter((row) => mayConfirmCorrection(visit, row))
       : [];
     return [...toConfirm, ...unreadCorrections(tables, viewer)].map((row) => {
-      const [summary, href] = [summaryOf(visit, custody, row), `/corrections/${row.key}`];
+      const [summary, href] = [summariseCorrection(visit, custody, row), `/corrections/${row.key}`];
       return row.state === 'waiting'
         ? {
             href,
@@ -47,12 +47,12 @@ export const correctionsPages: CustodyPages = {
   async onLot(visit, { key: lot }, custody) {
     const { viewer } = visit;
     const tables = await visit.read(correctionsView);
-    const [entry, another] = entriesOn(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
+    const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
     const found = [{ lot }, { bookedOn: lot }].flatMap(
-      (where) => correctionsWhere(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows,
+      (where) => findCorrections(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows,
     );
-    const waiting = correctionsWhere(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
-    found.push(...waiting.filter((row) => wentInto(custody, row.lot, lot)));
+    const waiting = findCorrections(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
+    found.push(...waiting.filter((row) => wasMergedInto(custody, row.lot, lot)));
     const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
     return {
       acts: entry

@@ -1,29 +1,29 @@
 // Explains why a correction was rejected, and links to each later action that blocks it.
-import type { ActInTheWay } from '../index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { Mend } from '#web/kit/form.tsx';
+import type { BlockingAct } from '../index.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryPath } from './corrections.ts';
 
-function pathOf({ act, lot, position, quantity, partOf }: ActInTheWay): string {
+function blockingActPathOf({ act, lot, position, quantity, partOf }: BlockingAct): string {
   if (partOf?.kind === 'run') return `/runs/${partOf.id}`;
   const isEntry = quantity && !partOf && act !== 'split';
   return isEntry ? entryPath({ lot, entry: position }) : `/lots/${lot}`;
 }
 
-export function Refused({ visit }: { readonly visit: Visit }) {
+export function CorrectionErrors({ visit }: { readonly visit: Visit }) {
   const words = visit.words.custody.corrections;
-  const acts = (visit.refused?.rejection.details['acts'] ?? []) as readonly ActInTheWay[];
+  const acts = (visit.refused?.rejection.details['acts'] ?? []) as readonly BlockingAct[];
   return (
     <>
-      <Mend visit={visit} labels={{ amount: words.amount, reason: words.reason, why: words.why }} />
+      <ErrorSummary visit={visit} labels={{ amount: words.amount, reason: words.reason, why: words.why }} />
       {acts.length > 0 && (
         <ul class="news in-the-way">
           {acts.map((act) => (
             <li>
-              <a href={pathOf(act)}>
+              <a href={blockingActPathOf(act)}>
                 {words.kinds[act.act]}
-                {act.quantity && `: ${exactAmount(visit, act.quantity)}`}
+                {act.quantity && `: ${formatExactQuantity(visit, act.quantity)}`}
               </a>
               <span>
                 {visit.name(act.by)}, {visit.when(act.at)}

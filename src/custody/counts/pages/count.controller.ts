@@ -5,48 +5,59 @@ import { ModuleRef } from '@nestjs/core';
 import {
   ConfirmCountedLot,
   countById,
-  countsSeen,
+  listVisibleCounts,
   DismissCountedLot,
   lotsAt,
-  stockCounts,
+  stockCountsView,
   withOtherSheets,
   type Comparison,
   type Count,
 } from '../index.ts';
 import { heapsView, isMixed } from '../../heaps/index.ts';
-import { actsAs, materialCustody, membersAnd, movementRejections, type CustodyTables, type LotRow } from '#custody';
+import {
+  viewerActsFor,
+  materialCustodyView,
+  membersAnd,
+  movementRejections,
+  type CustodyTables,
+  type LotRow,
+} from '#custody';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, Views, type Html } from '#http';
 import { instantOf, maySee, msOf, subtract } from '#kernel';
 import { CommandExecutor } from '#runtime';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
-import { instantOfLocal } from '#web/speech.ts';
+import { parseLocalTime } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 import { placeOptions } from '../../lots/pages/place-options.ts';
-import { afterSheet, countOf, FilledCount } from './count.form.ts';
+import { pathAfterSheet, toCountPlaceCommand, FilledCount } from './count.form.ts';
 import { CountPage } from './count.page.tsx';
 import { CountsPage } from './counts.page.tsx';
-import { mayConfirm } from './seconds.ts';
+import { mayConfirm } from './may-confirm.ts';
 import { SheetPage } from './sheet.page.tsx';
 
 /** The time of the count in epoch ms: the time that the user entered, or else when the sheet was first opened. */
 function timeOfCount({ refused, query, community, say }: Visit): number {
   const begun = refused?.typed.get('occurredAt') ?? query['occurredAt'];
   if (begun !== undefined) return Math.min(Date.parse(begun) || say.now, say.now);
-  const stated = instantOfLocal(query['when'] ?? '', community?.timeZone ?? 'UTC') ?? say.now;
+  const stated = parseLocalTime(query['when'] ?? '', community?.timeZone ?? 'UTC') ?? say.now;
   if (stated > say.now) throw movementRejections.NotHappenedYet();
   return stated;
 }
 
 /** The lots that the reader can count, without duplicates. */
-function countable(visit: Visit, books: readonly CustodyTables[], place: Parameters<typeof lotsAt>[1]): LotRow[] {
+function findCountableLots(
+  visit: Visit,
+  books: readonly CustodyTables[],
+  place: Parameters<typeof lotsAt>[1],
+): LotRow[] {
   const lots = new Map(books.flatMap((tables) => [...lotsAt(tables, place)]).map((lot) => [lot.key, lot]));
-  return [...lots.values()].filter(({ custodian }) => actsAs(visit, custodian, 'transfers'));
+  return [...lots.values()].filter(({ custodian }) => viewerActsFor(visit, custodian, 'transfers'));
 }
 
-async function wholeCount(visit: Visit, id: string): Promise<Count | undefined> {
-  const tables = await visit.read(stockCounts);
+async function loadCountWithAllSheets(visit: Visit, id: string): Promise<Count | undefined> {
+  const tables = await visit.read(stockCountsView);
   const count = countById(tables, visit.viewer, id);
   return count && withOtherSheets(tables, count);
 }
@@ -64,11 +75,11 @@ export class StockCountPages {
   @Page('')
   async counts(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const { rows, next } = countsSeen(await visit.read(stockCounts), visit.viewer, {
+    const { rows, next } = listVisibleCounts(await visit.read(stockCountsView), visit.viewer, {
       after: visit.query['cursor'] || undefined,
       limit: 20,
     });
-    const places = placeOptions(visit, await visit.read(materialCustody), visit.community?.community);
+    const places = placeOptions(visit, await visit.read(materialCustodyView), visit.community?.community);
     return this.pages.show(visit, {
       title: visit.words.custody.counts.title,
       section: 'materials',
@@ -79,7 +90,7 @@ export class StockCountPages {
   @Page('new')
   async sheet(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { refused, query, viewer } = visit;
-    const tables = await visit.read(materialCustody);
+    const tables = await visit.read(materialCustodyView);
     const place = tables.place.get(refused?.typed.get('place') ?? query['place'] ?? '');
     if (!place || !maySee(viewer, membersAnd(place.party)) || visit.isPast) {
       if (refused) throw refused.rejection;
@@ -88,8 +99,8 @@ export class StockCountPages {
     const time = timeOfCount(visit);
     const sheet = Math.max(1, Number.parseInt(refused?.typed.get('sheet:number') ?? query['sheet'] ?? '', 10) || 1);
     // Combine past and current stock: lots may have left since the count, and others may have been entered late.
-    const lots = countable(visit, [await this.booksAt(visit, time), tables], place);
-    const previous = await wholeCount(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
+    const lots = findCountableLots(visit, [await this.readCustodyAt(visit, time), tables], place);
+    const previous = await loadCountWithAllSheets(visit, refused?.typed.get('previous') ?? query['previous'] ?? '');
     const heaps = await visit.read(heapsView);
     const isHeap = (lot: string) => isMixed(heaps, lot);
     const main = SheetPage({
@@ -117,23 +128,23 @@ export class StockCountPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const command = countOf(visit, await visit.read(materialCustody), filled);
+    const command = toCountPlaceCommand(visit, await visit.read(materialCustodyView), filled);
     const isSkipped = command.lots.length === 0 && (filled.hasNext || filled.previous !== undefined);
-    if (isSkipped) return new SeeOther(afterSheet(filled, filled.previous));
-    return this.forms.carryOut(command, acting, ({ id }) => afterSheet(filled, id));
+    if (isSkipped) return new SeeOther(pathAfterSheet(filled, filled.previous));
+    return this.forms.carryOut(command, acting, ({ id }) => pathAfterSheet(filled, id));
   }
 
   @Page(':count')
   async count(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const id = visit.params['count'] ?? '';
-    const count = (await wholeCount(visit, id)) ?? notFound('count', id);
+    const count = (await loadCountWithAllSheets(visit, id)) ?? notFound('count', id);
     const main = CountPage({
       visit,
       count,
-      tables: await visit.read(materialCustody),
-      uncounted: await this.uncounted(visit, count),
-      toBook: await this.toBook(visit, count),
+      tables: await visit.read(materialCustodyView),
+      uncounted: await this.countOmittedLots(visit, count),
+      toBook: await this.previewBookings(visit, count),
     });
     return this.pages.show(visit, {
       title: `${visit.words.custody.counts.title}: ${count.location}`,
@@ -154,21 +165,21 @@ export class StockCountPages {
     return this.forms.carryOut(command, acting, `/counts/${command.count}`);
   }
 
-  private async booksAt(visit: Visit, time: number): Promise<CustodyTables> {
+  private async readCustodyAt(visit: Visit, time: number): Promise<CustodyTables> {
     const asOf = Math.min(this.log.positionAt(time), visit.position);
-    return (await this.views.read(materialCustody, { asOf })).tables;
+    return (await this.views.read(materialCustodyView, { asOf })).tables;
   }
 
   /** The number of lots that were at the place but not counted. Only members see other people's lots. */
-  private async uncounted(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
+  private async countOmittedLots(visit: Visit, { place, location, occurredAt, lots }: Count): Promise<number> {
     const counted = new Set(lots.map(({ lot }) => lot));
-    const there = [...lotsAt(await this.booksAt(visit, msOf(occurredAt)), { key: place, name: location })];
+    const there = [...lotsAt(await this.readCustodyAt(visit, msOf(occurredAt)), { key: place, name: location })];
     const isSeen = ({ owner, custodian }: LotRow) => maySee(visit.viewer, membersAnd(owner, custodian));
     return there.filter((lot) => !counted.has(lot.key) && isSeen(lot)).length;
   }
 
   /** Dry-runs each confirmation that awaits the reader, and returns the amount that it would book, by lot. */
-  private async toBook(visit: Visit, count: Count): Promise<Map<string, string>> {
+  private async previewBookings(visit: Visit, count: Count): Promise<Map<string, string>> {
     const [amounts, actor] = [new Map<string, string>(), visit.viewer.person];
     if (actor === undefined || visit.isPast || !mayConfirm(visit, count)) return amounts;
     const executor = this.modules.get(CommandExecutor, { strict: false });

@@ -1,10 +1,10 @@
 // The fields of a submitted count sheet, and the command that they become.
 import { IsBoolean, IsInt, IsObject, IsUUID, Min } from 'class-validator';
 import { CountPlace } from '../index.ts';
-import { anyLot, custodyRejections, type CustodyTables } from '#custody';
+import { findLotUnchecked, custodyRejections, type CustodyTables } from '#custody';
 import { edgeRejections } from '#http';
 import { IsInstant, Optional } from '#validation';
-import { typedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 import { defined, quantityOf } from '#kernel';
 
@@ -41,23 +41,28 @@ export class FilledCount {
  * The URL to go to after a sheet is recorded. All sheets share the first one's time, so they page through the same
  * lots.
  */
-export function afterSheet({ place, occurredAt, sheet, hasNext }: FilledCount, count: string | undefined): string {
+export function pathAfterSheet({ place, occurredAt, sheet, hasNext }: FilledCount, count: string | undefined): string {
   if (!hasNext) return `/counts/${count}`;
   return `/counts/new?${new URLSearchParams({ place, occurredAt, sheet: String(sheet + 1), ...defined({ previous: count }) })}`;
 }
 
-export function countOf(
+export function toCountPlaceCommand(
   visit: Visit,
   tables: CustodyTables,
   { place, occurredAt, amounts = {} }: FilledCount,
 ): CountPlace {
   if (Object.keys(amounts).length > LOTS_PER_SHEET) throw edgeRejections.ListTooLong({ longest: LOTS_PER_SHEET });
   const lots = Object.entries(amounts).map(([lot, typed]) => {
-    const row = anyLot(tables, lot);
+    const row = findLotUnchecked(tables, lot);
     if (!row) throw custodyRejections.NoSuchLot();
     return {
       lot,
-      quantity: typedQuantity(visit, `amounts.${lot}`, typeof typed === 'string' ? typed : '', quantityOf(row).unit),
+      quantity: parseTypedQuantity(
+        visit,
+        `amounts.${lot}`,
+        typeof typed === 'string' ? typed : '',
+        quantityOf(row).unit,
+      ),
     };
   });
   return Object.assign(new CountPlace(), { place, occurredAt, lots });

@@ -1,17 +1,17 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine, Outcome } from '../index.ts';
 import type { CustodyTables } from '#custody';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, patternOf, Swatch } from '#web/kit/material.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import { lotName } from '../../enforcement/pages/refused-lot.tsx';
-import { mayConfirm } from './seconds.ts';
+import { mayConfirm } from './may-confirm.ts';
 
-interface Seen {
+interface CountPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly count: Count;
@@ -21,23 +21,23 @@ interface Seen {
   readonly toBook: ReadonlyMap<string, string>;
 }
 
-type OfLine = Seen & { readonly line: CountLine };
+type CountLineProps = CountPageProps & { readonly line: CountLine };
 
-const amountOf = (visit: Visit, { unit }: CountLine, amount: string): string =>
-  exactAmount(visit, quantityOf({ amount, unit }));
+const formatLineAmount = (visit: Visit, { unit }: CountLine, amount: string): string =>
+  formatExactQuantity(visit, quantityOf({ amount, unit }));
 
-const LotLink = ({ visit, tables, line }: OfLine) => (
+const LotLink = ({ visit, tables, line }: CountLineProps) => (
   <a href={visit.to(`/lots/${line.lot}`)}>
-    {lotName(visit, line.lot)}, {stuffOf(visit, tables, line.material)}
+    {lotName(visit, line.lot)}, {materialInSentence(visit, tables, line.material)}
   </a>
 );
 
-function Bar({ line }: Pick<OfLine, 'line'>) {
+function DifferenceBar({ line }: Pick<CountLineProps, 'line'>) {
   const [counted, book] = [Number(line.counted), Math.max(0, Number(line.book))];
   const shared = Math.floor((100 * Math.min(counted, book)) / (Math.max(counted, book) || 1));
   return (
     <svg class="count-bar" width="100%" height="44" aria-hidden="true">
-      <rect width={`${shared}%`} height="44" fill={patternOf(line.material)} />
+      <rect width={`${shared}%`} height="44" fill={patternFillOf(line.material)} />
       <rect
         x={`${shared}%`}
         y="1"
@@ -50,7 +50,7 @@ function Bar({ line }: Pick<OfLine, 'line'>) {
 }
 
 /** If later entries have changed the difference, describes the amount that was, or would be, booked instead. */
-function revision({ visit, line, toBook }: OfLine): string | undefined {
+function describeRevisedDifference({ visit, line, toBook }: CountLineProps): string | undefined {
   const { revised, confirming } = visit.words.custody.counts;
   const [words, amount] =
     line.outcome === 'booked' || line.outcome === 'agrees'
@@ -59,10 +59,10 @@ function revision({ visit, line, toBook }: OfLine): string | undefined {
   if (amount === undefined || amount === line.difference) return undefined;
   return amount === '0'
     ? words.nothing
-    : words[amount.startsWith('-') ? 'lost' : 'found'](amountOf(visit, line, amount.replace('-', '')));
+    : words[amount.startsWith('-') ? 'lost' : 'found'](formatLineAmount(visit, line, amount.replace('-', '')));
 }
 
-function Difference(props: OfLine) {
+function Difference(props: CountLineProps) {
   const { visit, count, line } = props;
   const { counts: words } = visit.words.custody;
   const isShort = line.difference.startsWith('-');
@@ -71,25 +71,25 @@ function Difference(props: OfLine) {
   const path = `/counts/${line.count}/lots/${line.lot}`;
   const outcomes = { ...words.outcomes, booked: isShort ? words.lost : words.found };
   const state = confirms ? words.check : outcomes[line.outcome as Outcome];
-  const revised = revision(props);
+  const revised = describeRevisedDifference(props);
   return (
     <section class={confirms ? 'yours' : undefined}>
       <h2>
         <LotLink {...props} />
       </h2>
-      <Bar line={line} />
+      <DifferenceBar line={line} />
       <dl class="key">
         <div>
           <dt>{words.counted}</dt>
-          <dd>{amountOf(visit, line, line.counted)}</dd>
+          <dd>{formatLineAmount(visit, line, line.counted)}</dd>
         </div>
         <div>
           <dt>{words.book}</dt>
-          <dd>{amountOf(visit, line, line.book)}</dd>
+          <dd>{formatLineAmount(visit, line, line.book)}</dd>
         </div>
         <div>
           <dt>{isShort ? words.missing : words.extra}</dt>
-          <dd>{amountOf(visit, line, line.difference.replace('-', ''))}</dd>
+          <dd>{formatLineAmount(visit, line, line.difference.replace('-', ''))}</dd>
         </div>
       </dl>
       <p>
@@ -111,7 +111,7 @@ function Difference(props: OfLine) {
   );
 }
 
-export function CountPage(seen: Seen) {
+export function CountPage(seen: CountPageProps) {
   const {
     visit,
     uncounted,
@@ -132,7 +132,7 @@ export function CountPage(seen: Seen) {
         />
       </h1>
       <p class="quote">{words.coverage(lots.length, uncounted)}</p>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       <div class="count-result">
         {differing
           .toSorted((a, b) => rank(a) - rank(b))
@@ -148,7 +148,7 @@ export function CountPage(seen: Seen) {
                   <Swatch code={line.material} />
                   <div>
                     <LotLink {...seen} line={line} />
-                    <span>{amountOf(visit, line, line.counted)}</span>
+                    <span>{formatLineAmount(visit, line, line.counted)}</span>
                   </div>
                 </li>
               ))}
@@ -164,8 +164,8 @@ export function CountPage(seen: Seen) {
 }
 
 /** The notice on a lot's page while a count's difference awaits confirmation. */
-export function WaitingCount({ visit, line }: Pick<OfLine, 'visit' | 'line'>) {
-  const text = visit.words.custody.counts.inDoubt(amountOf(visit, line, line.counted));
+export function WaitingCount({ visit, line }: Pick<CountLineProps, 'visit' | 'line'>) {
+  const text = visit.words.custody.counts.inDoubt(formatLineAmount(visit, line, line.counted));
   return (
     <p class="quote">
       <a href={visit.to(`/counts/${line.count}`)}>{text}</a>

@@ -11,7 +11,7 @@ interface Counts {
   readonly next: string | undefined;
 }
 
-function Start({ visit, places }: Pick<Counts, 'visit' | 'places'>) {
+function StartCountForm({ visit, places }: Pick<Counts, 'visit' | 'places'>) {
   const { start: words } = visit.words.custody.counts;
   return (
     <section>
@@ -41,7 +41,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
         <Phrase of={words.heading} />
       </h1>
       <div class="two">
-        {!visit.isPast && <Start visit={visit} places={places} />}
+        {!visit.isPast && <StartCountForm visit={visit} places={places} />}
         <section>
           <h2>{words.all}</h2>
           {rows.length === 0 && <p>{words.none}</p>}

@@ -1,9 +1,9 @@
 // The pages for counting stock.
-import { stockCounts } from '../index.ts';
+import { stockCountsView } from '../index.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { StockCountPages } from './count.controller.ts';
 import { WaitingCount } from './count.page.tsx';
-import { mayConfirm } from './seconds.ts';
+import { mayConfirm } from './may-confirm.ts';
 
 export const countsPages: CustodyPages = {
   routes: [StockCountPages],
@@ -16,7 +16,7 @@ export const countsPages: CustodyPages = {
   async tasks(visit) {
     if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
     const { waits, review } = visit.words.custody.counts;
-    const { rows } = (await visit.read(stockCounts)).count.list({ where: { state: 'waiting' } });
+    const { rows } = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
     return rows
       .filter((count) => mayConfirm(visit, count))
       .map(({ key, countedBy, location, waiting }) => ({
@@ -30,7 +30,7 @@ export const countsPages: CustodyPages = {
 
   async onLot(visit, lot) {
     if (!visit.viewer.member) return {};
-    const [line] = (await visit.read(stockCounts)).line.list({
+    const [line] = (await visit.read(stockCountsView)).line.list({
       where: { lot: lot.key, outcome: 'waiting' },
       limit: 1,
     }).rows;

@@ -2,11 +2,11 @@
 import type { Count } from '../index.ts';
 import type { CustodyTables, LotRow } from '#custody';
 import { AmountField } from '#web/kit/amount.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import { lotName, RefusedLot } from '../../enforcement/pages/refused-lot.tsx';
 import { LOTS_PER_SHEET } from './count.form.ts';
@@ -30,7 +30,8 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
   const { sheet: words, all: allCounts } = visit.words.custody.counts;
   const sheets = Math.ceil(all.length / LOTS_PER_SHEET);
   const lots = all.slice((sheet - 1) * LOTS_PER_SHEET, sheet * LOTS_PER_SHEET);
-  const label = (lot: LotRow): string => `${lotName(visit, lot.key)}, ${stuffOf(visit, tables, lot.material)}`;
+  const label = (lot: LotRow): string =>
+    `${lotName(visit, lot.key)}, ${materialInSentence(visit, tables, lot.material)}`;
   const hint = (lot: LotRow): string => (isHeap(lot.key) ? words.heap : lot.provenance);
   return (
     <div class="count-sheet">
@@ -44,7 +45,7 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
         <Phrase of={words.heading(place.name)} />
       </h1>
       <p class="quote">{lots.length === 0 ? words.empty : words.how(visit.say.dayAndTime(occurredAt))}</p>
-      <Mend visit={visit} labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, label(lot)]))} />
+      <ErrorSummary visit={visit} labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, label(lot)]))} />
       <RefusedLot visit={visit} />
       {lots.length > 0 && (
         <PostForm action="/counts">

@@ -1,4 +1,4 @@
-import { Mend } from '#web/kit/form.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import { Roll } from '#web/kit/roll.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -46,7 +46,7 @@ export function Refusal({ visit, refusal, labels }: RefusalProps) {
   const { refused, offer, answer, ask } = visit.words.materials;
   if (!refusal)
     return (
-      <Mend
+      <ErrorSummary
         visit={visit}
         labels={{
           to: offer.to,

@@ -1,9 +1,9 @@
 // Explains a refusal by protocol or barrier: which rules applied, what each says, and the vote that adopted it.
 import type { Clause, ClauseKind, Denial } from '#community';
-import { proposalFor, type GovernanceTables, type mandatesView, type ProposalRow } from '#governance';
+import { findVisibleProposal, type GovernanceTables, type mandatesView, type ProposalRow } from '#governance';
 import type { Rejection } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import { standingOf, type Standing } from '#governance/proposals/pages/proposal.ts';
+import { describeVoteStanding, type VoteStanding } from '#governance/proposals/pages/proposal.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -14,7 +14,7 @@ export interface DecidingRule {
   /** A sentence that says when the protocol was decided. */
   readonly decided: string;
   readonly vote: ProposalRow | undefined;
-  readonly standing: Standing | undefined;
+  readonly standing: VoteStanding | undefined;
 }
 
 export interface RefusalExplained {
@@ -36,16 +36,16 @@ interface Details {
   readonly barriers?: readonly { readonly barrier: string; readonly words: string }[];
 }
 
-const isByRule = ({ name }: Rejection): boolean => name === 'DeniedByProtocol' || name === 'DeniedByBarrier';
+const isDeniedByRule = ({ name }: Rejection): boolean => name === 'DeniedByProtocol' || name === 'DeniedByBarrier';
 
 /** Returns undefined for other kinds of rejection, which need only their usual one-sentence message. */
-export function explainedRefusal(
+export function explainRuleRefusal(
   visit: Visit,
   governance: GovernanceTables,
   { barrier }: ReaderOf<(typeof mandatesView)['tables']>,
   rejection = visit.refused?.rejection,
 ): RefusalExplained | undefined {
-  if (!rejection || !isByRule(rejection)) return undefined;
+  if (!rejection || !isDeniedByRule(rejection)) return undefined;
   const {
     words: {
       materials: { refused, rules: said },
@@ -63,7 +63,7 @@ export function explainedRefusal(
       clauses.some(({ protocol, clause }) => protocol === code && clause === id),
     );
     kinds.push(...deciding.map(({ kind }) => kind));
-    const vote = proposalFor(governance, viewer, text.proposal);
+    const vote = findVisibleProposal(governance, viewer, text.proposal);
     const closedAt = vote?.closesAt ?? null;
     const day = closedAt !== null && closedAt <= text.enactedAt ? say.end.day(closedAt) : say.day(text.enactedAt);
     return [
@@ -73,7 +73,7 @@ export function explainedRefusal(
         says: deciding.map((clause) => clauseInWords(visit, clause)),
         decided: refused.decided(day),
         vote,
-        standing: vote && standingOf(visit, governance, vote),
+        standing: vote && describeVoteStanding(visit, governance, vote),
       },
     ];
   });

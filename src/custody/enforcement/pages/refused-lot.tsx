@@ -1,9 +1,10 @@
 // When an action on several lots is rejected, says which lot caused it.
-import { numberOf } from '#custody';
+import { lotNumberOf } from '#custody';
 import type { Visit } from '#web/visit.ts';
-import { numberShown } from '../../lots/pages/naming.ts';
+import { formatLotNumber } from '../../lots/pages/naming.ts';
 
-export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+export const lotName = ({ words }: Visit, lot: string): string =>
+  words.materials.number(formatLotNumber(lotNumberOf(lot)));
 
 export function RefusedLot({ visit }: { readonly visit: Visit }) {
   const lot = visit.refused?.rejection.details['lot'];

@@ -1,20 +1,20 @@
 // The page for accepting a load: the weighed amount, any refused part with its reason, and where to store it.
-import { tolerancePercent, weighedIn } from '../index.ts';
+import { tolerancePercent, checkArrivalAmounts } from '../index.ts';
 import type { CustodyTables, TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
-import { AmountField, exactAmount, exactNumber, unitName } from '#web/kit/amount.tsx';
+import { AmountField, formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { Attachment } from '#web/kit/file.tsx';
-import { faultIn, Field, PostForm, Select } from '#web/kit/form.tsx';
+import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { whom } from '../../lots/pages/naming.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
-import { typedAmounts } from './handovers.form.ts';
-import { differenceInWords, giverOf, LoadBar, loadOf, offerInWords, type Load } from './load.tsx';
+import { parseArrivalAmounts } from './handovers.form.ts';
+import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, type Load } from './load.tsx';
 
-export interface ArrivalSeen {
+export interface ArrivalPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly transfer: TransferRow;
@@ -24,10 +24,11 @@ export interface ArrivalSeen {
 const MOST_PLACES = 200;
 
 /** Reads a field from a rejected form, or from the query string that the live preview script sends. */
-const typed = ({ refused, query }: Visit, name: string): string | undefined => refused?.typed.get(name) ?? query[name];
+const typedValueOf = ({ refused, query }: Visit, name: string): string | undefined =>
+  refused?.typed.get(name) ?? query[name];
 
 /** Previews the effect of accepting the typed amounts, using the same rule as the decider. */
-function preview({ visit, transfer }: ArrivalSeen): {
+function previewArrival({ visit, transfer }: ArrivalPageProps): {
   readonly load?: Load;
   readonly headline: string;
   readonly effects?: string;
@@ -35,9 +36,14 @@ function preview({ visit, transfer }: ArrivalSeen): {
   const { load: words, arrival } = visit.words.custody.handovers;
   const [offered, giver] = [quantityOf(transfer), visit.name(transfer.from)];
   try {
-    const amounts = typedAmounts(visit, transfer, typed(visit, 'arrived'), typed(visit, 'refused'));
-    const { arrived, refused, difference } = weighedIn(offered, amounts);
-    const load = loadOf(transfer, arrived.amount, refused?.amount);
+    const amounts = parseArrivalAmounts(
+      visit,
+      transfer,
+      typedValueOf(visit, 'arrived'),
+      typedValueOf(visit, 'refused'),
+    );
+    const { arrived, refused, difference } = checkArrivalAmounts(offered, amounts);
+    const load = breakDownLoad(transfer, arrived.amount, refused?.amount);
     const outcomes = { open: words.open(giver), tolerated: words.tolerated(tolerancePercent(offered)) };
     const effects = [refused && arrival.goesBack(giver), difference && outcomes[difference]].filter(Boolean).join(' ');
     return { load, headline: differenceInWords(visit, load), effects };
@@ -48,10 +54,10 @@ function preview({ visit, transfer }: ArrivalSeen): {
   }
 }
 
-function Scale({ visit, transfer }: ArrivalSeen) {
+function ArrivedAmountField({ visit, transfer }: ArrivalPageProps) {
   const words = visit.words.custody.handovers.arrival;
   const offered = quantityOf(transfer);
-  const fault = faultIn(visit, 'arrived');
+  const fault = fieldErrorOf(visit, 'arrived');
   return (
     <div class="load-scale">
       <label for="arrived">{words.amount[dimensionOf(offered.unit)]}</label>
@@ -60,7 +66,7 @@ function Scale({ visit, transfer }: ArrivalSeen) {
         <input
           id="arrived"
           name="arrived"
-          value={typed(visit, 'arrived') ?? exactNumber(visit, offered.amount)}
+          value={typedValueOf(visit, 'arrived') ?? formatExactNumber(visit, offered.amount)}
           inputMode="decimal"
           autocomplete="off"
           required
@@ -74,14 +80,14 @@ function Scale({ visit, transfer }: ArrivalSeen) {
 }
 
 /** Only members can file evidence. */
-function Photo({ visit, transfer }: ArrivalSeen) {
+function Photo({ visit, transfer }: ArrivalPageProps) {
   const { show, photo } = visit.words.custody.handovers.arrival;
   return visit.viewer.member ? (
-    <Attachment visit={visit} label={show(giverOf(visit, transfer))} camera={photo} />
+    <Attachment visit={visit} label={show(giverNameOf(visit, transfer))} camera={photo} />
   ) : null;
 }
 
-function RefusedPart(seen: ArrivalSeen) {
+function RefusedPart(seen: ArrivalPageProps) {
   const { visit, transfer } = seen;
   const words = visit.words.custody.handovers.arrival;
   const reasons = [...words.reasons.map((reason) => [reason, reason]), ['', words.other]];
@@ -92,7 +98,7 @@ function RefusedPart(seen: ArrivalSeen) {
       <div class="load-reasons" role="radiogroup" aria-label={words.why}>
         {reasons.map(([value, label]) => (
           <label>
-            <input type="radio" name="why" value={value} checked={typed(visit, 'why') === value} />
+            <input type="radio" name="why" value={value} checked={typedValueOf(visit, 'why') === value} />
             {label}
           </label>
         ))}
@@ -104,7 +110,7 @@ function RefusedPart(seen: ArrivalSeen) {
 }
 
 /** Suggests the place where the receiver keeps their newest lot. */
-function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalSeen) {
+function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalPageProps) {
   const {
     materials: { answer },
     custody: {
@@ -116,7 +122,7 @@ function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalSeen) {
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
   const [hasPlaces, hint] = [places.length > 0, answer.placeHint(tables.lot.get(lot)?.location ?? '')];
-  const isOpen = Boolean(typed(visit, 'when') || (hasPlaces && typed(visit, 'location')));
+  const isOpen = Boolean(typedValueOf(visit, 'when') || (hasPlaces && typedValueOf(visit, 'location')));
   return (
     <>
       <details open={isOpen}>
@@ -140,7 +146,7 @@ function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalSeen) {
   );
 }
 
-export function ArrivalPage(seen: ArrivalSeen) {
+export function ArrivalPage(seen: ArrivalPageProps) {
   const { visit, tables, transfer, refusal } = seen;
   const {
     materials: { answer },
@@ -148,7 +154,7 @@ export function ArrivalPage(seen: ArrivalSeen) {
       handovers: { arrival: words, back },
     },
   } = visit.words;
-  const { load, headline, effects } = preview(seen);
+  const { load, headline, effects } = previewArrival(seen);
   const labels = {
     arrived: words.amount[dimensionOf(quantityOf(transfer).unit)],
     refused: words.refused,
@@ -158,12 +164,12 @@ export function ArrivalPage(seen: ArrivalSeen) {
   return (
     <div class="handover">
       <div class="load-head">
-        <h1>{words.title(giverOf(visit, transfer))}</h1>
+        <h1>{words.title(giverNameOf(visit, transfer))}</h1>
         <a href={`/lots/${transfer.lot}`}>{back}</a>
       </div>
       <Refusal visit={visit} refusal={refusal} labels={labels} />
       <PostForm id="arrival" action={`/transfers/${transfer.key}/arrival`} onBehalfOf={onBehalfOf(visit, transfer.to)}>
-        <Scale {...seen} />
+        <ArrivedAmountField {...seen} />
         <p class="load-says">
           {offerInWords(visit, tables, transfer)}{' '}
           <b id="headline" role="status" data-preview>
@@ -176,7 +182,7 @@ export function ArrivalPage(seen: ArrivalSeen) {
         <RefusedPart {...seen} />
         <WhereAndWhen {...seen} />
         <p class="lead">
-          {answer.terms(visit.name(transfer.from), transfer.passes !== 'custody', whom(visit, transfer.owner))}{' '}
+          {answer.terms(visit.name(transfer.from), transfer.passes !== 'custody', partyAsObject(visit, transfer.owner))}{' '}
           <span id="effects" data-preview>
             {effects}
           </span>
@@ -185,7 +191,7 @@ export function ArrivalPage(seen: ArrivalSeen) {
           <button class="btn wide tall">
             {answer.accept}{' '}
             <span id="accepted" data-preview hidden>
-              {load && exactAmount(visit, load.accepted)}
+              {load && formatExactQuantity(visit, load.accepted)}
             </span>
           </button>
         </div>

@@ -1,11 +1,12 @@
 // The link to the request form, for readers who can use it.
-import { asksFor } from '#custody';
+import { partiesViewerRequestsFor } from '#custody';
 import type { Visit } from '#web/visit.ts';
 
-export const mayAsk = (visit: Visit): boolean => !visit.isPast && asksFor(visit).length > 0;
+export const mayRequestMaterial = (visit: Visit): boolean =>
+  !visit.isPast && partiesViewerRequestsFor(visit).length > 0;
 
-export const AskLink = ({ visit }: { readonly visit: Visit }) =>
-  mayAsk(visit) ? (
+export const RequestMaterialLink = ({ visit }: { readonly visit: Visit }) =>
+  mayRequestMaterial(visit) ? (
     <p class="acts">
       <a class="btn" href="/requests/new">
         {visit.words.custody.handovers.asking.title}

@@ -1,18 +1,25 @@
 // The form for requesting an amount of a material, and the list from which a keeper picks a lot to meet a request.
-import { actsAs, asksFor, lotsFound, materials as catalogueOf, type CustodyTables, type RequestRow } from '#custody';
+import {
+  viewerActsFor,
+  partiesViewerRequestsFor,
+  searchLots,
+  listMaterials as catalogueOf,
+  type CustodyTables,
+  type RequestRow,
+} from '#custody';
 import { UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
-import { partiesWorked } from '../../lots/pages/worked.ts';
+import { partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { AskForm } from '../../lots/pages/acts.page.tsx';
-import { numberShown, what } from '../../lots/pages/naming.ts';
+import { RequestForm } from '../../lots/pages/acts.page.tsx';
+import { formatLotNumber, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 import { hasLoads } from '../../lots/pages/requests.ts';
 
-interface Seen {
+interface RequestPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
 }
@@ -20,15 +27,19 @@ interface Seen {
 const MOST_MATERIALS = 500;
 const MOST_LOTS = 50;
 
-export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal: RefusalExplained | undefined }) {
+export function RequestMaterialPage({
+  visit,
+  tables,
+  refusal,
+}: RequestPageProps & { readonly refusal: RefusalExplained | undefined }) {
   const {
     materials: { intake },
     custody: {
       handovers: { asking: words },
     },
   } = visit.words;
-  const parties = visit.isPast ? [] : asksFor(visit);
-  const catalogue = byName(catalogueOf(tables, { limit: MOST_MATERIALS }).rows);
+  const parties = visit.isPast ? [] : partiesViewerRequestsFor(visit);
+  const catalogue = sortByName(catalogueOf(tables, { limit: MOST_MATERIALS }).rows);
   const options = catalogue.map(({ key, name }) => [key, name] as const);
   return (
     <div class="handover near">
@@ -38,7 +49,7 @@ export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal
       <p class="big">{parties.length > 0 ? words.lead : words.representativesOnly}</p>
       <Refusal visit={visit} refusal={refusal} labels={{ material: intake.material, amount: intake.amount }} />
       {parties.length > 0 && (
-        <AskForm visit={visit} action="/requests" as={parties}>
+        <RequestForm visit={visit} action="/requests" as={parties}>
           <Select visit={visit} name="material" label={intake.material} options={[['', intake.choose], ...options]} />
           <div class="seek">
             <Field visit={visit} name="amount" label={intake.amount} inputMode="decimal" autocomplete="off" required />
@@ -49,14 +60,14 @@ export function AskingPage({ visit, tables, refusal }: Seen & { readonly refusal
               options={UNITS.map((unit) => [unit, unitName(visit, unit)])}
             />
           </div>
-        </AskForm>
+        </RequestForm>
       )}
     </div>
   );
 }
 
 /** Lists the newest available lots of the requested material that a keeper can hand over. */
-export function ChooseLot({ visit, tables, request }: Seen & { readonly request: RequestRow }) {
+export function ChooseLot({ visit, tables, request }: RequestPageProps & { readonly request: RequestRow }) {
   const { key, material, holder } = request;
   const {
     materials,
@@ -64,9 +75,9 @@ export function ChooseLot({ visit, tables, request }: Seen & { readonly request:
       handovers: { asking: words, loads },
     },
   } = visit.words;
-  if (visit.isPast || !actsAs(visit, holder, 'transfers')) return null;
-  const free = partiesWorked(visit)
-    .flatMap((custodian) => lotsFound(tables, visit.viewer, { material, custodian, limit: MOST_LOTS }).rows)
+  if (visit.isPast || !viewerActsFor(visit, holder, 'transfers')) return null;
+  const free = partiesReaderActsFor(visit)
+    .flatMap((custodian) => searchLots(tables, visit.viewer, { material, custodian, limit: MOST_LOTS }).rows)
     .filter(({ transfer, container, inTrustFor }) => transfer === null && container === null && inTrustFor === null);
   return (
     <div class="yours deed">
@@ -76,9 +87,9 @@ export function ChooseLot({ visit, tables, request }: Seen & { readonly request:
         {free.map((lot) => (
           <li>
             <a href={`/lots/${lot.key}/handover?request=${key}`}>
-              {what(visit, tables, lot)}
+              {describeMaterialAmount(visit, tables, lot)}
               <span>
-                {lot.location}, {materials.number(numberShown(lot.number))}
+                {lot.location}, {materials.number(formatLotNumber(lot.number))}
               </span>
             </a>
           </li>

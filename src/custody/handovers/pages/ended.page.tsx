@@ -1,16 +1,19 @@
 // Lists a lot's offers that were declined, withdrawn or expired.
-import { transfers, type CustodyTables, type LotRow } from '#custody';
+import { listTransfers, type CustodyTables, type LotRow } from '#custody';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
-const LATEST = 10;
+const MAX_OFFERS = 10;
 
 const hasEnded = (state: string) => state === 'declined' || state === 'withdrawn' || state === 'lapsed';
 
-export function endedOffers(visit: Visit, { key: lot }: LotRow, tables: CustodyTables) {
+export function renderEndedOffers(visit: Visit, { key: lot }: LotRow, tables: CustodyTables) {
   const { ended } = visit.words.custody.handovers;
-  const steps = transfers(tables, visit.viewer, { lot, limit: LATEST }).rows.flatMap(({ state, to, settledAt }) =>
-    hasEnded(state) && settledAt !== null ? { at: settledAt, text: ended[state](visit.name(to)), isAhead: false } : [],
+  const steps = listTransfers(tables, visit.viewer, { lot, limit: MAX_OFFERS }).rows.flatMap(
+    ({ state, to, settledAt }) =>
+      hasEnded(state) && settledAt !== null
+        ? { at: settledAt, text: ended[state](visit.name(to)), isAhead: false }
+        : [],
   );
   return steps.length === 0 ? undefined : (
     <section>

@@ -3,41 +3,48 @@ import { Controller } from '@nestjs/common';
 import { AddArrivalPhotos, ExplainDifference } from '../index.ts';
 import {
   lotById,
-  materialCustody,
-  mayWith,
+  materialCustodyView,
+  lotActionsFor,
   requestById,
   transferById,
   type LotEvent,
   type TransferRow,
 } from '#custody';
-import { defenceLog, evidenceOnFile } from '#defence/defence-log';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { defenceLogView, findEvidence } from '#defence/defence-log';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { casesOnHandover } from '#history/cases/pages/on-subject.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { actsOf } from '../../lots/pages/acts.ts';
-import { Adding } from '../../lots/pages/adding.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadLotActions } from '../../lots/pages/acts.ts';
+import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { ArrivalPage } from './arrival.page.tsx';
-import { AskingPage } from './asking.page.tsx';
-import { acceptanceOf, FilledArrival, FilledOffer, FilledRequest, offerOf, requestOf } from './handovers.form.ts';
-import { giverOf } from './load.tsx';
+import { RequestMaterialPage } from './asking.page.tsx';
+import {
+  toAcceptOfferCommand,
+  FilledArrival,
+  FilledOffer,
+  FilledRequest,
+  toOfferCommand,
+  toRequestMaterialCommand,
+} from './handovers.form.ts';
+import { giverNameOf } from './load.tsx';
 import { OfferPage } from './offer.page.tsx';
 import { RecordPage } from './record.page.tsx';
 
 /** Loads the data that all handover pages need. Asks anonymous visitors to sign in. */
-async function seenBy(visit: Visit) {
-  if (visit.viewer.person === undefined) membersOnly(visit.viewer);
-  const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
-  return { visit, tables, governance, refusal: explainedRefusal(visit, governance, await visit.read(mandatesView)) };
+async function loadHandoverPageData(visit: Visit) {
+  if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
+  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  return { visit, tables, governance, refusal: explainRuleRefusal(visit, governance, await visit.read(mandatesView)) };
 }
 
 async function transferOf(visit: Visit): Promise<TransferRow> {
   const id = visit.params['transfer'] ?? '';
-  return transferById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('transfer', id);
+  return transferById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('transfer', id);
 }
 
 @Controller()
@@ -45,7 +52,7 @@ export class HandoverPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   @Page('lots/:lot/handover')
@@ -57,9 +64,9 @@ export class HandoverPages {
       refused,
       words,
     } = visit;
-    const seen = await seenBy(visit);
+    const seen = await loadHandoverPageData(visit);
     const row = lotById(seen.tables, viewer, lot) ?? notFound('lot', lot);
-    const acts = await actsOf(visit, seen.tables, seen.governance, lot);
+    const acts = await loadLotActions(visit, seen.tables, seen.governance, lot);
     if (!acts?.may.offer.may && !refused) return new SeeOther(visit.to(`/lots/${lot}`));
     const request = requestById(seen.tables, viewer, refused?.typed.get('request') ?? query['request'] ?? '');
     return this.pages.show(visit, {
@@ -77,9 +84,9 @@ export class HandoverPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const offer = offerOf(visit, filled);
+    const offer = toOfferCommand(visit, filled);
     return this.forms.carryOut(
-      Object.assign(offer, { to: await this.adding.chosenRecipient(visit, acting, filled) }),
+      Object.assign(offer, { to: await this.adding.resolveRecipient(visit, acting, filled) }),
       acting,
       (done) => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`,
     );
@@ -88,23 +95,23 @@ export class HandoverPages {
   @Page('transfers/:transfer/arrival')
   async arrival(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people, now, isPast, refused, words } = visit;
-    const seen = { ...(await seenBy(visit)), transfer: await transferOf(visit) };
+    const seen = { ...(await loadHandoverPageData(visit)), transfer: await transferOf(visit) };
     const { tables, governance, transfer } = seen;
     const page = {
-      title: words.custody.handovers.arrival.title(giverOf(visit, transfer)),
+      title: words.custody.handovers.arrival.title(giverNameOf(visit, transfer)),
       section: 'materials',
     } as const;
     if (
       !isPast &&
       transfer.state === 'offered' &&
-      mayWith(tables, { viewer, people, governance, now }, transfer.lot)?.answer.may
+      lotActionsFor(tables, { viewer, people, governance, now }, transfer.lot)?.answer.may
     ) {
       return this.pages.show(visit, { ...page, alone: true, scripts: ['arrival'], main: ArrivalPage(seen) });
     }
     if (transfer.state !== 'accepted' && !refused) return new SeeOther(visit.to(`/lots/${transfer.lot}`));
-    const defence = await visit.read(defenceLog);
+    const defence = await visit.read(defenceLogView);
     const photos = ((transfer.evidence ?? []) as readonly string[]).flatMap(
-      (hash) => evidenceOnFile(defence, viewer, hash) ?? [],
+      (hash) => findEvidence(defence, viewer, hash) ?? [],
     );
     const cases = await casesOnHandover(visit, transfer);
     return this.pages.show(visit, { ...page, main: RecordPage({ ...seen, photos, cases }) });
@@ -118,7 +125,7 @@ export class HandoverPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     return this.forms.carryOut(
-      acceptanceOf(visit, await transferOf(visit), filled),
+      toAcceptOfferCommand(visit, await transferOf(visit), filled),
       acting,
       `/transfers/${filled.transfer}/arrival`,
     );
@@ -139,7 +146,11 @@ export class HandoverPages {
   @Page('requests/new')
   async asking(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.handovers.asking;
-    return this.pages.show(visit, { title, section: 'materials', main: AskingPage(await seenBy(visit)) });
+    return this.pages.show(visit, {
+      title,
+      section: 'materials',
+      main: RequestMaterialPage(await loadHandoverPageData(visit)),
+    });
   }
 
   @Form('requests', 'asking')
@@ -149,6 +160,10 @@ export class HandoverPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(requestOf(visit, filled), acting, ({ id }) => `/requests/${id as string}`);
+    return this.forms.carryOut(
+      toRequestMaterialCommand(visit, filled),
+      acting,
+      ({ id }) => `/requests/${id as string}`,
+    );
   }
 }

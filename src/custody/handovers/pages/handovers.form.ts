@@ -6,10 +6,10 @@ import { MATERIAL_CODE } from '../index.ts';
 import type { TransferRow } from '#custody';
 import { AMOUNT, compare, defined, isPositive, quantityOf, UNITS, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { exactNumber, typedQuantity } from '#web/kit/amount.tsx';
-import { typedMoment } from '#web/kit/earlier.tsx';
+import { formatExactNumber, parseTypedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ChosenRecipient } from '../../lots/pages/adding.ts';
+import { ChosenRecipient } from '../../lots/pages/inline-registration.ts';
 
 export class FilledOffer extends IntersectionType(
   OmitType(OfferCustody, ['to', 'quantity', 'occurredAt', 'moreToCome'] as const),
@@ -71,42 +71,44 @@ export class FilledRequest extends PickType(RequestMaterial, ['party', 'purpose'
   readonly unit!: Unit;
 }
 
-export function offerOf(visit: Visit, filled: FilledOffer): OfferCustody {
+export function toOfferCommand(visit: Visit, filled: FilledOffer): OfferCustody {
   const { amount, unit, when, afterwards, held, wanted, newParty: _, ...terms } = filled;
-  const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, unit);
+  const quantity = amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, unit);
   const isShort = held && wanted && compare(quantity ?? { amount: held, unit }, { amount: wanted, unit }) < 0;
   const moreToCome = afterwards || isShort ? true : undefined;
   return Object.assign(
     new OfferCustody(),
     terms,
-    defined({ quantity, moreToCome, occurredAt: typedMoment(visit, when) }),
+    defined({ quantity, moreToCome, occurredAt: parseTypedTime(visit, when) }),
   );
 }
 
 /** Omits `arrived` if the field still shows the offered amount. */
-export function typedAmounts(
+export function parseArrivalAmounts(
   visit: Visit,
   offer: TransferRow,
   arrived: string | undefined,
   refused: string | undefined,
 ) {
   const { amount, unit } = quantityOf(offer);
-  const part = refused ? typedQuantity(visit, 'refused', refused, unit) : undefined;
+  const part = refused ? parseTypedQuantity(visit, 'refused', refused, unit) : undefined;
   return defined({
     arrived:
-      arrived && arrived !== exactNumber(visit, amount) ? typedQuantity(visit, 'arrived', arrived, unit) : undefined,
+      arrived && arrived !== formatExactNumber(visit, amount)
+        ? parseTypedQuantity(visit, 'arrived', arrived, unit)
+        : undefined,
     refused: part && isPositive(part) ? part : undefined,
   });
 }
 
-export function acceptanceOf(visit: Visit, offer: TransferRow, filled: FilledArrival): AcceptOffer {
+export function toAcceptOfferCommand(visit: Visit, offer: TransferRow, filled: FilledArrival): AcceptOffer {
   const { transfer, why, note, evidence, place, location, when } = filled;
-  const amounts = typedAmounts(visit, offer, filled.arrived, filled.refused);
+  const amounts = parseArrivalAmounts(visit, offer, filled.arrived, filled.refused);
   const reason = [amounts.refused && why, note].filter(Boolean).join(': ') || undefined;
   const where = location === undefined ? defined({ place }) : { location };
-  const details = defined({ reason, evidence, occurredAt: typedMoment(visit, when) });
+  const details = defined({ reason, evidence, occurredAt: parseTypedTime(visit, when) });
   return Object.assign(new AcceptOffer(), { lot: offer.lot, transfer, ...amounts, ...where, ...details });
 }
 
-export const requestOf = (visit: Visit, { amount, unit, ...asked }: FilledRequest): RequestMaterial =>
-  Object.assign(new RequestMaterial(), asked, { quantity: typedQuantity(visit, 'amount', amount, unit) });
+export const toRequestMaterialCommand = (visit: Visit, { amount, unit, ...asked }: FilledRequest): RequestMaterial =>
+  Object.assign(new RequestMaterial(), asked, { quantity: parseTypedQuantity(visit, 'amount', amount, unit) });

@@ -1,10 +1,10 @@
 // A load at a glance: what was offered, and how much of it is accepted, refused and missing.
 import type { CustodyTables, TransferRow } from '#custody';
 import { isNegative, isPositive, negated, quantityOf, subtract, type Quantity } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 
 export interface Load {
   readonly accepted: Quantity;
@@ -15,7 +15,7 @@ export interface Load {
 }
 
 /** Splits a transfer into accepted, refused and missing amounts. The inputs default to the recorded amounts. */
-export function loadOf(
+export function breakDownLoad(
   transfer: TransferRow,
   arrivedAmount = transfer.arrived,
   refusedAmount = transfer.refused,
@@ -31,11 +31,11 @@ export function loadOf(
 }
 
 /** Formats a quantity with non-breaking spaces, so that the number and its unit stay on one line. */
-export const unbroken = (visit: Visit, amount: Quantity): string =>
-  exactAmount(visit, amount).replaceAll(' ', '\u00a0');
+export const formatNonBreaking = (visit: Visit, amount: Quantity): string =>
+  formatExactQuantity(visit, amount).replaceAll(' ', '\u00a0');
 
 /** Falls back to the party's name, because outside parties cannot see who acts for the community. */
-export const giverOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
+export const giverNameOf = (visit: Visit, { offeredBy, from }: TransferRow): string =>
   visit.nameOf(offeredBy) ?? visit.name(from);
 
 export function offerInWords(visit: Visit, tables: CustodyTables, transfer: TransferRow): string {
@@ -43,13 +43,16 @@ export function offerInWords(visit: Visit, tables: CustodyTables, transfer: Tran
     materials,
     custody: { handovers },
   } = visit.words;
-  const what = materials.of(unbroken(visit, quantityOf(transfer)), stuffOf(visit, tables, transfer.material));
-  return handovers.load.offered(giverOf(visit, transfer), what);
+  const what = materials.of(
+    formatNonBreaking(visit, quantityOf(transfer)),
+    materialInSentence(visit, tables, transfer.material),
+  );
+  return handovers.load.offered(giverNameOf(visit, transfer), what);
 }
 
 export function differenceInWords(visit: Visit, { difference, isOver }: Load): string {
   const { over, short } = visit.words.custody.handovers.load;
-  return isPositive(difference) ? (isOver ? over : short)(unbroken(visit, difference)) : '';
+  return isPositive(difference) ? (isOver ? over : short)(formatNonBreaking(visit, difference)) : '';
 }
 
 export function LoadBar({
@@ -74,7 +77,7 @@ export function LoadBar({
     <>
       <MaterialPatterns codes={[material]} />
       <svg class="roll" aria-hidden="true">
-        <rect width={share(accepted)} height="100%" fill={patternOf(material)} />
+        <rect width={share(accepted)} height="100%" fill={patternFillOf(material)} />
         <rect x={share(accepted)} width={share(refused)} height="100%" fill="url(#p-no)" />
         <rect class="load-gap" x={share(accepted + refused)} y="2%" width={share(missing)} height="96%" />
       </svg>
@@ -82,7 +85,7 @@ export function LoadBar({
         {key.map(([name, amount]) => (
           <div>
             <dt>{name}</dt>
-            <dd>{exactAmount(visit, amount)}</dd>
+            <dd>{formatExactQuantity(visit, amount)}</dd>
           </div>
         ))}
       </dl>

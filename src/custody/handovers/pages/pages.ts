@@ -1,17 +1,17 @@
 // The pages for handing over loads.
-import { materialCustody, openDifferences, secondsAwaited } from '#custody';
-import { protocolStatus } from '#governance';
+import { materialCustodyView, openDifferences, offersAwaitingConfirmation } from '#custody';
+import { protocolStatusView } from '#governance';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
-import { stuffOf, what } from '../../lots/pages/naming.ts';
-import { partiesTended } from '../../lots/pages/worked.ts';
-import { mayAsk } from './ask-link.tsx';
-import { endedOffers } from './ended.page.tsx';
+import { materialInSentence, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { mayRequestMaterial } from './ask-link.tsx';
+import { renderEndedOffers } from './ended.page.tsx';
 import { HandoverPages } from './handovers.controller.ts';
-import { differenceInWords, loadOf } from './load.tsx';
+import { differenceInWords, breakDownLoad } from './load.tsx';
 
-const MOST = 20;
+const MAX_TASKS = 20;
 
 async function offersToConfirm(visit: Visit): Promise<Task[]> {
   const {
@@ -23,11 +23,11 @@ async function offersToConfirm(visit: Visit): Promise<Task[]> {
     },
   } = visit;
   if (!viewer.member) return [];
-  const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
-  return secondsAwaited(tables, { viewer, people, now, governance }, MOST).map((offer) => ({
+  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  return offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS).map((offer) => ({
     kind: 'confirmations',
     urgency: 'normal',
-    title: waits.second(what(visit, tables, offer)),
+    title: waits.second(describeMaterialAmount(visit, tables, offer)),
     href: `/lots/${offer.lot}`,
     action: waits.confirm,
     deadline: offer.expiresAt ?? undefined,
@@ -36,18 +36,18 @@ async function offersToConfirm(visit: Visit): Promise<Task[]> {
 
 async function differencesToExplain(visit: Visit): Promise<Task[]> {
   const { viewer, words } = visit;
-  const tables = await visit.read(materialCustody);
-  return partiesTended(visit)
-    .flatMap((from) => openDifferences(tables, viewer, { from, limit: MOST }).rows)
+  const tables = await visit.read(materialCustodyView);
+  return partiesForReaderTasks(visit)
+    .flatMap((from) => openDifferences(tables, viewer, { from, limit: MAX_TASKS }).rows)
     .map((row) => {
       const received = words.custody.handovers.record.received(
         visit.name(row.to),
-        stuffOf(visit, tables, row.material),
+        materialInSentence(visit, tables, row.material),
       );
       return {
         kind: 'differences',
         urgency: 'normal',
-        title: `${received} ${differenceInWords(visit, loadOf(row))}`,
+        title: `${received} ${differenceInWords(visit, breakDownLoad(row))}`,
         href: `/transfers/${row.key}/arrival`,
         action: words.materials.waits.answer,
       };
@@ -58,9 +58,9 @@ export const handoversPages: CustodyPages = {
   routes: [HandoverPages],
 
   links: (visit) =>
-    mayAsk(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : [],
+    mayRequestMaterial(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : [],
 
-  onLot: (visit, lot, tables) => ({ section: endedOffers(visit, lot, tables) }),
+  onLot: (visit, lot, tables) => ({ section: renderEndedOffers(visit, lot, tables) }),
 
   tasks: async (visit) => [...(await offersToConfirm(visit)), ...(await differencesToExplain(visit))],
 };

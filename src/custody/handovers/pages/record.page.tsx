@@ -1,7 +1,7 @@
 // The page of a recorded handover: what arrived, what was refused, and the giver's response to any difference.
 import type { VNode } from 'preact';
 import { tolerancePercent } from '../index.ts';
-import { actsAs, type TransferRow } from '#custody';
+import { viewerActsFor, type TransferRow } from '#custody';
 import { isLate } from '../../ledger/index.ts';
 import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
@@ -10,26 +10,26 @@ import { Attachment } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { quantityOf } from '#kernel';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
-import { enteredInWords } from '../../sales/pages/entered.ts';
-import type { ArrivalSeen } from './arrival.page.tsx';
-import { differenceInWords, giverOf, LoadBar, loadOf, offerInWords, unbroken } from './load.tsx';
+import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import type { ArrivalPageProps } from './arrival.page.tsx';
+import { differenceInWords, giverNameOf, LoadBar, breakDownLoad, offerInWords, formatNonBreaking } from './load.tsx';
 
-interface RecordSeen extends ArrivalSeen {
+interface RecordPageProps extends ArrivalPageProps {
   readonly photos: readonly EvidenceRow[];
   readonly cases: VNode | undefined;
 }
 
-function Difference({ visit, transfer }: RecordSeen) {
+function Difference({ visit, transfer }: RecordPageProps) {
   const { record: words, load } = visit.words.custody.handovers;
   const { key, lot, from, difference } = transfer;
   if (difference === 'tolerated') return <p>{load.tolerated(tolerancePercent(quantityOf(transfer)))}</p>;
   if (difference !== 'open') return null;
-  if (visit.isPast || !actsAs(visit, from, 'transfers')) return <p>{load.open(visit.name(from))}</p>;
+  if (visit.isPast || !viewerActsFor(visit, from, 'transfers')) return <p>{load.open(visit.name(from))}</p>;
   return (
     <div class="yours deed">
       <h2>{words.answer}</h2>
@@ -50,7 +50,7 @@ function Difference({ visit, transfer }: RecordSeen) {
   );
 }
 
-function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordSeen) {
+function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPageProps) {
   const {
     materials,
     custody: {
@@ -60,7 +60,7 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordSeen
   return reason === null && photos.length === 0 ? null : (
     <section>
       <h2>{words.wrong}</h2>
-      {reason !== null && <Written class="big">{materials.quoted(reason)}</Written>}
+      {reason !== null && <UserText class="big">{materials.quoted(reason)}</UserText>}
       <EvidenceList visit={visit} files={photos} />
       {refusedLot !== null && (
         <p>
@@ -72,9 +72,9 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordSeen
 }
 
 /** Only members can file evidence. */
-function AddPhoto({ visit, transfer: { key, lot, to } }: RecordSeen) {
+function AddPhoto({ visit, transfer: { key, lot, to } }: RecordPageProps) {
   const { photo } = visit.words.custody.handovers.record;
-  if (visit.isPast || !visit.viewer.member || !actsAs(visit, to, 'transfers')) return null;
+  if (visit.isPast || !visit.viewer.member || !viewerActsFor(visit, to, 'transfers')) return null;
   return (
     <details class="reply" open={visit.refused?.typed.has('evidence[]')}>
       <summary>{photo.open}</summary>
@@ -89,7 +89,7 @@ function AddPhoto({ visit, transfer: { key, lot, to } }: RecordSeen) {
   );
 }
 
-function stepsOf(visit: Visit, transfer: TransferRow) {
+function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
   const {
     materials,
     custody: {
@@ -100,9 +100,9 @@ function stepsOf(visit: Visit, transfer: TransferRow) {
     transfer;
   const answered = difference === 'agreed' ? words.agreed : words.disputed;
   const { sales } = visit.words.custody;
-  const entered = enteredInWords(visit, transfer);
-  const sent = words.sent(giverOf(visit, transfer), visit.name(to));
-  const accepted = words.accepted(visit.name(to), unbroken(visit, loadOf(transfer).accepted));
+  const entered = describeRecordedOnBehalf(visit, transfer);
+  const sent = words.sent(giverNameOf(visit, transfer), visit.name(to));
+  const accepted = words.accepted(visit.name(to), formatNonBreaking(visit, breakDownLoad(transfer).accepted));
   return [
     { at: sentAt ?? offeredAt, text: entered ? sales.wentTo(visit.name(to)) : sent },
     { at: arrivedAt ?? settledAt, text: entered ?? accepted },
@@ -114,10 +114,10 @@ function stepsOf(visit: Visit, transfer: TransferRow) {
 }
 
 /** Shown for an offer that was never accepted only if a form for it was submitted too late. */
-export function RecordPage(seen: RecordSeen) {
+export function RecordPage(seen: RecordPageProps) {
   const { visit, tables, transfer, refusal } = seen;
   const { record: words } = visit.words.custody.handovers;
-  const load = loadOf(transfer);
+  const load = breakDownLoad(transfer);
   return (
     <div class="handover">
       <h1>
@@ -136,7 +136,7 @@ export function RecordPage(seen: RecordSeen) {
             <Remarks {...seen} />
             <section>
               <h2>{visit.words.materials.request.story}</h2>
-              <Steps visit={visit} steps={stepsOf(visit, transfer)} />
+              <Steps visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
               {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
                 <BothDates
                   visit={visit}

@@ -1,17 +1,17 @@
 // A request that takes several loads: those sent so far, what is still wanted, and what to offer next.
 import { transferById, type CustodyTables, type LotRow, type RequestRow, type TransferRow } from '#custody';
 import { convert, dimensionOf, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
-interface Seen {
+interface RequestedLoadsProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly request: RequestRow;
 }
 
-const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
+const loadsOf = ({ visit, tables, request }: RequestedLoadsProps): TransferRow[] =>
   (request.loads as readonly string[])
     .flatMap((id) => transferById(tables, visit.viewer, id) ?? [])
     .filter(({ state }) => state === 'offered' || state === 'accepted');
@@ -19,18 +19,18 @@ const loadsOf = ({ visit, tables, request }: Seen): TransferRow[] =>
 const sizeOf = ({ accepted, amount, unit }: TransferRow): Quantity => quantityOf({ amount: accepted ?? amount, unit });
 
 /** The amounts of the loads that were accepted or are still on offer. */
-export const amountsSent = (seen: Seen): Quantity[] => loadsOf(seen).map(sizeOf);
+export const amountsSent = (seen: RequestedLoadsProps): Quantity[] => loadsOf(seen).map(sizeOf);
 
-const agree = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
+const haveSameDimension = (a: Quantity, b: Quantity): boolean => dimensionOf(a.unit) === dimensionOf(b.unit);
 
 /**
  * Undefined if nothing is outstanding, if the request names a lot instead of an amount, or if units are incompatible.
  */
-function stillWanted(seen: Seen): Quantity | undefined {
+function outstandingQuantity(seen: RequestedLoadsProps): Quantity | undefined {
   const { amount, unit } = seen.request;
   if (amount === null || unit === null) return undefined;
   const [wanted, sent] = [quantityOf({ amount, unit }), amountsSent(seen)];
-  const rest = sent.every((load) => agree(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
+  const rest = sent.every((load) => haveSameDimension(load, wanted)) ? sent.reduce(subtract, wanted) : undefined;
   return rest && isPositive(rest) ? rest : undefined;
 }
 
@@ -41,16 +41,19 @@ export interface NextLoad {
   readonly wanted: Quantity | undefined;
 }
 
-export function nextLoad(seen: Seen, lot: LotRow): NextLoad {
-  const [held, wanted] = [quantityOf(lot), stillWanted(seen)];
-  return { request: seen.request, wanted: wanted && agree(held, wanted) ? convert(wanted, held.unit) : undefined };
+export function suggestNextLoad(seen: RequestedLoadsProps, lot: LotRow): NextLoad {
+  const [held, wanted] = [quantityOf(lot), outstandingQuantity(seen)];
+  return {
+    request: seen.request,
+    wanted: wanted && haveSameDimension(held, wanted) ? convert(wanted, held.unit) : undefined,
+  };
 }
 
 /**
  * Asks whether more loads will follow, unless the amounts settle it. The amounts are posted with the form, so that a
  * resubmission produces the same command.
  */
-export function Afterwards({
+export function MoreToComeField({
   visit,
   held,
   wanted,
@@ -73,16 +76,16 @@ export function Afterwards({
       <input type="hidden" name="held" value={held.amount} />
       <input type="hidden" name="wanted" value={wanted.amount} />
       <p class="soft load-note">
-        {loads.wanted(exactAmount(visit, wanted))}. {words.staysOpen}
+        {loads.wanted(formatExactQuantity(visit, wanted))}. {words.staysOpen}
       </p>
     </>
   );
 }
 
-export function RequestedLoads(seen: Seen) {
+export function RequestedLoads(seen: RequestedLoadsProps) {
   const { visit, request } = seen;
   const { loads: words } = visit.words.custody.handovers;
-  const [loads, wanted] = [loadsOf(seen), stillWanted(seen)];
+  const [loads, wanted] = [loadsOf(seen), outstandingQuantity(seen)];
   if (loads.length === 0) return null;
   return (
     <section>
@@ -91,7 +94,7 @@ export function RequestedLoads(seen: Seen) {
         {loads.map((load) => (
           <li>
             <a href={visit.to(`/transfers/${load.key}`)}>
-              {words[load.state === 'accepted' ? 'accepted' : 'offered'](exactAmount(visit, sizeOf(load)))}
+              {words[load.state === 'accepted' ? 'accepted' : 'offered'](formatExactQuantity(visit, sizeOf(load)))}
             </a>{' '}
             <span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>
           </li>
@@ -99,7 +102,7 @@ export function RequestedLoads(seen: Seen) {
       </ul>
       {wanted && request.state === 'open' && (
         <p>
-          <b>{words.wanted(exactAmount(visit, wanted))}</b>
+          <b>{words.wanted(formatExactQuantity(visit, wanted))}</b>
         </p>
       )}
     </section>

@@ -12,10 +12,10 @@ import {
 } from '../index.ts';
 import { defined, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { typedQuantity } from '#web/kit/amount.tsx';
-import { typedMoment } from '#web/kit/earlier.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
-import { IsIdOrNew } from '../../lots/pages/adding.ts';
+import { IsIdOrNew } from '../../lots/pages/inline-registration.ts';
 
 /** Forms in the same group link to each other. */
 export const GROUPS = [['split', 'merge', 'move'], [...WRITE_OFF_CAUSES, 'found'], ['recovered']] as const;
@@ -68,16 +68,16 @@ export class FilledChange {
   readonly when?: string;
 }
 
-export function commandOf(
+export function toChangeCommand(
   visit: Visit,
   { lot, change, amount = '', lots, place, operation, reason, when }: FilledChange,
   unit: Unit,
 ): object {
   if (change === 'merge') return Object.assign(new MergeLots(), { lot, lots });
   if (change === 'move') return Object.assign(new MoveLot(), { lot, place });
-  const quantity = typedQuantity(visit, 'amount', amount, unit);
+  const quantity = parseTypedQuantity(visit, 'amount', amount, unit);
   if (change === 'split') return Object.assign(new SplitLot(), { lot, parts: [quantity] });
-  const booking = { lot, quantity, ...defined({ reason, occurredAt: typedMoment(visit, when) }) };
+  const booking = { lot, quantity, ...defined({ reason, occurredAt: parseTypedTime(visit, when) }) };
   if (change === 'found') return Object.assign(new RecordFind(), booking);
   if (change === 'recovered') return Object.assign(new RecoverTaken(), booking);
   return Object.assign(new WriteOff(), { ...booking, cause: change, ...defined({ operation }) });

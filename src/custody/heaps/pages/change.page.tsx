@@ -1,21 +1,21 @@
 // One form for each way of changing a lot.
 import type { ComponentChildren } from 'preact';
-import { mergeable, OPERATIONS, type TheftRow } from '../index.ts';
+import { findMergeableLots, OPERATIONS, type TheftRow } from '../index.ts';
 import type { CustodyTables, LotRow } from '#custody';
-import { AmountField, exactAmount } from '#web/kit/amount.tsx';
-import { Earlier } from '#web/kit/earlier.tsx';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
-import { lotName, stuffOf } from '../../lots/pages/naming.ts';
+import { lotName, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 import { changePath, GROUPS, MOST_CHOICES, type ChangeForm } from './change.form.ts';
-import { destinations, possibleChanges } from './possible.ts';
+import { possibleDestinations, possibleChanges } from './possible-changes.ts';
 
-interface ChangeSeen {
+interface ChangePageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly lot: LotRow;
@@ -28,7 +28,7 @@ function LotForm({
   seen: { visit, lot, change },
   children,
 }: {
-  readonly seen: ChangeSeen;
+  readonly seen: ChangePageProps;
   readonly children: ComponentChildren;
 }) {
   const { act, note } = visit.words.custody.heaps.forms[change];
@@ -43,10 +43,10 @@ function LotForm({
   );
 }
 
-function MergeForm(seen: ChangeSeen) {
+function MergeForm(seen: ChangePageProps) {
   const { visit, tables, lot } = seen;
   const { heaps } = visit.words.custody;
-  const choices = mergeable(tables, lot, MOST_CHOICES);
+  const choices = findMergeableLots(tables, lot, MOST_CHOICES);
   if (choices.length === 0) return <p class="big">{heaps.nothingToMerge}</p>;
   return (
     <LotForm seen={seen}>
@@ -61,7 +61,7 @@ function MergeForm(seen: ChangeSeen) {
               checked={visit.refused?.typed.has(`lots[]:${row.key}`)}
             />
             <span>
-              {exactAmount(visit, quantityOf(row))}{' '}
+              {formatExactQuantity(visit, quantityOf(row))}{' '}
               <span class="hint">
                 {lotName(visit, row.key)} · {row.location}
               </span>
@@ -73,10 +73,10 @@ function MergeForm(seen: ChangeSeen) {
   );
 }
 
-function MoveForm(seen: ChangeSeen) {
+function MoveForm(seen: ChangePageProps) {
   const { visit, tables, lot } = seen;
   const { heaps } = visit.words.custody;
-  const options = destinations(visit, tables, lot).map(({ key, name }) => [key, name] as const);
+  const options = possibleDestinations(visit, tables, lot).map(({ key, name }) => [key, name] as const);
   return (
     <LotForm seen={seen}>
       <PlaceField visit={visit} label={heaps.fields.place} options={options} />
@@ -84,7 +84,7 @@ function MoveForm(seen: ChangeSeen) {
   );
 }
 
-function AmountForm(seen: ChangeSeen) {
+function AmountForm(seen: ChangePageProps) {
   const { visit, lot, change, theft } = seen;
   const { fields, operations, choose, optionalNote, earlier } = visit.words.custody.heaps;
   const { unit } = quantityOf(lot);
@@ -106,12 +106,12 @@ function AmountForm(seen: ChangeSeen) {
           required={needsReason}
         />
       )}
-      {change !== 'split' && <Earlier visit={visit} summary={earlier} label={fields.when} />}
+      {change !== 'split' && <BackdateField visit={visit} summary={earlier} label={fields.when} />}
     </LotForm>
   );
 }
 
-export function ChangePage(seen: ChangeSeen) {
+export function ChangePage(seen: ChangePageProps) {
   const { visit, tables, lot, change, theft, refusal } = seen;
   const {
     custody: { heaps },
@@ -130,7 +130,8 @@ export function ChangePage(seen: ChangeSeen) {
         <b>{heaps.forms[change].title}</b>
       </h1>
       <p class="quote">
-        {materials.of(exactAmount(visit, quantityOf(lot)), stuffOf(visit, tables, lot.material))} · {lot.location}
+        {materials.of(formatExactQuantity(visit, quantityOf(lot)), materialInSentence(visit, tables, lot.material))} ·{' '}
+        {lot.location}
       </p>
       {related.length > 1 && (
         <p class="heap-forms">
@@ -144,7 +145,7 @@ export function ChangePage(seen: ChangeSeen) {
       {refusal ? (
         <Refusal visit={visit} refusal={refusal} />
       ) : (
-        <Mend visit={visit} labels={{ ...heaps.fields, newPlace: heaps.places.newName }} />
+        <ErrorSummary visit={visit} labels={{ ...heaps.fields, newPlace: heaps.places.newName }} />
       )}
       {possible.includes(change) ? <Fields {...seen} /> : <p class="big">{heaps.notPossible}</p>}
     </div>

@@ -1,17 +1,17 @@
 // The pages that change a lot, and the list of thefts.
 import { Controller } from '@nestjs/common';
-import { heapsView, theftOf, thefts } from '../index.ts';
-import { lotById, materialCustody, type CustodyTables, type LotRow } from '#custody';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { heapsView, theftOf, listThefts } from '../index.ts';
+import { lotById, materialCustodyView, type CustodyTables, type LotRow } from '#custody';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { defined, quantityOf } from '#kernel';
-import { Adding, hostFor } from '../../lots/pages/adding.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
-import { CHANGES, commandOf, FilledChange } from './change.form.ts';
+import { InlineRegistration, ownerOfNewPlace } from '../../lots/pages/inline-registration.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { CHANGES, toChangeCommand, FilledChange } from './change.form.ts';
 import { ChangePage } from './change.page.tsx';
 import { TheftsPage } from './thefts.page.tsx';
 
@@ -23,16 +23,16 @@ export class HeapPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   @Page('lots/:lot/change/:change')
   async change(@Visiting() visit: Visit): Promise<Html> {
     const change = CHANGES.find((one) => one === visit.params['change']) ?? notFound('page', visit.path);
-    const tables = await visit.read(materialCustody);
+    const tables = await visit.read(materialCustodyView);
     const lot = lotOf(visit, tables);
     const theft = theftOf(await visit.read(heapsView), visit.viewer, lot);
-    const refusal = explainedRefusal(visit, await visit.read(protocolStatus), await visit.read(mandatesView));
+    const refusal = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
     const main = ChangePage({ visit, tables, lot, change, theft, refusal });
     return this.pages.show(visit, {
       title: visit.words.custody.heaps.forms[change].title,
@@ -50,19 +50,20 @@ export class HeapPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const lot = lotOf(visit, await visit.read(materialCustody));
+    const lot = lotOf(visit, await visit.read(materialCustodyView));
     const { place: chosen } = filled;
     const place =
-      chosen && (await this.adding.chosenPlace(visit, acting, { ...filled, place: chosen }, hostFor(visit, lot)));
-    const command = commandOf(visit, { ...filled, ...defined({ place }) }, quantityOf(lot).unit);
+      chosen &&
+      (await this.adding.resolvePlace(visit, acting, { ...filled, place: chosen }, ownerOfNewPlace(visit, lot)));
+    const command = toChangeCommand(visit, { ...filled, ...defined({ place }) }, quantityOf(lot).unit);
     return this.forms.carryOut(command, acting, ({ id }) => `/lots/${id ?? filled.lot}`);
   }
 
   @Page('thefts')
   async thefts(@Visiting() visit: Visit): Promise<Html> {
-    if (visit.viewer.person === undefined) membersOnly(visit.viewer);
-    const page = thefts(await visit.read(heapsView), visit.viewer, { after: visit.query['cursor'] || undefined });
-    const main = TheftsPage({ visit, tables: await visit.read(materialCustody), page });
+    if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
+    const page = listThefts(await visit.read(heapsView), visit.viewer, { after: visit.query['cursor'] || undefined });
+    const main = TheftsPage({ visit, tables: await visit.read(materialCustodyView), page });
     return this.pages.show(visit, { title: visit.words.custody.heaps.thefts.title, section: 'defence', main });
   }
 }

@@ -6,12 +6,12 @@ import type { CustodyPages, Link } from '../../lots/pages/custody-pages.ts';
 import { changePath, GROUPS, type ChangeForm } from './change.form.ts';
 import { HeapPages } from './heaps.controller.ts';
 import { PlacePages } from './places.controller.ts';
-import { possibleChanges } from './possible.ts';
+import { possibleChanges } from './possible-changes.ts';
 import { Successor } from './successor.page.tsx';
 import { TheftNotice } from './thefts.page.tsx';
 
 /** One button per group of forms, linking to the first form in the group that the reader can use. */
-function buttons(
+function changeLinks(
   {
     words: {
       custody: { heaps },
@@ -39,7 +39,7 @@ export const heapsPages: CustodyPages = {
     const theft = theftOf(heaps, visit.viewer, lot);
     const missing = theft && isPositive(theft.missing) ? TheftNotice({ visit, theft }) : undefined;
     return {
-      acts: buttons(visit, lot.key, possibleChanges(visit, lot, theft)),
+      acts: changeLinks(visit, lot.key, possibleChanges(visit, lot, theft)),
       notice: lot.mergedInto === null ? missing : Successor({ visit, tables, lot }),
       isMixed: isMixed(heaps, lot.key),
     };

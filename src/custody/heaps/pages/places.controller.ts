@@ -2,16 +2,16 @@
 import { Controller } from '@nestjs/common';
 import { RegisterPlace } from '../../commands/index.ts';
 import { lotsAt } from '../../counts/index.ts';
-import { seesPlace } from '../index.ts';
-import { gathering, materialCustody } from '#custody';
-import { membersOnly } from '#governance';
-import { Acting, Command, ForLinkedPersons, inTurns, notFound, type Html, type SeeOther } from '#http';
+import { maySeePlace } from '../index.ts';
+import { filterAndSumLots, materialCustodyView } from '#custody';
+import { assertMembersOnly } from '#governance';
+import { Acting, Command, ForLinkedPersons, runInSteps, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { pageOf } from '../../ledger/pages/links.tsx';
-import { askedIn, listing, ROWS } from '../../lots/pages/stock.ts';
+import { paginate } from '../../ledger/pages/links.tsx';
+import { parseLotFilters, buildStockList, LOTS_PER_PAGE } from '../../lots/pages/stock.ts';
 import { PlacePage, PlacesPage } from './places.page.tsx';
 
 @Controller()
@@ -23,8 +23,8 @@ export class PlacePages {
 
   @Page('places')
   async places(@Visiting() visit: Visit): Promise<Html> {
-    if (visit.viewer.person === undefined) membersOnly(visit.viewer);
-    const main = PlacesPage({ visit, tables: await visit.read(materialCustody) });
+    if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
+    const main = PlacesPage({ visit, tables: await visit.read(materialCustodyView) });
     return this.pages.show(visit, { title: visit.words.custody.heaps.places.title, section: 'materials', main });
   }
 
@@ -37,17 +37,17 @@ export class PlacePages {
   @Page('places/:place')
   async place(@Visiting() visit: Visit): Promise<Html> {
     const id = visit.params['place'] ?? '';
-    const tables = await visit.read(materialCustody);
+    const tables = await visit.read(materialCustodyView);
     const place = tables.place.get(id);
-    if (!place || !seesPlace(visit.viewer, place)) return notFound('place', id);
-    const { material } = askedIn(visit);
-    const { rows, sums } = await inTurns(gathering(lotsAt(tables, place), visit.viewer, { material }));
-    const page = pageOf(
+    if (!place || !maySeePlace(visit.viewer, place)) return notFound('place', id);
+    const { material } = parseLotFilters(visit);
+    const { rows, sums } = await runInSteps(filterAndSumLots(lotsAt(tables, place), visit.viewer, { material }));
+    const page = paginate(
       visit,
       rows.toSorted((a, b) => b.since - a.since),
-      ROWS,
+      LOTS_PER_PAGE,
     );
-    const main = PlacePage({ ...(await listing(visit, tables, { material, place: id }, page, sums)), place });
+    const main = PlacePage({ ...(await buildStockList(visit, tables, { material, place: id }, page, sums)), place });
     return this.pages.show(visit, { title: place.name, section: 'materials', main });
   }
 }

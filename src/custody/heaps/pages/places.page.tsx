@@ -2,37 +2,39 @@
 import { isActiveParty } from '#community';
 import { lotsAt } from '../../counts/index.ts';
 import type { PlaceRow } from '../index.ts';
-import { actsAs, type CustodyTables } from '#custody';
+import { viewerActsFor, type CustodyTables } from '#custody';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayCatalogue } from '../../lots/pages/adding.ts';
-import { whoIs } from '../../lots/pages/naming.ts';
-import { Lots, Sums, type StockSeen } from '../../lots/pages/stock.page.tsx';
-import { placesSeen } from './possible.ts';
+import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
+import { partyRelativeToReader } from '../../lots/pages/naming.ts';
+import { Lots, StockTotals, type StockPageProps } from '../../lots/pages/stock.page.tsx';
+import { visiblePlaces } from './possible-changes.ts';
 
 /** The parties that the reader can add a place for. */
-function hostsOf(visit: Visit): readonly (readonly [id: string, name: string])[] {
+function placeOwnerOptions(visit: Visit): readonly (readonly [id: string, name: string])[] {
   const { viewer, community, people, words } = visit;
   const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
   const parties = [
     community?.community,
-    ...byName(people.party.scan())
+    ...sortByName(people.party.scan())
       .filter(isActiveParty)
       .map(({ key }) => key),
     viewer.member ? viewer.person : undefined,
   ];
   return parties.flatMap((id) =>
-    id && (isOfficer || actsAs(visit, id, 'transfers')) ? [[id, words.materials.who(whoIs(visit, id))] as const] : [],
+    id && (isOfficer || viewerActsFor(visit, id, 'transfers'))
+      ? [[id, words.materials.who(partyRelativeToReader(visit, id))] as const]
+      : [],
   );
 }
 
 function AddPlace({ visit }: { readonly visit: Visit }) {
   const { places } = visit.words.custody.heaps;
-  const hosts = hostsOf(visit);
+  const hosts = placeOwnerOptions(visit);
   return visit.isPast || hosts.length === 0 ? null : (
     <section id="add">
       <h2>{places.add}</h2>
@@ -50,7 +52,7 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
 /** Counting stops here to keep the list fast. A place's own page shows the exact number. */
 const MOST_COUNTED = 200;
 
-function howMany({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
+function formatLotCount({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
   let count = 0;
   while (count <= MOST_COUNTED && !lots.next().done) count += 1;
   return materials.lots(count, count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count));
@@ -65,13 +67,13 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
     },
     viewer,
   } = visit;
-  const rows = placesSeen(visit, tables);
+  const rows = visiblePlaces(visit, tables);
   return (
     <>
       <h1>
         <b>{places.heading}</b>
       </h1>
-      <Mend visit={visit} labels={{ name: places.name, party: places.party }} />
+      <ErrorSummary visit={visit} labels={{ name: places.name, party: places.party }} />
       <div class="two">
         <section>
           <h2>{places.title}</h2>
@@ -82,7 +84,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
                 <a href={visit.to(`/places/${key}`)}>{name}</a>
                 <span>
                   {visit.name(party)}
-                  {viewer.member && ` · ${howMany(visit, lotsAt(tables, { key, name }))}`}
+                  {viewer.member && ` · ${formatLotCount(visit, lotsAt(tables, { key, name }))}`}
                 </span>
               </li>
             ))}
@@ -100,13 +102,13 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
 }
 
 export function PlacePage(
-  seen: Pick<StockSeen, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow },
+  seen: Pick<StockPageProps, 'visit' | 'tables' | 'asked' | 'stock' | 'rows' | 'next'> & { readonly place: PlaceRow },
 ) {
   const { visit, place, stock } = seen;
   const { places } = visit.words.custody.heaps;
   const mayCount =
     !visit.isPast &&
-    [place.party, ...seen.rows.map(({ custodian }) => custodian)].some((id) => actsAs(visit, id, 'transfers'));
+    [place.party, ...seen.rows.map(({ custodian }) => custodian)].some((id) => viewerActsFor(visit, id, 'transfers'));
   const codes = [...stock.weighed, ...stock.unweighed].map(({ material }) => material);
   return (
     <>
@@ -126,14 +128,14 @@ export function PlacePage(
         </p>
       )}
       <AlarmLinks visit={visit} site={place.key} />
-      {!visit.isPast && (mayCatalogue(visit) || actsAs(visit, place.party, 'transfers')) && (
+      {!visit.isPast && (mayEditCatalogue(visit) || viewerActsFor(visit, place.party, 'transfers')) && (
         <p class="foot">
           <a href={`/places/${place.key}/name`}>{visit.words.custody.names.place.title}</a>
         </p>
       )}
       {codes.length > 0 && (
         <div class="lead">
-          <Sums {...seen} />
+          <StockTotals {...seen} />
           <Lots {...seen} />
         </div>
       )}

@@ -1,7 +1,7 @@
 // Points from a merged lot to the lot that now holds its material.
 import { lotById, successorOf, type CustodyTables, type LotRow } from '#custody';
 import type { Visit } from '#web/visit.ts';
-import { lotName, what } from '../../lots/pages/naming.ts';
+import { lotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 
 export function Successor({
   visit,
@@ -18,7 +18,13 @@ export function Successor({
   return (
     <section class="lead slim">
       <h2 class="successor">{heaps.successor}</h2>
-      {heap && <p>{heap.amount === '0' ? heaps.successorEmpty : `${what(visit, tables, heap)} · ${heap.location}`}</p>}
+      {heap && (
+        <p>
+          {heap.amount === '0'
+            ? heaps.successorEmpty
+            : `${describeMaterialAmount(visit, tables, heap)} · ${heap.location}`}
+        </p>
+      )}
       <p class="acts">
         <a class="btn" href={visit.to(`/lots/${key}`)}>
           {lotName(visit, key)}

@@ -3,31 +3,33 @@ import type { TheftRow } from '../index.ts';
 import type { CustodyTables } from '#custody';
 import { isPositive } from '#kernel';
 import type { Page } from '#runtime';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';
-import { what } from '../../lots/pages/naming.ts';
+import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 
-export interface TheftsSeen {
+export interface TheftsPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly page: Page<TheftRow>;
 }
 
-function stateOf(visit: Visit, { missing, owner }: TheftRow): string {
+function describeTheftStatus(visit: Visit, { missing, owner }: TheftRow): string {
   const { thefts } = visit.words.custody.heaps;
-  return isPositive(missing) ? thefts.missing(exactAmount(visit, missing), visit.name(owner)) : thefts.recovered;
+  return isPositive(missing)
+    ? thefts.missing(formatExactQuantity(visit, missing), visit.name(owner))
+    : thefts.recovered;
 }
 
 export function TheftNotice({ visit, theft }: { readonly visit: Visit; readonly theft: TheftRow }) {
   return (
     <p class="wrong slim">
-      <b>{visit.words.custody.heaps.thefts.takenOn(visit.say.day(theft.at))}</b> {stateOf(visit, theft)}
+      <b>{visit.words.custody.heaps.thefts.takenOn(visit.say.day(theft.at))}</b> {describeTheftStatus(visit, theft)}
     </p>
   );
 }
 
-export function TheftList({ visit, tables, page: { rows, next } }: TheftsSeen) {
+export function TheftList({ visit, tables, page: { rows, next } }: TheftsPageProps) {
   const {
     words: {
       custody: { heaps },
@@ -42,9 +44,9 @@ export function TheftList({ visit, tables, page: { rows, next } }: TheftsSeen) {
         {rows.map((theft) => (
           <li>
             <a href={visit.to(`/lots/${theft.lot}`)}>
-              {what(visit, tables, { ...theft.taken, material: theft.material })}
+              {describeMaterialAmount(visit, tables, { ...theft.taken, material: theft.material })}
             </a>
-            <p>{stateOf(visit, theft)}</p>
+            <p>{describeTheftStatus(visit, theft)}</p>
             {theft.reason !== null && <span>{materials.quoted(excerpt(theft.reason))}</span>}
             <span class="small">
               {visit.name(theft.by)} · {say.day(theft.at)}
@@ -61,7 +63,7 @@ export function TheftList({ visit, tables, page: { rows, next } }: TheftsSeen) {
   );
 }
 
-export const TheftsPage = (seen: TheftsSeen) => (
+export const TheftsPage = (seen: TheftsPageProps) => (
   <>
     <h1>
       <b>{seen.visit.words.custody.heaps.thefts.title}</b>

@@ -1,32 +1,32 @@
 // Turns a yard entry into ordinary commands. Their ids derive from the entry's key, so resending it is harmless.
 import type { Clause, Denial } from '#community';
 import { AcceptOffer, OfferCustody } from '../../commands/index.ts';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { OpenMatter, TakeInLoad, yardView } from '../index.ts';
 import { RecordHandover } from '../../sales/index.ts';
-import { protocolStatus } from '#governance';
-import { checked, type Acting, type Commands, type Views } from '#http';
+import { protocolStatusView } from '#governance';
+import { createValidationPipe, type Acting, type Commands, type Views } from '#http';
 import { commandIdOfRequest, defined, derivedId, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { typedMoment } from '#web/kit/earlier.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Visits } from '#web/visits.ts';
-import { hostFor, type Adding } from '../../lots/pages/adding.ts';
-import { isRecordedFor } from '../../sales/pages/possible.ts';
-import { countQuestionIn, rulesBehind } from './refused.ts';
-import { BEGUN_BY, type Draft, type Outcome } from './screens/index.ts';
+import { ownerOfNewPlace, type InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { isRecordedOnBehalf } from '../../sales/pages/sale-options.ts';
+import { stockCountQuestionOf, findRefusingRules } from './refused.ts';
+import { TEMPORARY_LOT_PREFIX, type Draft, type Outcome } from './screens/index.ts';
 
-export interface Recording {
+export interface RecordingContext {
   readonly visit: Visit;
   readonly acting: Acting;
   readonly commands: Commands;
   readonly visits: Visits;
   readonly views: Views;
-  readonly adding: Adding;
+  readonly adding: InlineRegistration;
 }
 
-type Dated = Draft & { readonly occurredAt?: string };
+type DatedDraft = Draft & { readonly occurredAt?: string };
 
 /**
  * Rejections after which a load is offered again without its request, which may have been settled while the entry
@@ -35,64 +35,73 @@ type Dated = Draft & { readonly occurredAt?: string };
  */
 const WORTH_TRYING_WITHOUT_REQUEST = ['RequestSettled', 'RequestBeingAnswered', 'IdempotencyKeyReused'];
 
-async function run(
-  of: new () => object,
+async function validateAndRun(
+  commandClass: new () => object,
   body: object,
-  { acting, commands, visits }: Recording,
+  { acting, commands, visits }: RecordingContext,
   commandId = acting.commandId,
 ) {
-  const command: object = await checked(of).transform(defined(body), { type: 'custom' });
+  const command: object = await createValidationPipe(commandClass).transform(defined(body), { type: 'custom' });
   const { position } = await commands.run(command, { ...acting, commandId });
-  await visits.shown({ position });
+  await visits.waitForViews({ position });
   return { id: derivedId(commandId), position };
 }
 
-const timeOf = ({ when, occurredAt }: Dated, { visit }: Recording): string | undefined =>
-  typedMoment(visit, when) ?? occurredAt;
+const occurredAtOf = ({ when, occurredAt }: DatedDraft, { visit }: RecordingContext): string | undefined =>
+  parseTypedTime(visit, when) ?? occurredAt;
 
 const lotIdOf = ({ lot }: Draft, { actor }: Acting): string | undefined =>
-  lot?.startsWith(BEGUN_BY) ? derivedId(commandIdOfRequest(actor, lot.slice(BEGUN_BY.length))) : lot;
+  lot?.startsWith(TEMPORARY_LOT_PREFIX)
+    ? derivedId(commandIdOfRequest(actor, lot.slice(TEMPORARY_LOT_PREFIX.length)))
+    : lot;
 
 /** Reuses a place with the same name, since several offline entries may name the same new place. */
-async function placeOf({ body, newPlace }: Dated, { visit, acting, adding }: Recording): Promise<unknown> {
+async function resolveEntryPlace(
+  { body, newPlace }: DatedDraft,
+  { visit, acting, adding }: RecordingContext,
+): Promise<unknown> {
   const facility = visit.people.party.get(String(body['place']));
-  if (facility) return adding.place(visit, acting, facility.name, facility.key);
+  if (facility) return adding.findOrAddPlace(visit, acting, facility.name, facility.key);
   if (newPlace === undefined) return body['place'];
-  const host = hostFor(visit, { custodian: String(body['custodian']), owner: String(body['owner']) });
-  return adding.place(visit, acting, newPlace, host);
+  const host = ownerOfNewPlace(visit, { custodian: String(body['custodian']), owner: String(body['owner']) });
+  return adding.findOrAddPlace(visit, acting, newPlace, host);
 }
 
 /** A handover to somebody without an account is recorded as complete, rather than as an offer. */
-async function handOver(command: object, { body, newParty }: Dated, recording: Recording) {
+async function handOver(command: object, { body, newParty }: DatedDraft, recording: RecordingContext) {
   const { visit, acting, adding } = recording;
   const chosen = String(body['to']);
-  const to = await adding.chosenRecipient(visit, acting, { to: chosen, ...defined({ newParty }) });
+  const to = await adding.resolveRecipient(visit, acting, { to: chosen, ...defined({ newParty }) });
   if (!body['request'])
-    return run(isRecordedFor(visit, chosen, to) ? RecordHandover : OfferCustody, { ...command, to }, recording);
+    return validateAndRun(
+      isRecordedOnBehalf(visit, chosen, to) ? RecordHandover : OfferCustody,
+      { ...command, to },
+      recording,
+    );
   try {
-    return await run(OfferCustody, command, recording);
+    return await validateAndRun(OfferCustody, command, recording);
   } catch (error) {
     if (!(error instanceof Rejection) || !WORTH_TRYING_WITHOUT_REQUEST.includes(error.name)) throw error;
-    return run(OfferCustody, { ...command, request: undefined, moreToCome: undefined }, recording);
+    return validateAndRun(OfferCustody, { ...command, request: undefined, moreToCome: undefined }, recording);
   }
 }
 
 /** @throws Rejection if a command is rejected */
-export async function record(entry: Dated, recording: Recording) {
+export async function recordEntry(entry: DatedDraft, recording: RecordingContext) {
   const { kind, body, newMaterial } = entry;
   const { visit, acting, adding } = recording;
-  const occurredAt = timeOf(entry, recording);
+  const occurredAt = occurredAtOf(entry, recording);
   const lot = lotIdOf(entry, acting);
-  const material = newMaterial && (await adding.material(visit, acting, newMaterial));
-  const command = { ...body, ...defined({ material }), place: await placeOf(entry, recording), occurredAt };
-  if (kind === 'intake') return run(TakeInLoad, { ...command, into: lot }, recording);
+  const material = newMaterial && (await adding.findOrAddMaterial(visit, acting, newMaterial));
+  const command = { ...body, ...defined({ material }), place: await resolveEntryPlace(entry, recording), occurredAt };
+  if (kind === 'intake') return validateAndRun(TakeInLoad, { ...command, into: lot }, recording);
   return kind === 'offer'
     ? handOver({ ...command, lot }, entry, recording)
-    : run(AcceptOffer, { ...command, lot }, recording);
+    : validateAndRun(AcceptOffer, { ...command, lot }, recording);
 }
 
-async function clausesBehind({ details }: Rejection, visit: Visit): Promise<Clause[]> {
-  const texts = (await visit.read(protocolStatus)).protocol;
+async function findViolatedClauses({ details }: Rejection, visit: Visit): Promise<Clause[]> {
+  const texts = (await visit.read(protocolStatusView)).protocol;
   return ((details['clauses'] ?? []) as readonly Denial[]).flatMap(({ protocol, clause }) =>
     ((texts.get(protocol)?.clauses ?? []) as readonly Clause[]).filter(({ id }) => id === clause),
   );
@@ -100,37 +109,41 @@ async function clausesBehind({ details }: Rejection, visit: Visit): Promise<Clau
 
 const matterCommandId = ({ commandId }: Acting): string => derivedId(commandId, 'matter');
 
-async function afterRefusal(entry: Dated, rejection: Rejection, recording: Recording): Promise<Outcome> {
+async function handleRefusedEntry(
+  entry: DatedDraft,
+  rejection: Rejection,
+  recording: RecordingContext,
+): Promise<Outcome> {
   const { visit, acting } = recording;
-  const asked = countQuestionIn(visit, rejection);
+  const asked = stockCountQuestionOf(visit, rejection);
   if (asked) return { state: 'refused', ...asked };
-  const clauses = await clausesBehind(rejection, visit);
+  const clauses = await findViolatedClauses(rejection, visit);
   if (clauses.length > 0 && clauses.every(({ kind }) => kind === 'two-person')) return { state: 'needs-second' };
   const why = clauses.map((clause) => clauseInWords(visit, clause)).join(' ') || refusalText(visit, rejection);
-  const rules = await rulesBehind(visit, rejection);
+  const rules = await findRefusingRules(visit, rejection);
   const reason = { why, ...(rules.length > 0 && { rules }) };
   if (!entry.hasMoved || !visit.viewer.member || rejection.name === 'NotHappenedYet')
     return { state: 'refused', ...reason };
   const { kind, material, quantity, party } = entry;
-  const occurredAt = timeOf(entry, recording);
+  const occurredAt = occurredAtOf(entry, recording);
   const matter = { kind, material, quantity, party, occurredAt, lot: lotIdOf(entry, acting), refusal: rejection.name };
-  await run(OpenMatter, matter, recording, matterCommandId(acting));
+  await validateAndRun(OpenMatter, matter, recording, matterCommandId(acting));
   return { state: 'open-matter', ...reason };
 }
 
 /** @throws Rejection on a server error, so that the phone retries */
-export async function outcomeOf(entry: Dated, recording: Recording): Promise<Outcome> {
+export async function processEntry(entry: DatedDraft, recording: RecordingContext): Promise<Outcome> {
   const { visit, acting } = recording;
   // Never retry an entry that became an open matter: somebody may already be correcting the records by hand.
   const matter = (await visit.read(yardView)).matter.get(derivedId(matterCommandId(acting)));
   if (matter) return { state: 'open-matter', why: visit.words.refusals(matter.refusal) ?? matter.refusal };
   try {
-    const { id, position } = await record(entry, recording);
+    const { id, position } = await recordEntry(entry, recording);
     if (entry.kind !== 'offer') return { state: 'recorded', id, position };
-    const offer = (await recording.views.read(materialCustody, { waitFor: position })).tables.transfer.get(id);
+    const offer = (await recording.views.read(materialCustodyView, { waitFor: position })).tables.transfer.get(id);
     return { state: 'recorded', id, position, ...(offer && { went: { lot: offer.lot, to: offer.to } }) };
   } catch (error) {
     if (!(error instanceof Rejection) || error.status >= 500) throw error;
-    return afterRefusal(entry, error, recording);
+    return handleRefusedEntry(entry, error, recording);
   }
 }

@@ -1,16 +1,16 @@
 // The yard's two lists: tares and open matters.
 import { Controller } from '@nestjs/common';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { RecordTare, RemoveTare, ResolveMatter, yardView } from '../index.ts';
 import { Acting, Command, ForRoles, notFound, type Html, type SeeOther } from '#http';
 import { IsText } from '#validation';
 import { Forms } from '#web/forms.ts';
-import { typedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MatterPage, MattersPage } from './matters.page.tsx';
-import { taresIn, TaresPage } from './tares.page.tsx';
+import { listTares, TaresPage } from './tares.page.tsx';
 import { MembersOnly } from './yard.page.tsx';
 
 class FilledTare {
@@ -44,8 +44,8 @@ export class YardListPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    const command = Object.assign(new RecordTare(), { name, mass: typedQuantity(visit, 'mass', mass, 'KGM') });
-    return this.forms.edit(command, acting, '/tares', { visit, saved: taresIn(await visit.read(yardView)) });
+    const command = Object.assign(new RecordTare(), { name, mass: parseTypedQuantity(visit, 'mass', mass, 'KGM') });
+    return this.forms.edit(command, acting, '/tares', { visit, saved: listTares(await visit.read(yardView)) });
   }
 
   @Form('tares/:tare/removal', 'tares')
@@ -57,7 +57,7 @@ export class YardListPages {
   @Page('open-matters')
   async matters(@Visiting() visit: Visit): Promise<Html> {
     const { title } = visit.words.custody.intake.matters;
-    const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustody)]);
+    const [yard, tables] = await Promise.all([visit.read(yardView), visit.read(materialCustodyView)]);
     const main = visit.viewer.member ? MattersPage({ visit, yard, tables }) : MembersOnly({ visit, title });
     return this.pages.show(visit, { title, section: 'yard', main });
   }
@@ -71,7 +71,7 @@ export class YardListPages {
     const main = MatterPage({
       visit,
       matter: matter ?? notFound('matter', id),
-      tables: await visit.read(materialCustody),
+      tables: await visit.read(materialCustodyView),
     });
     return this.pages.show(visit, { title, section: 'yard', main });
   }

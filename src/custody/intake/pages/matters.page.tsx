@@ -1,23 +1,23 @@
 // Open matters: material that moved although its entry was refused.
-import { anyLot, type CustodyTables } from '#custody';
+import { findLotUnchecked, type CustodyTables } from '#custody';
 import type { EntryKind, MatterRow, YardTables } from '../index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { numberShown, stuffOf } from '../../lots/pages/naming.ts';
+import { formatLotNumber, materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
-import { MOST_LISTED, runsTheYard } from './yard.queries.ts';
+import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
 
-interface Seen {
+interface MatterPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
 }
 
-function Summary({ visit, tables, matter }: Seen & { readonly matter: MatterRow }) {
+function Summary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
   const { of, did, somebody } = visit.words.custody.intake;
-  const what = of(exactAmount(visit, quantityOf(matter)), stuffOf(visit, tables, matter.material));
+  const what = of(formatExactQuantity(visit, quantityOf(matter)), materialInSentence(visit, tables, matter.material));
   return (
     <>
       <b>{what}</b> {did[matter.kind as EntryKind](matter.party === null ? somebody : visit.name(matter.party))}
@@ -25,7 +25,7 @@ function Summary({ visit, tables, matter }: Seen & { readonly matter: MatterRow 
   );
 }
 
-export function MattersPage({ yard, ...seen }: Seen & { readonly yard: YardTables }) {
+export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard: YardTables }) {
   const { visit } = seen;
   const { matters: words, back } = visit.words.custody.intake;
   const open = yard.matter.list({ where: { state: 'open' }, limit: MOST_LISTED }).rows;
@@ -59,7 +59,7 @@ export function MattersPage({ yard, ...seen }: Seen & { readonly yard: YardTable
   );
 }
 
-export function MatterPage(props: Seen & { readonly matter: MatterRow }) {
+export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow }) {
   const { visit, tables, matter } = props;
   const {
     custody: {
@@ -68,7 +68,7 @@ export function MatterPage(props: Seen & { readonly matter: MatterRow }) {
     materials,
     refusals,
   } = visit.words;
-  const lot = matter.lot === null ? undefined : anyLot(tables, matter.lot);
+  const lot = matter.lot === null ? undefined : findLotUnchecked(tables, matter.lot);
   return (
     <div class="yard">
       <a class="back" href={visit.to('/open-matters')}>
@@ -80,21 +80,21 @@ export function MatterPage(props: Seen & { readonly matter: MatterRow }) {
       <h1>
         <Summary {...props} />
       </h1>
-      <Mend visit={visit} labels={{ resolution: words.resolution }} />
+      <ErrorSummary visit={visit} labels={{ resolution: words.resolution }} />
       <h2>{words.why}</h2>
       <p>{refusals(matter.refusal) ?? matter.refusal}</p>
       {lot && (
         <p>
-          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number(numberShown(lot.number))}</a>
+          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number(formatLotNumber(lot.number))}</a>
         </p>
       )}
       {matter.resolvedBy !== null && (
         <>
           <h2>{words.resolvedBy(visit.name(matter.resolvedBy))}</h2>
-          <Written>{matter.resolution}</Written>
+          <UserText>{matter.resolution}</UserText>
         </>
       )}
-      {matter.state === 'open' && runsTheYard(visit) && (
+      {matter.state === 'open' && mayManageYard(visit) && (
         <PostForm action={`/open-matters/${matter.key}/resolution`}>
           <Field
             visit={visit}

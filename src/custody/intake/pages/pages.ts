@@ -6,10 +6,10 @@ import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { WaitingList } from '../../lots/pages/waiting.tsx';
 import { YardListPages } from './lists.controller.ts';
 import { YardPages } from './yard.controller.ts';
-import { runsTheYard } from './yard.queries.ts';
+import { mayManageYard } from './yard.queries.ts';
 
-async function openMatters(visit: Visit, of: { readonly lot?: string } = {}): Promise<Task[]> {
-  if (!runsTheYard(visit)) return [];
+async function openMatterTasks(visit: Visit, of: { readonly lot?: string } = {}): Promise<Task[]> {
+  if (!mayManageYard(visit)) return [];
   const { matters, home } = visit.words.custody.intake;
   const open = (await visit.read(yardView)).matter.count({ ...of, state: 'open' });
   return open === 0
@@ -27,8 +27,8 @@ async function openMatters(visit: Visit, of: { readonly lot?: string } = {}): Pr
 
 export const intakePages: CustodyPages = {
   routes: [YardPages, YardListPages],
-  tasks: openMatters,
+  tasks: openMatterTasks,
   onLot: async (visit, { key: lot }) => ({
-    notice: WaitingList({ waiting: await openMatters(visit, { lot }) }) ?? undefined,
+    notice: WaitingList({ waiting: await openMatterTasks(visit, { lot }) }) ?? undefined,
   }),
 };

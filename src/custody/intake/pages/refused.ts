@@ -1,17 +1,18 @@
 // Explains why a yard entry was not recorded: the protocols that refused it, or the question it is waiting on.
-import { mandatesView, protocolStatus } from '#governance';
+import { mandatesView, protocolStatusView } from '#governance';
 import type { Instant, Quantity, Rejection } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { explainedRefusal, type RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { explainRuleRefusal, type RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import type { CountQuestion, RefusingRule } from './screens/index.ts';
 
-export const refusalByRule = async (visit: Visit, rejection?: Rejection): Promise<RefusalExplained | undefined> =>
-  rejection && explainedRefusal(visit, await visit.read(protocolStatus), await visit.read(mandatesView), rejection);
+export const loadRuleRefusal = async (visit: Visit, rejection?: Rejection): Promise<RefusalExplained | undefined> =>
+  rejection &&
+  explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView), rejection);
 
-export async function rulesBehind(visit: Visit, rejection: Rejection): Promise<RefusingRule[]> {
+export async function findRefusingRules(visit: Visit, rejection: Rejection): Promise<RefusingRule[]> {
   const { refused } = visit.words.materials;
-  const { rules = [] } = (await refusalByRule(visit, rejection)) ?? {};
+  const { rules = [] } = (await loadRuleRefusal(visit, rejection)) ?? {};
   return rules.map(({ protocol, title, decided, vote }) => ({
     name: refused.rule(title),
     decided,
@@ -21,7 +22,7 @@ export async function rulesBehind(visit: Visit, rejection: Rejection): Promise<R
   }));
 }
 
-export function countQuestionIn(
+export function stockCountQuestionOf(
   visit: Visit,
   rejection: Rejection | undefined,
 ): { readonly why: string; readonly question: CountQuestion } | undefined {
@@ -29,7 +30,7 @@ export function countQuestionIn(
   const { countedAt, counted } = rejection.details as { readonly countedAt: Instant; readonly counted: Quantity };
   const { loads, question, yes, no } = visit.words.custody.counts.late;
   return {
-    why: loads(1, visit.say.dayAndTime(countedAt), exactAmount(visit, counted)),
+    why: loads(1, visit.say.dayAndTime(countedAt), formatExactQuantity(visit, counted)),
     question: { text: question(1), yes, no },
   };
 }

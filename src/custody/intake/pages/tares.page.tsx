@@ -1,25 +1,25 @@
 // The page of tares: the empty weights of containers and vehicles.
 import type { YardTables } from '../index.ts';
-import { AmountField, exactAmount } from '#web/kit/amount.tsx';
-import { Editing } from '#web/kit/editing.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
+import { EditGuard } from '#web/kit/editing.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quantityOf } from '#kernel';
-import { MOST_LISTED, runsTheYard } from './yard.queries.ts';
+import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
 
 /** Saving an existing name replaces its weight, so the form checks the whole list for concurrent changes. */
-export const taresIn = ({ tare }: YardTables) =>
+export const listTares = ({ tare }: YardTables) =>
   tare.list({ limit: MOST_LISTED }).rows.map(({ key, name, ...row }) => ({ key, name, mass: quantityOf(row) }));
 
 export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yard: YardTables }) {
   const { tares: words, back } = visit.words.custody.intake;
-  const saved = taresIn(yard);
+  const saved = listTares(yard);
   const tares = saved.map((row) => (
     <li>
       <span>
-        <b>{row.name}</b> {exactAmount(visit, row.mass)}
+        <b>{row.name}</b> {formatExactQuantity(visit, row.mass)}
       </span>
-      {runsTheYard(visit) && (
+      {mayManageYard(visit) && (
         <PostForm action={`/tares/${row.key}/removal`}>
           <button class="as-link">
             {words.remove}
@@ -38,17 +38,17 @@ export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yar
         <b>{words.title}</b>
       </h1>
       <p class="big">{words.lead}</p>
-      <Mend visit={visit} labels={{ name: words.name, mass: words.mass }} />
+      <ErrorSummary visit={visit} labels={{ name: words.name, mass: words.mass }} />
       {tares.length === 0 ? <p class="soft">{words.none}</p> : <ul class="yard-rows">{tares}</ul>}
-      {runsTheYard(visit) && (
+      {mayManageYard(visit) && (
         <PostForm action="/tares">
-          <Editing visit={visit} saved={saved}>
+          <EditGuard visit={visit} saved={saved}>
             {saved.map(({ name, mass }) => (
               <p>
-                {name}: {exactAmount(visit, mass)}
+                {name}: {formatExactQuantity(visit, mass)}
               </p>
             ))}
-          </Editing>
+          </EditGuard>
           <Field visit={visit} name="name" label={words.name} hint={words.nameHint} required autocomplete="off" />
           <AmountField visit={visit} name="mass" label={words.mass} unit="KGM" required />
           <div class="acts">

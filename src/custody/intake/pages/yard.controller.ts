@@ -11,7 +11,7 @@ import {
   FormRoute,
   ForRoles,
   SeeOther,
-  typedIn,
+  submittedFieldsOf,
   Views,
   type Html,
 } from '#http';
@@ -19,13 +19,13 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { Adding } from '../../lots/pages/adding.ts';
+import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
 import { SentEntry } from './entry.form.ts';
-import { outcomeOf, record, type Recording } from './entry.ts';
-import { refusalByRule } from './refused.ts';
-import { checkIntake, voiceOf, type Outcome } from './screens/index.ts';
+import { processEntry, recordEntry, type RecordingContext } from './entry.ts';
+import { loadRuleRefusal } from './refused.ts';
+import { checkIntake, createYardFormats, type Outcome } from './screens/index.ts';
 import { MembersOnly, YardPage, type ScreenName } from './yard.page.tsx';
-import { yardOf } from './yard.queries.ts';
+import { loadYard } from './yard.queries.ts';
 
 @Controller()
 export class YardPages {
@@ -34,7 +34,7 @@ export class YardPages {
     private readonly visits: Visits,
     private readonly views: Views,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   @Page('yard')
@@ -69,16 +69,16 @@ export class YardPages {
   @Form('intakes', 'takeIn')
   @ForRoles('member')
   async post(@Req() request: FastifyRequest, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<SeeOther> {
-    const yard = await yardOf(visit);
+    const yard = await loadYard(visit);
     if (!yard) throw edgeRejections.RoleRequired({ roles: ['member'] });
     const { draft, faults } = checkIntake(
-      { yard, say: voiceOf(yard, visit.words.custody.intake) },
-      Object.fromEntries(typedIn(request)),
+      { yard, say: createYardFormats(yard, visit.words.custody.intake) },
+      Object.fromEntries(submittedFieldsOf(request)),
     );
     if (faults['confirmed']) throw intakeRejections.ImprobableLoad();
     const problems = Object.entries(faults).flatMap(([property, problem]) => (problem ? { property, problem } : []));
     if (!draft) throw edgeRejections.MalformedRequest({ problems });
-    const { id } = await record(draft, this.recording(visit, acting));
+    const { id } = await recordEntry(draft, this.recordingContext(visit, acting));
     return new SeeOther(`/lots/${draft.lot ?? id}`);
   }
 
@@ -90,19 +90,19 @@ export class YardPages {
   @ForLinkedPersons()
   enter(@Command(SentEntry) entry: SentEntry, @Visiting() visit: Visit, @Acting() acting: Acting): Promise<Outcome> {
     if (entry.keeper !== acting.actor) throw edgeRejections.TokenRequired();
-    return outcomeOf(entry, this.recording(visit, acting));
+    return processEntry(entry, this.recordingContext(visit, acting));
   }
 
-  private recording(visit: Visit, acting: Acting): Recording {
+  private recordingContext(visit: Visit, acting: Acting): RecordingContext {
     return { visit, acting, commands: this.commands, visits: this.visits, views: this.views, adding: this.adding };
   }
 
   private async show(visit: Visit, screen: ScreenName): Promise<Html> {
-    const yard = await yardOf(visit);
+    const yard = await loadYard(visit);
     const { title } = visit.words.custody.intake;
     if (!yard) return this.pages.show(visit, { title, section: 'yard', main: MembersOnly({ visit, title }) });
     const script = visit.refused ? {} : { scripts: [`yard-${visit.say.language}`], refreshesItself: true };
-    const main = YardPage({ visit, yard, screen, refusal: await refusalByRule(visit, visit.refused?.rejection) });
+    const main = YardPage({ visit, yard, screen, refusal: await loadRuleRefusal(visit, visit.refused?.rejection) });
     return this.pages.show(visit, { title, section: 'yard', main, manifest: 'yard', ...script });
   }
 }

@@ -6,8 +6,8 @@ import { MaterialPatterns } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
-import { countQuestionIn } from './refused.ts';
-import { FindLot, Home, TakeIn, voiceOf, YARD_DATA, type Yard } from './screens/index.ts';
+import { stockCountQuestionOf } from './refused.ts';
+import { FindLot, Home, TakeIn, createYardFormats, YARD_DATA, type Yard } from './screens/index.ts';
 
 export type ScreenName = 'home' | 'takeIn' | 'offer' | 'scan';
 
@@ -19,8 +19,8 @@ interface Props {
 }
 
 /** Shows why the form was rejected: either a question to answer, or a refusal. */
-function CameBack({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
-  const asked = countQuestionIn(visit, visit.refused?.rejection);
+function RejectionNotice({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
+  const asked = stockCountQuestionOf(visit, visit.refused?.rejection);
   if (!asked) return <Refusal visit={visit} refusal={refusal} labels={labels ?? {}} />;
   const { text, yes, no } = asked.question;
   return (
@@ -37,8 +37,8 @@ function CameBack({ visit, refusal, labels }: Parameters<typeof Refusal>[0]) {
   );
 }
 
-function Shown({ visit, yard, screen, refusal }: Props) {
-  const say = voiceOf(yard, visit.words.custody.intake);
+function CurrentScreen({ visit, yard, screen, refusal }: Props) {
+  const say = createYardFormats(yard, visit.words.custody.intake);
   const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
   if (screen === 'home') return <Home {...listing} />;
   if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;
@@ -69,7 +69,7 @@ function Shown({ visit, yard, screen, refusal }: Props) {
       cameBack={refused !== undefined}
     >
       <input type="hidden" name="idempotency-key" value={randomUUID()} />
-      <CameBack visit={visit} refusal={refusal} labels={labels} />
+      <RejectionNotice visit={visit} refusal={refusal} labels={labels} />
     </TakeIn>
   );
 }
@@ -81,7 +81,7 @@ export function YardPage(props: Props) {
     <>
       <div class="yard">
         <MaterialPatterns codes={props.yard.materials.map(({ id }) => id)} />
-        <Shown {...props} />
+        <CurrentScreen {...props} />
       </div>
       <script type="application/json" id={YARD_DATA} dangerouslySetInnerHTML={{ __html: json }} />
     </>

@@ -1,29 +1,29 @@
 // Loads the data that a keeper's phone needs offline. Every list is capped, however large the stock is.
-import { correctionsView, correctionsWhere } from '../../corrections/index.ts';
+import { correctionsView, findCorrections } from '../../corrections/index.ts';
 import { holdOfLot, holdsView, type HoldTables } from '../../holds/index.ts';
 import {
-  anyLot,
-  materialCustody,
-  mayWith,
-  missingSeconds,
-  type Asking,
+  findLotUnchecked,
+  materialCustodyView,
+  lotActionsFor,
+  missingConfirmationRoles,
+  type LotActionContext,
   type CustodyTables,
   type LotRow,
 } from '#custody';
 import { loadLimit, usualLoad, yardView, type YardTables } from '../index.ts';
-import { protocolStatus } from '#governance';
+import { protocolStatusView } from '#governance';
 import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import { sizeInWords } from '#web/kit/file.tsx';
-import { partiesNamed } from '#web/kit/members.ts';
-import { holdRefusal } from '#defence/response/pages/hold-words.ts';
+import { listActiveParties } from '#web/kit/members.ts';
+import { describeHoldRefusal } from '#defence/response/pages/hold-words.ts';
 import type { Visit } from '#web/visit.ts';
 import { amountsSent } from '../../handovers/pages/requested-loads.tsx';
-import { stuffOf } from '../../lots/pages/naming.ts';
-import { protectedHint } from '../../lots/pages/protected.ts';
-import { recipientsOf } from '../../lots/pages/recipients.ts';
-import { isKeeper, isRecordedFor, privateBuyers } from '../../sales/pages/possible.ts';
-import { partiesTended, partiesWorked } from '../../lots/pages/worked.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
+import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
+import { listRecipients } from '../../lots/pages/recipients.ts';
+import { isKeeper, isRecordedOnBehalf, privateBuyersPartyId } from '../../sales/pages/sale-options.ts';
+import { partiesForReaderTasks, partiesReaderActsFor } from '../../lots/pages/handled-parties.ts';
 import {
   INTAKE_UNITS,
   type Yard,
@@ -42,12 +42,12 @@ const MOST_REQUESTS = 100;
 const LATEST_CORRECTIONS = 100;
 export const MOST_LISTED = 500;
 
-const distinct = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [
+const uniqueByKey = <Row extends { readonly key: string }>(rows: readonly Row[]): Row[] => [
   ...new Map(rows.map((row) => [row.key, row])).values(),
 ];
 
 /** Converts weights to kilograms, the unit that the scales show. */
-const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow): YardLot => ({
+const toYardLot = ({ key: id, material, location, owner, custodian, ...row }: LotRow): YardLot => ({
   id,
   material,
   quantity: massOf(quantityOf(row)) ?? quantityOf(row),
@@ -60,7 +60,7 @@ const lotOf = ({ key: id, material, location, owner, custodian, ...row }: LotRow
  * Includes the oldest lots too, because a heap keeps its id and is often the most used. Facilities that the keeper does
  * not represent get only a few lots.
  */
-function lotsAtHand(
+function selectYardLots(
   tables: CustodyTables,
   parties: readonly string[],
   own: readonly string[],
@@ -76,31 +76,36 @@ function lotsAtHand(
   ]);
   const isFree = ({ transfer, container, mergedInto }: LotRow) =>
     transfer === null && container === null && mergedInto === null;
-  const all = distinct([...heaps.flatMap((id) => anyLot(tables, id) ?? []), ...held]);
-  return all.filter((row) => isFree(row) && parties.includes(row.custodian)).map(lotOf);
+  const all = uniqueByKey([...heaps.flatMap((id) => findLotUnchecked(tables, id) ?? []), ...held]);
+  return all.filter((row) => isFree(row) && parties.includes(row.custodian)).map(toYardLot);
 }
 
 function withHold<Lot extends YardLot>(visit: Visit, tables: CustodyTables, holds: HoldTables, lot: Lot): Lot {
-  const row = anyLot(tables, lot.id);
+  const row = findLotUnchecked(tables, lot.id);
   const hold = row && holdOfLot(holds, row, visit.now);
-  return hold ? { ...lot, hold: holdRefusal(visit, hold) } : lot;
+  return hold ? { ...lot, hold: describeHoldRefusal(visit, hold) } : lot;
 }
 
-function openOffers(visit: Visit, tables: CustodyTables, asking: Asking, parties: readonly string[]): YardOffer[] {
+function openOffers(
+  visit: Visit,
+  tables: CustodyTables,
+  asking: LotActionContext,
+  parties: readonly string[],
+): YardOffer[] {
   const ends = parties.flatMap((party) => [{ to: party }, { from: party }]);
   const open = ends.flatMap(
     (end) => tables.transfer.list({ where: { ...end, state: 'offered' }, order: 'newest', limit: MOST_OFFERS }).rows,
   );
-  return distinct(open).flatMap((offer) => {
-    const [row, may] = [tables.lot.get(offer.lot), mayWith(tables, asking, offer.lot)];
+  return uniqueByKey(open).flatMap((offer) => {
+    const [row, may] = [tables.lot.get(offer.lot), lotActionsFor(tables, asking, offer.lot)];
     if (!row || !may) return [];
     return {
-      ...lotOf(row),
+      ...toYardLot(row),
       transfer: offer.key,
       to: offer.to,
       giver: visit.name(offer.from),
       passesOwnership: offer.passes !== 'custody',
-      needsSecond: missingSeconds(asking, offer).length > 0,
+      needsSecond: missingConfirmationRoles(asking, offer).length > 0,
       mayAccept: may.answer.may,
       mayConfirm: may.confirm.may,
     };
@@ -120,12 +125,17 @@ function openRequests(visit: Visit, tables: CustodyTables, parties: readonly str
 
 async function correctedLoads(visit: Visit): Promise<Yard['corrected']> {
   const tables = await visit.read(correctionsView);
-  const { rows } = correctionsWhere(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
+  const { rows } = findCorrections(tables, visit.viewer, { state: 'made' }, { limit: LATEST_CORRECTIONS });
   const loads = rows.filter(({ cause }) => cause === 'intake').flatMap(({ lot }) => tables.entry.get(lot) ?? []);
   return Object.fromEntries(loads.map((load) => [load.lot, quantityOf(load)]));
 }
 
-function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots: readonly YardLot[]): YardMaterial[] {
+function listYardMaterials(
+  visit: Visit,
+  tables: CustodyTables,
+  yard: YardTables,
+  lots: readonly YardLot[],
+): YardMaterial[] {
   const stock = new Map(
     [...tables.stock.scan()].toSorted((a, b) => a.changes - b.changes).map((row) => [row.material, row]),
   );
@@ -136,12 +146,12 @@ function materialsOf(visit: Visit, tables: CustodyTables, yard: YardTables, lots
       const last = lots.find(({ material }) => material === id)?.quantity.unit ?? stock.get(id)?.unit;
       const unit = INTAKE_UNITS.find((one) => one === last) ?? 'KGM';
       const limits = Object.fromEntries(INTAKE_UNITS.map((one) => [one, loadLimit(one, usualLoad(yard, id, one))]));
-      return { id, name, wasteCode, stuff: stuffOf(visit, tables, id), unit, limits };
+      return { id, name, wasteCode, stuff: materialInSentence(visit, tables, id), unit, limits };
     });
 }
 
 /** Returns undefined unless the reader is a member and is viewing the present. */
-export async function yardOf(visit: Visit): Promise<Yard | undefined> {
+export async function loadYard(visit: Visit): Promise<Yard | undefined> {
   const {
     viewer,
     viewer: { person },
@@ -154,27 +164,31 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
   } = visit;
   if (person === undefined || !viewer.member || !community || visit.isPast) return undefined;
   const [tables, yard, governance, holds] = await Promise.all([
-    visit.read(materialCustody),
+    visit.read(materialCustodyView),
     visit.read(yardView),
-    visit.read(protocolStatus),
+    visit.read(protocolStatusView),
     visit.read(holdsView),
   ]);
   const marked = <Lot extends YardLot>(lot: Lot): Lot => withHold(visit, tables, holds, lot);
-  const [actsFor, tended] = [[...partiesWorked(visit), person], partiesTended(visit)];
+  const [actsFor, tended] = [[...partiesReaderActsFor(visit), person], partiesForReaderTasks(visit)];
   const { us, me } = words.materials.intake;
-  const owners = [{ id: community.community, name: us }, ...partiesNamed(visit, 'facility'), { id: person, name: me }];
+  const owners = [
+    { id: community.community, name: us },
+    ...listActiveParties(visit, 'facility'),
+    { id: person, name: me },
+  ];
   const habit = yard.habit.get(person);
   const heaps = (habit?.heaps ?? []) as readonly string[];
-  const lots = lotsAtHand(tables, actsFor, [...viewer.parties, person], heaps).map(marked);
+  const lots = selectYardLots(tables, actsFor, [...viewer.parties, person], heaps).map(marked);
   const places = tables.place
     .list({ limit: MOST_LISTED })
     .rows.filter(({ party }) => actsFor.includes(party) || (people.party.get(party)?.kind ?? 'facility') === 'facility')
     .map(({ key: id, name, party }) => ({ id, name, party }));
-  const unplaced = partiesNamed(visit, 'facility')
+  const unplaced = listActiveParties(visit, 'facility')
     .filter(({ id }) => actsFor.includes(id) && !places.some(({ party }) => party === id))
     .map(({ id, name }) => ({ id, name, party: id }));
-  const shared = isKeeper(visit) && !people.party.get(privateBuyers(visit)) ? [privateBuyers(visit)] : [];
-  const { groups } = await recipientsOf(visit, '', new Map(), undefined);
+  const shared = isKeeper(visit) && !people.party.get(privateBuyersPartyId(visit)) ? [privateBuyersPartyId(visit)] : [];
+  const { groups } = await listRecipients(visit, '', new Map(), undefined);
   const unregistered = shared.map((id) => {
     const name = words.custody.sales.privateBuyers;
     return { label: name, recipients: [{ id, name }] };
@@ -192,13 +206,13 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
     units: Object.fromEntries(
       UNITS.map((unit) => [unit, [words.units[unit]('', false).trim(), unitName(visit, unit)]]),
     ),
-    materials: materialsOf(visit, tables, yard, lots),
+    materials: listYardMaterials(visit, tables, yard, lots),
     custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
     recipients: [...groups, ...unregistered],
     outsiders: [...parties.filter(({ kind }) => kind === 'external').map(({ key }) => key), ...shared],
-    withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedFor(visit, id)),
-    mayAdd: runsTheYard(visit),
-    protectedHint: await protectedHint(visit),
+    withoutAccount: [...parties.map(({ key }) => key), ...shared].filter((id) => isRecordedOnBehalf(visit, id)),
+    mayAdd: mayManageYard(visit),
+    protectedHint: await loadProtectedMaterialsHint(visit),
     places: [...places, ...unplaced].toSorted((a, b) => Number(b.id === habit?.place) - Number(a.id === habit?.place)),
     sources: (habit?.sources ?? []) as readonly string[],
     tares: yard.tare
@@ -217,5 +231,5 @@ export async function yardOf(visit: Visit): Promise<Yard | undefined> {
 }
 
 /** Whether the reader can change tares and resolve open matters. */
-export const runsTheYard = ({ isPast, viewer: { roles } }: Visit): boolean =>
+export const mayManageYard = ({ isPast, viewer: { roles } }: Visit): boolean =>
   !isPast && (roles.includes('keeper') || roles.includes('steward'));

@@ -2,42 +2,47 @@
 import {
   ACCOUNTED,
   INCOMING,
-  seesBooksOf,
+  maySeeBooksOf,
   sumOf,
   type AccountFilter,
   type CheckedAccount,
   type Term,
 } from '../index.ts';
 import { add } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { address, materialName, NextPage, pageOf, type Reader } from './links.tsx';
+import { buildHref, materialName, NextPage, paginate, type LedgerProps } from './links.tsx';
 
-const ON_A_PAGE = 30;
+const PAGE_SIZE = 30;
 
-type Books = Reader & { readonly accounts: readonly CheckedAccount[] };
+type Books = LedgerProps & { readonly accounts: readonly CheckedAccount[] };
 
-const isOut = ({ difference }: CheckedAccount): boolean => difference !== '0';
+const isUnbalanced = ({ difference }: CheckedAccount): boolean => difference !== '0';
 
-function Side({ visit, accounts, title, terms }: Books & { readonly title: string; readonly terms: readonly Term[] }) {
+function AccountSide({
+  visit,
+  accounts,
+  title,
+  terms,
+}: Books & { readonly title: string; readonly terms: readonly Term[] }) {
   // When all owners are summed, their transfers to each other cancel out.
-  const isEverybody = accounts.length > 1 && seesBooksOf(visit.viewer);
+  const isEverybody = accounts.length > 1 && maySeeBooksOf(visit.viewer);
   const shown = isEverybody ? terms.filter((term) => term !== 'received' && term !== 'given') : terms;
   const lines = shown.map((term) => ({ term, sum: accounts.map((account) => sumOf(account, [term])).reduce(add) }));
   return (
     <dl>
       <div>
         <dt>{title}</dt>
-        <dd class="n">{exactAmount(visit, lines.map(({ sum }) => sum).reduce(add))}</dd>
+        <dd class="n">{formatExactQuantity(visit, lines.map(({ sum }) => sum).reduce(add))}</dd>
       </div>
       {lines
         .filter(({ sum }) => sum.amount !== '0')
         .map(({ term, sum }) => (
           <div>
             <dt>{visit.words.custody.ledger.kinds[term]}</dt>
-            <dd class="n">{exactAmount(visit, sum)}</dd>
+            <dd class="n">{formatExactQuantity(visit, sum)}</dd>
           </div>
         ))}
     </dl>
@@ -51,7 +56,7 @@ function Equation(props: Books) {
   const [first, another] = accounts;
   if (!first) return null;
   const { material, owner } = first;
-  const isWrong = accounts.some(isOut);
+  const isWrong = accounts.some(isUnbalanced);
   return (
     <section class={isWrong ? 'equation bad' : 'equation'}>
       <header>
@@ -61,21 +66,21 @@ function Equation(props: Books) {
           {isWrong && <p class="err">{books.out}</p>}
           {another ? (
             <p>
-              <a href={address(visit, '/ledger', { material })}>{books.owners(visit.say.number(accounts.length))}</a>
+              <a href={buildHref(visit, '/ledger', { material })}>{books.owners(visit.say.number(accounts.length))}</a>
             </p>
           ) : (
             <p>{ownedBy(visit.name(owner))}</p>
           )}
           <p>
-            <a href={address(visit, '/movements', { material, party: another ? undefined : owner })}>
+            <a href={buildHref(visit, '/movements', { material, party: another ? undefined : owner })}>
               {movements.title}
             </a>
           </p>
         </div>
       </header>
-      <Side {...props} title={books.incoming} terms={INCOMING} />
+      <AccountSide {...props} title={books.incoming} terms={INCOMING} />
       <b>{isWrong ? '≠' : '='}</b>
-      <Side {...props} title={books.accounted} terms={ACCOUNTED} />
+      <AccountSide {...props} title={books.accounted} terms={ACCOUNTED} />
     </section>
   );
 }
@@ -87,22 +92,22 @@ export function BooksPage({ visit, custody, accounts, filter }: Books & { readon
     },
     materials,
   } = visit.words;
-  const faultsFirst = [...accounts.filter(isOut), ...accounts.filter((account) => !isOut(account))];
+  const faultsFirst = [...accounts.filter(isUnbalanced), ...accounts.filter((account) => !isUnbalanced(account))];
   const groups = Map.groupBy(
     faultsFirst,
     ({ material, owner, unit }) => `${filter.material === undefined ? material : owner} ${unit}`,
   );
-  const page = pageOf(visit, [...groups.values()], ON_A_PAGE);
+  const page = paginate(visit, [...groups.values()], PAGE_SIZE);
   return (
     <>
       <MaterialPatterns codes={page.rows.flat().map(({ material }) => material)} />
       <p class="when">{books.title}</p>
       <h1>
-        <Phrase of={accounts.length === 0 ? books.none() : accounts.some(isOut) ? books.no() : books.yes()} />
+        <Phrase of={accounts.length === 0 ? books.none() : accounts.some(isUnbalanced) ? books.no() : books.yes()} />
       </h1>
       <p class="quote ledger-note">
         {books.how}
-        {!seesBooksOf(visit.viewer) && ` ${books.own}`}
+        {!maySeeBooksOf(visit.viewer) && ` ${books.own}`}
       </p>
       {(filter.material ?? filter.owner) && (
         <p class="foot">

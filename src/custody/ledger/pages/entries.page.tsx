@@ -1,6 +1,6 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, theftOf, type HeapTables } from '../../heaps/index.ts';
-import { anyLot, chainOf, lotById, type LinkRow } from '#custody';
+import { findLotUnchecked, chainOfCustody, lotById, type LinkRow } from '#custody';
 import {
   amountIn,
   timingOfEntry,
@@ -10,17 +10,17 @@ import {
   type EntryRow,
 } from '../index.ts';
 import type { Page } from '#runtime';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { byName } from '#web/kit/order.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
-import { enteredInWords } from '../../sales/pages/entered.ts';
-import { signedOf, type Method } from '../../lots/pages/lot.ts';
-import { whom } from '../../lots/pages/naming.ts';
-import { address, lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
+import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
+import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
+import { buildHref, lotName, lotNumber, materialName, NextPage, type LedgerProps } from './links.tsx';
 
-interface OfEntry {
+interface EntryProps {
   readonly visit: Visit;
   readonly row: EntryRow;
 }
@@ -30,7 +30,7 @@ interface WithHeaps {
   readonly heaps: HeapTables;
 }
 
-function Happened({ visit, row, heaps }: OfEntry & WithHeaps) {
+function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
   const { kinds, steps, movements } = visit.words.custody.ledger;
   const kind = row.kind as EntryKind;
   const side = row.amount.startsWith('-') ? 'down' : 'up';
@@ -57,14 +57,15 @@ function Happened({ visit, row, heaps }: OfEntry & WithHeaps) {
 }
 
 /** Says who signed for the lot. For a handover, it links to the handover's record. */
-function Signed({ visit, custody, link }: Reader & { readonly link: LinkRow }) {
-  const entered = link.transfer === null ? undefined : enteredInWords(visit, custody.transfer.get(link.transfer));
-  const text = signedOf(visit, link, anyLot(custody, link.lot)?.method as Method, entered);
+function SignatureLine({ visit, custody, link }: LedgerProps & { readonly link: LinkRow }) {
+  const entered =
+    link.transfer === null ? undefined : describeRecordedOnBehalf(visit, custody.transfer.get(link.transfer));
+  const text = describeCustodyLink(visit, link, findLotUnchecked(custody, link.lot)?.method as Method, entered);
   return link.transfer === null ? <>{text}</> : <a href={visit.to(`/transfers/${link.transfer}/arrival`)}>{text}</a>;
 }
 
 /** The source and ticket of an entry's load, which is either this lot or a lot merged into it. */
-function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps): (string | null)[] {
+function describeSource({ visit, custody, heaps, row }: EntryProps & LedgerProps & WithHeaps): (string | null)[] {
   const load =
     row.kind === 'merged' && !row.amount.startsWith('-')
       ? lotById(custody, visit.viewer, row.otherLot ?? '')
@@ -75,16 +76,24 @@ function sourceOf({ visit, custody, heaps, row }: OfEntry & Reader & WithHeaps):
 }
 
 /** Says who received, or was offered, a part that was split off this lot. */
-function recipientOf({ visit, custody, row: { kind, amount, otherLot } }: OfEntry & Reader): string | undefined {
+function describeRecipient({
+  visit,
+  custody,
+  row: { kind, amount, otherLot },
+}: EntryProps & LedgerProps): string | undefined {
   if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
   const { trace, movements } = visit.words.custody.ledger;
-  const handover = chainOf(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
+  const handover = chainOfCustody(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
   if (handover) return trace.given(visit.name(handover.custodian));
   const offeredTo = lotById(custody, visit.viewer, otherLot)?.offeredTo;
   return offeredTo ? movements.offeredTo(visit.name(offeredTo)) : undefined;
 }
 
-function detailsOf(entry: OfEntry & Reader & WithHeaps, isSigned: boolean, isDated: boolean): string {
+function describeEntryDetails(
+  entry: EntryProps & LedgerProps & WithHeaps,
+  isSigned: boolean,
+  isDated: boolean,
+): string {
   const { visit, row } = entry;
   const {
     words: {
@@ -102,8 +111,8 @@ function detailsOf(entry: OfEntry & Reader & WithHeaps, isSigned: boolean, isDat
     !isDated && say.dayAndTime(row.at),
     ...(isSigned ? [] : people),
     row.kind === 'moved' && row.location,
-    ...sourceOf(entry),
-    recipientOf(entry),
+    ...describeSource(entry),
+    describeRecipient(entry),
     row.operation,
     row.reason && materials.quoted(row.reason),
   ]
@@ -111,13 +120,13 @@ function detailsOf(entry: OfEntry & Reader & WithHeaps, isSigned: boolean, isDat
     .join(' · ');
 }
 
-export function changeOf({ visit, row: { amount, unit } }: OfEntry): string {
+export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps): string {
   return amount === '0'
     ? ''
-    : `${amount.startsWith('-') ? '−' : '+'}${exactAmount(visit, amountIn(unit, amount.replace('-', '')))}`;
+    : `${amount.startsWith('-') ? '−' : '+'}${formatExactQuantity(visit, amountIn(unit, amount.replace('-', '')))}`;
 }
 
-interface Listing extends Reader, WithHeaps {
+interface Listing extends LedgerProps, WithHeaps {
   readonly ledger: LedgerTables;
   readonly page: Page<EntryRow>;
 }
@@ -125,7 +134,7 @@ interface Listing extends Reader, WithHeaps {
 /** For a single lot, entries say who signed for it. For several lots, each entry names its lot. */
 function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing & Pick<EntryFilter, 'lot'>) {
   const { movements } = visit.words.custody.ledger;
-  const chain = lot ? chainOf(custody, visit.viewer, lot) : [];
+  const chain = lot ? chainOfCustody(custody, visit.viewer, lot) : [];
   return (
     <ol class="statement">
       {rows.map((row) => {
@@ -141,17 +150,19 @@ function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing
             )}
             <div>
               {link ? (
-                <Signed visit={visit} custody={custody} link={link} />
+                <SignatureLine visit={visit} custody={custody} link={link} />
               ) : (
-                <Happened visit={visit} row={row} heaps={heaps} />
+                <EntryDescription visit={visit} row={row} heaps={heaps} />
               )}
-              <small>{detailsOf({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}</small>
+              <small>
+                {describeEntryDetails({ visit, custody, heaps, row }, link !== undefined, timing !== undefined)}
+              </small>
               <BothDates visit={visit} timing={timing} />
             </div>
             <div class="n">
-              <b>{changeOf({ visit, row })}</b>
+              <b>{formatSignedAmount({ visit, row })}</b>
               {row.balance !== row.amount && (
-                <small>{movements.balance(exactAmount(visit, amountIn(row.unit, row.balance)))}</small>
+                <small>{movements.balance(formatExactQuantity(visit, amountIn(row.unit, row.balance)))}</small>
               )}
             </div>
           </li>
@@ -170,7 +181,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
       <Entries {...listing} />
       <p class="foot">
         <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
-        <a href={address(visit, '/movements', { lot })}>
+        <a href={buildHref(visit, '/movements', { lot })}>
           {page.next === undefined ? movements.download : movements.all}
         </a>
       </p>
@@ -178,7 +189,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
   );
 }
 
-function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFilter }) {
+function Filters({ visit, custody, filter }: LedgerProps & { readonly filter: EntryFilter }) {
   const {
     words: {
       materials: { stock },
@@ -188,7 +199,7 @@ function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFi
     community,
     viewer,
   } = visit;
-  const registered = byName(people.party.scan()).map(({ key }) => key);
+  const registered = sortByName(people.party.scan()).map(({ key }) => key);
   const parties = [
     ...new Set([community?.community, viewer.person, ...registered, filter.party].filter((id) => id !== undefined)),
   ];
@@ -199,7 +210,7 @@ function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFi
         <label for="material">{stock.material}</label>
         <select class="f" id="material" name="material">
           <option value="">{stock.any}</option>
-          {byName(custody.material.scan()).map(({ key, name }) => (
+          {sortByName(custody.material.scan()).map(({ key, name }) => (
             <option value={key} selected={key === filter.material}>
               {name}
             </option>
@@ -212,7 +223,7 @@ function Filters({ visit, custody, filter }: Reader & { readonly filter: EntryFi
           <option value="">{stock.anybody}</option>
           {parties.map((id) => (
             <option value={id} selected={id === filter.party}>
-              {whom(visit, id)}
+              {partyAsObject(visit, id)}
             </option>
           ))}
         </select>

@@ -2,8 +2,8 @@ import type { LotRow } from '#custody';
 import type { Page } from '#runtime';
 import { Qr } from '#web/kit/qr.tsx';
 import { quantityOf } from '#kernel';
-import { addressOf, askedIn } from '../../lots/pages/stock.ts';
-import { lotName, lotNumber, materialName, NextPage, type Reader } from './links.tsx';
+import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
+import { lotName, lotNumber, materialName, NextPage, type LedgerProps } from './links.tsx';
 
 /** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;
@@ -13,7 +13,7 @@ export function LabelsPage({
   custody,
   page,
   url,
-}: Reader & { readonly page: Page<LotRow>; readonly url: string }) {
+}: LedgerProps & { readonly page: Page<LotRow>; readonly url: string }) {
   const { labels } = visit.words.custody.ledger;
   return (
     <>
@@ -23,7 +23,7 @@ export function LabelsPage({
         </h1>
         <p class="quote">{page.rows.length === 0 ? labels.none : labels.how}</p>
         <p class="foot">
-          <a href={addressOf(visit, askedIn(visit))}>{labels.choose}</a>
+          <a href={stockListHref(visit, parseLotFilters(visit))}>{labels.choose}</a>
         </p>
       </div>
       <ul class="label-sheet">

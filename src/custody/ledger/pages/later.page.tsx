@@ -1,29 +1,29 @@
 // When viewing the past, lists the late entries and corrections that have since changed the record of that time.
 import type { VNode } from 'preact';
-import { communityView, nameOfAnybody } from '#community';
+import { communityView, readAnyName } from '#community';
 import {
-  entriesChanging,
+  findRetroactiveEntries,
   ledgerView,
   timingOfEntry,
   type EntryFilter,
   type EntryKind,
   type EntryRow,
 } from '../index.ts';
-import { inTurns, type Views } from '#http';
+import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
-import { changeOf } from './entries.page.tsx';
+import { formatSignedAmount } from './entries.page.tsx';
 import { lotName, lotNumber } from './links.tsx';
 
-const SHOWN = 3;
+const MAX_SHOWN = 3;
 
 /** Adds the notice above a page. The page itself still shows what was known at the time. */
 export async function withLaterEntries(visit: Visit, views: Views, filter: EntryFilter, page: VNode): Promise<VNode> {
   if (!visit.isPast) return page;
   const { viewer, position, now, words } = visit;
   const { tables } = await views.read(ledgerView, { waitFor: position });
-  const rows = await inTurns(entriesChanging(tables, viewer, { position, now }, filter, SHOWN + 1));
+  const rows = await runInSteps(findRetroactiveEntries(tables, viewer, { position, now }, filter, MAX_SHOWN + 1));
   if (rows.length === 0) return page;
   // The receiver may not have been registered yet at the time.
   const { tables: people } = await views.read(communityView);
@@ -32,12 +32,12 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
     const [what, side] = [row.kind as EntryKind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
     const kind = what === 'split' || what === 'merged' ? steps[side][what](lotNumber(row.otherLot ?? '')) : kinds[what];
     const corrected = row.reweighed === null ? movements.corrected(kind) : movements.reweighed;
-    const holder = row.formerCustodian && nameOfAnybody(people, row.custodian, viewer, visit.open);
+    const holder = row.formerCustodian && readAnyName(people, row.custodian, viewer, visit.open);
     return [
       lotName(visit, row.lot),
       row.corrects === null ? kind : corrected,
       holder && heldBy(holder),
-      changeOf({ visit, row }),
+      formatSignedAmount({ visit, row }),
     ]
       .filter(Boolean)
       .join(' · ');
@@ -49,14 +49,14 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
         <h2>{words.lateEntries.changed}</h2>
         <p>{words.lateEntries.known}</p>
         <ul class="news">
-          {rows.slice(0, SHOWN).map((row) => (
+          {rows.slice(0, MAX_SHOWN).map((row) => (
             <li>
               <a href={`/movements?lot=${row.lot}&asOf=${row.since}`}>{describe(row)}</a>
               <BothDates visit={visit} timing={timingOfEntry(tables, viewer, row)} />
             </li>
           ))}
         </ul>
-        {rows.length > SHOWN && <a href={`/movements?${query}`}>{words.lateEntries.more}</a>}
+        {rows.length > MAX_SHOWN && <a href={`/movements?${query}`}>{words.lateEntries.more}</a>}
       </section>
       {page}
     </>

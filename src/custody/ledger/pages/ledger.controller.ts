@@ -2,23 +2,24 @@
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
 import { heapsView } from '../../heaps/index.ts';
-import { lotsFound, materialCustody } from '#custody';
-import { allPages, entries, ledgerAccounts, ledgerView, tracing } from '../index.ts';
-import { inTurns, PublicUrl, SeeOther, Views, type Html } from '#http';
+import { searchLots, materialCustodyView } from '#custody';
+import { allPages, listLedgerEntries, ledgerAccounts, ledgerView, traceLot } from '../index.ts';
+import { runInSteps, PublicUrl, SeeOther, Views, type Html } from '#http';
 import { isUuid } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { askedIn } from '../../lots/pages/stock.ts';
+import { parseLotFilters } from '../../lots/pages/stock.ts';
 import { BooksPage } from './books.page.tsx';
 import { MovementsPage } from './entries.page.tsx';
 import { LABELS_ON_A_SHEET, LabelsPage } from './labels.page.tsx';
 import { withLaterEntries } from './later.page.tsx';
-import type { Reader } from './links.tsx';
+import type { LedgerProps } from './links.tsx';
 import { TracePage } from './trace.page.tsx';
 
-const idIn = ({ query }: Visit, name: string): string | undefined => (isUuid(query[name]) ? query[name] : undefined);
-const cursorIn = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
+const uuidParamOf = ({ query }: Visit, name: string): string | undefined =>
+  isUuid(query[name]) ? query[name] : undefined;
+const cursorOf = ({ query }: Visit): string | undefined => query['cursor'] || undefined;
 
 @Controller()
 export class LedgerPages {
@@ -32,7 +33,7 @@ export class LedgerPages {
   trace(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.show(visit, visit.words.custody.ledger.trace.title, async (reader) => {
       const lot = visit.params['lot'] ?? '';
-      const trace = await inTurns(tracing(await visit.read(ledgerView), visit.viewer, lot));
+      const trace = await runInSteps(traceLot(await visit.read(ledgerView), visit.viewer, lot));
       // The lot's own page says why there is nothing to see.
       return trace
         ? withLaterEntries(visit, this.views, { lot }, TracePage({ ...reader, trace }))
@@ -43,8 +44,10 @@ export class LedgerPages {
   @Page('ledger')
   books(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.show(visit, visit.words.custody.ledger.books.title, async (reader) => {
-      const [tables, filter] = [await visit.read(ledgerView), askedIn(visit)];
-      const accounts = await inTurns(allPages((page) => ledgerAccounts(tables, visit.viewer, { ...filter, ...page })));
+      const [tables, filter] = [await visit.read(ledgerView), parseLotFilters(visit)];
+      const accounts = await runInSteps(
+        allPages((page) => ledgerAccounts(tables, visit.viewer, { ...filter, ...page })),
+      );
       const about = { material: filter.material, party: filter.owner };
       return withLaterEntries(visit, this.views, about, BooksPage({ ...reader, accounts, filter }));
     });
@@ -53,9 +56,13 @@ export class LedgerPages {
   @Page('movements')
   movements(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.show(visit, visit.words.custody.ledger.movements.title, async (reader) => {
-      const filter = { lot: idIn(visit, 'lot'), party: idIn(visit, 'party'), material: askedIn(visit).material };
+      const filter = {
+        lot: uuidParamOf(visit, 'lot'),
+        party: uuidParamOf(visit, 'party'),
+        material: parseLotFilters(visit).material,
+      };
       const [ledger, heaps] = [await visit.read(ledgerView), await visit.read(heapsView)];
-      const page = entries(ledger, visit.viewer, { ...filter, after: cursorIn(visit) });
+      const page = listLedgerEntries(ledger, visit.viewer, { ...filter, after: cursorOf(visit) });
       return withLaterEntries(visit, this.views, filter, MovementsPage({ ...reader, ledger, filter, page, heaps }));
     });
   }
@@ -63,10 +70,10 @@ export class LedgerPages {
   @Page('labels')
   labels(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     return this.show(visit, visit.words.custody.ledger.labels.title, async (reader) => {
-      const page = lotsFound(reader.custody, visit.viewer, {
-        ...askedIn(visit),
+      const page = searchLots(reader.custody, visit.viewer, {
+        ...parseLotFilters(visit),
         limit: LABELS_ON_A_SHEET,
-        after: cursorIn(visit),
+        after: cursorOf(visit),
       });
       return LabelsPage({ ...reader, page, url: this.publicUrl.url });
     });
@@ -75,10 +82,10 @@ export class LedgerPages {
   private async show(
     visit: Visit,
     title: string,
-    draw: (reader: Reader) => Promise<VNode | SeeOther>,
+    draw: (reader: LedgerProps) => Promise<VNode | SeeOther>,
   ): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const main = await draw({ visit, custody: await visit.read(materialCustody) });
+    const main = await draw({ visit, custody: await visit.read(materialCustodyView) });
     return main instanceof SeeOther ? main : this.pages.show(visit, { title, section: 'materials', main });
   }
 }

@@ -1,34 +1,34 @@
 // URL, label and paging functions that the ledger's pages share.
-import { numberOf, type CustodyTables } from '#custody';
+import { lotNumberOf, type CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { defined } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { numberShown } from '../../lots/pages/naming.ts';
+import { formatLotNumber } from '../../lots/pages/naming.ts';
 
 /** The props that every ledger component needs. */
-export interface Reader {
+export interface LedgerProps {
   readonly visit: Visit;
   readonly custody: CustodyTables;
 }
 
-export function address(visit: Visit, path: string, query: Readonly<Record<string, string | undefined>>): string {
+export function buildHref(visit: Visit, path: string, query: Readonly<Record<string, string | undefined>>): string {
   const text = new URLSearchParams(defined(query) as Record<string, string>).toString();
   return visit.to(text === '' ? path : `${path}?${text}`);
 }
 
-export const lotNumber = (lot: string): string => numberShown(numberOf(lot)).replace(' ', '\u00a0');
+export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
 export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number(lotNumber(lot));
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
 /** Returns the page of an in-memory list that the request's `cursor` points to. */
-export function pageOf<R>({ query }: Visit, rows: readonly R[], size: number): Page<R> {
+export function paginate<R>({ query }: Visit, rows: readonly R[], size: number): Page<R> {
   const start = Math.max(0, Math.trunc(Number(query['cursor'])) || 0);
   return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
 }
 
 export function NextPage({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) {
   if (page.next === undefined) return null;
-  const href = address(visit, visit.path, { ...visit.query, asOf: undefined, cursor: page.next });
+  const href = buildHref(visit, visit.path, { ...visit.query, asOf: undefined, cursor: page.next });
   return (
     <p class="foot no-print">
       <a class="btn line" href={href}>

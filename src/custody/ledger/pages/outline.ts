@@ -27,21 +27,21 @@ export const largestFirst = <P extends Part>(parts: readonly P[]): P[] =>
   parts.toSorted((a, b) => Number(b.share.amount) - Number(a.share.amount));
 
 /** Adds up parts of the same material, unit and key. */
-export function summed<P extends Part>(parts: readonly P[], keyOf: (part: P) => string = () => ''): P[] {
+export function sumParts<P extends Part>(parts: readonly P[], keyOf: (part: P) => string = () => ''): P[] {
   const groups = Map.groupBy(parts, (part) => `${part.material} ${part.share.unit} ${keyOf(part)}`);
   return largestFirst(
     [...groups.values()].map((group) => group.reduce((sum, { share }) => ({ ...sum, share: add(sum.share, share) }))),
   );
 }
 
-export const summedEnds = (ends: readonly TraceEnd[]): TraceEnd[] =>
-  summed(ends, ({ kind, provenance, party }) => `${kind} ${provenance ?? party}`);
+export const sumTraceEnds = (ends: readonly TraceEnd[]): TraceEnd[] =>
+  sumParts(ends, ({ kind, provenance, party }) => `${kind} ${provenance ?? party}`);
 
 /**
  * Builds the outline breadth first, so the nearest steps get priority. A lot that is reached twice is expanded only
  * once.
  */
-export function outline(lot: string, steps: readonly TraceStep[], direction: Direction): Fork {
+export function buildOutline(lot: string, steps: readonly TraceStep[], direction: Direction): Fork {
   const onward = Map.groupBy(largestFirst(steps), (step) => nearEnd(step, direction));
   const root: Fork = { branches: [], rest: [] };
   const queue = [{ id: lot, fork: root, level: 0 }];

@@ -1,11 +1,11 @@
 // The ledger's pages: traces, accounts, movements and labels.
 import { heapsView } from '../../heaps/index.ts';
-import { entries, ledgerView } from '../index.ts';
+import { listLedgerEntries, ledgerView } from '../index.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
-import { askedIn } from '../../lots/pages/stock.ts';
+import { parseLotFilters } from '../../lots/pages/stock.ts';
 import { EntriesOfLot } from './entries.page.tsx';
 import { LedgerPages } from './ledger.controller.ts';
-import { address } from './links.tsx';
+import { buildHref } from './links.tsx';
 
 const ENTRIES_ON_A_LOT = 8;
 
@@ -14,24 +14,24 @@ export const ledgerPages: CustodyPages = {
 
   links(visit) {
     const { books, movements, labels } = visit.words.custody.ledger;
-    const asked = askedIn(visit);
+    const asked = parseLotFilters(visit);
     const party = asked.custodian ?? asked.owner;
     return visit.viewer.person === undefined
       ? []
       : [
-          { href: address(visit, '/ledger', { material: asked.material, owner: asked.owner }), text: books.title },
+          { href: buildHref(visit, '/ledger', { material: asked.material, owner: asked.owner }), text: books.title },
           {
-            href: address(visit, '/movements', { material: asked.material, party }),
+            href: buildHref(visit, '/movements', { material: asked.material, party }),
             text: movements.title,
             isRare: true,
           },
-          { href: address(visit, '/labels', { ...asked }), text: labels.title, isRare: true },
+          { href: buildHref(visit, '/labels', { ...asked }), text: labels.title, isRare: true },
         ];
   },
 
   async onLot(visit, { key: lot }, custody) {
     const ledger = await visit.read(ledgerView);
-    const page = entries(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
+    const page = listLedgerEntries(ledger, visit.viewer, { lot, limit: ENTRIES_ON_A_LOT });
     return page.rows.length === 0
       ? {}
       : { section: EntriesOfLot({ visit, custody, ledger, lot, page, heaps: await visit.read(heapsView) }) };

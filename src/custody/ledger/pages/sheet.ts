@@ -1,20 +1,20 @@
 // Prepares rows of material for spreadsheet export, with readable names first and ids and codes last.
 import { isMixed } from '../../heaps/index.ts';
-import { numberOf } from '#custody';
+import { lotNumberOf } from '#custody';
 import type { Unit } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';
 import type { Lookups, Row } from '#web/spreadsheets/columns.ts';
 import type { Visit } from '#web/visit.ts';
-import { numberShown } from '../../lots/pages/naming.ts';
+import { formatLotNumber } from '../../lots/pages/naming.ts';
 
-const isOfMaterial = (row: Row): row is Row & { readonly material: string; readonly unit: Unit | null } =>
+const isMaterialRow = (row: Row): row is Row & { readonly material: string; readonly unit: Unit | null } =>
   typeof row['material'] === 'string' && 'unit' in row;
 
-const labelOf = (lot: unknown): string | null => (typeof lot === 'string' ? numberShown(numberOf(lot)) : null);
+const labelOf = (lot: unknown): string | null => (typeof lot === 'string' ? formatLotNumber(lotNumberOf(lot)) : null);
 
 /** Returns the rows unchanged if they are not about material. */
 export function withMaterialsNamed(visit: Visit, { custody, heaps }: Lookups, rows: readonly Row[]): readonly Row[] {
-  if (!rows.every(isOfMaterial)) return rows;
+  if (!rows.every(isMaterialRow)) return rows;
   return rows.map(({ key, since, number, lot, otherLot, place, ...row }) => ({
     lot: labelOf(lot ?? number),
     ...row,

@@ -1,19 +1,19 @@
 // Shows where a lot came from and where it went: totals first, then the steps. `?steps=up` and `?ends=up` show the full
 // lists.
-import { seesBooksOf, type Trace, type TraceEnd, type TraceStep } from '../index.ts';
+import { maySeeBooksOf, type Trace, type TraceEnd, type TraceStep } from '../index.ts';
 import type { Quantity } from '#kernel';
-import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf } from '../../lots/pages/naming.ts';
-import { address, lotName, lotNumber, NextPage, pageOf, type Reader } from './links.tsx';
+import { materialInSentence } from '../../lots/pages/naming.ts';
+import { buildHref, lotName, lotNumber, NextPage, paginate, type LedgerProps } from './links.tsx';
 import {
   farEnd,
   largestFirst,
   nearEnd,
-  outline,
-  summed,
-  summedEnds,
+  buildOutline,
+  sumParts,
+  sumTraceEnds,
   type Direction,
   type Fork,
   type Part,
@@ -21,38 +21,40 @@ import {
 
 const DIRECTIONS = ['up', 'down'] as const;
 const MOST_ENDS = 6;
-const ON_A_PAGE = 100;
+const PAGE_SIZE = 100;
 
-type Side = Reader & { readonly trace: Trace; readonly direction: Direction };
-type Of<P = object> = P & { readonly side: Side };
+type TraceSide = LedgerProps & { readonly trace: Trace; readonly direction: Direction };
+type WithSide<P = object> = P & { readonly side: TraceSide };
 
 /** Rounds to one decimal place, or to two significant digits for amounts below one. */
-function rounded({ words, say }: Visit, { amount, unit }: Quantity): string {
+function formatRounded({ words, say }: Visit, { amount, unit }: Quantity): string {
   const digits = String(Math.trunc(Number(amount))).length + 1;
   return words.units[unit](say.decimal(amount, digits), amount !== '1');
 }
 
 /** Includes the material's name if it differs from the traced lot's. */
-function amountOf({ visit, custody, trace }: Side, { material, share }: Part): string {
-  const amount = rounded(visit, share);
-  return material === trace.material ? amount : visit.words.materials.of(amount, stuffOf(visit, custody, material));
+function formatPartAmount({ visit, custody, trace }: TraceSide, { material, share }: Part): string {
+  const amount = formatRounded(visit, share);
+  return material === trace.material
+    ? amount
+    : visit.words.materials.of(amount, materialInSentence(visit, custody, material));
 }
 
-function endName(visit: Visit, { kind, provenance, party }: TraceEnd): string {
+function describeTraceEnd(visit: Visit, { kind, provenance, party }: TraceEnd): string {
   const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
   if (kind === 'held') return heldBy(visit.name(party));
   if (kind === 'received' || kind === 'given') return words[kind](visit.name(party));
   return kind === 'intake' && provenance !== null ? provenance : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
 }
 
-function More({ side, rest, list }: Of<{ readonly rest: readonly Part[]; readonly list: 'steps' | 'ends' }>) {
+function MoreLink({ side, rest, list }: WithSide<{ readonly rest: readonly Part[]; readonly list: 'steps' | 'ends' }>) {
   const { visit, direction } = side;
   if (rest.length === 0) return null;
-  const sums = visit.say.list(summed(rest).map((part) => amountOf(side, part)));
+  const sums = visit.say.list(sumParts(rest).map((part) => formatPartAmount(side, part)));
   const text = visit.words.custody.ledger.trace.more(visit.say.number(rest.length), sums);
   return (
     <li>
-      <a href={address(visit, visit.path, { [list]: direction })}>{text}</a>
+      <a href={buildHref(visit, visit.path, { [list]: direction })}>{text}</a>
     </li>
   );
 }
@@ -61,7 +63,7 @@ function Ends({
   side,
   ends,
   rest = [],
-}: Of<{ readonly ends: readonly TraceEnd[]; readonly rest?: readonly TraceEnd[] }>) {
+}: WithSide<{ readonly ends: readonly TraceEnd[]; readonly rest?: readonly TraceEnd[] }>) {
   const largest = ends[0]?.share;
   const widthOf = ({ amount }: Quantity) =>
     `${Math.max(1, Math.round((100 * Number(amount)) / Number(largest?.amount)))}%`;
@@ -69,16 +71,16 @@ function Ends({
     <ul class="trace-ends">
       {ends.map((end) => (
         <li>
-          <span>{endName(side.visit, end)}</span>
-          <b>{amountOf(side, end)}</b>
+          <span>{describeTraceEnd(side.visit, end)}</span>
+          <b>{formatPartAmount(side, end)}</b>
           {end.share.unit === largest?.unit && (
             <svg height="22" width="100%" aria-hidden="true">
-              <rect width={widthOf(end.share)} height="22" fill={patternOf(end.material)} />
+              <rect width={widthOf(end.share)} height="22" fill={patternFillOf(end.material)} />
             </svg>
           )}
         </li>
       ))}
-      <More side={side} rest={rest} list="ends" />
+      <MoreLink side={side} rest={rest} list="ends" />
     </ul>
   );
 }
@@ -86,21 +88,22 @@ function Ends({
 const leadsToRun = ({ kind }: TraceStep, direction: Direction): boolean =>
   kind === (direction === 'up' ? 'made' : 'used');
 
-const endsAt = ({ trace, direction }: Side, id: string): TraceEnd[] =>
-  summedEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
+const traceEndsOfLot = ({ trace, direction }: TraceSide, id: string): TraceEnd[] =>
+  sumTraceEnds(trace[direction].ends.filter(({ lot, kind }) => lot === id && kind !== 'run-loss'));
 
 /** Lists material that originates or ends in the lot itself. Together with the lot's steps, it adds up to the total. */
-function OwnEnds({ side, lot }: Of<{ readonly lot: string }>) {
+function OwnEnds({ side, lot }: WithSide<{ readonly lot: string }>) {
   const { visit } = side;
   const { firstLoad } = visit.words.custody.ledger.trace;
-  const nameOf = (end: TraceEnd) => (end.kind === 'intake' ? firstLoad(endName(visit, end)) : endName(visit, end));
+  const nameOf = (end: TraceEnd) =>
+    end.kind === 'intake' ? firstLoad(describeTraceEnd(visit, end)) : describeTraceEnd(visit, end);
   return (
     <>
-      {endsAt(side, lot).map((end) => (
+      {traceEndsOfLot(side, lot).map((end) => (
         <li>
           <p>
             <span>{nameOf(end)}</span>
-            <b>{amountOf(side, end)}</b>
+            <b>{formatPartAmount(side, end)}</b>
           </p>
         </li>
       ))}
@@ -108,52 +111,54 @@ function OwnEnds({ side, lot }: Of<{ readonly lot: string }>) {
   );
 }
 
-const leadsOn = ({ branches, rest }: Fork): boolean => branches.length + rest.length > 0;
+const hasFurtherSteps = ({ branches, rest }: Fork): boolean => branches.length + rest.length > 0;
 
-function Step({ side, step, isContinued }: Of<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
+function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; readonly isContinued?: boolean }>) {
   const { visit, direction, trace } = side;
   const words = visit.words.custody.ledger;
   const far = farEnd(step, direction);
   const href = visit.to(leadsToRun(step, direction) ? `/runs/${far}` : `/lots/${far}/trace`);
-  const ends = isContinued || far === trace.lot ? [] : endsAt(side, far);
+  const ends = isContinued || far === trace.lot ? [] : traceEndsOfLot(side, far);
   const details = [
     visit.say.day(step.at),
-    step.share.amount !== step.quantity.amount && words.trace.outOf(rounded(visit, step.quantity)),
+    step.share.amount !== step.quantity.amount && words.trace.outOf(formatRounded(visit, step.quantity)),
     ...ends.map(
-      (end) => endName(visit, end) + (end.share.amount === step.share.amount ? '' : `, ${rounded(visit, end.share)}`),
+      (end) =>
+        describeTraceEnd(visit, end) +
+        (end.share.amount === step.share.amount ? '' : `, ${formatRounded(visit, end.share)}`),
     ),
   ];
   return (
     <div>
       <p>
         <a href={href}>{words.steps[direction][step.kind](lotNumber(far))}</a>
-        <b>{amountOf(side, step)}</b>
+        <b>{formatPartAmount(side, step)}</b>
       </p>
       <small>{details.filter(Boolean).join(' · ')}</small>
     </div>
   );
 }
 
-function Branches({ side, lot, fork: { branches, rest } }: Of<{ readonly lot: string; readonly fork: Fork }>) {
+function Branches({ side, lot, fork: { branches, rest } }: WithSide<{ readonly lot: string; readonly fork: Fork }>) {
   return (
     <ul class="trace-steps">
       <OwnEnds side={side} lot={lot} />
       {branches.map(({ step, fork }) => (
         <li>
-          <Step side={side} step={step} isContinued={leadsOn(fork)} />
-          {leadsOn(fork) && <Branches side={side} lot={farEnd(step, side.direction)} fork={fork} />}
+          <Step side={side} step={step} isContinued={hasFurtherSteps(fork)} />
+          {hasFurtherSteps(fork) && <Branches side={side} lot={farEnd(step, side.direction)} fork={fork} />}
         </li>
       ))}
-      <More side={side} rest={rest} list="steps" />
+      <MoreLink side={side} rest={rest} list="steps" />
     </ul>
   );
 }
 
-function Overview({ side }: Of) {
+function Overview({ side }: WithSide) {
   const { visit, trace, direction } = side;
   const words = visit.words.custody.ledger.trace;
-  const [ends, { steps }] = [summedEnds(trace[direction].ends), trace[direction]];
-  const fork = outline(trace.lot, steps, direction);
+  const [ends, { steps }] = [sumTraceEnds(trace[direction].ends), trace[direction]];
+  const fork = buildOutline(trace.lot, steps, direction);
   return (
     <section>
       <h2>{words[direction]}</h2>
@@ -172,8 +177,8 @@ function Overview({ side }: Of) {
   );
 }
 
-function AllEnds({ side }: Of) {
-  const page = pageOf(side.visit, summedEnds(side.trace[side.direction].ends), ON_A_PAGE);
+function AllEnds({ side }: WithSide) {
+  const page = paginate(side.visit, sumTraceEnds(side.trace[side.direction].ends), PAGE_SIZE);
   return (
     <>
       <Ends side={side} ends={page.rows} />
@@ -182,10 +187,10 @@ function AllEnds({ side }: Of) {
   );
 }
 
-function AllSteps({ side }: Of) {
+function AllSteps({ side }: WithSide) {
   const { visit, trace, direction } = side;
   const grouped = (steps: readonly TraceStep[]) => Map.groupBy(steps, (step) => nearEnd(step, direction));
-  const page = pageOf(visit, [...grouped(trace[direction].steps).values()].flatMap(largestFirst), ON_A_PAGE);
+  const page = paginate(visit, [...grouped(trace[direction].steps).values()].flatMap(largestFirst), PAGE_SIZE);
   const runs = new Set(trace[direction].steps.filter(({ kind }) => kind === 'used').map(({ to }) => to));
   return (
     <>
@@ -213,7 +218,7 @@ function AllSteps({ side }: Of) {
   );
 }
 
-function FullList({ side }: Of) {
+function FullList({ side }: WithSide) {
   const { visit, direction } = side;
   const words = visit.words.custody.ledger.trace;
   return (
@@ -227,7 +232,7 @@ function FullList({ side }: Of) {
   );
 }
 
-export function TracePage(props: Omit<Side, 'direction'>) {
+export function TracePage(props: Omit<TraceSide, 'direction'>) {
   const { visit, custody, trace } = props;
   const words = visit.words.custody.ledger.trace;
   const listed = DIRECTIONS.find((direction) => direction === (visit.query['steps'] ?? visit.query['ends']));
@@ -238,11 +243,11 @@ export function TracePage(props: Omit<Side, 'direction'>) {
         <a href={visit.to(`/lots/${trace.lot}`)}>{lotName(visit, trace.lot)}</a>
       </p>
       <h1>
-        <Phrase of={words.heading(stuffOf(visit, custody, trace.material))} />
+        <Phrase of={words.heading(materialInSentence(visit, custody, trace.material))} />
       </h1>
       <p class="quote ledger-note">
         {words.how}
-        {!seesBooksOf(visit.viewer) && ` ${words.own}`}
+        {!maySeeBooksOf(visit.viewer) && ` ${words.own}`}
       </p>
       <div class="trace lead">
         {listed ? (

@@ -1,18 +1,18 @@
 // The pages for the reports that reporting clauses require.
-import { isAbout } from '#community';
+import { coversMaterial } from '#community';
 import { FileReport } from '../../commands/index.ts';
-import { accounts, dutiesOf, dutiesShown, isRepresented } from '#custody';
-import { protocolStatus } from '#governance';
+import { accountsView, dutiesOf, listDueReports, isRepresented } from '#custody';
+import { protocolStatusView } from '#governance';
 import { notFound } from '#http';
 import { isUuid, maySee } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
-import { isKeeper } from '../../sales/pages/possible.ts';
-import { partiesTended } from '../../lots/pages/worked.ts';
-import { clauseOf, filingPath, mayFile, MOST_DUTIES, titleOf } from './duties.ts';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { clauseOfDuty, filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
 import { ReportPages } from './reports.controller.ts';
-import { Due } from './reports.page.tsx';
+import { DueReports } from './reports.page.tsx';
 
 const reportForm = commandForm(FileReport, {
   path: 'reports/due/:party/:protocol/:clause',
@@ -20,10 +20,10 @@ const reportForm = commandForm(FileReport, {
   async subject(visit) {
     const { party = '', protocol = '', clause = '' } = visit.params;
     if (!isUuid(party) || !maySee(visit.viewer, ['community', { party }])) return notFound('party', party);
-    const [duty, governance] = [{ party, protocol, clause }, await visit.read(protocolStatus)];
-    const asks = clauseOf(governance, duty);
+    const [duty, governance] = [{ party, protocol, clause }, await visit.read(protocolStatusView)];
+    const asks = clauseOfDuty(governance, duty);
     return {
-      title: `${visit.name(party)}: ${titleOf(governance, duty)}`,
+      title: `${visit.name(party)}: ${protocolTitleOfDuty(governance, duty)}`,
       href: `/reports?party=${party}`,
       details: asks && <p class="quote">{clauseInWords(visit, asks)}</p>,
     };
@@ -42,10 +42,11 @@ export const reportsPages: CustodyPages = {
 
   /** Keepers are also reminded of reports that are due from parties without an account. */
   async tasks(visit) {
-    const tables = await visit.read(accounts);
-    const own = partiesTended(visit).flatMap((party) => dutiesOf(tables, party, MOST_DUTIES));
-    const passedOn = (isKeeper(visit) ? dutiesShown(tables, visit.viewer, MOST_DUTIES) : []).filter(
-      ({ key, party }) => !own.some((one) => one.key === key) && mayFile(visit, party) && !isRepresented(visit, party),
+    const tables = await visit.read(accountsView);
+    const own = partiesForReaderTasks(visit).flatMap((party) => dutiesOf(tables, party, MOST_DUTIES));
+    const passedOn = (isKeeper(visit) ? listDueReports(tables, visit.viewer, MOST_DUTIES) : []).filter(
+      ({ key, party }) =>
+        !own.some((one) => one.key === key) && mayFileReport(visit, party) && !isRepresented(visit, party),
     );
     const { reports: words } = visit.words.custody;
     return [...own, ...passedOn].map((duty) => ({
@@ -62,17 +63,17 @@ export const reportsPages: CustodyPages = {
 
   async onLot(visit, { custodian, material, amount }) {
     if (amount === '0' || !maySee(visit.viewer, ['community', { party: custodian }])) return {};
-    const [tables, governance] = [await visit.read(accounts), await visit.read(protocolStatus)];
+    const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
     const duties = dutiesOf(tables, custodian, MOST_DUTIES).filter((duty) => {
-      const clause = clauseOf(governance, duty);
-      return clause !== undefined && isAbout(clause, material);
+      const clause = clauseOfDuty(governance, duty);
+      return clause !== undefined && coversMaterial(clause, material);
     });
     if (duties.length === 0) return {};
     return {
       section: (
         <section>
           <h2>{visit.words.custody.reports.dueTitle}</h2>
-          <Due visit={visit} governance={governance} duties={duties} />
+          <DueReports visit={visit} governance={governance} duties={duties} />
         </section>
       ),
     };

@@ -1,7 +1,7 @@
 // Routes for the list of due and filed reports.
 import { Controller } from '@nestjs/common';
-import { accounts, dutiesShown, reportsShown } from '#custody';
-import { protocolStatus } from '#governance';
+import { accountsView, listDueReports, listFiledReports } from '#custody';
+import { protocolStatusView } from '#governance';
 import { SeeOther, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -18,12 +18,12 @@ export class ReportPages {
     const { viewer, query } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const party = query['party'] || undefined;
-    const tables = await visit.read(accounts);
+    const tables = await visit.read(accountsView);
     const main = ReportsPage({
       visit,
-      governance: await visit.read(protocolStatus),
-      duties: dutiesShown(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
-      filed: reportsShown(tables, viewer, { party, after: query['cursor'] || undefined, limit: 20 }),
+      governance: await visit.read(protocolStatusView),
+      duties: listDueReports(tables, viewer, MOST_DUTIES).filter((duty) => duty.party === (party ?? duty.party)),
+      filed: listFiledReports(tables, viewer, { party, after: query['cursor'] || undefined, limit: 20 }),
     });
     return this.pages.show(visit, { title: visit.words.custody.reports.title, section: 'materials', main });
   }

@@ -1,29 +1,29 @@
 // Reports that are due, and those that were filed.
-import { accounts, dutiesOf, reportsShown, type DutyRow, type ReportRow } from '#custody';
-import { protocolStatus, type GovernanceTables } from '#governance';
+import { accountsView, dutiesOf, listFiledReports, type DutyRow, type ReportRow } from '#custody';
+import { protocolStatusView, type GovernanceTables } from '#governance';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { NextPage } from '../../ledger/pages/links.tsx';
-import { filingPath, mayFile, MOST_DUTIES, titleOf } from './duties.ts';
+import { filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
 
-interface Seen {
+interface ReportsPageProps {
   readonly visit: Visit;
   readonly governance: GovernanceTables;
 }
 
-export function Due({ visit, governance, duties }: Seen & { readonly duties: readonly DutyRow[] }) {
+export function DueReports({ visit, governance, duties }: ReportsPageProps & { readonly duties: readonly DutyRow[] }) {
   const { reports: words } = visit.words.custody;
   return (
     <ul class="news">
       {duties.map((duty) => (
         <li>
-          <b>{words.owes(visit.name(duty.party), titleOf(governance, duty))}</b>
+          <b>{words.owes(visit.name(duty.party), protocolTitleOfDuty(governance, duty))}</b>
           <span class={duty.missed ? 'wait' : undefined}>
             {(duty.missed ? words.overdue : words.due)(visit.deadline(duty.due))}
           </span>
-          {mayFile(visit, duty.party) ? (
+          {mayFileReport(visit, duty.party) ? (
             <p class="acts">
               <a class="btn" href={filingPath(duty)}>
                 {words.form.title}
@@ -38,17 +38,17 @@ export function Due({ visit, governance, duties }: Seen & { readonly duties: rea
   );
 }
 
-function Filed({ visit, governance, rows }: Seen & { readonly rows: readonly ReportRow[] }) {
+function FiledReports({ visit, governance, rows }: ReportsPageProps & { readonly rows: readonly ReportRow[] }) {
   const { reports: words } = visit.words.custody;
   return (
     <ul class="news">
       {rows.map((row) => (
         <li>
           <b>
-            {visit.name(row.party)}: {titleOf(governance, row)}
+            {visit.name(row.party)}: {protocolTitleOfDuty(governance, row)}
           </b>
           <span>{words.filedBy(visit.name(row.by), visit.say.dayAndTime(row.at), row.late)}</span>
-          <Written>{row.statement}</Written>
+          <UserText>{row.statement}</UserText>
         </li>
       ))}
     </ul>
@@ -59,7 +59,7 @@ export function ReportsPage({
   duties,
   filed,
   ...seen
-}: Seen & { readonly duties: readonly DutyRow[]; readonly filed: Page<ReportRow> }) {
+}: ReportsPageProps & { readonly duties: readonly DutyRow[]; readonly filed: Page<ReportRow> }) {
   const { visit } = seen;
   const { reports: words } = visit.words.custody;
   return (
@@ -71,11 +71,11 @@ export function ReportsPage({
       <div class="two">
         <section>
           <h2>{words.dueTitle}</h2>
-          {duties.length === 0 ? <p>{words.noneDue}</p> : <Due {...seen} duties={duties} />}
+          {duties.length === 0 ? <p>{words.noneDue}</p> : <DueReports {...seen} duties={duties} />}
         </section>
         <section>
           <h2>{words.filedTitle}</h2>
-          {filed.rows.length === 0 ? <p>{words.noneFiled}</p> : <Filed {...seen} rows={filed.rows} />}
+          {filed.rows.length === 0 ? <p>{words.noneFiled}</p> : <FiledReports {...seen} rows={filed.rows} />}
           <NextPage visit={visit} page={filed} />
         </section>
       </div>
@@ -86,16 +86,16 @@ export function ReportsPage({
 /**
  * The reports section of a party's page. Undefined if the party has none due or filed, or the reader may not see them.
  */
-export async function reportsOfParty(visit: Visit, party: string) {
+export async function renderPartyReports(visit: Visit, party: string) {
   if (!maySee(visit.viewer, ['community', { party }])) return undefined;
-  const [tables, governance] = [await visit.read(accounts), await visit.read(protocolStatus)];
+  const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
   const duties = dutiesOf(tables, party, MOST_DUTIES);
-  const hasFiled = reportsShown(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
+  const hasFiled = listFiledReports(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
   const { reports: words } = visit.words.custody;
   return duties.length === 0 && !hasFiled ? undefined : (
     <section>
       <h2>{words.title}</h2>
-      <Due visit={visit} governance={governance} duties={duties} />
+      <DueReports visit={visit} governance={governance} duties={duties} />
       {hasFiled && (
         <p>
           <a href={visit.to(`/reports?party=${party}`)}>{words.read}</a>

@@ -1,21 +1,21 @@
 // Forms for what the reader can do with a lot.
 import type { ComponentChildren } from 'preact';
-import { kindsRegisteredBy } from '#community';
+import { registrablePartyKinds } from '#community';
 import { compare, quantityOf } from '#kernel';
-import { AmountField, exactAmount } from '#web/kit/amount.tsx';
-import { Earlier } from '#web/kit/earlier.tsx';
-import { materialWord } from '#web/kit/clause.ts';
-import { Field, NEW, PostForm, Select } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
+import { humaniseCode } from '#web/kit/clause.ts';
+import { Field, NEW_OPTION, PostForm, Select } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { deadlines, onBehalfOf, type Acts } from './acts.ts';
-import { NEW_FACILITY } from './adding.ts';
-import { offersOf, Passes, type Props } from './answers.page.tsx';
-import { Afterwards, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
-import { whoIs, whom } from './naming.ts';
+import { offerExpiryOptions, onBehalfOf, type LotActionData } from './acts.ts';
+import { NEW_FACILITY } from './inline-registration.ts';
+import { offersPathOf, OwnershipField, type Props } from './answers.page.tsx';
+import { MoreToComeField, type NextLoad } from '../../handovers/pages/requested-loads.tsx';
+import { partyRelativeToReader, partyAsObject } from './naming.ts';
 
 /** Shows an open offer that someone other than the reader has to answer. */
-function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
+function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
   const {
     words: {
       materials: { offered: words, answer },
@@ -29,7 +29,7 @@ function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
     <section>
       <h2>{words.title}</h2>
       <p>
-        {words.text(visit.name(offer.offeredBy), whom(visit, offer.to), say.dayAndTime(offer.offeredAt))}
+        {words.text(visit.name(offer.offeredBy), partyAsObject(visit, offer.to), say.dayAndTime(offer.offeredAt))}
         {offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}
       </p>
       {seconds.length > 0 && <p>{words.confirmed(say.list(seconds))}</p>}
@@ -46,7 +46,7 @@ function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
         </p>
       )}
       {may.withdraw.may && (
-        <PostForm action={`${offersOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, may.withdraw.as)}>
+        <PostForm action={`${offersPathOf(row, offer.key)}/withdrawal`} onBehalfOf={onBehalfOf(visit, may.withdraw.as)}>
           <div class="acts">
             <button class="btn line">{words.withdraw}</button>
           </div>
@@ -56,13 +56,13 @@ function Offered({ visit, row, acts: { may, offer, missing } }: Props) {
   );
 }
 
-function ToWhom({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) {
+function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | 'acts'>) {
   const { offer: words } = visit.words.materials;
   const chosen = visit.refused?.typed.get('to');
-  const kinds = kindsRegisteredBy(visit.viewer.roles);
+  const kinds = registrablePartyKinds(visit.viewer.roles);
   const others = [
     ...(kinds.includes('facility') ? [[NEW_FACILITY, words.newFacility]] : []),
-    ...(kinds.includes('external') ? [[NEW, words.newParty]] : []),
+    ...(kinds.includes('external') ? [[NEW_OPTION, words.newParty]] : []),
   ];
   return (
     <div class="or-new">
@@ -113,7 +113,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
   return (
     <section id="hand-over">
       <h2>{words.title}</h2>
-      <p class="soft">{words.as(whoIs(visit, may.offer.as))}</p>
+      <p class="soft">{words.as(partyRelativeToReader(visit, may.offer.as))}</p>
       {!request && recipients?.areMany && (
         <form class="seek" action={`/lots/${row.key}#hand-over`}>
           <div class="field">
@@ -133,34 +133,37 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
             <input type="hidden" name="request" value={request.key} />
           </>
         ) : (
-          <ToWhom visit={visit} acts={acts} />
+          <RecipientField visit={visit} acts={acts} />
         )}
         <input type="hidden" name="unit" value={held.unit} />
         <AmountField
           visit={visit}
           name="amount"
           label={load.amount}
-          hint={load.amountHint(exactAmount(visit, held))}
+          hint={load.amountHint(formatExactQuantity(visit, held))}
           unit={held.unit}
           value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined}
         />
-        {request && <Afterwards visit={visit} held={held} wanted={wanted} />}
-        <Passes visit={visit} row={row} owned={may.offer.owned} id="offer" />
+        {request && <MoreToComeField visit={visit} held={held} wanted={wanted} />}
+        <OwnershipField visit={visit} row={row} owned={may.offer.owned} id="offer" />
         {purposes.length > 0 && (
           <Select
             visit={visit}
             name="purpose"
             label={words.purpose}
-            options={[['', words.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]}
+            options={[['', words.noPurpose], ...purposes.map((code) => [code, humaniseCode(code)] as const)]}
           />
         )}
         <Select
           visit={visit}
           name="expiresAt"
           label={words.expires}
-          options={[['', words.never], ...deadlines(visit).map((at) => [at, words.until(say.end.moment(at))] as const)]}
+          options={[
+            ['', words.never],
+            ...offerExpiryOptions(visit).map((at) => [at, words.until(say.end.moment(at))] as const),
+          ]}
         />
-        <Earlier visit={visit} summary={load.earlier} label={load.when} />
+        <BackdateField visit={visit} summary={load.earlier} label={load.when} />
         <div class="acts">
           <button class="btn">{words.act}</button>
         </div>
@@ -177,7 +180,7 @@ interface AskProps {
   readonly children?: ComponentChildren;
 }
 
-export function AskForm({ visit, action, as, children }: AskProps) {
+export function RequestForm({ visit, action, as, children }: AskProps) {
   const { ask: words } = visit.words.materials;
   const [only, ...others] = as;
   return (
@@ -201,21 +204,21 @@ export function AskForm({ visit, action, as, children }: AskProps) {
 }
 
 /** The request form for a party's representative who has scanned a lot's label but may not see the lot itself. */
-export function Ask({
+export function RequestLotSection({
   visit,
   lot,
   acts: { may, requests },
 }: {
   readonly visit: Visit;
   readonly lot: string;
-  readonly acts: Acts;
+  readonly acts: LotActionData;
 }) {
   const { ask: words } = visit.words.materials;
   if (may.ask.may)
     return (
       <section>
         <h2>{words.title}</h2>
-        <AskForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} />
+        <RequestForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} />
       </section>
     );
   const own = requests.find(({ party }) => visit.viewer.parties.includes(party));
@@ -231,21 +234,21 @@ export function Ask({
 }
 
 /** The request form, collapsed: members who act for one of our facilities have other ways to get the lot. */
-function AskToo({ visit, row, acts: { may } }: Props) {
+function CollapsedRequestForm({ visit, row, acts: { may } }: Props) {
   const { ask: words } = visit.words.materials;
   if (!may.ask.may || may.reply.may) return null;
   return (
     <section class="fold">
       <details open={visit.refused?.typed.has('purpose')}>
         <summary>{words.title}</summary>
-        <AskForm visit={visit} action={`/lots/${row.key}/requests`} as={may.ask.as} />
+        <RequestForm visit={visit} action={`/lots/${row.key}/requests`} as={may.ask.as} />
       </details>
     </section>
   );
 }
 
 /** Lists the other parties' requests for this lot. */
-function Requested({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
+function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'acts'>) {
   const {
     words: {
       materials: { requested },
@@ -260,7 +263,7 @@ function Requested({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'ac
         {requests.map(({ key, party, purpose, requestedAt }) => (
           <li>
             <a href={visit.to(`/requests/${key}`)}>{visit.name(party)}</a> {requested.since(say.day(requestedAt))}
-            <Written as="span">{visit.words.materials.quoted(purpose)}</Written>
+            <UserText as="span">{visit.words.materials.quoted(purpose)}</UserText>
           </li>
         ))}
       </ul>
@@ -268,7 +271,7 @@ function Requested({ visit, acts: { may, requests } }: Pick<Props, 'visit' | 'ac
   );
 }
 
-function GiveUp({ visit, row, acts: { may } }: Props) {
+function RelinquishForm({ visit, row, acts: { may } }: Props) {
   const { giveUp: words } = visit.words.materials;
   if (!may.giveUp.may) return null;
   return (
@@ -287,12 +290,12 @@ function GiveUp({ visit, row, acts: { may } }: Props) {
 }
 
 /** The optional actions on a lot, shown beside the main content. */
-export const Possible = (props: Props) => (
+export const LotActions = (props: Props) => (
   <>
-    <Offered {...props} />
+    <PendingOffer {...props} />
     <HandOver {...props} />
-    <Requested {...props} />
-    <AskToo {...props} />
-    <GiveUp {...props} />
+    <OtherRequests {...props} />
+    <CollapsedRequestForm {...props} />
+    <RelinquishForm {...props} />
   </>
 );

@@ -1,11 +1,11 @@
 // Loads the actions that the reader may take on a lot, and the data that their forms need.
 import type { Clause } from '#community';
 import {
-  closedTo,
+  partiesBarredFrom,
   lotById,
-  mayWith,
-  missingSeconds,
-  requests,
+  lotActionsFor,
+  missingConfirmationRoles,
+  listRequests,
   transferById,
   type CustodyTables,
   type LotMay,
@@ -17,9 +17,9 @@ import { holdOfLot, holdsView } from '../../holds/index.ts';
 import type { GovernanceTables } from '#governance';
 import { instantOf, isUuid, type Role } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { recipientsOf, type Recipients } from './recipients.ts';
+import { listRecipients, type Recipients } from './recipients.ts';
 
-export interface Acts {
+export interface LotActionData {
   readonly may: LotMay;
   /** The open offer, if the reader may see it. */
   readonly offer: TransferRow | undefined;
@@ -36,33 +36,39 @@ export interface Acts {
 }
 
 /** The maximum number of requests to load for a lot. */
-const MOST = 100;
-const IS_WAITING = ['open', 'offered'];
+const MAX_REQUESTS = 100;
+const WAITING_STATES = ['open', 'offered'];
 
 /** Returns undefined when viewing the past, when signed out, or if the lot does not exist. */
-export async function actsOf(
+export async function loadLotActions(
   visit: Visit,
   tables: CustodyTables,
   governance: GovernanceTables,
   id: string,
-): Promise<Acts | undefined> {
+): Promise<LotActionData | undefined> {
   const { viewer, people, now, isPast, query } = visit;
   const row = lotById(tables, viewer, id);
   const isOnHold = row !== undefined && holdOfLot(await visit.read(holdsView), row, now) !== undefined;
   const asking = { viewer, people, governance, now, isOnHold };
-  const may = isPast || viewer.person === undefined ? undefined : mayWith(tables, asking, id);
+  const may = isPast || viewer.person === undefined ? undefined : lotActionsFor(tables, asking, id);
   if (!may) return undefined;
   const closed =
-    row && (may.offer.may || may.reply.may) ? closedTo(asking, row.material, row.madeOf) : new Map<string, string>();
+    row && (may.offer.may || may.reply.may)
+      ? partiesBarredFrom(asking, row.material, row.madeOf)
+      : new Map<string, string>();
   const offer = row?.transfer ? transferById(tables, viewer, row.transfer) : undefined;
   return {
     may,
     closed,
     offer,
-    missing: offer ? missingSeconds(asking, { ...offer, madeOf: row?.madeOf }) : [],
-    requests: requests(tables, viewer, { lot: id, limit: MOST }).rows.filter(({ state }) => IS_WAITING.includes(state)),
+    missing: offer ? missingConfirmationRoles(asking, { ...offer, madeOf: row?.madeOf }) : [],
+    requests: listRequests(tables, viewer, { lot: id, limit: MAX_REQUESTS }).rows.filter(({ state }) =>
+      WAITING_STATES.includes(state),
+    ),
     recipients:
-      may.offer.may && row ? await recipientsOf(visit, row.custodian, closed, query['member'] || undefined) : undefined,
+      may.offer.may && row
+        ? await listRecipients(visit, row.custodian, closed, query['member'] || undefined)
+        : undefined,
     purposes:
       row && may.offer.may && may.offer.owned && row.owner === visit.community?.community
         ? purposesOf(governance, row)
@@ -89,5 +95,5 @@ const HOUR = 3_600_000;
 /**
  * The expiry options for an offer, as timestamps. Rounded up to the hour, so that a rejected form offers the same ones.
  */
-export const deadlines = ({ say }: Visit): readonly string[] =>
+export const offerExpiryOptions = ({ say }: Visit): readonly string[] =>
   [1, 7, 30].map((days) => instantOf((Math.ceil(say.now / HOUR) + days * 24) * HOUR));

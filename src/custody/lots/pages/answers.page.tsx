@@ -2,29 +2,29 @@
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type LotRow, type RequestRow } from '#custody';
 import { PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { onBehalfOf, type Acts } from './acts.ts';
-import { whoIs, whom } from './naming.ts';
-import { isKeeper } from '../../sales/pages/possible.ts';
+import { onBehalfOf, type LotActionData } from './acts.ts';
+import { partyRelativeToReader, partyAsObject } from './naming.ts';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 export interface Props {
   readonly visit: Visit;
   readonly row: LotRow;
-  readonly acts: Acts;
+  readonly acts: LotActionData;
 }
 
-export const offersOf = (row: Pick<LotRow, 'key'>, transfer?: string): string =>
+export const offersPathOf = (row: Pick<LotRow, 'key'>, transfer?: string): string =>
   `/lots/${row.key}/offers${transfer === undefined ? '' : `/${transfer}`}`;
 
-const Yours = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+const ActionPanel = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
   <div class="yours deed">
     <h2>{title}</h2>
     {children}
   </div>
 );
 
-function Answer({ visit, row, acts: { may, offer } }: Props) {
+function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
   const {
     words: {
       materials: { answer: words },
@@ -34,14 +34,14 @@ function Answer({ visit, row, acts: { may, offer } }: Props) {
   } = visit;
   if (!may.answer.may || !offer) return null;
   const { as, missing } = may.answer;
-  const to = offersOf(row, offer.key);
+  const to = offersPathOf(row, offer.key);
   return (
-    <Yours title={words.title(whoIs(visit, as))}>
+    <ActionPanel title={words.title(partyRelativeToReader(visit, as))}>
       <p>
         {words.terms(
           visit.name(offer.from === offer.to ? offer.owner : offer.from),
           offer.passes !== 'custody',
-          whom(visit, offer.owner),
+          partyAsObject(visit, offer.owner),
         )}
         {offer.expiresAt !== null && ` ${words.until(visit.deadline(offer.expiresAt))}`}
       </p>
@@ -67,50 +67,50 @@ function Answer({ visit, row, acts: { may, offer } }: Props) {
           <button class="btn line">{words.decline}</button>
         </div>
       </PostForm>
-    </Yours>
+    </ActionPanel>
   );
 }
 
 /** Lets a keeper record a collection by a buyer without an account, whose offer would otherwise stay open for ever. */
-function Collected({ visit, row, acts: { offer, missing } }: Props) {
+function CollectionForm({ visit, row, acts: { offer, missing } }: Props) {
   const { collected: words } = visit.words.custody.sales;
   if (!offer || missing.length > 0 || row.container !== null || !hasNoAccount(visit, offer.to)) return null;
   const buyer = visit.name(offer.to);
   if (!isKeeper(visit)) return <p class="quote">{words.askKeeper(buyer)}</p>;
   return (
-    <Yours title={words.title(buyer)}>
+    <ActionPanel title={words.title(buyer)}>
       <p>{words.text}</p>
-      <PostForm action={`${offersOf(row, offer.key)}/collection`}>
+      <PostForm action={`${offersPathOf(row, offer.key)}/collection`}>
         <div class="acts">
           <button class="btn">{words.act}</button>
         </div>
       </PostForm>
-    </Yours>
+    </ActionPanel>
   );
 }
 
-function Confirm({ visit, row, acts: { may, offer } }: Props) {
+function ConfirmOfferForm({ visit, row, acts: { may, offer } }: Props) {
   const { confirm: words } = visit.words.materials;
   if (!may.confirm.may || !offer) return null;
   return (
-    <Yours title={words.title}>
+    <ActionPanel title={words.title}>
       <p>
-        {words.text(visit.name(offer.offeredBy), whom(visit, offer.to))}
+        {words.text(visit.name(offer.offeredBy), partyAsObject(visit, offer.to))}
         {offer.enteredBy !== null && ` ${visit.words.custody.sales.completes}`}
       </p>
-      <PostForm action={`${offersOf(row, offer.key)}/confirmation`}>
+      <PostForm action={`${offersPathOf(row, offer.key)}/confirmation`}>
         <div class="acts">
           <button class="btn">{words.act}</button>
         </div>
       </PostForm>
-    </Yours>
+    </ActionPanel>
   );
 }
 
 /**
  * Asks whether ownership passes along with custody, if the reader can give it. No default: a mistake is hard to undo.
  */
-export function Passes({
+export function OwnershipField({
   visit,
   row,
   owned,
@@ -143,7 +143,7 @@ export function Passes({
             checked={passes === chosen}
             required
           />
-          {passes === 'custody' ? words.custody(whom(visit, row.owner)) : words.ownership}
+          {passes === 'custody' ? words.custody(partyAsObject(visit, row.owner)) : words.ownership}
         </label>
       ))}
     </fieldset>
@@ -154,7 +154,7 @@ export function Passes({
  * Lets the reader answer a request with an offer or a refusal. Set `isAlone` if the page already shows who is asking
  * and why.
  */
-export function Reply({
+export function AnswerRequestForm({
   visit,
   row,
   acts: { may, closed },
@@ -167,8 +167,8 @@ export function Reply({
   const [party, forbidden, id] = [visit.name(request.party), closed.get(request.party), `r-${request.key}`];
   const offers = may.offer.may && forbidden === undefined;
   return (
-    <Yours title={isAlone ? words.answer : words.title(party)}>
-      {!isAlone && <Written>{visit.words.materials.quoted(request.purpose)}</Written>}
+    <ActionPanel title={isAlone ? words.answer : words.title(party)}>
+      {!isAlone && <UserText>{visit.words.materials.quoted(request.purpose)}</UserText>}
       {forbidden !== undefined && (
         <p>
           <b>{offer.closed(forbidden)}.</b>
@@ -176,10 +176,10 @@ export function Reply({
       )}
       {forbidden === undefined && !may.offer.may && <p>{words.taken}</p>}
       {may.offer.may && offers && (
-        <PostForm id={id} action={offersOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
+        <PostForm id={id} action={offersPathOf(row)} onBehalfOf={onBehalfOf(visit, as)}>
           <input type="hidden" name="to" value={request.party} />
           <input type="hidden" name="request" value={request.key} />
-          <Passes visit={visit} row={row} owned={may.offer.owned} id={id} />
+          <OwnershipField visit={visit} row={row} owned={may.offer.owned} id={id} />
         </PostForm>
       )}
       <PostForm id={`${id}-no`} action={`/requests/${request.key}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
@@ -200,24 +200,24 @@ export function Reply({
           {words.decline}
         </button>
       </div>
-    </Yours>
+    </ActionPanel>
   );
 }
 
 /** The offers and requests that await the reader's answer, shown at the top of the page. */
-export function Awaited(props: Props) {
+export function PendingAnswers(props: Props) {
   const {
     acts: { requests },
   } = props;
   return (
     <>
-      <Answer {...props} />
-      <Confirm {...props} />
-      <Collected {...props} />
+      <AnswerOfferForm {...props} />
+      <ConfirmOfferForm {...props} />
+      <CollectionForm {...props} />
       {requests
         .filter(({ state }) => state === 'open')
         .map((request) => (
-          <Reply {...props} request={request} />
+          <AnswerRequestForm {...props} request={request} />
         ))}
     </>
   );

@@ -54,7 +54,7 @@ const STOPPED_BY_HOLD = [
   runsPages,
 ];
 
-export async function partsOfLot(visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> {
+export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> {
   const hold = await holdOnLot(visit, lot);
   const parts = ALL.map(async (pages) => {
     const part = (await pages.onLot?.(visit, lot, tables)) ?? {};

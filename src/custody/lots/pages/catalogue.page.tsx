@@ -1,18 +1,18 @@
 // The catalogue page: each material, its rules, and its stock for readers who may see it.
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
-import { bindingOn, type GovernanceTables } from '#governance';
+import { protocolsCovering, type GovernanceTables } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayCatalogue } from './adding.ts';
+import { mayEditCatalogue } from './inline-registration.ts';
 import { UNCLASSIFIED } from './intake.form.ts';
 import { MaterialNames } from '../../names/pages/material-names.page.tsx';
-import { withoutOutsiders } from './ours.ts';
+import { withoutOutsiders } from './community-stock.ts';
 import { inLargeUnits } from './stock.ts';
 
-export interface CatalogueSeen {
+export interface CataloguePageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
@@ -61,7 +61,7 @@ function Rules({
   readonly governance: GovernanceTables;
   readonly material: string;
 }) {
-  const bindings = bindingOn(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
+  const bindings = protocolsCovering(governance, material, visit.now).filter(({ clauses }) => clauses.length > 0);
   if (bindings.length === 0) return <p class="soft small">{visit.words.materials.catalogue.free}</p>;
   return (
     <>
@@ -75,7 +75,7 @@ function Rules({
   );
 }
 
-export function CataloguePage({ visit, tables, governance, heading, rows, balances, next }: CatalogueSeen) {
+export function CataloguePage({ visit, tables, governance, heading, rows, balances, next }: CataloguePageProps) {
   const { catalogue } = visit.words.materials;
   const ours = balances && withoutOutsiders(visit, tables, {}, balances);
   return (
@@ -85,7 +85,7 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
         <Phrase of={heading} />
       </h1>
       {rows.length === 0 && <p class="big">{catalogue.empty}</p>}
-      {!visit.isPast && mayCatalogue(visit) && (
+      {!visit.isPast && mayEditCatalogue(visit) && (
         <p class="acts">
           <a class="btn" href="/materials/new">
             {visit.words.materials.intake.newMaterial}
@@ -96,7 +96,7 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
         {rows.map(({ key, name, wasteCode, productClass, formerNames }) => (
           <li>
             <svg width="100%" height="72" aria-hidden="true">
-              <rect width="100%" height="72" fill={patternOf(key)} />
+              <rect width="100%" height="72" fill={patternFillOf(key)} />
             </svg>
             <h2>{name}</h2>
             {productClass !== UNCLASSIFIED && (

@@ -3,13 +3,13 @@ import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { ownPage } from '#community/people/pages/account.ts';
+import { safeRedirectPath } from '#community/people/pages/account.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { catalogueIn } from './adding.ts';
-import { FilledNewMaterial, materialOf } from './intake.form.ts';
+import { loadCatalogue } from './inline-registration.ts';
+import { FilledNewMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { NewMaterialPage } from './intake.page.tsx';
-import { protectedHint } from './protected.ts';
+import { loadProtectedMaterialsHint } from './protected.ts';
 
 @Controller()
 export class IntakePages {
@@ -24,7 +24,7 @@ export class IntakePages {
       title: visit.words.materials.intake.newMaterial,
       section: 'materials',
       alone: true,
-      main: NewMaterialPage({ visit, hint: await protectedHint(visit) }),
+      main: NewMaterialPage({ visit, hint: await loadProtectedMaterialsHint(visit) }),
     });
   }
 
@@ -36,9 +36,9 @@ export class IntakePages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     return this.forms.carryOut(
-      materialOf(filled, await catalogueIn(visit)),
+      toRegisterMaterialCommand(filled, await loadCatalogue(visit)),
       acting,
-      ownPage(filled.to ?? '/materials'),
+      safeRedirectPath(filled.to ?? '/materials'),
     );
   }
 }

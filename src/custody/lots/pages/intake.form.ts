@@ -17,7 +17,10 @@ export class FilledMaterial {
  */
 export const UNCLASSIFIED = 'product';
 
-export function materialOf({ name, wasteCode }: FilledMaterial, catalogue: readonly Named[] = []): RegisterMaterial {
+export function toRegisterMaterialCommand(
+  { name, wasteCode }: FilledMaterial,
+  catalogue: readonly Named[] = [],
+): RegisterMaterial {
   const is = wasteCode === undefined ? { productClass: UNCLASSIFIED } : { wasteCode };
   return Object.assign(new RegisterMaterial(), {
     material: materialCodeOf(name, catalogue),

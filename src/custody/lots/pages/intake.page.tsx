@@ -1,5 +1,5 @@
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { ownPage } from '#community/people/pages/account.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { safeRedirectPath } from '#community/people/pages/account.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readonly hint: string | undefined }) {
@@ -8,7 +8,7 @@ export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readon
       materials: { intake: words, title },
     },
   } = visit;
-  const to = ownPage(visit.refused?.typed.get('to') ?? visit.query['to'] ?? '/materials');
+  const to = safeRedirectPath(visit.refused?.typed.get('to') ?? visit.query['to'] ?? '/materials');
   return (
     <>
       <a class="back" href={to}>
@@ -17,7 +17,7 @@ export function NewMaterialPage({ visit, hint }: { readonly visit: Visit; readon
       <h1>
         <b>{words.newMaterial}</b>
       </h1>
-      <Mend visit={visit} labels={{ name: words.name, wasteCode: words.wasteCode }} />
+      <ErrorSummary visit={visit} labels={{ name: words.name, wasteCode: words.wasteCode }} />
       <PostForm action="/materials" class="proposing">
         <input type="hidden" name="to" value={to} />
         <Field visit={visit} name="name" label={words.name} hint={hint} required autocomplete="off" />

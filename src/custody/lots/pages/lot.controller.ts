@@ -1,6 +1,6 @@
 // Routes for a lot's page, whose permanent URL is on the lot's label, and for the actions on that page.
 import { Controller } from '@nestjs/common';
-import { admissionsOf, isAbout, type Clause } from '#community';
+import { admissionsOf, coversMaterial, type Clause } from '#community';
 import {
   AcceptOffer,
   ConfirmTransfer,
@@ -10,14 +10,21 @@ import {
   RequestMaterial,
   WithdrawOffer,
 } from '../../commands/index.ts';
-import { chainOf, lotById, lotTold, materialCustody, type CustodyTables, type LotRow } from '#custody';
+import {
+  chainOfCustody,
+  lotById,
+  publicLotFactsOf,
+  materialCustodyView,
+  type CustodyTables,
+  type LotRow,
+} from '#custody';
 import { RecordAcceptance } from '../../sales/index.ts';
 import {
-  ballotsAwaited,
-  barriersOn,
-  bindingOn,
+  votesAwaitingBallot,
+  barriersCovering,
+  protocolsCovering,
   mandatesView,
-  protocolStatus,
+  protocolStatusView,
   type GovernanceTables,
   type Measure,
 } from '#governance';
@@ -28,27 +35,27 @@ import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { actsOf } from './acts.ts';
-import { partsOfLot } from './capabilities.ts';
+import { loadLotActions } from './acts.ts';
+import { loadLotPageParts } from './capabilities.ts';
 import { withLaterEntries } from '../../ledger/pages/later.page.tsx';
-import { marksOf, type Present } from './lot.ts';
+import { custodyTimelineMarks, type PresentLotState } from './lot.ts';
 import { LotPage } from './lot.page.tsx';
-import { inputsOf, numberShown } from './naming.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
-import { NotYetPage, ToldPage } from './told.page.tsx';
+import { inputsOf, formatLotNumber } from './naming.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { NotYetPage, PublicLotPage } from './public-lot.page.tsx';
 
 /** The open votes on rules for this material in which the reader has not voted yet. */
-function votesOn(
+function awaitedVotesOnMaterial(
   { viewer, people, isPast }: Visit,
   governance: GovernanceTables,
   material: string,
 ): readonly { readonly proposal: string; readonly title: string }[] {
   if (isPast || !viewer.member || viewer.person === undefined) return [];
-  return ballotsAwaited(governance, viewer.person, admissionsOf(people, viewer.person)).filter(({ proposal }) => {
+  return votesAwaitingBallot(governance, viewer.person, admissionsOf(people, viewer.person)).filter(({ proposal }) => {
     const measure = governance.proposal.get(proposal)?.measure as Measure | undefined;
     return (
       measure?.kind === 'adopt-protocol' &&
-      (measure.clauses as readonly Clause[]).some((clause) => isAbout(clause, material))
+      (measure.clauses as readonly Clause[]).some((clause) => coversMaterial(clause, material))
     );
   });
 }
@@ -66,9 +73,9 @@ export class LotPages {
   @Page(':lot')
   async lot(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const id = visit.params['lot'] ?? '';
-    const tables = await visit.read(materialCustody);
+    const tables = await visit.read(materialCustodyView);
     const row = lotById(tables, visit.viewer, id);
-    return row ? this.shown(visit, tables, row) : this.told(visit, id);
+    return row ? this.showFullPage(visit, tables, row) : this.showPublicPage(visit, id);
   }
 
   @Form(':lot/offers', 'lot')
@@ -119,31 +126,31 @@ export class LotPages {
     return this.forms.carryOut(command, acting, `/lots/${command.lot}`);
   }
 
-  private async shown(visit: Visit, tables: CustodyTables, row: LotRow): Promise<Html> {
+  private async showFullPage(visit: Visit, tables: CustodyTables, row: LotRow): Promise<Html> {
     const {
       viewer,
       now,
       words: { materials },
     } = visit;
-    const [governance, mandates] = [await visit.read(protocolStatus), await visit.read(mandatesView)];
-    const chain = chainOf(tables, viewer, row.key);
+    const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
+    const chain = chainOfCustody(tables, viewer, row.key);
     const seen = {
       visit,
       tables,
       row,
       chain,
-      parts: await partsOfLot(visit, row, tables),
-      bindings: bindingOn(governance, row.material, now, inputsOf(row)),
-      barriers: barriersOn(mandates, row.material, now, inputsOf(row)),
-      votes: votesOn(visit, governance, row.material),
-      acts: await actsOf(visit, tables, governance, row.key),
-      refusal: explainedRefusal(visit, governance, mandates),
-      present: visit.isPast ? await this.present(visit, row) : undefined,
+      parts: await loadLotPageParts(visit, row, tables),
+      bindings: protocolsCovering(governance, row.material, now, inputsOf(row)),
+      barriers: barriersCovering(mandates, row.material, now, inputsOf(row)),
+      votes: awaitedVotesOnMaterial(visit, governance, row.material),
+      acts: await loadLotActions(visit, tables, governance, row.key),
+      refusal: explainRuleRefusal(visit, governance, mandates),
+      present: visit.isPast ? await this.loadPresentState(visit, row) : undefined,
       address: `${this.publicUrl.url}/lots/${row.key}`,
     };
-    const marks = marksOf(visit, seen.present?.chain ?? chain);
+    const marks = custodyTimelineMarks(visit, seen.present?.chain ?? chain);
     return this.pages.show(visit, {
-      title: materials.number(numberShown(row.number)),
+      title: materials.number(formatLotNumber(row.number)),
       section: 'materials',
       marks,
       replay: await this.histories.replay(visit, row.key),
@@ -151,15 +158,15 @@ export class LotPages {
     });
   }
 
-  private async present({ viewer, say }: Visit, lot: LotRow): Promise<Present> {
+  private async loadPresentState({ viewer, say }: Visit, lot: LotRow): Promise<PresentLotState> {
     const [custody, governance] = await Promise.all([
-      this.views.read(materialCustody),
-      this.views.read(protocolStatus),
+      this.views.read(materialCustodyView),
+      this.views.read(protocolStatusView),
     ]);
     return {
       row: lotById(custody.tables, viewer, lot.key),
-      chain: chainOf(custody.tables, viewer, lot.key),
-      bindings: bindingOn(governance.tables, lot.material, instantOf(say.now), inputsOf(lot)),
+      chain: chainOfCustody(custody.tables, viewer, lot.key),
+      bindings: protocolsCovering(governance.tables, lot.material, instantOf(say.now), inputsOf(lot)),
     };
   }
 
@@ -167,14 +174,14 @@ export class LotPages {
    * For readers who may not see the lot. Anyone may see its current summary, but not its past. A party's representative
    * can also request the lot.
    */
-  private async told(visit: Visit, id: string): Promise<Html | SeeOther> {
-    const { tables } = await this.views.read(materialCustody);
-    const told = lotTold(tables, id) ?? notFound('lot', id);
+  private async showPublicPage(visit: Visit, id: string): Promise<Html | SeeOther> {
+    const { tables } = await this.views.read(materialCustodyView);
+    const told = publicLotFactsOf(tables, id) ?? notFound('lot', id);
     const {
       viewer,
       words: { materials },
     } = visit;
-    const [intake] = maySee(viewer, ['community']) ? chainOf(tables, viewer, id) : [];
+    const [intake] = maySee(viewer, ['community']) ? chainOfCustody(tables, viewer, id) : [];
     if (visit.isPast && !intake) return new SeeOther(visit.path);
     if (intake)
       return this.pages.show(visit, {
@@ -182,14 +189,14 @@ export class LotPages {
         section: 'materials',
         main: await withLaterEntries(visit, this.views, { lot: id }, NotYetPage({ visit, intake })),
       });
-    const [governance, mandates] = [await visit.read(protocolStatus), await visit.read(mandatesView)];
+    const [governance, mandates] = [await visit.read(protocolStatusView), await visit.read(mandatesView)];
     const seen = {
       visit,
       lot: id,
       told,
-      acts: await actsOf(visit, tables, governance, id),
-      refusal: explainedRefusal(visit, governance, mandates),
+      acts: await loadLotActions(visit, tables, governance, id),
+      refusal: explainRuleRefusal(visit, governance, mandates),
     };
-    return this.pages.show(visit, { title: materials.title, section: 'materials', main: ToldPage(seen) });
+    return this.pages.show(visit, { title: materials.title, section: 'materials', main: PublicLotPage(seen) });
   }
 }

@@ -1,24 +1,31 @@
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol, StandingBarrier } from '#governance';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { clauseOnLot } from '#web/kit/clause.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { describeClauseForLot } from '#web/kit/clause.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Acts } from './acts.ts';
-import { Possible } from './acts.page.tsx';
-import { Awaited } from './answers.page.tsx';
+import type { LotActionData } from './acts.ts';
+import { LotActions } from './acts.page.tsx';
+import { PendingAnswers } from './answers.page.tsx';
 import type { LotParts } from './custody-pages.ts';
-import { Hands } from './hands.page.tsx';
-import { changesSince, differencesSince, headingOf, originOf, rulesGone, type Present } from './lot.ts';
-import { inputsOf, numberShown, stuffOf } from './naming.ts';
+import { CustodyTimeline } from './custody-timeline.page.tsx';
+import {
+  changesSince,
+  differencesSince,
+  lotHeadingOf,
+  describeOrigin,
+  protocolsNoLongerBinding,
+  type PresentLotState,
+} from './lot.ts';
+import { inputsOf, formatLotNumber, materialInSentence } from './naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 
-export interface LotSeen {
+export interface LotPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly row: LotRow;
@@ -29,15 +36,15 @@ export interface LotSeen {
   /** The open votes on rules for this material that await the reader's ballot. */
   readonly votes: readonly { readonly proposal: string; readonly title: string }[];
   /** The lot's current state. Set only when viewing the past. */
-  readonly present: Present | undefined;
+  readonly present: PresentLotState | undefined;
   /** Undefined when viewing the past. */
-  readonly acts: Acts | undefined;
+  readonly acts: LotActionData | undefined;
   readonly refusal: RefusalExplained | undefined;
   /** The URL in the label's QR code. */
   readonly address: string;
 }
 
-function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotSeen }) {
+function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } }: { readonly seen: LotPageProps }) {
   const {
     words: {
       materials: { rules },
@@ -50,7 +57,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
       {bindings.length + barriers.length === 0 && (
         <>
           <p class="big">{parts.some(({ isOnHold }) => isOnHold) ? visit.words.holds.forbidden : rules.none}</p>
-          <p>{rules.free(stuffOf(visit, tables, row.material))}</p>
+          <p>{rules.free(materialInSentence(visit, tables, row.material))}</p>
         </>
       )}
       {barriers.map(({ title, until }) => (
@@ -61,7 +68,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
         return (
           <>
             {clauses.map((clause) => (
-              <p class="big">{clauseOnLot(visit, clause, row.material, inputsOf(row))}</p>
+              <p class="big">{describeClauseForLot(visit, clause, row.material, inputsOf(row))}</p>
             ))}
             <p>
               <Phrase
@@ -89,7 +96,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
   );
 }
 
-function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotSeen }) {
+function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPageProps }) {
   const {
     words: { materials },
     community,
@@ -102,7 +109,7 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotSe
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
           <b>{visit.amount(quantityOf(row))}</b>
-          {materials.number(numberShown(row.number))}
+          {materials.number(formatLotNumber(row.number))}
           <br />
           {community?.name}
         </p>
@@ -112,9 +119,15 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotSe
   );
 }
 
-function Changed({ seen: { visit, row, bindings }, present }: { readonly seen: LotSeen; readonly present: Present }) {
+function ChangesSince({
+  seen: { visit, row, bindings },
+  present,
+}: {
+  readonly seen: LotPageProps;
+  readonly present: PresentLotState;
+}) {
   const { changed } = visit.words.materials;
-  const [steps, gone] = [changesSince(visit, bindings, present), rulesGone(bindings, present)];
+  const [steps, gone] = [changesSince(visit, bindings, present), protocolsNoLongerBinding(bindings, present)];
   const differences = differencesSince(visit, row, present);
   return (
     <section>
@@ -134,38 +147,38 @@ function Changed({ seen: { visit, row, bindings }, present }: { readonly seen: L
   );
 }
 
-function Stay({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
+function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
   const { lot } = visit.words.materials;
   return leaveBy === null ? null : <b> {(overdue === null ? lot.leaveBy : lot.overdue)(visit.say.end.day(leaveBy))}</b>;
 }
 
-export function LotPage({ seen }: { readonly seen: LotSeen }) {
+export function LotPage({ seen }: { readonly seen: LotPageProps }) {
   const { visit, tables, row, chain, bindings, present, acts, refusal, parts } = seen;
   const links = visit.isPast ? [] : parts.flatMap((part) => part.acts ?? []);
   const { materials } = visit.words;
-  const exact = exactAmount(visit, quantityOf(row));
+  const exact = formatExactQuantity(visit, quantityOf(row));
   const isFilled = row.amount !== '0';
   return (
     <>
       <p class="when">
-        {materials.number(numberShown(row.number))}
+        {materials.number(formatLotNumber(row.number))}
         {exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}
       </p>
       <h1>
-        <Phrase of={headingOf(visit, tables, row)} />
+        <Phrase of={lotHeadingOf(visit, tables, row)} />
       </h1>
       <p class="quote">
-        {originOf(
+        {describeOrigin(
           visit,
           row,
           chain[0],
           parts.some(({ isMixed }) => isMixed),
         ).join(' ')}
-        <Stay visit={visit} row={row} />
+        <LeaveByNotice visit={visit} row={row} />
       </p>
       <Refusal visit={visit} refusal={refusal} />
       {parts.map(({ notice }) => notice)}
-      {acts && <Awaited visit={visit} row={row} acts={acts} />}
+      {acts && <PendingAnswers visit={visit} row={row} acts={acts} />}
       {links.length > 0 && (
         <p class="foot lot-acts no-print">
           {links
@@ -189,7 +202,11 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
       )}
       <div class="lead">
         {isFilled && chain.length > 1 && (
-          <Hands visit={visit} chain={chain} bindings={bindings.filter(({ clauses }) => clauses.length > 0)} />
+          <CustodyTimeline
+            visit={visit}
+            chain={chain}
+            bindings={bindings.filter(({ clauses }) => clauses.length > 0)}
+          />
         )}
       </div>
       <div class={isFilled ? 'two near' : 'lead slim'}>
@@ -198,8 +215,8 @@ export function LotPage({ seen }: { readonly seen: LotSeen }) {
           {parts.map(({ section }) => section)}
         </div>
         <div>
-          {acts && isFilled && <Possible visit={visit} row={row} acts={acts} />}
-          {present ? <Changed seen={seen} present={present} /> : isFilled && <Label seen={seen} />}
+          {acts && isFilled && <LotActions visit={visit} row={row} acts={acts} />}
+          {present ? <ChangesSince seen={seen} present={present} /> : isFilled && <Label seen={seen} />}
           {visit.viewer.member && <CaseFileLink visit={visit} kind="lot" id={row.key} />}
         </div>
       </div>

@@ -3,34 +3,40 @@ import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol } from '#governance';
 import { quantityOf, type Instant } from '#kernel';
 import type { Mark } from '#web/frame/core.tsx';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { lotNumber, stuffOf, what, whom } from './naming.ts';
+import { lotNumber, materialInSentence, describeMaterialAmount, partyAsObject } from './naming.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
 /** Keeps a short name on one line, using non-breaking spaces. */
-const unbroken = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
+const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.replaceAll(' ', '\u00a0'));
 
-export function headingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
+export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
   const { lot } = visit.words.materials;
-  if (row.mergedInto !== null) return lot.merged(stuffOf(visit, tables, row.material), lotNumber(row.mergedInto));
-  if (row.amount === '0') return lot.empty(stuffOf(visit, tables, row.material));
+  if (row.mergedInto !== null)
+    return lot.merged(materialInSentence(visit, tables, row.material), lotNumber(row.mergedInto));
+  if (row.amount === '0') return lot.empty(materialInSentence(visit, tables, row.material));
   const isCarried = visit.people.party.get(row.custodian)?.kind === 'carrier';
   return lot.title(
-    what(visit, tables, row),
-    unbroken(whom(visit, row.custodian)),
-    unbroken(whom(visit, row.owner)),
+    describeMaterialAmount(visit, tables, row),
+    keepOnOneLine(partyAsObject(visit, row.custodian)),
+    keepOnOneLine(partyAsObject(visit, row.owner)),
     isCarried,
   );
 }
 
 /** The ways that a lot can originate other than by intake. */
-const isBeginning = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
+const isNonIntakeOrigin = (how: string) => how === 'split-off' || how === 'made' || how === 'found';
 
 /** Sentences that say where the lot came from, how it was measured, and how and where it is kept. */
-export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined, isMixed = false): readonly string[] {
+export function describeOrigin(
+  visit: Visit,
+  row: LotRow,
+  intake: LinkRow | undefined,
+  isMixed = false,
+): readonly string[] {
   const { provenance, method, model, location, custodian, amount } = row;
   const {
     words: {
@@ -43,13 +49,13 @@ export function originOf(visit: Visit, row: LotRow, intake: LinkRow | undefined,
     ...(intake?.how === 'taken-in' && !isMixed
       ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])]
       : []),
-    ...(intake && isBeginning(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
+    ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
     // Omit the place if it has the same name as the facility that holds the lot.
     ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
   ];
 }
 
-interface Signed {
+interface DatedText {
   readonly at: Instant;
   readonly text: string;
 }
@@ -58,12 +64,12 @@ interface Signed {
  * Names who acted and, if different, the party they acted for. If the reader may not see the person, names only the
  * party.
  */
-function signer(visit: Visit, person: string, party: string): readonly [who: string, party?: string] {
+function nameSigner(visit: Visit, person: string, party: string): readonly [who: string, party?: string] {
   const name = visit.nameOf(person);
-  return name === undefined || person === party ? [whom(visit, party)] : [name, whom(visit, party)];
+  return name === undefined || person === party ? [partyAsObject(visit, party)] : [name, partyAsObject(visit, party)];
 }
 
-export function signedOf(
+export function describeCustodyLink(
   visit: Visit,
   { how, from, custodian, owner, formerOwner, by, offeredBy, confirmedBy }: LinkRow,
   method: Method,
@@ -71,10 +77,10 @@ export function signedOf(
   entered?: string,
 ): string {
   const { signed } = visit.words.materials;
-  if (isBeginning(how)) return signed.began(how, ...signer(visit, by, custodian));
+  if (isNonIntakeOrigin(how)) return signed.began(how, ...nameSigner(visit, by, custodian));
   switch (how) {
     case 'taken-in': {
-      const [who, party] = signer(visit, by, custodian);
+      const [who, party] = nameSigner(visit, by, custodian);
       return signed.takenIn(who, method, party);
     }
     case 'entrusted':
@@ -84,28 +90,30 @@ export function signedOf(
     case 'given-up':
       return signed.givenUp(visit.name(formerOwner ?? ''));
     default: {
-      const [to, party] = signer(visit, by, custodian);
-      const [giver] = offeredBy === null || from === null ? [undefined] : signer(visit, offeredBy, from);
+      const [to, party] = nameSigner(visit, by, custodian);
+      const [giver] = offeredBy === null || from === null ? [undefined] : nameSigner(visit, offeredBy, from);
       const seconds = (confirmedBy as readonly string[]).flatMap((person) => visit.nameOf(person) ?? []);
       const inPerson = giver === undefined ? signed.tookOver(to, party) : signed.handedOver(giver, to, party);
       return [
-        entered === undefined ? inPerson : `${visit.words.custody.sales.wentTo(whom(visit, custodian))} ${entered}`,
+        entered === undefined
+          ? inPerson
+          : `${visit.words.custody.sales.wentTo(partyAsObject(visit, custodian))} ${entered}`,
         ...seconds.map(signed.confirmed),
-        ...(formerOwner === null ? [] : [signed.owned(whom(visit, owner))]),
+        ...(formerOwner === null ? [] : [signed.owned(partyAsObject(visit, owner))]),
       ].join(' ');
     }
   }
 }
 
 /** A timeline mark for each link in the custody chain, titled with the recipient. */
-export const marksOf = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>
+export const custodyTimelineMarks = (visit: Visit, chain: readonly LinkRow[]): readonly Mark[] =>
   chain.map(({ since, at, how, custodian }) => ({
     at: since,
     time: at,
     title: how === 'taken-in' ? visit.words.materials.signed.cameIn : visit.name(custodian),
   }));
 
-export interface Present {
+export interface PresentLotState {
   readonly row?: LotRow | undefined;
   readonly chain: readonly LinkRow[];
   readonly bindings: readonly BindingProtocol[];
@@ -115,14 +123,14 @@ export interface Present {
 export function changesSince(
   visit: Visit,
   then: readonly BindingProtocol[],
-  { row, chain, bindings }: Present,
-): readonly (Signed & { readonly isAhead: false })[] {
+  { row, chain, bindings }: PresentLotState,
+): readonly (DatedText & { readonly isAhead: false })[] {
   const { changed } = visit.words.materials;
   const passed = chain
     .filter(({ since }) => since > visit.position)
     .map(({ at, custodian }, i, all) => ({
       at,
-      text: changed.passed(whom(visit, custodian), i === all.length - 1 && row?.amount !== '0'),
+      text: changed.passed(partyAsObject(visit, custodian), i === all.length - 1 && row?.amount !== '0'),
     }));
   const known = new Map(then.map((one) => [one.protocol, one]));
   const enacted = bindings
@@ -134,15 +142,17 @@ export function changesSince(
 }
 
 /** Describes how the lot's amount and place today differ from the moment being viewed. */
-export function differencesSince(visit: Visit, then: LotRow, { row = then }: Present): readonly string[] {
+export function differencesSince(visit: Visit, then: LotRow, { row = then }: PresentLotState): readonly string[] {
   const { changed } = visit.words.materials;
   if (row.mergedInto !== null && then.mergedInto === null) return [changed.merged(lotNumber(row.mergedInto))];
   return [
-    ...(row.amount === then.amount ? [] : [changed.amount(exactAmount(visit, quantityOf(row)))]),
+    ...(row.amount === then.amount ? [] : [changed.amount(formatExactQuantity(visit, quantityOf(row)))]),
     ...(row.location === then.location ? [] : [changed.place(row.location)]),
   ];
 }
 
 /** The protocols that bound the lot at the moment being viewed, but no longer do. */
-export const rulesGone = (then: readonly BindingProtocol[], { bindings }: Present): readonly BindingProtocol[] =>
-  then.filter(({ protocol }) => !bindings.some((one) => one.protocol === protocol));
+export const protocolsNoLongerBinding = (
+  then: readonly BindingProtocol[],
+  { bindings }: PresentLotState,
+): readonly BindingProtocol[] => then.filter(({ protocol }) => !bindings.some((one) => one.protocol === protocol));

@@ -1,10 +1,10 @@
 // Display names for parties, materials and lots on the material pages.
-import { numberOf, type LotRow, type MaterialRow } from '#custody';
+import { lotNumberOf, type LotRow, type MaterialRow } from '#custody';
 import { quantityOf } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Who } from '#web/words/who.ts';
 
-export function whoIs(visit: Visit, id: string): Who {
+export function partyRelativeToReader(visit: Visit, id: string): Who {
   const { viewer, community } = visit;
   return {
     is: id === viewer.person ? 'you' : id === community?.community && viewer.member ? 'us' : 'other',
@@ -13,10 +13,11 @@ export function whoIs(visit: Visit, id: string): Who {
 }
 
 /** Names a party as the object of a preposition: `all of us`, `you`, or its name. */
-export const whom = (visit: Visit, id: string): string => visit.words.materials.whom(whoIs(visit, id));
+export const partyAsObject = (visit: Visit, id: string): string =>
+  visit.words.materials.whom(partyRelativeToReader(visit, id));
 
 /** A material's name in the form used in the middle of a sentence. */
-export function stuffOf(
+export function materialInSentence(
   { words }: Visit,
   { material }: { readonly material: { get(key: string): MaterialRow | undefined } },
   code: string,
@@ -28,17 +29,17 @@ export function stuffOf(
 export const inputsOf = ({ madeOf }: LotRow): readonly string[] => (madeOf ?? []) as readonly string[];
 
 /** For example, `4.3 tonnes of glass cullet`. */
-export const what = (
+export const describeMaterialAmount = (
   visit: Visit,
-  tables: Parameters<typeof stuffOf>[1],
+  tables: Parameters<typeof materialInSentence>[1],
   row: Pick<LotRow, 'amount' | 'unit' | 'material'>,
-): string => visit.words.materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material));
+): string => visit.words.materials.of(visit.amount(quantityOf(row)), materialInSentence(visit, tables, row.material));
 
 /** Splits a lot number so that it is easier to read aloud: `c22e3d1c` → `c22e 3d1c`. */
-export const numberShown = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;
+export const formatLotNumber = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;
 
 /** A lot's number with a non-breaking space, for use in a sentence. */
-export const lotNumber = (lot: string): string => numberShown(numberOf(lot)).replace(' ', '\u00a0');
+export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
 
 /** For example, `Lot c22e 3d1c`. */
 export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(lotNumber(lot));

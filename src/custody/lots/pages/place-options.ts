@@ -1,7 +1,7 @@
 // Places to choose from in a form.
 import type { CustodyTables } from '#custody';
 import type { Visit } from '#web/visit.ts';
-import { placesSeen } from '../../heaps/pages/possible.ts';
+import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 
 /** The places of `party` come first. */
 export const placeOptions = (
@@ -9,6 +9,6 @@ export const placeOptions = (
   tables: CustodyTables,
   party?: string,
 ): (readonly [id: string, name: string])[] =>
-  placesSeen(visit, tables)
+  visiblePlaces(visit, tables)
     .toSorted((a, b) => Number(b.party === party) - Number(a.party === party))
     .map(({ key, name }) => [key, name]);

@@ -1,13 +1,16 @@
 // Warns anyone adding a material that protocols match materials by code, so a similar one under a new name is not
 // covered.
 import type { Clause } from '#community';
-import { materialCustody } from '#custody';
-import { protocolStatus } from '#governance';
+import { materialCustodyView } from '#custody';
+import { protocolStatusView } from '#governance';
 import type { Visit } from '#web/visit.ts';
 
 /** Returns undefined if no protocol in force names a material. */
-export async function protectedHint(visit: Visit): Promise<string | undefined> {
-  const [{ protocol }, { material }] = await Promise.all([visit.read(protocolStatus), visit.read(materialCustody)]);
+export async function loadProtectedMaterialsHint(visit: Visit): Promise<string | undefined> {
+  const [{ protocol }, { material }] = await Promise.all([
+    visit.read(protocolStatusView),
+    visit.read(materialCustodyView),
+  ]);
   const clauses = [...protocol.scan()].flatMap((row) => row.clauses as readonly Clause[]);
   const codes = new Set(clauses.flatMap(({ materials }) => (typeof materials === 'string' ? [] : materials)));
   const { materials: said, custody } = visit.words;

@@ -1,7 +1,7 @@
 // Lists who a lot can be offered to: the community's facilities first, then carriers, outside parties and members.
 import { isActiveParty } from '#community';
-import { areManyMembers, membersNamed } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
+import { areManyMembers, searchMembers } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Recipient {
@@ -20,7 +20,7 @@ export interface Recipients {
 }
 
 /** @param closed parties that a rule bars from receiving the material, each with the rule's title */
-export async function recipientsOf(
+export async function listRecipients(
   visit: Visit,
   custodian: string,
   closed: ReadonlyMap<string, string>,
@@ -34,13 +34,13 @@ export async function recipientsOf(
       materials: { offer },
     },
   } = visit;
-  const sorted = (some: readonly Recipient[]): Recipient[] => byName(some.filter(({ id }) => id !== custodian));
+  const sorted = (some: readonly Recipient[]): Recipient[] => sortByName(some.filter(({ id }) => id !== custodian));
   const parties = [...people.party.scan()]
     .filter(isActiveParty)
     .map(({ key, name, kind }) => ({ id: key, name, kind }));
   const open = (kind: string): Recipient[] => sorted(parties.filter((one) => one.kind === kind && !closed.has(one.id)));
   const areMany = viewer.member && areManyMembers(visit);
-  const members = viewer.member && (!areMany || search !== undefined) ? await membersNamed(visit, search) : [];
+  const members = viewer.member && (!areMany || search !== undefined) ? await searchMembers(visit, search) : [];
   const store = community ? [{ id: community.community, name: viewer.member ? offer.store : community.name }] : [];
   const groups = [
     { label: offer.ours, recipients: [...store.filter(({ id }) => id !== custodian), ...open('facility')] },

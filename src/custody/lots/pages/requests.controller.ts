@@ -1,23 +1,31 @@
 // Routes for material requests: their outcomes, and the ones that await the reader's answer.
 import { Controller } from '@nestjs/common';
 import { DeclineRequest, WithdrawRequest } from '../../commands/index.ts';
-import { lotById, materialCustody, mayTakeBack, requestById, requests, requestsTo, transferById } from '#custody';
-import { defenceLog, refusedRequests } from '#defence/defence-log';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import {
+  lotById,
+  materialCustodyView,
+  mayWithdrawRequest,
+  requestById,
+  listRequests,
+  requestsTo,
+  transferById,
+} from '#custody';
+import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, SeeOther, timeOfPosition, type Html } from '#http';
 import { instantOf, isUuid } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { actsOf } from './acts.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { loadLotActions } from './acts.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 import { RequestPage, RequestsPage } from './requests.page.tsx';
-import { whatWasAsked } from './requests.ts';
+import { describeRequestedMaterial } from './requests.ts';
 
-const ROWS = 20;
+const PAGE_SIZE = 20;
 /** The maximum number of open requests to count. */
-const MOST = 100;
+const MAX_OPEN_REQUESTS = 100;
 
 @Controller()
 export class RequestPages {
@@ -38,28 +46,29 @@ export class RequestPages {
       isPast,
     } = visit;
     const [tables, governance, defence] = [
-      await visit.read(materialCustody),
-      await visit.read(protocolStatus),
-      await visit.read(defenceLog),
+      await visit.read(materialCustodyView),
+      await visit.read(protocolStatusView),
+      await visit.read(defenceLogView),
     ];
     const party = isUuid(query['party'] ?? '') ? query['party'] : undefined;
     const isKnown = viewer.person !== undefined;
     const page = isKnown
-      ? requests(tables, viewer, { party, limit: ROWS, after: query['cursor'] || undefined })
+      ? listRequests(tables, viewer, { party, limit: PAGE_SIZE, after: query['cursor'] || undefined })
       : { rows: [] };
     const barred = isKnown
-      ? refusedRequests(defence, viewer, { party, limit: ROWS, after: query['barred'] || undefined })
+      ? listRefusedRequests(defence, viewer, { party, limit: PAGE_SIZE, after: query['barred'] || undefined })
       : { rows: [] };
     const holders = isPast || !isKnown ? [] : [viewer.person, ...viewer.parties];
     const waiting = holders
-      .flatMap((holder) => requestsTo(tables, holder, MOST))
+      .flatMap((holder) => requestsTo(tables, holder, MAX_OPEN_REQUESTS))
       .map((row) => ({
-        title: waits.request(visit.name(row.party), whatWasAsked(visit, tables, row)),
+        title: waits.request(visit.name(row.party), describeRequestedMaterial(visit, tables, row)),
         href: `/requests/${row.key}`,
         action: waits.answer,
       }));
     const open = isKnown
-      ? requests(tables, viewer, { party, limit: MOST }).rows.filter(({ state }) => state === 'open').length
+      ? listRequests(tables, viewer, { party, limit: MAX_OPEN_REQUESTS }).rows.filter(({ state }) => state === 'open')
+          .length
       : 0;
     const heading =
       waiting.length > 0
@@ -89,23 +98,23 @@ export class RequestPages {
   async one(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, people, now, isPast, params, words } = visit;
     const [tables, governance, mandates] = [
-      await visit.read(materialCustody),
-      await visit.read(protocolStatus),
+      await visit.read(materialCustodyView),
+      await visit.read(protocolStatusView),
       await visit.read(mandatesView),
     ];
-    if (viewer.person === undefined) membersOnly(viewer);
+    if (viewer.person === undefined) assertMembersOnly(viewer);
     const id = params['request'] ?? '';
     const request = requestById(tables, viewer, id) ?? notFound('request', id);
-    const back = mayTakeBack({ viewer, people, governance, now }, request);
+    const back = mayWithdrawRequest({ viewer, people, governance, now }, request);
     const seen = {
       visit,
       tables,
       governance,
       request,
       lot: request.lot === null ? undefined : lotById(tables, viewer, request.lot),
-      acts: request.lot === null ? undefined : await actsOf(visit, tables, governance, request.lot),
+      acts: request.lot === null ? undefined : await loadLotActions(visit, tables, governance, request.lot),
       takesBack: !isPast && back.may ? back.as : undefined,
-      refusal: explainedRefusal(visit, governance, mandates),
+      refusal: explainRuleRefusal(visit, governance, mandates),
       since: instantOf(timeOfPosition(this.log)(request.since)),
     };
     const marks = [{ at: request.since, time: seen.since, title: words.materials.request.mark }];
@@ -135,10 +144,10 @@ export class RequestPages {
    */
   @Page('transfers/:transfer')
   async transfer(@Visiting() visit: Visit): Promise<SeeOther> {
-    if (visit.viewer.person === undefined) membersOnly(visit.viewer);
+    if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
     const id = visit.params['transfer'] ?? '';
     const { lot, state } =
-      transferById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('transfer', id);
+      transferById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('transfer', id);
     return new SeeOther(visit.to(state === 'accepted' ? `/transfers/${id}/arrival` : `/lots/${lot}`));
   }
 }

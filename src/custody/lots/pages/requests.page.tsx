@@ -1,4 +1,4 @@
-import { actsAs, transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
+import { viewerActsFor, transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { GovernanceTables } from '#governance';
 import { PostForm } from '#web/kit/form.tsx';
@@ -6,21 +6,21 @@ import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Acts } from './acts.ts';
-import { Reply } from './answers.page.tsx';
-import { AskLink } from '../../handovers/pages/ask-link.tsx';
+import type { LotActionData } from './acts.ts';
+import { AnswerRequestForm } from './answers.page.tsx';
+import { RequestMaterialLink } from '../../handovers/pages/ask-link.tsx';
 import { ChooseLot } from '../../handovers/pages/asking.page.tsx';
 import { RequestedLoads } from '../../handovers/pages/requested-loads.tsx';
-import { stuffOf } from './naming.ts';
+import { materialInSentence } from './naming.ts';
 import { quantityOf } from '#kernel';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
-import { becameOf, isWaiting, whatWasAsked } from './requests.ts';
+import { describeRequestOutcome, isRequestPending, describeRequestedMaterial } from './requests.ts';
 import { WaitingList, type TaskLine } from './waiting.tsx';
 
-export interface RequestsSeen {
+export interface RequestsPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
@@ -33,7 +33,7 @@ export interface RequestsSeen {
   readonly nextBarred: string | undefined;
 }
 
-function Asked({ visit, tables, governance, rows, next }: RequestsSeen) {
+function RequestList({ visit, tables, governance, rows, next }: RequestsPageProps) {
   const {
     words: {
       materials: { requests: words },
@@ -49,12 +49,14 @@ function Asked({ visit, tables, governance, rows, next }: RequestsSeen) {
             <Swatch code={row.material} />
             <div>
               <a href={visit.to(`/requests/${row.key}`)}>
-                {words.row(visit.name(row.party), whatWasAsked(visit, tables, row))}
+                {words.row(visit.name(row.party), describeRequestedMaterial(visit, tables, row))}
               </a>
               <span>
                 {visit.words.materials.quoted(row.purpose)}, {say.day(row.requestedAt)}
               </span>
-              <b class={isWaiting(row) ? undefined : 'past-one'}>{becameOf(visit, governance, row)}</b>
+              <b class={isRequestPending(row) ? undefined : 'past-one'}>
+                {describeRequestOutcome(visit, governance, row)}
+              </b>
             </div>
           </li>
         ))}
@@ -70,7 +72,7 @@ function Asked({ visit, tables, governance, rows, next }: RequestsSeen) {
   );
 }
 
-function Barred({ visit, tables, governance, barred, nextBarred }: RequestsSeen) {
+function RefusedRequestList({ visit, tables, governance, barred, nextBarred }: RequestsPageProps) {
   const {
     words: { materials },
     say,
@@ -96,7 +98,7 @@ function Barred({ visit, tables, governance, barred, nextBarred }: RequestsSeen)
               <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>
                 {words.row(
                   visit.name(row.party),
-                  materials.of(visit.amount(quantityOf(row)), stuffOf(visit, tables, row.material)),
+                  materials.of(visit.amount(quantityOf(row)), materialInSentence(visit, tables, row.material)),
                 )}
               </a>
               <span>
@@ -117,7 +119,7 @@ function Barred({ visit, tables, governance, barred, nextBarred }: RequestsSeen)
   );
 }
 
-export function RequestsPage(seen: RequestsSeen) {
+export function RequestsPage(seen: RequestsPageProps) {
   const { visit, heading, waiting, rows, barred } = seen;
   const {
     words: {
@@ -139,24 +141,24 @@ export function RequestsPage(seen: RequestsSeen) {
       </h1>
       <WaitingList waiting={waiting} />
       {rows.length + barred.length === 0 && <p class="big">{viewer.member ? words.none : words.ownNone}</p>}
-      <AskLink visit={visit} />
+      <RequestMaterialLink visit={visit} />
       <div class="lead">
-        {rows.length > 0 && <Asked {...seen} />}
-        <Barred {...seen} />
+        {rows.length > 0 && <RequestList {...seen} />}
+        <RefusedRequestList {...seen} />
       </div>
       {rows.length > 0 && <SpreadsheetLink visit={visit} list="/requests" filters={['party']} />}
     </>
   );
 }
 
-export interface RequestSeen {
+export interface RequestPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly governance: GovernanceTables;
   readonly request: RequestRow;
   /** Undefined unless the reader may see the lot. */
   readonly lot: LotRow | undefined;
-  readonly acts: Acts | undefined;
+  readonly acts: LotActionData | undefined;
   /** The party for which the reader can withdraw the request, if any. */
   readonly takesBack: string | undefined;
   readonly refusal: RefusalExplained | undefined;
@@ -164,7 +166,7 @@ export interface RequestSeen {
   readonly since: string;
 }
 
-export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
+export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   const { visit, tables, governance, request, lot, acts, takesBack, refusal, since } = seen;
   const { request: words } = visit.words.materials;
   const party = visit.name(request.party);
@@ -172,26 +174,26 @@ export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
     { at: request.requestedAt, text: words.asked(visit.nameOf(request.requestedBy) ?? party), isAhead: false },
     ...(request.state === 'open'
       ? []
-      : [{ at: since, text: `${becameOf(visit, governance, request)}.`, isAhead: false }]),
+      : [{ at: since, text: `${describeRequestOutcome(visit, governance, request)}.`, isAhead: false }]),
   ];
   const lotId = (request.transfer && transferById(tables, visit.viewer, request.transfer)?.lot) ?? request.lot;
-  const isOffered = !visit.isPast && request.state === 'offered' && actsAs(visit, request.party, 'transfers');
+  const isOffered = !visit.isPast && request.state === 'offered' && viewerActsFor(visit, request.party, 'transfers');
   return (
     <>
       <h1>
-        <Phrase of={words.title(party, whatWasAsked(visit, tables, request), isWaiting(request))} />
+        <Phrase of={words.title(party, describeRequestedMaterial(visit, tables, request), isRequestPending(request))} />
       </h1>
-      <Written class="quote">{visit.words.materials.quoted(request.purpose)}</Written>
+      <UserText class="quote">{visit.words.materials.quoted(request.purpose)}</UserText>
       <Refusal visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && (
-        <Reply visit={visit} row={lot} acts={acts} request={request} isAlone />
+        <AnswerRequestForm visit={visit} row={lot} acts={acts} request={request} isAlone />
       )}
       {request.lot === null && request.state === 'open' && (
         <ChooseLot visit={visit} tables={tables} request={request} />
       )}
       {isOffered && (
         <p class="yours row deed">
-          <span>{becameOf(visit, governance, request)}</span>
+          <span>{describeRequestOutcome(visit, governance, request)}</span>
           <a class="btn" href={`/lots/${lotId}`}>
             {words.answerOffer}
           </a>
@@ -202,7 +204,7 @@ export function RequestPage({ seen }: { readonly seen: RequestSeen }) {
         <section>
           <h2>{words.story}</h2>
           <Steps visit={visit} steps={steps} />
-          {request.state === 'open' && <p class="quiet">{becameOf(visit, governance, request)}.</p>}
+          {request.state === 'open' && <p class="quiet">{describeRequestOutcome(visit, governance, request)}.</p>}
           {lotId !== null && (
             <p>
               <a href={visit.to(`/lots/${lotId}`)}>{words.lot}</a>

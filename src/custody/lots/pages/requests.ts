@@ -1,28 +1,36 @@
 // Describes material requests and their outcomes.
-import { lotById, type Because, type CustodyTables, type RequestRow, type RequestState } from '#custody';
+import { lotById, type LapseReason, type CustodyTables, type RequestRow, type RequestState } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf, what, whoIs } from './naming.ts';
+import { materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
 
 /**
  * For example, `4.3 tonnes of glass cullet`. If the reader may not see the requested lot, only its material is named.
  */
-export function whatWasAsked(visit: Visit, tables: CustodyTables, { lot, material, amount, unit }: RequestRow): string {
-  if (amount !== null && unit !== null) return what(visit, tables, { material, amount, unit });
+export function describeRequestedMaterial(
+  visit: Visit,
+  tables: CustodyTables,
+  { lot, material, amount, unit }: RequestRow,
+): string {
+  if (amount !== null && unit !== null) return describeMaterialAmount(visit, tables, { material, amount, unit });
   const row = lot === null ? undefined : lotById(tables, visit.viewer, lot);
-  return row ? what(visit, tables, row) : stuffOf(visit, tables, material);
+  return row ? describeMaterialAmount(visit, tables, row) : materialInSentence(visit, tables, material);
 }
 
 /** The title of the protocol that ended a request. Falls back to its code if the protocol is no longer in force. */
-function ruleOf({ protocol }: Pick<GovernanceTables, 'protocol'>, because: unknown): string | undefined {
-  const code = (because as Because | null)?.protocol;
+function endingProtocolTitle({ protocol }: Pick<GovernanceTables, 'protocol'>, because: unknown): string | undefined {
+  const code = (because as LapseReason | null)?.protocol;
   return code === undefined ? undefined : (protocol.get(code)?.title ?? code);
 }
 
 /** Declining a request that already has loads only ends further deliveries. */
 export const hasLoads = ({ loads }: RequestRow): boolean => (loads as readonly string[]).length > 0;
 
-export function becameOf(visit: Visit, governance: Pick<GovernanceTables, 'protocol'>, request: RequestRow): string {
+export function describeRequestOutcome(
+  visit: Visit,
+  governance: Pick<GovernanceTables, 'protocol'>,
+  request: RequestRow,
+): string {
   const {
     materials: { request: words },
     custody: {
@@ -31,7 +39,10 @@ export function becameOf(visit: Visit, governance: Pick<GovernanceTables, 'proto
   } = visit.words;
   const { state, holder, because } = request;
   if (state === 'declined' && hasLoads(request)) return loads.ended;
-  return words.state[state as RequestState](words.holder(whoIs(visit, holder)), ruleOf(governance, because));
+  return words.state[state as RequestState](
+    words.holder(partyRelativeToReader(visit, holder)),
+    endingProtocolTitle(governance, because),
+  );
 }
 
-export const isWaiting = ({ state }: RequestRow): boolean => state === 'open' || state === 'offered';
+export const isRequestPending = ({ state }: RequestRow): boolean => state === 'open' || state === 'offered';

@@ -1,19 +1,19 @@
-import type { CustodyTables, LotRow, LotsAsked } from '#custody';
-import { MaterialPatterns, patternOf, Swatch } from '#web/kit/material.tsx';
-import { byName } from '#web/kit/order.ts';
+import type { CustodyTables, LotRow, LotSearch } from '#custody';
+import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Link } from './custody-pages.ts';
-import { numberShown, what, whom } from './naming.ts';
-import { isOutsider } from './ours.ts';
-import { addressOf, type Stock, type Sum } from './stock.ts';
+import { formatLotNumber, describeMaterialAmount, partyAsObject } from './naming.ts';
+import { isOutsider } from './community-stock.ts';
+import { stockListHref, type Stock, type Sum } from './stock.ts';
 import { WaitingList, type TaskLine } from './waiting.tsx';
 
-export interface StockSeen {
+export interface StockPageProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
-  readonly asked: LotsAsked;
+  readonly asked: LotSearch;
   readonly isNarrowed: boolean;
   readonly stock: Stock;
   readonly rows: readonly LotRow[];
@@ -23,7 +23,7 @@ export interface StockSeen {
 }
 
 /** A filter drop-down whose first option means "all". */
-function Choice({
+function FilterSelect({
   name,
   label,
   all,
@@ -55,14 +55,14 @@ function Choice({
  * The options for the custodian and owner filters: the community, the reader, registered parties and the current
  * choices.
  */
-function holdersIn(visit: Visit, ...chosen: readonly (string | undefined)[]): (readonly [string, string])[] {
+function holderOptions(visit: Visit, ...chosen: readonly (string | undefined)[]): (readonly [string, string])[] {
   const { people, community, viewer } = visit;
-  const parties = byName(people.party.scan()).map(({ key }) => key);
+  const parties = sortByName(people.party.scan()).map(({ key }) => key);
   const ids = new Set([community?.community, viewer.person, ...parties, ...chosen].filter((id) => id !== undefined));
-  return [...ids].map((id) => [id, whom(visit, id)] as const);
+  return [...ids].map((id) => [id, partyAsObject(visit, id)] as const);
 }
 
-function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | 'asked'>) {
+function Search({ visit, tables, asked }: Pick<StockPageProps, 'visit' | 'tables' | 'asked'>) {
   const {
     words: {
       materials: { stock: words },
@@ -70,7 +70,7 @@ function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | '
     isPast,
     position,
   } = visit;
-  const holders = holdersIn(visit, asked.custodian, asked.owner);
+  const holders = holderOptions(visit, asked.custodian, asked.owner);
   return (
     <form class="sift" action="/lots" role="search">
       {isPast && <input type="hidden" name="asOf" value={position} />}
@@ -78,15 +78,21 @@ function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | '
         <label for="search">{words.search}</label>
         <input class="f" id="search" name="search" type="search" value={asked.search} placeholder={words.searchHint} />
       </div>
-      <Choice
+      <FilterSelect
         name="material"
         label={words.material}
         all={words.any}
         chosen={asked.material}
-        options={byName(tables.material.scan()).map(({ key, name }) => [key, name] as const)}
+        options={sortByName(tables.material.scan()).map(({ key, name }) => [key, name] as const)}
       />
-      <Choice name="custodian" label={words.holder} all={words.anybody} chosen={asked.custodian} options={holders} />
-      <Choice name="owner" label={words.owner} all={words.anybody} chosen={asked.owner} options={holders} />
+      <FilterSelect
+        name="custodian"
+        label={words.holder}
+        all={words.anybody}
+        chosen={asked.custodian}
+        options={holders}
+      />
+      <FilterSelect name="owner" label={words.owner} all={words.anybody} chosen={asked.owner} options={holders} />
       <button class="btn">{words.find}</button>
     </form>
   );
@@ -96,10 +102,14 @@ function Search({ visit, tables, asked }: Pick<StockSeen, 'visit' | 'tables' | '
  * Shows weighed materials as bars relative to the largest. Other materials follow without bars, as they cannot be
  * compared.
  */
-export function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<StockSeen, 'visit' | 'asked' | 'stock'>) {
+export function StockTotals({
+  visit,
+  asked,
+  stock: { weighed, unweighed },
+}: Pick<StockPageProps, 'visit' | 'asked' | 'stock'>) {
   const { materials } = visit.words;
   if (weighed.length + unweighed.length === 0) return null;
-  const address = (material: string): string => addressOf(visit, { ...asked, material });
+  const address = (material: string): string => stockListHref(visit, { ...asked, material });
   const Name = ({ sum }: { readonly sum: Sum }) => (
     <th scope="row">
       <a href={address(sum.material)}>{sum.name}</a>
@@ -118,7 +128,7 @@ export function Sums({ visit, asked, stock: { weighed, unweighed } }: Pick<Stock
                   <rect
                     width={`${Math.max(0.4, Math.round((sum.part ?? 0) * 1000) / 10)}%`}
                     height="30"
-                    fill={patternOf(sum.material)}
+                    fill={patternFillOf(sum.material)}
                   />
                 </svg>
               </td>
@@ -160,16 +170,16 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
         <Swatch code={row.material} />
       </td>
       <th scope="row">
-        <a href={visit.to(`/lots/${row.key}`)}>{what(visit, tables, row)}</a>
+        <a href={visit.to(`/lots/${row.key}`)}>{describeMaterialAmount(visit, tables, row)}</a>
         <small>
-          {numberShown(row.number)}
+          {formatLotNumber(row.number)}
           {isOutsider(visit, row.owner) && `, ${stock.ownedBy(visit.name(row.owner))}`}
-          {row.offeredTo !== null && `, ${stock.offered(whom(visit, row.offeredTo))}`}
+          {row.offeredTo !== null && `, ${stock.offered(partyAsObject(visit, row.offeredTo))}`}
         </small>
       </th>
       <td>
         <span class="tag">{stock.holder} </span>
-        {whom(visit, row.custodian)}
+        {partyAsObject(visit, row.custodian)}
       </td>
       <td>
         <span class="tag"> {stock.rowSince} </span>
@@ -183,7 +193,7 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
   );
 }
 
-export function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 'tables' | 'rows' | 'next'>) {
+export function Lots({ visit, tables, rows, next }: Pick<StockPageProps, 'visit' | 'tables' | 'rows' | 'next'>) {
   const {
     words: {
       materials: { stock },
@@ -221,7 +231,7 @@ export function Lots({ visit, tables, rows, next }: Pick<StockSeen, 'visit' | 't
 }
 
 /** Explains why there is nothing to show, and offers to clear any filters. */
-function Empty({ visit, isNarrowed }: Pick<StockSeen, 'visit' | 'isNarrowed'>) {
+function Empty({ visit, isNarrowed }: Pick<StockPageProps, 'visit' | 'isNarrowed'>) {
   const {
     viewer,
     words: {
@@ -255,7 +265,7 @@ function Empty({ visit, isNarrowed }: Pick<StockSeen, 'visit' | 'isNarrowed'>) {
   );
 }
 
-function Links({ visit, links }: Pick<StockSeen, 'visit' | 'links'>) {
+function Links({ visit, links }: Pick<StockPageProps, 'visit' | 'links'>) {
   const {
     words: {
       materials: { stock: words },
@@ -291,7 +301,7 @@ function Links({ visit, links }: Pick<StockSeen, 'visit' | 'links'>) {
   );
 }
 
-export function StockPage(seen: StockSeen) {
+export function StockPage(seen: StockPageProps) {
   const { visit, tables, asked, stock, rows, isNarrowed, waiting } = seen;
   const {
     words: {
@@ -316,7 +326,7 @@ export function StockPage(seen: StockSeen) {
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}
       {!isEmpty && (
         <>
-          <Sums visit={visit} asked={asked} stock={stock} />
+          <StockTotals visit={visit} asked={asked} stock={stock} />
           <Lots {...seen} />
         </>
       )}

@@ -1,24 +1,24 @@
 // Builds the stock page's data: the totals for the current filters, and the matching lots.
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
-  lotsFound,
-  summing,
+  searchLots,
+  sumBalances,
   type Balance,
   type Balances,
   type CustodyTables,
   type LotRow,
-  type LotsAsked,
+  type LotSearch,
 } from '#custody';
-import { inTurns } from '#http';
+import { runInSteps } from '#http';
 import { add, convert, isUuid, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
 import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf, whoIs } from './naming.ts';
-import { outsideNotes, whoseStock, withoutOutsiders } from './ours.ts';
+import { materialInSentence, partyRelativeToReader } from './naming.ts';
+import { describeOutsiderStock, stockHeadingPrefix, withoutOutsiders } from './community-stock.ts';
 
 /** Reads the lot filters from the query string, ignoring empty ones. */
-export function askedIn({ query }: Pick<Visit, 'query'>): LotsAsked {
+export function parseLotFilters({ query }: Pick<Visit, 'query'>): LotSearch {
   const text = (name: string): string | undefined => query[name]?.trim() || undefined;
   const id = (name: string): string | undefined => (isUuid(text(name) ?? '') ? text(name) : undefined);
   return {
@@ -29,7 +29,7 @@ export function askedIn({ query }: Pick<Visit, 'query'>): LotsAsked {
   };
 }
 
-export const isNarrowed = (asked: LotsAsked): boolean => Object.values(asked).some((one) => one !== undefined);
+export const hasFilters = (asked: LotSearch): boolean => Object.values(asked).some((one) => one !== undefined);
 
 export interface Sum {
   readonly material: string;
@@ -46,12 +46,12 @@ export interface Stock {
   readonly unweighed: readonly Sum[];
 }
 
-const countOf = (sums: readonly Balance[]): number => sums.reduce((all, { lots }) => all + lots, 0);
+const countLots = (sums: readonly Balance[]): number => sums.reduce((all, { lots }) => all + lots, 0);
 
-function headingOf(
+function stockHeadingOf(
   visit: Visit,
   tables: CustodyTables,
-  asked: LotsAsked,
+  asked: LotSearch,
   { balanced, unbalanced }: Balances,
 ): Sentence {
   const {
@@ -61,10 +61,10 @@ function headingOf(
   const { custodian, owner, material } = asked;
   const relation = custodian === undefined ? 'owns' : 'holds';
   const party = custodian ?? owner;
-  const subject = party === undefined ? undefined : whoIs(visit, party);
-  const who = subject ? materials.stock[relation][subject.is](subject.name) : whoseStock(visit, tables, asked);
-  const lots = (sums: readonly Balance[]): string => materials.lots(countOf(sums), say.number(countOf(sums)));
-  const stuff = material === undefined ? undefined : stuffOf(visit, tables, material);
+  const subject = party === undefined ? undefined : partyRelativeToReader(visit, party);
+  const who = subject ? materials.stock[relation][subject.is](subject.name) : stockHeadingPrefix(visit, tables, asked);
+  const lots = (sums: readonly Balance[]): string => materials.lots(countLots(sums), say.number(countLots(sums)));
+  const stuff = material === undefined ? undefined : materialInSentence(visit, tables, material);
   if (balanced.length + unbalanced.length === 0) return materials.stock.noneLeft;
   if (balanced.length === 0) return materials.stock.unweighed(who, lots(unbalanced), stuff);
   const mass = visit.amount(balanced.map(({ quantity }) => quantity).reduce(add));
@@ -80,7 +80,7 @@ const CUBIC_METRES_FROM = 10_000;
 export const inLargeUnits = (quantity: Quantity): Quantity =>
   quantity.unit === 'LTR' && Number(quantity.amount) >= CUBIC_METRES_FROM ? convert(quantity, 'MTQ') : quantity;
 
-export function stockOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, all: Balances): Stock {
+export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Stock {
   const balances = withoutOutsiders(visit, tables, asked, all);
   const mass = ({ amount }: Quantity): number => Number(amount);
   const most = Math.max(...balances.balanced.map(({ quantity }) => mass(quantity)));
@@ -92,14 +92,14 @@ export function stockOf(visit: Visit, tables: CustodyTables, asked: LotsAsked, a
   });
   const weighed = balances.balanced.toSorted((a, b) => mass(b.quantity) - mass(a.quantity));
   return {
-    heading: [...headingOf(visit, tables, asked, balances), ...outsideNotes(visit, tables, asked)],
+    heading: [...stockHeadingOf(visit, tables, asked, balances), ...describeOutsiderStock(visit, tables, asked)],
     weighed: weighed.map((one) => ({ ...shown(one), part: mass(one.quantity) / most })),
     unweighed: balances.unbalanced.map(shown),
   };
 }
 
 /** The URL of the stock list with these filters. Without `cursor`, it starts at the first page. */
-export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, cursor?: string): string {
+export function stockListHref(visit: Visit, { search, place, ...asked }: LotSearch, cursor?: string): string {
   const query = new URLSearchParams(
     Object.entries({ search, ...asked, cursor }).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, value]],
@@ -109,22 +109,26 @@ export function addressOf(visit: Visit, { search, place, ...asked }: LotsAsked, 
   return visit.to(query === '' ? path : `${path}?${query}`);
 }
 
-export const ROWS = 25;
+export const LOTS_PER_PAGE = 25;
 
 /** Loads one page of the matching lots, and the totals across all of them. */
-export async function listed(visit: Visit, tables: CustodyTables, asked: LotsAsked) {
-  const page = lotsFound(tables, visit.viewer, { ...asked, limit: ROWS, after: visit.query['cursor'] || undefined });
-  return listing(visit, tables, asked, page, await inTurns(summing(tables, visit.viewer, asked)));
+export async function loadStockList(visit: Visit, tables: CustodyTables, asked: LotSearch) {
+  const page = searchLots(tables, visit.viewer, {
+    ...asked,
+    limit: LOTS_PER_PAGE,
+    after: visit.query['cursor'] || undefined,
+  });
+  return buildStockList(visit, tables, asked, page, await runInSteps(sumBalances(tables, visit.viewer, asked)));
 }
 
-export async function listing(
+export async function buildStockList(
   visit: Visit,
   tables: CustodyTables,
-  asked: LotsAsked,
+  asked: LotSearch,
   { rows, next }: Page<LotRow>,
   sums: Balances,
 ) {
-  const stock = stockOf(visit, tables, asked, sums);
+  const stock = summariseStock(visit, tables, asked, sums);
   const heaps = await visit.read(heapsView);
   const shown = rows.map((row) =>
     isMixed(heaps, row.key) ? { ...row, provenance: visit.words.materials.severalLoads } : row,
@@ -135,6 +139,6 @@ export async function listing(
     asked,
     stock,
     rows: shown,
-    next: next === undefined ? undefined : addressOf(visit, asked, next),
+    next: next === undefined ? undefined : stockListHref(visit, asked, next),
   };
 }

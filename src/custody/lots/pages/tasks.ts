@@ -1,45 +1,45 @@
 // Tasks that come from offers, requests and the yard.
-import { materialCustody, offersTo, type CustodyTables } from '#custody';
+import { materialCustodyView, offersTo, type CustodyTables } from '#custody';
 import type { Task, Waiting } from '#personal/my-page';
-import { tasksFrom } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/feature-pages.ts';
 import { Visit } from '#web/visit.ts';
 import { custodyTasks } from './capabilities.ts';
-import { looseOffers } from '../../containers/pages/offers.ts';
-import { what } from './naming.ts';
-import { whatWasAsked } from './requests.ts';
-import { facilitiesTended } from './worked.ts';
+import { offersOfUnpackedLots } from '../../containers/pages/offers.ts';
+import { describeMaterialAmount } from './naming.ts';
+import { describeRequestedMaterial } from './requests.ts';
+import { unrepresentedFacilities } from './handled-parties.ts';
 
-const MOST = 20;
+const MAX_OFFERS = 20;
 
 /** For example, `302 kg of timber`. */
-function lotNamed(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
+function describeLotOrRequest(visit: Visit, custody: CustodyTables, lotOrRequest: string): string {
   const row = custody.lot.get(lotOrRequest) ?? custody.emptied.get(lotOrRequest);
-  if (row) return what(visit, custody, row);
+  if (row) return describeMaterialAmount(visit, custody, row);
   const request = custody.request.get(lotOrRequest);
-  return request ? whatWasAsked(visit, custody, request) : '';
+  return request ? describeRequestedMaterial(visit, custody, request) : '';
 }
 
 export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
-  const custody = await visit.read(materialCustody);
+  const custody = await visit.read(materialCustodyView);
   const unlessMe = (party: string) => (party === visit.viewer.person ? undefined : visit.name(party));
   // An offered container is one task, not one for each of its lots.
-  const toFacilities = facilitiesTended(visit).flatMap((facility) => offersTo(custody, facility, MOST));
-  const offers = looseOffers(custody, [...waiting.offers, ...toFacilities]);
+  const toFacilities = unrepresentedFacilities(visit).flatMap((facility) => offersTo(custody, facility, MAX_OFFERS));
+  const offers = offersOfUnpackedLots(custody, [...waiting.offers, ...toFacilities]);
   const { waits } = visit.words.today;
-  const from = tasksFrom(visit, { ...waiting, offers });
+  const from = taskListMapper(visit, { ...waiting, offers });
   return [
     ...from('offers', 'normal', ({ lot, from: giver, to, expiresAt }) => ({
       href: `/lots/${lot}`,
-      title: waits.offers.title(lotNamed(visit, custody, lot), visit.name(giver), unlessMe(to)),
+      title: waits.offers.title(describeLotOrRequest(visit, custody, lot), visit.name(giver), unlessMe(to)),
       deadline: expiresAt ?? undefined,
     })),
     ...from('requests', 'normal', ({ key, party, lot }) => ({
       href: `/requests/${key}`,
-      title: waits.requests.title(visit.name(party), lotNamed(visit, custody, lot ?? key)),
+      title: waits.requests.title(visit.name(party), describeLotOrRequest(visit, custody, lot ?? key)),
     })),
     ...from('overdue', 'normal', ({ key, custodian }) => ({
       href: `/lots/${key}`,
-      title: waits.overdue.title(lotNamed(visit, custody, key), visit.name(custodian)),
+      title: waits.overdue.title(describeLotOrRequest(visit, custody, key), visit.name(custodian)),
     })),
     ...(await custodyTasks(visit)),
   ];

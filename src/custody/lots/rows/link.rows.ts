@@ -26,7 +26,7 @@ export const linkTables = {
 };
 
 /** The ways in which a link in the chain of custody can arise. */
-export const LINKS = [
+export const LINK_KINDS = [
   'taken-in',
   'found',
   'made',
@@ -36,13 +36,18 @@ export const LINKS = [
   'returned',
   'given-up',
 ] as const;
-export type Linked = (typeof LINKS)[number];
+export type LinkKind = (typeof LINK_KINDS)[number];
 
 type Link = Row<typeof linkTables.link.columns>;
-type Hands = Pick<Link, 'lot' | 'custodian' | 'owner'> &
+type LinkFields = Pick<Link, 'lot' | 'custodian' | 'owner'> &
   Partial<Pick<Link, 'from' | 'formerOwner' | 'transfer' | 'offeredBy' | 'confirmedBy'>>;
 
-export function link(rows: RowsOf<typeof linkTables>, { actor, time }: Recorded, how: Linked, hands: Hands): void {
+export function addCustodyLink(
+  rows: RowsOf<typeof linkTables>,
+  { actor, time }: Recorded,
+  how: LinkKind,
+  hands: LinkFields,
+): void {
   const {
     lot,
     custodian,

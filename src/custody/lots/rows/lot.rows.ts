@@ -4,7 +4,13 @@ import { instantOf, type Recorded } from '#kernel';
 import { temporal, type Row, type RowsOf } from '#runtime';
 import type { LotEvent } from '../lot.events.ts';
 import type { LotMerged, LotSplit, QuantityBooked } from '../../movements/movement.events.ts';
-import { changedHands, restocked, sourced, stockTables, type Stocked } from './stock.rows.ts';
+import {
+  updateTotalsForHandover,
+  updateTotalsForAmount,
+  adjustSourceTotal,
+  stockTables,
+  type StockFields,
+} from './stock.rows.ts';
 
 const columns = {
   /** The short number that people use: the first eight characters of the id. */
@@ -57,61 +63,65 @@ type Rows = RowsOf<typeof lotTables>;
 type Lot = Row<typeof columns>;
 
 /** Eight characters are enough to find a lot, and short enough to read aloud. */
-export const numberOf = (lot: string): string => lot.slice(0, 8);
+export const lotNumberOf = (lot: string): string => lot.slice(0, 8);
 
-function lotIn(rows: Rows, id: string): Lot {
+function requireLotRow(rows: Rows, id: string): Lot {
   const row = rows.lot.current(id) ?? rows.emptied.current(id);
   if (!row) throw new Error(`there is no lot ${id}`);
   return row;
 }
 
-const tableOf = (rows: Rows, { amount }: Lot): Rows['lot'] => (amount === '0' ? rows.emptied : rows.lot);
-const tableWith = (rows: Rows, id: string): Rows['lot'] =>
+const tableForAmount = (rows: Rows, { amount }: Lot): Rows['lot'] => (amount === '0' ? rows.emptied : rows.lot);
+const tableContaining = (rows: Rows, id: string): Rows['lot'] =>
   rows.lot.cell(id, 'amount') === undefined ? rows.emptied : rows.lot;
 
-export function ofLot<N extends keyof Lot>(rows: Rows, id: string, column: N): Lot[N] {
-  const value = tableWith(rows, id).cell(id, column);
+export function readLotColumn<N extends keyof Lot>(rows: Rows, id: string, column: N): Lot[N] {
+  const value = tableContaining(rows, id).cell(id, column);
   if (value === undefined) throw new Error(`there is no lot ${id}`);
   return value;
 }
 
-const stockedOf = (rows: Rows, id: string): Stocked => ({
-  material: ofLot(rows, id, 'material'),
-  amount: ofLot(rows, id, 'amount'),
-  unit: ofLot(rows, id, 'unit'),
-  custodian: ofLot(rows, id, 'custodian'),
-  owner: ofLot(rows, id, 'owner'),
+const readStockFields = (rows: Rows, id: string): StockFields => ({
+  material: readLotColumn(rows, id, 'material'),
+  amount: readLotColumn(rows, id, 'amount'),
+  unit: readLotColumn(rows, id, 'unit'),
+  custodian: readLotColumn(rows, id, 'custodian'),
+  owner: readLotColumn(rows, id, 'owner'),
 });
 
 function openLot(rows: Rows, id: string, row: Lot): void {
   rows.lot.open(id, row);
-  restocked(rows, { amount: '0', unit: row.unit }, row);
+  updateTotalsForAmount(rows, { amount: '0', unit: row.unit }, row);
 }
 
 /** Changes any of a lot's columns except its amount, and keeps the stock totals in step. */
-export function changeLot(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
+export function updateLotRow(rows: Rows, id: string, patch: Partial<Omit<Lot, 'amount' | 'unit'>>): void {
   if (patch.custodian !== undefined || patch.owner !== undefined) {
-    const before = stockedOf(rows, id);
-    changedHands(rows, before, { ...before, ...patch });
+    const before = readStockFields(rows, id);
+    updateTotalsForHandover(rows, before, { ...before, ...patch });
   }
-  tableWith(rows, id).change(id, patch);
+  tableContaining(rows, id).change(id, patch);
 }
 
 /** Changes a lot's amount and the stock totals. Moves the row to the other table if the lot is emptied or refilled. */
 function changeAmount(rows: Rows, id: string, patch: Partial<Omit<Lot, 'custodian' | 'owner'>>): void {
-  const before = lotIn(rows, id);
+  const before = requireLotRow(rows, id);
   const after = { ...before, ...patch };
-  restocked(rows, before, after);
-  if (tableOf(rows, before) === tableOf(rows, after)) return tableOf(rows, before).change(id, patch);
-  tableOf(rows, before).close(id);
-  tableOf(rows, after).open(id, { ...after, leaveBy: patch.leaveBy ?? null, overdue: null });
+  updateTotalsForAmount(rows, before, after);
+  if (tableForAmount(rows, before) === tableForAmount(rows, after))
+    return tableForAmount(rows, before).change(id, patch);
+  tableForAmount(rows, before).close(id);
+  tableForAmount(rows, after).open(id, { ...after, leaveBy: patch.leaveBy ?? null, overdue: null });
 }
 
-export function registered({ data, time }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>, rows: Rows): void {
+export function projectLotRegistered(
+  { data, time }: Recorded<Extract<LotEvent, { type: 'LotRegistered' }>>,
+  rows: Rows,
+): void {
   const { lot, material, quantity, method, owner, custodian, location, provenance, model } = data;
   const { instrument = null, ticket = null, place = null, madeOf = null, leaveBy = null } = data;
   openLot(rows, lot, {
-    number: numberOf(lot),
+    number: lotNumberOf(lot),
     material,
     amount: quantity.amount,
     unit: quantity.unit,
@@ -135,12 +145,12 @@ export function registered({ data, time }: Recorded<Extract<LotEvent, { type: 'L
     requests: [],
     overdue: null,
   });
-  sourced(rows, data, quantity, 1);
+  adjustSourceTotal(rows, data, quantity, 1);
 }
 
-export function split({ data: { lot, part, quantity, left, leaveBy } }: LotSplit, rows: Rows): void {
+export function projectLotSplit({ data: { lot, part, quantity, left, leaveBy } }: LotSplit, rows: Rows): void {
   const own = {
-    number: numberOf(part),
+    number: lotNumberOf(part),
     ticket: null,
     instrument: null,
     container: null,
@@ -149,16 +159,22 @@ export function split({ data: { lot, part, quantity, left, leaveBy } }: LotSplit
     offeredTo: null,
     requests: [],
   };
-  openLot(rows, part, { ...lotIn(rows, lot), ...own, ...quantity, leaveBy: leaveBy ?? null, overdue: null });
+  openLot(rows, part, { ...requireLotRow(rows, lot), ...own, ...quantity, leaveBy: leaveBy ?? null, overdue: null });
   changeAmount(rows, lot, left);
 }
 
-export function merged({ data: { lot, into, total, heldFrom, leaveBy, madeOf } }: LotMerged, rows: Rows): void {
+export function projectLotMerged(
+  { data: { lot, into, total, heldFrom, leaveBy, madeOf } }: LotMerged,
+  rows: Rows,
+): void {
   changeAmount(rows, lot, { amount: '0', mergedInto: into });
   changeAmount(rows, into, { ...total, heldFrom, leaveBy: leaveBy ?? null, madeOf: madeOf ?? null });
 }
 
-export function booked({ data: { lot, load = lot, cause, change, left, leaveBy } }: QuantityBooked, rows: Rows): void {
+export function projectQuantityBooked(
+  { data: { lot, load = lot, cause, change, left, leaveBy } }: QuantityBooked,
+  rows: Rows,
+): void {
   changeAmount(rows, lot, leaveBy === undefined ? left : { ...left, leaveBy });
-  if (cause === 'intake' || cause === 'made') sourced(rows, lotIn(rows, load), change);
+  if (cause === 'intake' || cause === 'made') adjustSourceTotal(rows, requireLotRow(rows, load), change);
 }

@@ -2,7 +2,7 @@
 import { instantOf, type Recorded } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
 import type { RequestEvent } from '../request.events.ts';
-import { changeLot, ofLot, type lotTables } from './lot.rows.ts';
+import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
 
 export const requestTables = {
   request: temporal(
@@ -32,26 +32,36 @@ export const requestTables = {
 
 type Rows = RowsOf<typeof requestTables & typeof lotTables>;
 
-const waitingFor = (rows: Rows, lot: string) => ofLot(rows, lot, 'requests') as readonly string[];
+const openRequestsFor = (rows: Rows, lot: string) => readLotColumn(rows, lot, 'requests') as readonly string[];
 
-export function requested(
+export function projectMaterialRequested(
   { data, actor, time }: Recorded<Extract<RequestEvent, { type: 'MaterialRequested' }>>,
   rows: Rows,
 ): void {
   const { request, party, lot = null, material, quantity, holder, purpose } = data;
-  const asked = { party, lot, material, holder, purpose, state: 'open', transfer: null, loads: [], requestedBy: actor };
+  const columns = {
+    party,
+    lot,
+    material,
+    holder,
+    purpose,
+    state: 'open',
+    transfer: null,
+    loads: [],
+    requestedBy: actor,
+  };
   rows.request.open(request, {
-    ...asked,
+    ...columns,
     amount: null,
     unit: null,
     ...quantity,
     requestedAt: instantOf(time),
     because: null,
   });
-  if (lot !== null) changeLot(rows, lot, { requests: [...waitingFor(rows, lot), request] });
+  if (lot !== null) updateLotRow(rows, lot, { requests: [...openRequestsFor(rows, lot), request] });
 }
 
-export function addLoad(rows: Rows, request: string, transfer: string): void {
+export function addOfferToRequest(rows: Rows, request: string, transfer: string): void {
   rows.request.change(request, { loads: [...(rows.request.cell(request, 'loads') as readonly string[]), transfer] });
 }
 
@@ -63,10 +73,10 @@ export function settleRequest(
 ): void {
   rows.request.change(request, { state, because });
   const lot = rows.request.cell(request, 'lot');
-  if (lot) changeLot(rows, lot, { requests: waitingFor(rows, lot).filter((id) => id !== request) });
+  if (lot) updateLotRow(rows, lot, { requests: openRequestsFor(rows, lot).filter((id) => id !== request) });
 }
 
 /** Reassigns a lot's open requests to its new holder. */
-export function passRequests(rows: Rows, lot: string, holder: string): void {
-  for (const request of waitingFor(rows, lot)) rows.request.change(request, { holder });
+export function reassignRequests(rows: Rows, lot: string, holder: string): void {
+  for (const request of openRequestsFor(rows, lot)) rows.request.change(request, { holder });
 }

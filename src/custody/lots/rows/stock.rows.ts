@@ -4,33 +4,33 @@ import { add, inBaseUnit, negated, subtract, type Quantity, type Unit } from '#k
 import { temporal, type RowsOf } from '#runtime';
 
 /** The columns of a total: an exact sum in the base unit, and the number of lots in it. */
-const summed = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
+const totalColumns = { material: 'text', amount: 'text', unit: 'text', lots: 'integer' } as const;
 
 export const stockTables = {
   /**
    * Keyed by material and unit. `changes` counts every change and the row is never removed, so results derived from the
    * other tables stay valid until it changes.
    */
-  stock: temporal({ ...summed, changes: 'integer' }),
+  stock: temporal({ ...totalColumns, changes: 'integer' }),
   /**
    * The parties that get running totals: the community and registered parties. Individuals are many and hold few lots,
    * so theirs are added up on demand.
    */
   holder: temporal({}),
   /** Each holder's total, keyed by holder, material and unit. */
-  holding: temporal({ ...summed, custodian: 'text' }, [['custodian']]),
+  holding: temporal({ ...totalColumns, custodian: 'text' }, [['custodian']]),
   /** Carriers and external parties. */
   outsider: temporal({}),
   /** Totals of the material that outsiders own (`owned`) or only hold (`held`), keyed by claim, material and unit. */
-  outside: temporal({ ...summed, claim: 'text' }, [['claim']]),
+  outside: temporal({ ...totalColumns, claim: 'text' }, [['claim']]),
   /** Totals of everything ever taken in, keyed by material, unit and provenance. */
-  source: temporal({ ...summed, provenance: 'text' }),
+  source: temporal({ ...totalColumns, provenance: 'text' }),
 };
 
 type Rows = RowsOf<typeof stockTables>;
 
 /** The fields of a lot that the stock totals depend on. */
-export interface Stocked {
+export interface StockFields {
   readonly material: string;
   readonly amount: string;
   readonly unit: string;
@@ -38,16 +38,16 @@ export interface Stocked {
   readonly owner: string;
 }
 
-type Amount = Pick<Stocked, 'amount' | 'unit'>;
+type Amount = Pick<StockFields, 'amount' | 'unit'>;
 
-const baseOf = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit: unit as Unit });
-const countOf = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
-const plus = (sum: { readonly amount: string }, change: Quantity): string =>
+const toBaseQuantity = ({ amount, unit }: Amount): Quantity => inBaseUnit({ amount, unit: unit as Unit });
+const countIfNotEmpty = ({ amount }: Amount): number => (amount === '0' ? 0 : 1);
+const addToTotal = (sum: { readonly amount: string }, change: Quantity): string =>
   add(change, { amount: sum.amount, unit: change.unit }).amount;
 
-function hold(
+function adjustHolderTotal(
   { holder, holding }: Rows,
-  { custodian, material }: Pick<Stocked, 'custodian' | 'material'>,
+  { custodian, material }: Pick<StockFields, 'custodian' | 'material'>,
   change: Quantity,
   lots: number,
 ): void {
@@ -56,59 +56,62 @@ function hold(
   const [amount, before = 0] = [holding.cell(key, 'amount'), holding.cell(key, 'lots')];
   if (amount === undefined) holding.open(key, { material, amount: change.amount, unit: change.unit, lots, custodian });
   else if (before + lots === 0) holding.close(key);
-  else holding.change(key, { amount: plus({ amount }, change), lots: before + lots });
+  else holding.change(key, { amount: addToTotal({ amount }, change), lots: before + lots });
 }
 
 export type OutsideClaim = 'owned' | 'held';
 
-function claimOn({ outsider }: Rows, { owner, custodian }: Stocked): OutsideClaim | undefined {
+function outsideClaimOn({ outsider }: Rows, { owner, custodian }: StockFields): OutsideClaim | undefined {
   if (outsider.current(owner)) return 'owned';
   return outsider.current(custodian) ? 'held' : undefined;
 }
 
-function sumOutside(rows: Rows, lot: Stocked, change: Quantity, lots: number): void {
-  const claim = claimOn(rows, lot);
+function adjustOutsideTotal(rows: Rows, lot: StockFields, change: Quantity, lots: number): void {
+  const claim = outsideClaimOn(rows, lot);
   if (!claim) return;
   const key = `${claim} ${lot.material} ${change.unit}`;
   const sum = rows.outside.current(key);
   if (!sum) rows.outside.open(key, { material: lot.material, ...change, lots, claim });
   else if (sum.lots + lots === 0) rows.outside.close(key);
-  else rows.outside.change(key, { amount: plus(sum, change), lots: sum.lots + lots });
+  else rows.outside.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots });
 }
 
 /** Updates the totals when a lot's owner or custodian changes. */
-export function changedHands(rows: Rows, before: Stocked, after: Stocked): void {
-  passedTo(rows, before, after.custodian);
-  if (before.amount === '0' || claimOn(rows, before) === claimOn(rows, after)) return;
-  sumOutside(rows, before, negated(baseOf(before)), -1);
-  sumOutside(rows, after, baseOf(after), 1);
+export function updateTotalsForHandover(rows: Rows, before: StockFields, after: StockFields): void {
+  moveBetweenHolderTotals(rows, before, after.custodian);
+  if (before.amount === '0' || outsideClaimOn(rows, before) === outsideClaimOn(rows, after)) return;
+  adjustOutsideTotal(rows, before, negated(toBaseQuantity(before)), -1);
+  adjustOutsideTotal(rows, after, toBaseQuantity(after), 1);
 }
 
 /** Updates the totals when a lot's amount changes. For a new lot, pass zero as the previous amount. */
-export function restocked(rows: Rows, before: Amount, after: Stocked): void {
+export function updateTotalsForAmount(rows: Rows, before: Amount, after: StockFields): void {
   if (before.amount === '0' && after.amount === '0') return;
-  const [change, lots] = [subtract(baseOf(after), baseOf(before)), countOf(after) - countOf(before)];
-  hold(rows, after, change, lots);
-  sumOutside(rows, after, change, lots);
+  const [change, lots] = [
+    subtract(toBaseQuantity(after), toBaseQuantity(before)),
+    countIfNotEmpty(after) - countIfNotEmpty(before),
+  ];
+  adjustHolderTotal(rows, after, change, lots);
+  adjustOutsideTotal(rows, after, change, lots);
   const key = `${after.material} ${change.unit}`;
   const sum = rows.stock.current(key);
-  if (sum) rows.stock.change(key, { amount: plus(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
+  if (sum) rows.stock.change(key, { amount: addToTotal(sum, change), lots: sum.lots + lots, changes: sum.changes + 1 });
   else rows.stock.open(key, { material: after.material, ...change, lots, changes: 0 });
 }
 
 /** Moves a lot's amount from the old custodian's total to the new one's. */
-function passedTo(rows: Rows, lot: Stocked, custodian: string): void {
+function moveBetweenHolderTotals(rows: Rows, lot: StockFields, custodian: string): void {
   if (lot.amount === '0' || !(rows.holder.current(lot.custodian) ?? rows.holder.current(custodian))) return;
   const { material } = lot;
-  const quantity = baseOf(lot);
-  hold(rows, lot, negated(quantity), -1);
-  hold(rows, { material, custodian }, quantity, 1);
+  const quantity = toBaseQuantity(lot);
+  adjustHolderTotal(rows, lot, negated(quantity), -1);
+  adjustHolderTotal(rows, { material, custodian }, quantity, 1);
   const key = `${material} ${quantity.unit}`;
   rows.stock.change(key, { changes: (rows.stock.cell(key, 'changes') ?? 0) + 1 });
 }
 
 /** Adds a quantity to a source's total. The quantity can be negative for a correction. */
-export function sourced(
+export function adjustSourceTotal(
   { source }: Rows,
   { material, provenance }: { readonly material: string; readonly provenance: string },
   quantity: Quantity,
@@ -118,6 +121,6 @@ export function sourced(
   const key = `${material} ${change.unit} ${provenance}`;
   const before = source.current(key);
   if (before && before.lots + lots === 0) source.close(key);
-  else if (before) source.change(key, { amount: plus(before, change), lots: before.lots + lots });
+  else if (before) source.change(key, { amount: addToTotal(before, change), lots: before.lots + lots });
   else source.open(key, { material, ...change, lots, provenance });
 }

@@ -1,14 +1,14 @@
 // The transfer rows: the offer, the amount that arrived, and the giver's explanation of any difference.
 import { convert, instantOf, subtract, type Recorded, type Unit } from '#kernel';
 import { temporal, type RowsOf } from '#runtime';
-import { differenceBetween } from '../../handovers/arrival.ts';
+import { classifyDifference } from '../../handovers/arrival.ts';
 import type { DifferenceEvent } from '../../handovers/difference.ts';
 import type { PhotosEvent } from '../../handovers/photos.ts';
-import type { Entered, LotEvent } from '../lot.events.ts';
+import type { KeeperEntry, LotEvent } from '../lot.events.ts';
 import type { Booking } from '../../movements/movement.events.ts';
-import { link, type linkTables } from './link.rows.ts';
-import { changeLot, ofLot, type lotTables } from './lot.rows.ts';
-import { addLoad, passRequests, settleRequest, type requestTables } from './request.rows.ts';
+import { addCustodyLink, type linkTables } from './link.rows.ts';
+import { updateLotRow, readLotColumn, type lotTables } from './lot.rows.ts';
+import { addOfferToRequest, reassignRequests, settleRequest, type requestTables } from './request.rows.ts';
 
 export const transferTables = {
   transfer: temporal(
@@ -64,14 +64,14 @@ export const transferTables = {
 };
 
 type Rows = RowsOf<typeof transferTables & typeof lotTables & typeof linkTables & typeof requestTables>;
-type Of<T extends LotEvent['type']> = Recorded<Extract<LotEvent, { type: T }>>;
+type RecordedLotEvent<T extends LotEvent['type']> = Recorded<Extract<LotEvent, { type: T }>>;
 
-const enteredColumns = ({ entered }: { readonly entered?: Entered }) => ({
+const keeperEntryColumns = ({ entered }: { readonly entered?: KeeperEntry }) => ({
   enteredBy: entered?.by ?? null,
   enteredFor: entered?.for ?? null,
 });
 
-export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows): void {
+export function projectCustodyOffered({ data, actor, time }: RecordedLotEvent<'CustodyOffered'>, rows: Rows): void {
   const {
     lot,
     material,
@@ -93,8 +93,8 @@ export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows)
     to,
     passes,
     request,
-    amount: ofLot(rows, lot, 'amount'),
-    unit: ofLot(rows, lot, 'unit'),
+    amount: readLotColumn(rows, lot, 'amount'),
+    unit: readLotColumn(rows, lot, 'unit'),
     state: 'offered',
     offeredBy: actor,
     offeredAt: instantOf(time),
@@ -116,25 +116,28 @@ export function offered({ data, actor, time }: Of<'CustodyOffered'>, rows: Rows)
     explanation: null,
     explainedBy: null,
     explainedAt: null,
-    ...enteredColumns(data),
+    ...keeperEntryColumns(data),
   });
-  changeLot(rows, lot, { transfer, offeredTo: to });
+  updateLotRow(rows, lot, { transfer, offeredTo: to });
   rows.onOffer.open(lot, { transfer });
   if (request === null) return;
-  addLoad(rows, request, transfer);
+  addOfferToRequest(rows, request, transfer);
   if (towards === null) rows.request.change(request, { state: 'offered', transfer });
 }
 
-export function confirmed({ data: { transfer, by } }: Of<'TransferConfirmed'>, rows: Rows): void {
+export function projectTransferConfirmed(
+  { data: { transfer, by } }: RecordedLotEvent<'TransferConfirmed'>,
+  rows: Rows,
+): void {
   rows.transfer.change(transfer, {
     confirmedBy: [...(rows.transfer.cell(transfer, 'confirmedBy') as readonly string[]), by],
   });
 }
 
 /** Earlier events have already booked any difference, so the lot's amount is exactly the amount accepted. */
-function received({ data, actor, time }: Of<'OfferAccepted'>, rows: Rows): void {
+function markTransferAccepted({ data, actor, time }: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
   const { lot, transfer, from, arrival, place = null, occurredAt: arrivedAt = null } = data;
-  const amount = ofLot(rows, lot, 'amount');
+  const amount = readLotColumn(rows, lot, 'amount');
   rows.transfer.change(transfer, {
     state: 'accepted',
     settledBy: actor,
@@ -143,7 +146,7 @@ function received({ data, actor, time }: Of<'OfferAccepted'>, rows: Rows): void 
     arrived: amount,
     place,
     arrivedAt,
-    ...enteredColumns(data),
+    ...keeperEntryColumns(data),
   });
   if (!arrival) return;
   rows.transfer.change(transfer, {
@@ -154,7 +157,7 @@ function received({ data, actor, time }: Of<'OfferAccepted'>, rows: Rows): void 
   if (arrival.difference === 'open') rows.unexplained.open(transfer, { from });
 }
 
-export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
+export function projectOfferAccepted(event: RecordedLotEvent<'OfferAccepted'>, rows: Rows): void {
   const {
     lot,
     transfer,
@@ -172,7 +175,7 @@ export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
     rows.transfer.cell(transfer, 'offeredBy'),
     rows.transfer.cell(transfer, 'confirmedBy'),
   ];
-  link(rows, event, 'handed-over', {
+  addCustodyLink(rows, event, 'handed-over', {
     lot,
     custodian,
     from,
@@ -182,9 +185,9 @@ export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
     offeredBy,
     confirmedBy,
   });
-  received(event, rows);
-  const heldFrom = from === custodian ? ofLot(rows, lot, 'heldFrom') : instantOf(event.time);
-  changeLot(rows, lot, {
+  markTransferAccepted(event, rows);
+  const heldFrom = from === custodian ? readLotColumn(rows, lot, 'heldFrom') : instantOf(event.time);
+  updateLotRow(rows, lot, {
     custodian,
     owner,
     heldFrom,
@@ -195,34 +198,41 @@ export function accepted(event: Of<'OfferAccepted'>, rows: Rows): void {
     offeredTo: null,
   });
   rows.onOffer.close(lot);
-  if (location !== undefined) changeLot(rows, lot, { location, place });
+  if (location !== undefined) updateLotRow(rows, lot, { location, place });
   if (request !== undefined) settleRequest(rows, request, 'met');
-  passRequests(rows, lot, custodian);
+  reassignRequests(rows, lot, custodian);
 }
 
-const ENDED = { OfferDeclined: 'declined', OfferWithdrawn: 'withdrawn', OfferLapsed: 'lapsed' } as const;
+const STATE_BY_ENDING_EVENT = {
+  OfferDeclined: 'declined',
+  OfferWithdrawn: 'withdrawn',
+  OfferLapsed: 'lapsed',
+} as const;
 
 /** Ends an offer that was not accepted. The lot stays where it is, and its request is reopened. */
-export function calledOff({ type, data, actor, time }: Of<keyof typeof ENDED>, rows: Rows): void {
+export function projectOfferEnded(
+  { type, data, actor, time }: RecordedLotEvent<keyof typeof STATE_BY_ENDING_EVENT>,
+  rows: Rows,
+): void {
   const { lot, transfer, request } = data;
   const because = type === 'OfferLapsed' ? data.because : undefined;
   rows.transfer.change(transfer, {
-    state: ENDED[type],
+    state: STATE_BY_ENDING_EVENT[type],
     settledBy: actor,
     settledAt: instantOf(time),
     because: because ?? null,
   });
-  changeLot(rows, lot, { transfer: null, offeredTo: null });
+  updateLotRow(rows, lot, { transfer: null, offeredTo: null });
   rows.onOffer.close(lot);
   if (request !== undefined) rows.request.change(request, { state: 'open', transfer: null });
 }
 
-export function photosAdded({ data: { transfer, evidence } }: Recorded<PhotosEvent>, rows: Rows): void {
+export function projectPhotosAdded({ data: { transfer, evidence } }: Recorded<PhotosEvent>, rows: Rows): void {
   const before = (rows.transfer.current(transfer)?.evidence ?? []) as readonly string[];
   rows.transfer.change(transfer, { evidence: [...before, ...evidence] });
 }
 
-export function explained(
+export function projectDifferenceExplained(
   { data: { transfer, agrees, explanation }, actor, time }: Recorded<DifferenceEvent>,
   rows: Rows,
 ): void {
@@ -239,7 +249,10 @@ export function explained(
  * Applies a corrected weight on arrival. An existing explanation is kept, and a difference that is now within the
  * tolerance no longer needs one.
  */
-export function reweigh({ transfer, arrived: weight }: NonNullable<Booking['reweighed']>, rows: Rows): void {
+export function projectCorrectedArrival(
+  { transfer, arrived: weight }: NonNullable<Booking['reweighed']>,
+  rows: Rows,
+): void {
   const before = rows.transfer.current(transfer);
   if (!before) return;
   const unit = before.unit as Unit;
@@ -249,7 +262,7 @@ export function reweigh({ transfer, arrived: weight }: NonNullable<Booking['rewe
     accepted: subtract(arrived, { amount: before.refused ?? '0', unit }).amount,
   });
   const [difference, waits] = [
-    differenceBetween({ amount: before.amount, unit }, arrived),
+    classifyDifference({ amount: before.amount, unit }, arrived),
     before.difference === 'open',
   ];
   if (before.explainedAt !== null || (waits && difference === 'open')) return;

@@ -2,7 +2,7 @@
 import type { CustodyTables, MaterialRow } from '#custody';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayCatalogue } from '../../lots/pages/adding.ts';
+import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -10,7 +10,7 @@ interface Props {
   readonly row: Pick<MaterialRow, 'key' | 'name' | 'formerNames'>;
 }
 
-function Proposed({ visit, tables, row }: Props) {
+function ProposedName({ visit, tables, row }: Props) {
   const { viewer, isPast, words } = visit;
   const { names } = words.custody;
   const proposed = viewer.member ? tables.renaming.get(row.key) : undefined;
@@ -41,8 +41,8 @@ export function MaterialNames(props: Props) {
   return (
     <>
       {former.length > 0 && <p class="soft small">{names.formerly(visit.say.list(former))}</p>}
-      <Proposed {...props} />
-      {!visit.isPast && mayCatalogue(visit) && (
+      <ProposedName {...props} />
+      {!visit.isPast && mayEditCatalogue(visit) && (
         <p class="small">
           <a href={`/materials/${row.key}/name`}>{names.material.title}</a>
         </p>

@@ -1,6 +1,6 @@
 // The forms that correct a material's name, a place's name, and a load's source.
-import { seesPlace } from '../../heaps/index.ts';
-import { lotById, materialCustody } from '#custody';
+import { maySeePlace } from '../../heaps/index.ts';
+import { lotById, materialCustodyView } from '#custody';
 import { CorrectSource, RenameMaterial, RenamePlace } from '../index.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
@@ -14,7 +14,7 @@ export const materialNameForm = commandForm(RenameMaterial, {
   section: 'materials',
   async subject(visit) {
     const code = visit.params['material'] ?? '';
-    const { name } = (await visit.read(materialCustody)).material.get(code) ?? notFound('material', code);
+    const { name } = (await visit.read(materialCustodyView)).material.get(code) ?? notFound('material', code);
     return { title: name, href: `/materials/${code}` };
   },
   text: (words) => words.custody.names.material,
@@ -27,8 +27,8 @@ export const placeNameForm = commandForm(RenamePlace, {
   section: 'materials',
   async subject(visit) {
     const id = visit.params['place'] ?? '';
-    const place = (await visit.read(materialCustody)).place.get(id);
-    return place && seesPlace(visit.viewer, place)
+    const place = (await visit.read(materialCustodyView)).place.get(id);
+    return place && maySeePlace(visit.viewer, place)
       ? { title: place.name, href: `/places/${id}` }
       : notFound('place', id);
   },
@@ -42,7 +42,7 @@ export const sourceForm = commandForm(CorrectSource, {
   section: 'materials',
   async subject(visit) {
     const id = visit.params['lot'] ?? '';
-    const { provenance } = lotById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('lot', id);
+    const { provenance } = lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);
     return { title: lotName(visit, id), href: `/lots/${id}`, provenance };
   },
   text: (words) => words.custody.names.source,

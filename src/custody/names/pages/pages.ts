@@ -1,5 +1,5 @@
 // The pages for correcting names and sources.
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { materialNameForm, placeNameForm, sourceForm } from './name.forms.ts';
 
@@ -9,7 +9,7 @@ export const namesPages: CustodyPages = {
   async tasks(visit) {
     const { viewer, words } = visit;
     if (!viewer.roles.includes('steward')) return [];
-    const { material, renaming } = await visit.read(materialCustody);
+    const { material, renaming } = await visit.read(materialCustodyView);
     return [...renaming.scan()]
       .filter(({ by }) => by !== viewer.person)
       .map(({ key, name, by }) => ({

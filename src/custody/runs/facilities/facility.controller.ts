@@ -19,12 +19,12 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { facilitiesShown, facilityById, runsShown } from '../production.queries.ts';
+import { listVisibleFacilities, facilityById, listVisibleRuns } from '../production.queries.ts';
 import { facilitySchema, runSchema } from '../production.schemas.ts';
-import { production } from '../production.view.ts';
+import { productionView } from '../production.view.ts';
 import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
 
-const MANAGING = ['NoSuchFacility', 'MayNotManageFacility', 'InAnotherName'];
+const MANAGEMENT_REJECTIONS = ['NoSuchFacility', 'MayNotManageFacility', 'InAnotherName'];
 
 @Controller('facilities')
 export class FacilityController {
@@ -36,7 +36,7 @@ export class FacilityController {
   @Put(':facility')
   @ForLinkedPersons()
   @Describes('Describe a facility, or change its state', 'For stewards and anyone acting for the facility.')
-  @Rejects(...MANAGING, 'FacilityStateOutOfOrder', 'NoSuchPlace', 'NotInTheCatalogue', 'NothingThere')
+  @Rejects(...MANAGEMENT_REJECTIONS, 'FacilityStateOutOfOrder', 'NoSuchPlace', 'NotInTheCatalogue', 'NothingThere')
   describe(@Command(DescribeFacility) command: DescribeFacility, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -45,7 +45,7 @@ export class FacilityController {
   @ForLinkedPersons()
   @Describes('Add a recipe', 'For stewards and anyone acting for the facility.')
   @Rejects(
-    ...MANAGING,
+    ...MANAGEMENT_REJECTIONS,
     'TooManyRecipes',
     'NotInTheCatalogue',
     'NothingThere',
@@ -62,7 +62,7 @@ export class FacilityController {
   @Delete(':facility/recipes/:recipe')
   @ForLinkedPersons()
   @Describes('Retire a recipe', 'Past runs keep the recipe they followed.')
-  @Rejects(...MANAGING, 'NoSuchRecipe')
+  @Rejects(...MANAGEMENT_REJECTIONS, 'NoSuchRecipe')
   retireRecipe(@Command(RetireRecipe) command: RetireRecipe, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -73,7 +73,7 @@ export class FacilityController {
   @Answers(facilitySchema, 'page')
   async list(@Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, tables, people } = await this.read(at);
-    return answer(position, { rows: facilitiesShown(tables, people, viewer) });
+    return answer(position, { rows: listVisibleFacilities(tables, people, viewer) });
   }
 
   @Get(':facility')
@@ -98,12 +98,12 @@ export class FacilityController {
     @Listing(Paging) page: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const { position, tables } = await this.views.read(production, at);
-    return answer(position, runsShown(tables, viewer, { facility }, { after: page.cursor, limit: page.limit }));
+    const { position, tables } = await this.views.read(productionView, at);
+    return answer(position, listVisibleRuns(tables, viewer, { facility }, { after: page.cursor, limit: page.limit }));
   }
 
   private async read(at: Reading) {
-    const { position, tables } = await this.views.read(production, at);
+    const { position, tables } = await this.views.read(productionView, at);
     return {
       position,
       tables,

@@ -4,7 +4,7 @@ import {
   CHARTER_STREAM,
   communityRejections,
   holdsRole,
-  isKnown,
+  isKnownParty,
   material,
   materialStream,
   membership,
@@ -13,18 +13,18 @@ import {
 import { accept, decider, defined, refuse, type Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { actsFor, speaksFor, isInNameOf, loadHolder } from '../../lots/holder.ts';
-import { measured } from '../../movements/movement.ts';
-import { at, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';
+import { requireValidQuantity } from '../../movements/movement.ts';
+import { placeFieldsOf, placeFold, placeStream, type PlaceEvent } from '../../movements/place.ts';
 import { custodyRejections } from '../../rejections.ts';
 import type { BatchLine } from '../balance.commands.ts';
-import { assertBalances, namedLosses, weighed } from '../balance.ts';
+import { assertMassBalance, normaliseLosses, withMassInKilograms } from '../balance.ts';
 import { runRejections } from '../rejections.ts';
 import { AddRecipe, DescribeFacility, RetireRecipe } from './facility.commands.ts';
-import { facilityFold, facilityStream, statesAfter, type Facility, type FacilityEvent } from './facility.ts';
+import { facilityFold, facilityStream, allowedNextStates, type Facility, type FacilityEvent } from './facility.ts';
 
 const MOST_RECIPES = 50;
 
-function loadContext(
+function loadFacilityContext(
   command: DescribeFacility | AddRecipe | RetireRecipe,
   load: Load,
   act: Act,
@@ -40,15 +40,15 @@ function loadContext(
   };
 }
 
-type Context = ReturnType<typeof loadContext> & Act;
+type Context = ReturnType<typeof loadFacilityContext> & Act;
 
 /**
  * Checks that the actor may change the facility and that all materials are in the catalogue. Returns the facility's
  * party.
  */
-function managed(context: Context, isTheirs = actsFor) {
+function assertMayManageFacility(context: Context, isTheirs = actsFor) {
   const { holder, standing, uncatalogued } = context;
-  if (holder.kind !== 'facility' || !isKnown(holder.party)) throw runRejections.NoSuchFacility();
+  if (holder.kind !== 'facility' || !isKnownParty(holder.party)) throw runRejections.NoSuchFacility();
   const may = holdsRole(standing, 'steward') || isTheirs(holder, { act: context, membership: standing }, 'transfers');
   if (!may) throw runRejections.MayNotManageFacility();
   if (!isInNameOf(context, holder)) throw custodyRejections.InAnotherName();
@@ -56,10 +56,10 @@ function managed(context: Context, isTheirs = actsFor) {
   return holder.party;
 }
 
-const linesOf = (stated: readonly BatchLine[]) =>
-  stated.map((line) => weighed({ ...line, quantity: measured(line.quantity) }));
+const toBatchLines = (stated: readonly BatchLine[]) =>
+  stated.map((line) => withMassInKilograms({ ...line, quantity: requireValidQuantity(line.quantity) }));
 
-const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
+const facilityDecider = decider<FacilityEvent | PlaceEvent, Facility>()({
   ...facilityFold,
   decide: {
     DescribeFacility(
@@ -68,17 +68,17 @@ const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
       context: Context,
     ) {
       // Keepers operate a facility, but may not change its description or close it.
-      const { party, name } = managed(context, speaksFor);
-      const possible = statesAfter(description?.state);
+      const { party, name } = assertMayManageFacility(context, speaksFor);
+      const possible = allowedNextStates(description?.state);
       if (!possible.includes(state)) return refuse(runRejections.FacilityStateOutOfOrder({ possible }));
       const described = {
         facility: party,
         type,
         state,
-        ...defined({ takes, capacity: capacity && measured(capacity) }),
+        ...defined({ takes, capacity: capacity && requireValidQuantity(capacity) }),
       };
       if (description || place !== undefined)
-        return accept({ type: 'FacilityDescribed', data: { ...described, ...at(context.place) } });
+        return accept({ type: 'FacilityDescribed', data: { ...described, ...placeFieldsOf(context.place) } });
       const newPlace = context.newId('place');
       return accept<FacilityEvent | PlaceEvent>(
         { type: 'PlaceRegistered', data: { place: newPlace, name, party } },
@@ -87,10 +87,10 @@ const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
     },
 
     AddRecipe({ name, tolerance, inputs, outputs, losses }: AddRecipe, { recipes }: Facility, context: Context) {
-      const { party: facility } = managed(context);
+      const { party: facility } = assertMayManageFacility(context);
       if (recipes.length >= MOST_RECIPES) return refuse(runRejections.TooManyRecipes());
-      const batch = { inputs: linesOf(inputs), outputs: linesOf(outputs), losses: namedLosses(losses) };
-      assertBalances(batch);
+      const batch = { inputs: toBatchLines(inputs), outputs: toBatchLines(outputs), losses: normaliseLosses(losses) };
+      assertMassBalance(batch);
       return accept({
         type: 'RecipeAdded',
         data: { recipe: context.newId(), facility, name: name.trim(), tolerance, ...batch },
@@ -98,14 +98,14 @@ const managing = decider<FacilityEvent | PlaceEvent, Facility>()({
     },
 
     RetireRecipe({ recipe }: RetireRecipe, { recipes }: Facility, context: Context) {
-      const { party: facility } = managed(context);
+      const { party: facility } = assertMayManageFacility(context);
       if (!recipes.some((one) => one.recipe === recipe)) return refuse(runRejections.NoSuchRecipe());
       return accept({ type: 'RecipeRetired', data: { facility, recipe } });
     },
   },
 });
 
-export const facilityBinding = handles(managing, [DescribeFacility, AddRecipe, RetireRecipe], {
+export const facilityBinding = handles(facilityDecider, [DescribeFacility, AddRecipe, RetireRecipe], {
   stream: ({ facility }) => facilityStream(facility),
-  context: loadContext,
+  context: loadFacilityContext,
 });

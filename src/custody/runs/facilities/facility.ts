@@ -32,7 +32,7 @@ const NEXT: Readonly<Record<FacilityState, readonly FacilityState[]>> = {
 };
 
 /** The states that a facility may be given next. Its first description may use any state. */
-export const statesAfter = (state: FacilityState | undefined): readonly FacilityState[] =>
+export const allowedNextStates = (state: FacilityState | undefined): readonly FacilityState[] =>
   state ? [state, ...NEXT[state]] : FACILITY_STATES;
 
 export interface Description {
@@ -91,7 +91,10 @@ export const facilityFold: Fold<FacilityEvent | PlaceEvent, Facility> = {
 };
 
 /** The rejection if the facility is not in use or does not accept the material. */
-export function turnedAway({ description }: Pick<Facility, 'description'>, material: string): Rejection | undefined {
+export function whyFacilityCannotTake(
+  { description }: Pick<Facility, 'description'>,
+  material: string,
+): Rejection | undefined {
   const { state = 'in-use', takes } = description ?? {};
   if (state !== 'in-use') return runRejections.FacilityNotInUse({ state });
   return takes && !takes.includes(material) ? runRejections.FacilityDoesNotTake({ material, takes }) : undefined;

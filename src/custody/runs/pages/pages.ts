@@ -1,9 +1,9 @@
 // The pages for facilities, runs and yields.
-import { production, runById, runsShown } from '../index.ts';
+import { productionView, runById, listVisibleRuns } from '../index.ts';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { FacilityPages } from './facilities/facility.controller.ts';
-import { ownFacilityLinks } from './facilities/own.ts';
-import { mayMove, maySecond } from './may.ts';
+import { ownFacilityLinks } from './facilities/own-facility-links.ts';
+import { mayMove, mayConfirmRun } from './permissions.ts';
 import { RunPages } from './recording/run.controller.ts';
 import { MadeIn } from './recording/run.page.tsx';
 import { YieldPages } from './yields/yields.controller.ts';
@@ -31,9 +31,9 @@ export const runsPages: CustodyPages = {
       },
     } = visit;
     if (!viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
-    const { rows } = runsShown(await visit.read(production), viewer, { needsSecond: true }, { limit: 20 });
+    const { rows } = listVisibleRuns(await visit.read(productionView), viewer, { needsSecond: true }, { limit: 20 });
     return rows
-      .filter((run) => maySecond(visit, run))
+      .filter((run) => mayConfirmRun(visit, run))
       .map((run) => ({
         kind: 'runs',
         urgency: 'normal',
@@ -50,7 +50,7 @@ export const runsPages: CustodyPages = {
         ? [{ href: `/facilities/${custodian}/runs/new`, text: visit.words.custody.runs.form.title }]
         : [];
     if (madeOf === null) return { acts };
-    const tables = await visit.read(production);
+    const tables = await visit.read(productionView);
     const [product] = tables.product.scan({ lot });
     const run = product && runById(tables, visit.viewer, product.run);
     return { acts, notice: run && MadeIn({ visit, run }) };

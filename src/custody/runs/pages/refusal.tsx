@@ -1,13 +1,13 @@
 // Explains why a run or yield form was rejected: invalid fields, the rules that refused it, or the lots that block it.
 import type { VNode } from 'preact';
-import { numberOf } from '#custody';
+import { lotNumberOf } from '#custody';
 import type { Obstacle } from '../index.ts';
-import { mandatesView, protocolStatus } from '#governance';
-import { Mend } from '#web/kit/form.tsx';
+import { mandatesView, protocolStatusView } from '#governance';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { numberShown } from '../../lots/pages/naming.ts';
+import { formatLotNumber } from '../../lots/pages/naming.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
 
 interface Details {
   readonly problems?: readonly { readonly property: string }[];
@@ -15,11 +15,12 @@ interface Details {
   readonly lot?: string;
 }
 
-export const lotNumber = ({ words }: Visit, lot: string): string => words.materials.number(numberShown(numberOf(lot)));
+export const lotNumber = ({ words }: Visit, lot: string): string =>
+  words.materials.number(formatLotNumber(lotNumberOf(lot)));
 
-export async function refusalOf(visit: Visit): Promise<VNode | null> {
+export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   if (!visit.refused) return null;
-  const byRule = explainedRefusal(visit, await visit.read(protocolStatus), await visit.read(mandatesView));
+  const byRule = explainRuleRefusal(visit, await visit.read(protocolStatusView), await visit.read(mandatesView));
   if (byRule) return <Refusal visit={visit} refusal={byRule} />;
   const words = visit.words.custody.runs;
   const details: Details = visit.refused.rejection.details;
@@ -31,7 +32,7 @@ export async function refusalOf(visit: Visit): Promise<VNode | null> {
   ]);
   return (
     <>
-      <Mend visit={visit} labels={Object.fromEntries(labels)} />
+      <ErrorSummary visit={visit} labels={Object.fromEntries(labels)} />
       {obstacles.map(({ lot, act }) => (
         <p class="bad">
           <a href={`/lots/${lot}`}>{lotNumber(visit, lot)}</a> {act && words.obstacles[act]}

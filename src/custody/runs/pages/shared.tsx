@@ -2,29 +2,30 @@
 import type { CustodyTables } from '#custody';
 import type { Quantity, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { byName } from '#web/kit/order.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { stuffOf } from '../../lots/pages/naming.ts';
+import { materialInSentence } from '../../lots/pages/naming.ts';
 
-export interface Seen {
+export interface ProductionPageProps {
   readonly visit: Visit;
   readonly custody: CustodyTables;
 }
 
-export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
+export const materialName = ({ custody }: ProductionPageProps, code: string): string =>
+  custody.material.get(code)?.name ?? code;
 
-export const catalogueOf = ({ custody }: Seen): (readonly [code: string, name: string])[] =>
-  byName(custody.material.scan()).map(({ key, name }) => [key, name] as const);
+export const materialOptions = ({ custody }: ProductionPageProps): (readonly [code: string, name: string])[] =>
+  sortByName(custody.material.scan()).map(({ key, name }) => [key, name] as const);
 
 /** For example, `80 kg of silk and 3 litres of oil`. */
-export const amountsOf = (
-  { visit, custody }: Seen,
+export const describeAmounts = (
+  { visit, custody }: ProductionPageProps,
   lines: readonly { readonly material: string; readonly quantity: Quantity }[],
 ): string =>
   visit.say.list(
     lines.map(({ material, quantity }) =>
-      visit.words.materials.of(exactAmount(visit, quantity), stuffOf(visit, custody, material)),
+      visit.words.materials.of(formatExactQuantity(visit, quantity), materialInSentence(visit, custody, material)),
     ),
   );
 
@@ -41,7 +42,7 @@ export interface Segment {
 /**
  * A bar that shows the parts of a whole. It is hidden from screen readers, since the figures always appear beside it.
  */
-export function Band({ whole, segments }: { readonly whole: Quantity; readonly segments: readonly Segment[] }) {
+export function MassBar({ whole, segments }: { readonly whole: Quantity; readonly segments: readonly Segment[] }) {
   let end = 0;
   return (
     <svg class="mass-band" width="100%" height="36" aria-hidden="true">
@@ -54,7 +55,7 @@ export function Band({ whole, segments }: { readonly whole: Quantity; readonly s
   );
 }
 
-export function Older({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) {
+export function OlderLink({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) {
   if (next === undefined) return null;
   return (
     <p>
@@ -64,7 +65,7 @@ export function Older({ visit, next }: { readonly visit: Visit; readonly next: s
 }
 
 /** Shown instead of an empty list. Non-members get a sign-in link. */
-export function Nothing({ visit, text }: { readonly visit: Visit; readonly text: string }) {
+export function EmptyListNotice({ visit, text }: { readonly visit: Visit; readonly text: string }) {
   return (
     <p class="big">
       {visit.viewer.member ? text : <a href={visit.signInPath}>{visit.words.custody.runs.membersOnly}</a>}
@@ -73,6 +74,6 @@ export function Nothing({ visit, text }: { readonly visit: Visit; readonly text:
 }
 
 /** Shown instead of a form that the reader may not submit. */
-export function NotYours({ visit, refusal }: { readonly visit: Visit; readonly refusal: Rejection }) {
+export function NotAllowedNotice({ visit, refusal }: { readonly visit: Visit; readonly refusal: Rejection }) {
   return <p class="big">{visit.isPast ? visit.words.custody.runs.past : refusalText(visit, refusal)}</p>;
 }

@@ -16,23 +16,40 @@ import {
   type Decision,
   type Quantity,
 } from '#kernel';
-import { bookingsFor, carriedForward, correctedTakings, takingsOn } from '../../corrections/consequences.ts';
-import { assertMayHave, changesHands, correctionMade, type TrailContext } from '../../corrections/correction.ts';
-import { assertFree } from '../../movements/in-hand.ts';
+import {
+  correctionBookings,
+  amountCarriedForward,
+  takingCorrectionEvents,
+  affectedTakings,
+} from '../../corrections/correction-effects.ts';
+import {
+  assertIncreaseAllowed,
+  changesHands,
+  correctionMadeEvent,
+  type TrailContext,
+} from '../../corrections/correction.ts';
+import { assertLotUnlocked } from '../../movements/in-hand.ts';
 import { Movement } from '../../movements/movement.ts';
-import { assertBalances, isWithinTolerance, namedLosses, NO_MASS, totalMass, weighed } from '../balance.ts';
+import {
+  assertMassBalance,
+  isWithinTolerance,
+  normaliseLosses,
+  NO_MASS,
+  totalMass,
+  withMassInKilograms,
+} from '../balance.ts';
 import { runRejections } from '../rejections.ts';
-import { assertFits, operated, type RunContext } from './recording.ts';
+import { assertWithinCapacity, assertMayOperateFacility, type RunContext } from './recording.ts';
 import type { ConfirmRunCorrection, CorrectRun, DropRunCorrection, ReviewRun, StrikeOutRun } from './run.commands.ts';
 import {
   figuresOf,
   runFold,
   type Figures,
   type LotLine,
-  type OfRun,
+  type RunFields,
   type Run,
   type RunCorrection,
-  type OnRunStream,
+  type RunStreamEvent,
 } from './run.ts';
 
 interface Context extends RunContext {
@@ -50,9 +67,9 @@ interface Change extends LotLine {
 
 export type Obstacle = 'merged' | 'used';
 
-const ofRun = ({ run, facility, owner }: Run): OfRun => ({ run, facility, owner });
+const runFieldsOf = ({ run, facility, owner }: Run): RunFields => ({ run, facility, owner });
 
-function existing(run: Run | null): Run {
+function requireRun(run: Run | null): Run {
   if (!run) throw runRejections.NoSuchRun();
   return run;
 }
@@ -69,7 +86,7 @@ function changesBetween(before: Figures, after: Figures): Change[] {
   ].filter(({ change }) => change.amount !== '0');
 }
 
-function contextOf({ lot }: LotLine, { lines }: Context): TrailContext {
+function trailContextOf({ lot }: LotLine, { lines }: Context): TrailContext {
   const found = lines.find(({ trail }) => trail.entry.lot === lot);
   if (!found) throw new Error(`the trail of ${lot} was not loaded`);
   return found;
@@ -79,9 +96,9 @@ export const hasChangedHands = ({ trail }: TrailContext): boolean => trail.since
 
 export const lineCorrectionId = (act: Act, lot: string): string => act.newId(`correction of ${lot}`);
 
-function obstacleTo(line: Change, { trail, lot }: TrailContext, run: Run): Obstacle | undefined {
+function findObstacle(line: Change, { trail, lot }: TrailContext, run: Run): Obstacle | undefined {
   if (trail.measurement) return undefined;
-  const left = add(lot.quantity, carriedForward(trail, line.change));
+  const left = add(lot.quantity, amountCarriedForward(trail, line.change));
   if (isNegative(line.change)) return line.cause === 'made' && isNegative(left) ? 'used' : undefined;
   // A heap that was emptied and refilled may have lost restrictions that still apply to the added material.
   const madeOf =
@@ -92,7 +109,11 @@ function obstacleTo(line: Change, { trail, lot }: TrailContext, run: Run): Obsta
 }
 
 /** Later holders cannot see the run, so the change to their lot is recorded as a separate correction. */
-function toLaterHolders(line: Change, { reason, by: proposedBy }: RunCorrection, context: TrailContext): OnRunStream[] {
+function correctionEventsForLaterHolders(
+  line: Change,
+  { reason, by: proposedBy }: RunCorrection,
+  context: TrailContext,
+): RunStreamEvent[] {
   if (!hasChangedHands(context)) return [];
   const { lot, cause, material, quantity: was, change } = line;
   const { position: entry, custodian } = context.trail.entry;
@@ -108,13 +129,13 @@ function toLaterHolders(line: Change, { reason, by: proposedBy }: RunCorrection,
     reason,
     proposedBy,
   };
-  return [correctionMade(terms, context), ...correctedTakings(context.trail, change)];
+  return [correctionMadeEvent(terms, context), ...takingCorrectionEvents(context.trail, change)];
 }
 
 /** The quota check sees one line at a time, so two increases on the same account could exceed the quota together. */
-function assertOneRisePerAccount(changes: readonly Change[], context: Context): void {
+function assertOneIncreasePerAccount(changes: readonly Change[], context: Context): void {
   const accountsOf = (line: Change) => [
-    ...new Set(takingsOn(contextOf(line, context).trail).map(({ party }) => party)),
+    ...new Set(affectedTakings(trailContextOf(line, context).trail).map(({ party }) => party)),
   ];
   const accounts = changes.filter(({ change }) => isPositive(change)).flatMap(accountsOf);
   if (new Set(accounts).size < accounts.length) throw runRejections.RaiseOneLotAtATime();
@@ -124,26 +145,28 @@ function assertOneRisePerAccount(changes: readonly Change[], context: Context): 
  * Books each changed line like any corrected entry: on the lot that now holds the material, and against any later
  * count.
  */
-function booked(run: Run, correction: RunCorrection, context: Context): Decision<OnRunStream> {
+function bookRunCorrection(run: Run, correction: RunCorrection, context: Context): Decision<RunStreamEvent> {
   const movement = new Movement(context, context.lots);
   const changes = changesBetween(run, correction);
   const obstacles = changes
-    .map((line) => ({ lot: line.lot, act: obstacleTo(line, contextOf(line, context), run) }))
+    .map((line) => ({ lot: line.lot, act: findObstacle(line, trailContextOf(line, context), run) }))
     .filter(({ act }) => act);
   if (obstacles.length > 0) throw runRejections.RunIsBuiltOn({ obstacles });
-  assertOneRisePerAccount(changes, context);
+  assertOneIncreasePerAccount(changes, context);
   for (const line of changes) {
-    const ofLine = contextOf(line, context);
+    const ofLine = trailContextOf(line, context);
     const { lot, trail } = ofLine;
-    assertFree(lot);
-    assertMayHave(line.change, ofLine);
-    for (const booking of bookingsFor(trail, line.change))
+    assertLotUnlocked(lot);
+    assertIncreaseAllowed(line.change, ofLine);
+    for (const booking of correctionBookings(trail, line.change))
       movement.book(lot.lot, { ...booking, partOf: { kind: 'run', id: run.run } });
   }
-  const told = changes.flatMap((line) => toLaterHolders(line, correction, contextOf(line, context)));
-  return accept<OnRunStream>(
-    { type: 'RunCorrected', data: { ...ofRun(run), ...correction } },
-    ...told,
+  const laterHolderEvents = changes.flatMap((line) =>
+    correctionEventsForLaterHolders(line, correction, trailContextOf(line, context)),
+  );
+  return accept<RunStreamEvent>(
+    { type: 'RunCorrected', data: { ...runFieldsOf(run), ...correction } },
+    ...laterHolderEvents,
     ...movement.events,
   );
 }
@@ -152,7 +175,7 @@ function booked(run: Run, correction: RunCorrection, context: Context): Decision
  * People may correct their own small mistakes alone, as long as the products are untouched, no count is affected, and
  * the run never needed a review.
  */
-function needsSecond(run: Run, figures: Figures, context: Context): boolean {
+function needsConfirmation(run: Run, figures: Figures, context: Context): boolean {
   if (isOnlyOfficer(context)) return false;
   const { actor, charter, lots } = context;
   const isUntouched = (line: LotLine) =>
@@ -164,29 +187,29 @@ function needsSecond(run: Run, figures: Figures, context: Context): boolean {
         compare(lot.quantity, line.quantity) === 0,
     );
   const isLarge = changesBetween(run.agreed, figures).some(({ change }) => isLargeDifference(charter, change));
-  const changed = changesBetween(run, figures).map((line) => contextOf(line, context));
+  const changed = changesBetween(run, figures).map((line) => trailContextOf(line, context));
   const isReliedOn = changed.some((line) => line.trail.measurement || line.trail.explained || hasChangedHands(line));
   return actor !== run.by || run.state !== 'balanced' || isLarge || isReliedOn || !run.outputs.every(isUntouched);
 }
 
-function correctable(state: Run | null, context: Context): Run {
-  const run = existing(state);
-  operated(context);
+function requireCorrectableRun(state: Run | null, context: Context): Run {
+  const run = requireRun(state);
+  assertMayOperateFacility(context);
   if (run.state === 'struck-out') throw runRejections.RunStruckOut();
   if (run.waiting) throw runRejections.RunCorrectionWaits();
   return run;
 }
 
-function correct(run: Run, figures: Figures, reason: string, context: Context): Decision<OnRunStream> {
+function decideRunCorrection(run: Run, figures: Figures, reason: string, context: Context): Decision<RunStreamEvent> {
   const correction = { correction: context.newId(), reason, by: context.actor, ...figures };
   // Try the booking first, so that nobody is asked to confirm an impossible correction.
-  const decision = booked(run, correction, context);
-  return needsSecond(run, figures, context)
-    ? accept({ type: 'RunCorrectionProposed', data: { ...ofRun(run), ...correction } })
+  const decision = bookRunCorrection(run, correction, context);
+  return needsConfirmation(run, figures, context)
+    ? accept({ type: 'RunCorrectionProposed', data: { ...runFieldsOf(run), ...correction } })
     : decision;
 }
 
-function restated(run: Run, { lots, losses }: CorrectRun): Figures {
+function buildCorrectedFigures(run: Run, { lots, losses }: CorrectRun): Figures {
   const stranger = lots.find(({ lot }) => !run.entries[lot]);
   if (stranger) throw runRejections.NotPartOfRun({ lot: stranger.lot });
   const restate = (line: LotLine): LotLine => {
@@ -194,51 +217,56 @@ function restated(run: Run, { lots, losses }: CorrectRun): Figures {
     return stated
       ? {
           ...line,
-          ...weighed({ ...line, quantity: quantity(stated.quantity.amount, stated.quantity.unit), mass: stated.mass }),
+          ...withMassInKilograms({
+            ...line,
+            quantity: quantity(stated.quantity.amount, stated.quantity.unit),
+            mass: stated.mass,
+          }),
         }
       : line;
   };
   const batch = {
     inputs: run.inputs.map(restate),
     outputs: run.outputs.map(restate),
-    losses: losses ? namedLosses(losses) : run.losses,
+    losses: losses ? normaliseLosses(losses) : run.losses,
   };
   if (canonicalJson({ ...batch, state: run.state }) === canonicalJson(figuresOf(run)))
     throw runRejections.RunUnchanged();
-  assertBalances(batch);
+  assertMassBalance(batch);
   return { ...batch, state: isWithinTolerance(batch, run.recipe) ? 'balanced' : 'unusual' };
 }
 
-function assertSecond({ seconds, actor }: Context): void {
+function assertMayConfirm({ seconds, actor }: Context): void {
   if (!seconds.includes(actor)) throw runRejections.NotASecondForRun();
 }
 
-export const correcting = decider<OnRunStream, Run | null>()({
+export const runCorrectionDecider = decider<RunStreamEvent, Run | null>()({
   ...runFold,
   decide: {
     ReviewRun({ note }: ReviewRun, state, context: Context) {
-      const run = existing(state);
-      assertSecond(context);
+      const run = requireRun(state);
+      assertMayConfirm(context);
       if (run.waiting) throw runRejections.RunCorrectionWaits();
       if (run.state !== 'unusual') throw runRejections.NothingWaitsOnRun();
-      return accept({ type: 'RunReviewed', data: { ...ofRun(run), note } });
+      return accept({ type: 'RunReviewed', data: { ...runFieldsOf(run), note } });
     },
 
     CorrectRun(command: CorrectRun, state, context: Context) {
-      const run = correctable(state, context);
-      const figures = restated(run, command);
-      if (compare(totalMass(figures.inputs), totalMass(run.inputs)) > 0) assertFits(figures, context.facility);
-      return correct(run, figures, command.reason, context);
+      const run = requireCorrectableRun(state, context);
+      const figures = buildCorrectedFigures(run, command);
+      if (compare(totalMass(figures.inputs), totalMass(run.inputs)) > 0)
+        assertWithinCapacity(figures, context.facility);
+      return decideRunCorrection(run, figures, command.reason, context);
     },
 
     StrikeOutRun({ reason }: StrikeOutRun, state, context: Context) {
-      const run = correctable(state, context);
+      const run = requireCorrectableRun(state, context);
       const nothing = (line: LotLine): LotLine => ({
         ...line,
         quantity: { ...line.quantity, amount: '0' },
         mass: NO_MASS,
       });
-      return correct(
+      return decideRunCorrection(
         run,
         { inputs: run.inputs.map(nothing), outputs: run.outputs.map(nothing), losses: [], state: 'struck-out' },
         reason,
@@ -247,17 +275,17 @@ export const correcting = decider<OnRunStream, Run | null>()({
     },
 
     ConfirmRunCorrection({ correction }: ConfirmRunCorrection, state, context: Context) {
-      const run = existing(state);
+      const run = requireRun(state);
       if (run.waiting?.correction !== correction) throw runRejections.NothingWaitsOnRun();
-      assertSecond(context);
-      return booked(run, run.waiting, context);
+      assertMayConfirm(context);
+      return bookRunCorrection(run, run.waiting, context);
     },
 
     DropRunCorrection({ correction }: DropRunCorrection, state, context: Context) {
-      const run = existing(state);
+      const run = requireRun(state);
       if (run.waiting?.correction !== correction) throw runRejections.NothingWaitsOnRun();
-      if (context.actor !== run.waiting.by) assertSecond(context);
-      return accept({ type: 'RunCorrectionDropped', data: { ...ofRun(run), correction } });
+      if (context.actor !== run.waiting.by) assertMayConfirm(context);
+      return accept({ type: 'RunCorrectionDropped', data: { ...runFieldsOf(run), correction } });
     },
   },
 });

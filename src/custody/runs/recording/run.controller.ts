@@ -18,7 +18,7 @@ import {
 } from '#http';
 import { runById } from '../production.queries.ts';
 import { runSchema } from '../production.schemas.ts';
-import { production } from '../production.view.ts';
+import { productionView } from '../production.view.ts';
 import {
   ConfirmRunCorrection,
   CorrectRun,
@@ -28,8 +28,8 @@ import {
   StrikeOutRun,
 } from './run.commands.ts';
 
-const OPERATING = ['NoSuchFacility', 'MayNotRun', 'InAnotherName'];
-const BALANCING = [
+const OPERATOR_REJECTIONS = ['NoSuchFacility', 'MayNotRun', 'InAnotherName'];
+const BALANCE_REJECTIONS = [
   'MassNeeded',
   'MassContradictsQuantity',
   'RunIsIncomplete',
@@ -38,10 +38,30 @@ const BALANCING = [
   'PiecesAreWhole',
   'UnitsDoNotAgree',
 ];
-const BOOKING = ['AlreadyOffered', 'LotIsPacked', 'LotOnHold', 'LotIsEmpty', 'NotEnoughInLot', 'DeniedByProtocol'];
-const REBOOKING = [...BOOKING, 'RunIsBuiltOn', 'RaiseOneLotAtATime', 'HeldInTrust', 'CannotHold', 'DeniedByBarrier'];
-const CORRECTING = [...OPERATING, ...REBOOKING, 'NoSuchRun', 'RunStruckOut', 'RunCorrectionWaits'];
-const SECONDING = ['NoSuchRun', 'NothingWaitsOnRun', 'NotASecondForRun'];
+const BOOKING_REJECTIONS = [
+  'AlreadyOffered',
+  'LotIsPacked',
+  'LotOnHold',
+  'LotIsEmpty',
+  'NotEnoughInLot',
+  'DeniedByProtocol',
+];
+const REBOOKING_REJECTIONS = [
+  ...BOOKING_REJECTIONS,
+  'RunIsBuiltOn',
+  'RaiseOneLotAtATime',
+  'HeldInTrust',
+  'CannotHold',
+  'DeniedByBarrier',
+];
+const CORRECTION_REJECTIONS = [
+  ...OPERATOR_REJECTIONS,
+  ...REBOOKING_REJECTIONS,
+  'NoSuchRun',
+  'RunStruckOut',
+  'RunCorrectionWaits',
+];
+const REVIEW_REJECTIONS = ['NoSuchRun', 'NothingWaitsOnRun', 'NotASecondForRun'];
 
 @Controller('runs')
 export class RunController {
@@ -57,9 +77,9 @@ export class RunController {
     'Uses up the inputs and registers the products, all or nothing. For anyone acting for the facility.',
   )
   @Rejects(
-    ...OPERATING,
-    ...BALANCING,
-    ...BOOKING,
+    ...OPERATOR_REJECTIONS,
+    ...BALANCE_REJECTIONS,
+    ...BOOKING_REJECTIONS,
     'FacilityNotInUse',
     'FacilityDoesNotTake',
     'NoSuchRecipe',
@@ -78,7 +98,7 @@ export class RunController {
   @Post(':run/review')
   @ForLinkedPersons()
   @Describes('Review a run that is outside its tolerance', 'For another keeper, or a steward if there is none.')
-  @Rejects(...SECONDING, 'RunCorrectionWaits')
+  @Rejects(...REVIEW_REJECTIONS, 'RunCorrectionWaits')
   review(@Command(ReviewRun) command: ReviewRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -89,7 +109,7 @@ export class RunController {
     'Correct a run',
     'Waits for a second person, unless it is a small change to your own balanced run and its products are untouched.',
   )
-  @Rejects(...CORRECTING, ...BALANCING, 'NotPartOfRun', 'RunUnchanged')
+  @Rejects(...CORRECTION_REJECTIONS, ...BALANCE_REJECTIONS, 'NotPartOfRun', 'RunUnchanged')
   correct(@Command(CorrectRun) command: CorrectRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -97,7 +117,7 @@ export class RunController {
   @Post(':run/cancellation')
   @ForLinkedPersons()
   @Describes('Strike out a run', 'A correction that restores the inputs and empties the products.')
-  @Rejects(...CORRECTING)
+  @Rejects(...CORRECTION_REJECTIONS)
   strikeOut(@Command(StrikeOutRun) command: StrikeOutRun, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -105,7 +125,7 @@ export class RunController {
   @Post(':run/corrections/:correction/confirmation')
   @ForLinkedPersons()
   @Describes('Confirm the correction of a run', 'For another keeper, or a steward if there is none.')
-  @Rejects(...SECONDING, ...REBOOKING)
+  @Rejects(...REVIEW_REJECTIONS, ...REBOOKING_REJECTIONS)
   confirm(@Command(ConfirmRunCorrection) command: ConfirmRunCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -113,7 +133,7 @@ export class RunController {
   @Post(':run/corrections/:correction/refusal')
   @ForLinkedPersons()
   @Describes('Drop the correction of a run', 'For its author, and anyone who could confirm it.')
-  @Rejects(...SECONDING)
+  @Rejects(...REVIEW_REJECTIONS)
   drop(@Command(DropRunCorrection) command: DropRunCorrection, @Acting() acting: Acting) {
     return this.commands.run(command, acting);
   }
@@ -123,7 +143,7 @@ export class RunController {
   @Describes('A run and its mass balance')
   @Answers(runSchema)
   async one(@PathId('run', 'The run’s id.') id: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const { position, tables } = await this.views.read(production, at);
+    const { position, tables } = await this.views.read(productionView, at);
     return answer(position, runById(tables, viewer, id) ?? notFound('run', id));
   }
 }

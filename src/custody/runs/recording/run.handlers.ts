@@ -1,15 +1,15 @@
 // Command handlers for runs.
-import { loadSeconds } from '#community';
+import { loadEligibleConfirmers } from '#community';
 import type { Act } from '#kernel';
 import { handles, type Load } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
 import { loadTrailContext } from '../../corrections/corrections.handlers.ts';
 import { loadHolder } from '../../lots/holder.ts';
 import { loadIntake } from '../../lots/intake.ts';
-import { loadMovement } from '../../movements/in-hand.ts';
+import { loadMovementContext } from '../../movements/in-hand.ts';
 import { facilityFold, facilityStream } from '../facilities/facility.ts';
-import { correcting, hasChangedHands, lineCorrectionId } from './correcting.ts';
-import { productId, recording, type RunContext } from './recording.ts';
+import { runCorrectionDecider, hasChangedHands, lineCorrectionId } from './correcting.ts';
+import { productId, runRecordingDecider, type RunContext } from './recording.ts';
 import {
   ConfirmRunCorrection,
   CorrectRun,
@@ -20,15 +20,15 @@ import {
 } from './run.commands.ts';
 import { runStream } from './run.ts';
 
-interface Concerned {
+interface RunScope {
   readonly facility: string;
   readonly lots: readonly string[];
   /** The lines whose amount may increase, and so must be checked against the protocols. */
   readonly growing: readonly { readonly material: string }[];
 }
 
-function loadRun({ facility, lots, growing }: Concerned, load: Load, act: Act): Omit<RunContext, keyof Act> {
-  const movement = loadMovement(lots, load, act);
+function loadRunContext({ facility, lots, growing }: RunScope, load: Load, act: Act): Omit<RunContext, keyof Act> {
+  const movement = loadMovementContext(lots, load, act);
   const holders = { custodian: facility, owner: movement.lots.find((lot) => lot.status === 'held')?.owner ?? facility };
   const materials = [...new Set(growing.map(({ material }) => material))];
   return {
@@ -40,14 +40,14 @@ function loadRun({ facility, lots, growing }: Concerned, load: Load, act: Act): 
 }
 
 export const runBindings = [
-  handles(recording, [RecordRun], {
+  handles(runRecordingDecider, [RecordRun], {
     stream: (_, act) => runStream(act.newId()),
     context({ facility, inputs, outputs }, load, act) {
       const lots = [...inputs.map(({ lot }) => lot), ...outputs.map((_, n) => productId(act, n))];
-      return loadRun({ facility, lots, growing: outputs }, load, act);
+      return loadRunContext({ facility, lots, growing: outputs }, load, act);
     },
   }),
-  handles(correcting, [ReviewRun, CorrectRun, StrikeOutRun, ConfirmRunCorrection, DropRunCorrection], {
+  handles(runCorrectionDecider, [ReviewRun, CorrectRun, StrikeOutRun, ConfirmRunCorrection, DropRunCorrection], {
     stream: ({ run }) => runStream(run),
     context(command, load, act, run) {
       const { facility = 'none', inputs = [], outputs = [], entries = {} } = run ?? {};
@@ -59,7 +59,11 @@ export const runBindings = [
       for (const { trail } of lines.filter(hasChangedHands))
         load(correctionFold, correctionStream(lineCorrectionId(act, trail.entry.lot)));
       const lots = [...new Set(lines.flatMap(({ trail }) => [trail.entry.lot, trail.end]))];
-      return { ...loadRun({ facility, lots, growing: [] }, load, act), seconds: loadSeconds(proposedBy, load), lines };
+      return {
+        ...loadRunContext({ facility, lots, growing: [] }, load, act),
+        seconds: loadEligibleConfirmers(proposedBy, load),
+        lines,
+      };
     },
   }),
 ];

@@ -20,7 +20,7 @@ export interface LotLine extends Line {
   readonly madeOf?: readonly string[];
 }
 
-export interface OfRun {
+export interface RunFields {
   readonly run: string;
   readonly facility: PartyId;
   /** The owner of all the inputs, who also owns the products. */
@@ -39,16 +39,16 @@ export interface RunCorrection extends Figures {
 }
 
 export type RunEvent =
-  | Event<'RunRecorded', OfRun & Figures & { readonly recipe?: Recipe; readonly occurredAt?: Instant }>
-  | Event<'RunReviewed', OfRun & { readonly note: string }>
-  | Event<'RunCorrectionProposed', OfRun & RunCorrection>
-  | Event<'RunCorrectionDropped', OfRun & { readonly correction: string }>
-  | Event<'RunCorrected', OfRun & RunCorrection>;
+  | Event<'RunRecorded', RunFields & Figures & { readonly recipe?: Recipe; readonly occurredAt?: Instant }>
+  | Event<'RunReviewed', RunFields & { readonly note: string }>
+  | Event<'RunCorrectionProposed', RunFields & RunCorrection>
+  | Event<'RunCorrectionDropped', RunFields & { readonly correction: string }>
+  | Event<'RunCorrected', RunFields & RunCorrection>;
 
 /** Every event that can be appended to a run's stream. */
-export type OnRunStream = RunEvent | AnyLotEvent | CorrectionEvent | AccountEvent;
+export type RunStreamEvent = RunEvent | AnyLotEvent | CorrectionEvent | AccountEvent;
 
-export const audienceOfRun = ({ facility, owner }: Omit<OfRun, 'run'>) => membersAnd(facility, owner);
+export const audienceOfRun = ({ facility, owner }: Omit<RunFields, 'run'>) => membersAnd(facility, owner);
 
 export const runEvents = describeEvents<RunEvent>({
   RunRecorded: { wire: 'custody.run-recorded.v1', visibility: audienceOfRun },
@@ -58,7 +58,7 @@ export const runEvents = describeEvents<RunEvent>({
   RunCorrected: { wire: 'custody.run-corrected.v1', visibility: audienceOfRun },
 });
 
-export interface Run extends OfRun, Figures {
+export interface Run extends RunFields, Figures {
   readonly recipe?: Recipe;
   /** The person who entered the current figures. */
   readonly by: string;
@@ -74,7 +74,7 @@ export interface Run extends OfRun, Figures {
 
 export const figuresOf = ({ inputs, outputs, losses, state }: Figures): Figures => ({ inputs, outputs, losses, state });
 
-function evolve(run: Run | null, { type, data, actor, position }: Recorded<OnRunStream>): Run | null {
+function evolve(run: Run | null, { type, data, actor, position }: Recorded<RunStreamEvent>): Run | null {
   if (type === 'RunRecorded') return { ...data, by: actor, agreed: data, entries: {} };
   if (!run) return run;
   switch (type) {
@@ -95,4 +95,4 @@ function evolve(run: Run | null, { type, data, actor, position }: Recorded<OnRun
   }
 }
 
-export const runFold: Fold<OnRunStream, Run | null> = { name: 'run', initial: null, evolve };
+export const runFold: Fold<RunStreamEvent, Run | null> = { name: 'run', initial: null, evolve };

@@ -1,6 +1,6 @@
 // API routes for the shares and deliveries of districts and purposes.
 import { Controller, Get } from '@nestjs/common';
-import { communityShown, communityView } from '#community';
+import { readCommunity, communityView } from '#community';
 import {
   answer,
   Answers,
@@ -19,7 +19,7 @@ import {
 } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { deliverySchema, yieldSchema } from '../production.schemas.ts';
-import { deliveriesTo, yieldShares, type YieldsAsked } from './yields.queries.ts';
+import { deliveriesTo, yieldShares, type YieldsQuery } from './yields.queries.ts';
 
 @Controller('yields')
 export class YieldsController {
@@ -37,7 +37,7 @@ export class YieldsController {
   )
   @Answers(yieldSchema, 'page')
   async shares(@Reading() at: Reading, @Viewing() viewer: Viewer) {
-    const asked = await this.asked(at, viewer);
+    const asked = await this.buildYieldsQuery(at, viewer);
     return timedAnswer(asked.position, { rows: await yieldShares(asked) });
   }
 
@@ -51,13 +51,13 @@ export class YieldsController {
     @Listing(Paging) { cursor, limit }: Paging,
     @Viewing() viewer: Viewer,
   ) {
-    const asked = await this.asked(at, viewer);
+    const asked = await this.buildYieldsQuery(at, viewer);
     return answer(asked.position, await deliveriesTo(asked, account, { after: cursor, limit }));
   }
 
-  private async asked(at: Reading, viewer: Viewer): Promise<YieldsAsked> {
+  private async buildYieldsQuery(at: Reading, viewer: Viewer): Promise<YieldsQuery> {
     const { position, tables } = await this.views.read(communityView, at);
     const now = instantOf(at.asOf === undefined ? this.clock.now() : timeOfPosition(this.log)(position));
-    return { views: this.views, viewer, community: communityShown(tables)?.community ?? '', position, now };
+    return { views: this.views, viewer, community: readCommunity(tables)?.community ?? '', position, now };
   }
 }

@@ -1,7 +1,14 @@
 // Queries for a district's or purpose's account: its shares, and the material that is on offer, delivered or not
 // accepted.
-import { isAbout, paging, type Allocation, type Clause, type Fraction, type PageOf } from '#community';
-import { protocolStatus } from '#governance';
+import {
+  coversMaterial,
+  toPageOptions,
+  type Allocation,
+  type Clause,
+  type Fraction,
+  type RequestedPage,
+} from '#community';
+import { protocolStatusView } from '#governance';
 import {
   isNegative,
   massOf,
@@ -14,15 +21,15 @@ import {
   type Viewer,
 } from '#kernel';
 import type { Page, Tables, View, Views } from '#runtime';
-import { sharesShown } from '../../limits/accounts.queries.ts';
-import { accounts } from '../../limits/accounts.view.ts';
-import { anyLot } from '../../lots/lots.queries.ts';
+import { listVisibleShares } from '../../limits/accounts.queries.ts';
+import { accountsView } from '../../limits/accounts.view.ts';
+import { findLotUnchecked } from '../../lots/lots.queries.ts';
 import { membersAnd } from '../../lots/lot.events.ts';
-import { materialCustody } from '../../lots/material-custody.view.ts';
+import { materialCustodyView } from '../../lots/material-custody.view.ts';
 import { NO_MASS, totalMass } from '../balance.ts';
-import { production } from '../production.view.ts';
+import { productionView } from '../production.view.ts';
 
-export interface YieldsAsked {
+export interface YieldsQuery {
   readonly views: Views;
   readonly viewer: Viewer;
   readonly community: string;
@@ -55,27 +62,27 @@ export interface Delivery {
   readonly at: Instant;
 }
 
-const read = async <T extends Tables>({ views, position }: YieldsAsked, view: View<T>) =>
+const readViewAt = async <T extends Tables>({ views, position }: YieldsQuery, view: View<T>) =>
   (await views.read(view, { asOf: position, waitFor: position })).tables;
 
 /** Lists the shares in force that the viewer may see, even those with no intake yet. */
-export async function yieldShares(asked: YieldsAsked): Promise<YieldShare[]> {
+export async function yieldShares(asked: YieldsQuery): Promise<YieldShare[]> {
   const { viewer, community: owner, now } = asked;
   const [governance, books, { lot }, { delivery }] = await Promise.all([
-    read(asked, protocolStatus),
-    read(asked, accounts),
-    read(asked, materialCustody),
-    read(asked, production),
+    readViewAt(asked, protocolStatusView),
+    readViewAt(asked, accountsView),
+    readViewAt(asked, materialCustodyView),
+    readViewAt(asked, productionView),
   ]);
   const claimedBy = (account: string, clause: Allocation) =>
     totalMass(
       [...delivery.scan({ owner, account, state: 'claimed' })].flatMap((offer) => {
         const row = lot.get(offer.lot);
-        return row && isAbout(clause, row.material) ? { mass: massOf(quantityOf(row)) ?? NO_MASS } : [];
+        return row && coversMaterial(clause, row.material) ? { mass: massOf(quantityOf(row)) ?? NO_MASS } : [];
       }),
     );
   const sharesOf = (protocol: string, title: string, clause: Allocation): YieldShare[] => {
-    const entered = sharesShown(books, [{ protocol, title, clauses: [clause] }], viewer, now);
+    const entered = listVisibleShares(books, [{ protocol, title, clauses: [clause] }], viewer, now);
     const rule = { protocol, title, clause: clause.id, materials: clause.materials, days: clause.days };
     return clause.shares
       .filter(({ to }) => maySee(viewer, membersAnd(to)))
@@ -97,16 +104,16 @@ export async function yieldShares(asked: YieldsAsked): Promise<YieldShare[]> {
  * Lists the community's offers to an account, newest first. Each lot is read as of the offer's last change, since it
  * may be used up by now.
  */
-export async function deliveriesTo(asked: YieldsAsked, account: string, page: PageOf): Promise<Page<Delivery>> {
+export async function deliveriesTo(asked: YieldsQuery, account: string, page: RequestedPage): Promise<Page<Delivery>> {
   if (!maySee(asked.viewer, membersAnd(account))) return { rows: [] };
-  const found = (await read(asked, production)).delivery.list({
+  const found = (await readViewAt(asked, productionView)).delivery.list({
     where: { owner: asked.community, account },
     order: 'newest',
-    ...paging(page),
+    ...toPageOptions(page),
   });
   const rows = await Promise.all(
     found.rows.map(async ({ key: transfer, lot, state, at, since }) => {
-      const row = anyLot(await read({ ...asked, position: since }, materialCustody), lot);
+      const row = findLotUnchecked(await readViewAt({ ...asked, position: since }, materialCustodyView), lot);
       return row
         ? [{ transfer, lot, material: row.material, quantity: quantityOf(row), state: state as Delivery['state'], at }]
         : [];

@@ -3,9 +3,9 @@ import { Controller } from '@nestjs/common';
 import { holdRejections } from '#community';
 import { OfferCustody } from '../../commands/index.ts';
 import { holdOfLot, holdsView } from '../../holds/index.ts';
-import { lotById, materialCustody, type LotEvent, type LotRow } from '#custody';
+import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
 import { RecordHandover, saleRejections } from '../index.ts';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -13,22 +13,22 @@ import { holdOnLot } from '#defence/response/pages/on-lot.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { purposesOf } from '../../lots/pages/acts.ts';
-import { Adding } from '../../lots/pages/adding.ts';
-import { explainedRefusal } from '../../enforcement/pages/refusal.ts';
-import { buyersOf, isKeeper, isRecordedFor, mayComeBack } from './possible.ts';
-import { FilledReturn, FilledSale, loadIn } from './sale.form.ts';
+import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { explainRuleRefusal } from '../../enforcement/pages/refusal.ts';
+import { listBuyers, isKeeper, isRecordedOnBehalf, mayRecordReturn } from './sale-options.ts';
+import { FilledReturn, FilledSale, parseLoadFields } from './sale.form.ts';
 import { ReturnPage, SalePage } from './sale.page.tsx';
 
-async function lotOf(visit: Visit): Promise<LotRow> {
-  if (visit.viewer.person === undefined) membersOnly(visit.viewer);
+async function loadRequestedLot(visit: Visit): Promise<LotRow> {
+  if (visit.viewer.person === undefined) assertMembersOnly(visit.viewer);
   const id = visit.params['lot'] ?? '';
-  return lotById(await visit.read(materialCustody), visit.viewer, id) ?? notFound('lot', id);
+  return lotById(await visit.read(materialCustodyView), visit.viewer, id) ?? notFound('lot', id);
 }
 
-async function seenBy(visit: Visit) {
-  const row = await lotOf(visit);
-  const [tables, governance] = [await visit.read(materialCustody), await visit.read(protocolStatus)];
-  const refusal = explainedRefusal(visit, governance, await visit.read(mandatesView));
+async function loadSalePageData(visit: Visit) {
+  const row = await loadRequestedLot(visit);
+  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  const refusal = explainRuleRefusal(visit, governance, await visit.read(mandatesView));
   return { visit, row, tables, governance, refusal };
 }
 
@@ -41,20 +41,20 @@ async function refuseIfOnHold(visit: Visit, row: LotRow): Promise<void> {
 }
 
 /** Uses the lot id from the event, because selling part of a lot creates a new one. */
-const lotHandedOver = (done: Acknowledgement): string => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
+const handedOverLotPath = (done: Acknowledgement): string => `/lots/${done.dataOf<LotEvent>('CustodyOffered').lot}`;
 
 @Controller('lots/:lot')
 export class SalePages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   @Page('sale')
   async selling(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await seenBy(visit);
-    const buyers = buyersOf(visit, seen.row);
+    const seen = await loadSalePageData(visit);
+    const buyers = listBuyers(visit, seen.row);
     if (!buyers && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
     const purposes = seen.row.owner === visit.community?.community ? purposesOf(seen.governance, seen.row) : [];
     const onHold = visit.refused ? undefined : (await holdOnLot(visit, seen.row))?.notice;
@@ -75,19 +75,19 @@ export class SalePages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const row = await lotOf(visit);
-    const load = loadIn(visit, row, filled);
+    const row = await loadRequestedLot(visit);
+    const load = parseLoadFields(visit, row, filled);
     if (!visit.people.party.get(filled.to)) await refuseIfOnHold(visit, row);
-    const to = await this.adding.chosenRecipient(visit, acting, filled);
-    const command = isRecordedFor(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
+    const to = await this.adding.resolveRecipient(visit, acting, filled);
+    const command = isRecordedOnBehalf(visit, filled.to, to) ? new RecordHandover() : new OfferCustody();
     Object.assign(command, load, { to, passes: 'ownership-and-custody' });
-    return this.forms.carryOut(command, acting, lotHandedOver);
+    return this.forms.carryOut(command, acting, handedOverLotPath);
   }
 
   @Page('return')
   async returning(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    const seen = await seenBy(visit);
-    if (!mayComeBack(visit, seen.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
+    const seen = await loadSalePageData(visit);
+    if (!mayRecordReturn(visit, seen.row) && !visit.refused) return new SeeOther(visit.to(`/lots/${seen.row.key}`));
     const { title } = visit.words.custody.sales.back;
     return this.pages.show(visit, { title, section: 'materials', alone: true, main: ReturnPage(seen) });
   }
@@ -99,11 +99,11 @@ export class SalePages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const load = loadIn(visit, await lotOf(visit), filled);
+    const load = parseLoadFields(visit, await loadRequestedLot(visit), filled);
     if (!isKeeper(visit)) throw saleRejections.OnlyKeepersRecord();
     const to = visit.community?.community ?? '';
-    const place = await this.adding.chosenPlace(visit, acting, filled, to);
+    const place = await this.adding.resolvePlace(visit, acting, filled, to);
     const command = Object.assign(new RecordHandover(), load, { to, place, passes: filled.passes });
-    return this.forms.carryOut(command, acting, lotHandedOver);
+    return this.forms.carryOut(command, acting, handedOverLotPath);
   }
 }

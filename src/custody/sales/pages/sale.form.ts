@@ -5,10 +5,10 @@ import type { LotRow } from '#custody';
 import { RecordHandover } from '../index.ts';
 import { defined, quantityOf } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { typedQuantity } from '#web/kit/amount.tsx';
-import { typedMoment } from '#web/kit/earlier.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
-import { ChosenPlace, ChosenRecipient } from '../../lots/pages/adding.ts';
+import { ChosenPlace, ChosenRecipient } from '../../lots/pages/inline-registration.ts';
 
 class FilledLoad extends PickType(RecordHandover, ['lot', 'purpose'] as const) {
   @Optional()
@@ -31,11 +31,11 @@ export class FilledReturn extends IntersectionType(FilledLoad, ChosenPlace) {
  * Parses the fields that both forms share.
  * @throws Rejection MalformedRequest
  */
-export const loadIn = (visit: Visit, row: LotRow, { lot, purpose, amount, when }: FilledLoad) => ({
+export const parseLoadFields = (visit: Visit, row: LotRow, { lot, purpose, amount, when }: FilledLoad) => ({
   lot,
   ...defined({
     purpose,
-    quantity: amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, quantityOf(row).unit),
-    occurredAt: typedMoment(visit, when),
+    quantity: amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, quantityOf(row).unit),
+    occurredAt: parseTypedTime(visit, when),
   }),
 });

@@ -2,37 +2,37 @@
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type CustodyTables, type LotRow } from '#custody';
 import { quantityOf } from '#kernel';
-import { AmountField, exactAmount } from '#web/kit/amount.tsx';
-import { materialWord } from '#web/kit/clause.ts';
-import { Earlier } from '#web/kit/earlier.tsx';
+import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
+import { humaniseCode } from '#web/kit/clause.ts';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { PostForm, Radios, Select, SelectOrNew } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { placesSeen } from '../../heaps/pages/possible.ts';
-import { lotName, what } from '../../lots/pages/naming.ts';
+import { visiblePlaces } from '../../heaps/pages/possible-changes.ts';
+import { lotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
-import { isOurs, isRecordedFor, mayComeBack, type Buyers } from './possible.ts';
+import { isCommunityOrFacility, isRecordedOnBehalf, mayRecordReturn, type Buyers } from './sale-options.ts';
 
-interface Seen {
+interface SaleFormProps {
   readonly visit: Visit;
   readonly tables: CustodyTables;
   readonly row: LotRow;
   readonly refusal: RefusalExplained | undefined;
 }
 
-interface Framed extends Seen {
+interface FrameProps extends SaleFormProps {
   readonly title: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly children: ComponentChildren;
 }
 
-function Frame({ visit, tables, row, refusal, title, labels, children }: Framed) {
+function Frame({ visit, tables, row, refusal, title, labels, children }: FrameProps) {
   const { amount, when } = visit.words.custody.sales;
   return (
     <div class="handover">
       <p class="when">
-        <a href={`/lots/${row.key}`}>{lotName(visit, row.key)}</a> · {what(visit, tables, row)}
+        <a href={`/lots/${row.key}`}>{lotName(visit, row.key)}</a> · {describeMaterialAmount(visit, tables, row)}
       </p>
       <h1>
         <b>{title}</b>
@@ -43,19 +43,19 @@ function Frame({ visit, tables, row, refusal, title, labels, children }: Framed)
   );
 }
 
-function Load({ visit, row }: Seen) {
+function LoadFields({ visit, row }: SaleFormProps) {
   const { sales, handovers } = visit.words.custody;
   const held = quantityOf(row);
-  const hint = handovers.offer.amountHint(exactAmount(visit, held));
+  const hint = handovers.offer.amountHint(formatExactQuantity(visit, held));
   return (
     <>
       <AmountField visit={visit} name="amount" label={sales.amount} hint={hint} unit={held.unit} />
-      <Earlier visit={visit} summary={sales.earlier} label={sales.when} />
+      <BackdateField visit={visit} summary={sales.earlier} label={sales.when} />
     </>
   );
 }
 
-function Submit({ visit, row, text, note }: Seen & { readonly text: string; readonly note: string }) {
+function Submit({ visit, row, text, note }: SaleFormProps & { readonly text: string; readonly note: string }) {
   return (
     <>
       <p class="consequence">{note}</p>
@@ -67,19 +67,19 @@ function Submit({ visit, row, text, note }: Seen & { readonly text: string; read
   );
 }
 
-interface Selling extends Seen {
+interface SalePageProps extends SaleFormProps {
   readonly buyers: Buyers | undefined;
   readonly purposes: readonly string[];
   /** If the lot is on hold, the notice to show instead of the form. */
   readonly onHold: ComponentChildren;
 }
 
-export function SalePage(seen: Selling) {
+export function SalePage(seen: SalePageProps) {
   const { visit, row, buyers, purposes, onHold } = seen;
   const { sale: words } = visit.words.custody.sales;
   const { offer } = visit.words.materials;
   const listed = (buyers?.listed ?? []).map(
-    ({ id, name }) => [id, isRecordedFor(visit, id) ? name : words.withAccount(name)] as const,
+    ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount(name)] as const,
   );
   const who = { visit, name: 'to', label: words.to, required: true };
   return (
@@ -104,10 +104,10 @@ export function SalePage(seen: Selling) {
               visit={visit}
               name="purpose"
               label={offer.purpose}
-              options={[['', offer.noPurpose], ...purposes.map((code) => [code, materialWord(code)] as const)]}
+              options={[['', offer.noPurpose], ...purposes.map((code) => [code, humaniseCode(code)] as const)]}
             />
           )}
-          <Load {...seen} />
+          <LoadFields {...seen} />
           {buyers.isOpenToAll ? (
             <Submit {...seen} text={words.act} note={words.note} />
           ) : (
@@ -119,14 +119,14 @@ export function SalePage(seen: Selling) {
   );
 }
 
-export function ReturnPage(seen: Seen) {
+export function ReturnPage(seen: SaleFormProps) {
   const { visit, tables, row } = seen;
   const { back: words } = visit.words.custody.sales;
   const owner = visit.name(row.owner);
-  const places = placesSeen(visit, tables).filter(({ party }) => isOurs(visit, party));
+  const places = visiblePlaces(visit, tables).filter(({ party }) => isCommunityOrFacility(visit, party));
   return (
     <Frame {...seen} title={words.title} labels={{ place: words.place, newPlace: words.place, passes: words.whose }}>
-      {mayComeBack(visit, row) && (
+      {mayRecordReturn(visit, row) && (
         <PostForm action={`/lots/${row.key}/return`}>
           <PlaceField visit={visit} label={words.place} options={places.map(({ key, name }) => [key, name])} />
           {hasNoAccount(visit, row.owner) ? (
@@ -143,7 +143,7 @@ export function ReturnPage(seen: Seen) {
           ) : (
             <input type="hidden" name="passes" value="custody" />
           )}
-          <Load {...seen} />
+          <LoadFields {...seen} />
           <Submit {...seen} text={words.act} note={words.note(visit.name(row.custodian))} />
         </PostForm>
       )}

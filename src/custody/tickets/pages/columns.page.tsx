@@ -2,22 +2,30 @@
 import type { ColumnReport } from '#community/sheets';
 import { defined } from '#kernel';
 import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
-import { Carried, type Step } from './step.tsx';
+import { CarriedFields, type Step } from './step.tsx';
 
-const named = (answers: readonly string[] = []): string[] => answers.filter((answer) => !answer.startsWith('='));
+const withoutUnnamedAnswers = (answers: readonly string[] = []): string[] =>
+  answers.filter((answer) => !answer.startsWith('='));
 
 /** Changing the columns changes the questions, so answers about units, amounts and unnamed lines are dropped. */
-function stepOf({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
-  const options = { place, ...defined({ custodian, owner, sheet }), material: named(material), source: named(source) };
+function toColumnStepProps({ visit, kept, options: { place, custodian, owner, sheet, material, source } }: Step) {
+  const options = {
+    place,
+    ...defined({ custodian, owner, sheet }),
+    material: withoutUnnamedAnswers(material),
+    source: withoutUnnamedAnswers(source),
+  };
   return {
     visit,
     words: visit.words.custody.tickets.columns,
     action: '/ticket-files/check',
     start: '/ticket-files',
-    carried: <Carried options={options} kept={kept} />,
+    carried: <CarriedFields options={options} kept={kept} />,
   };
 }
 
-export const TicketSheetPage = (step: Step, sheets: readonly string[]) => SheetPage({ ...stepOf(step), sheets });
+export const TicketSheetPage = (step: Step, sheets: readonly string[]) =>
+  SheetPage({ ...toColumnStepProps(step), sheets });
 
-export const TicketColumnsPage = (step: Step, report: ColumnReport) => ColumnsPage({ ...stepOf(step), report });
+export const TicketColumnsPage = (step: Step, report: ColumnReport) =>
+  ColumnsPage({ ...toColumnStepProps(step), report });

@@ -1,5 +1,5 @@
 // Asks whether loads dated before their heap's last stock count were included in it. No answer is preselected.
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { lotName } from '../../lots/pages/naming.ts';
 import { StepForm, type Step } from './step.tsx';
 
@@ -17,7 +17,7 @@ export function CountedPage(step: Step) {
         {heaps.map(({ lot, at, counted, loads }) => (
           <section>
             <h2>{lotName(visit, lot)}</h2>
-            <p>{counts.late.loads(loads, visit.say.dayAndTime(at), exactAmount(visit, counted))}</p>
+            <p>{counts.late.loads(loads, visit.say.dayAndTime(at), formatExactQuantity(visit, counted))}</p>
             <fieldset class="field">
               <legend>{counts.late.question(loads)}</legend>
               {(['yes', 'no'] as const).map((answer) => (

@@ -1,15 +1,15 @@
 // The page of an imported ticket file: the lots it created, and the lines that were skipped.
-import { paging } from '#community';
+import { toPageOptions } from '#community';
 import type { Skipped, TicketTables } from '../index.ts';
 import { quantityOf } from '#kernel';
-import { SkippedLines, TicketItem, type Seen } from './step.tsx';
+import { SkippedLines, TicketItem, type TicketPageProps } from './step.tsx';
 
-interface FileSeen extends Seen {
+interface FilePageProps extends TicketPageProps {
   readonly files: TicketTables;
   readonly file: NonNullable<ReturnType<TicketTables['file']['get']>>;
 }
 
-export function FilePage({ files, file, ...seen }: FileSeen) {
+export function FilePage({ files, file, ...seen }: FilePageProps) {
   const { visit, custody } = seen;
   const {
     words: {
@@ -18,7 +18,7 @@ export function FilePage({ files, file, ...seen }: FileSeen) {
     say,
   } = visit;
   const { rows, next } = files.ticket.list({
-    ...paging({ after: visit.query['cursor'], limit: 50 }),
+    ...toPageOptions({ after: visit.query['cursor'], limit: 50 }),
     where: { file: file.key },
   });
   return (

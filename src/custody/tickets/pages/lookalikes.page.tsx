@@ -1,6 +1,6 @@
 // Shows each line that may be a duplicate beside the recorded load that it resembles. No answer is preselected.
 import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { materialName, StepForm, type Step } from './step.tsx';
 
 function Facts({ step, title, load }: { readonly step: Step; readonly title: string; readonly load: LoadFacts }) {
@@ -18,7 +18,7 @@ function Facts({ step, title, load }: { readonly step: Step; readonly title: str
       <span>
         {title}: {materialName(step, load.material)}
       </span>
-      <b>{exactAmount(visit, load.quantity)}</b>
+      <b>{formatExactQuantity(visit, load.quantity)}</b>
       <small>{facts.filter(Boolean).join(', ')}</small>
     </>
   );

@@ -1,8 +1,8 @@
 // Adds the new materials that a keeper names while answering questions about a ticket file.
 import { splitAnswer } from '../index.ts';
-import { checked, edgeRejections, type Acting, type Commands } from '#http';
+import { createValidationPipe, edgeRejections, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { FilledMaterial, materialOf } from '../../lots/pages/intake.form.ts';
+import { FilledMaterial, toRegisterMaterialCommand } from '../../lots/pages/intake.form.ts';
 import { fieldKey, materialFields, NEW_MATERIAL, type FilledUpload } from './upload.form.ts';
 
 interface Problem {
@@ -11,7 +11,7 @@ interface Problem {
   readonly code?: string;
 }
 
-function problemsIn(error: unknown): readonly Problem[] {
+function toFormProblems(error: unknown): readonly Problem[] {
   if (!(error instanceof Rejection)) throw error;
   if (error.name === 'MaterialAlreadyRegistered')
     return [{ property: 'name', problem: error.message, code: 'catalogued' }];
@@ -32,11 +32,11 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
     if (means === NEW_MATERIAL && show) answers.delete(written);
     if (means !== NEW_MATERIAL || show) continue;
     try {
-      const filled: unknown = await checked(FilledMaterial).transform(
+      const filled: unknown = await createValidationPipe(FilledMaterial).transform(
         { ...added[fieldKey(written)] },
         { type: 'custom' },
       );
-      const command = materialOf(filled as FilledMaterial);
+      const command = toRegisterMaterialCommand(filled as FilledMaterial);
       // The id derives from the command, so two spellings given the same name and waste code create one material.
       const done = await commands.run(command, {
         ...acting,
@@ -46,7 +46,7 @@ export async function addMaterials({ material = [], added, show }: FilledUpload,
       answers.set(written, command.material);
     } catch (error) {
       problems.push(
-        ...problemsIn(error).map((one) => ({ ...one, property: `${materialFields(written)}.${one.property}` })),
+        ...toFormProblems(error).map((one) => ({ ...one, property: `${materialFields(written)}.${one.property}` })),
       );
       answers.delete(written);
     }

@@ -1,11 +1,19 @@
 // Previews a ticket import: totals to compare with the weighbridge's own, the first loads, and the skipped lines.
-import { byReason, heapsFor, MOST_LISTED, NEW_HEAP, NO_HEAP, splitAnswer, type Intake } from '../index.ts';
+import {
+  groupByReason,
+  candidateHeapsFor,
+  MOST_LISTED,
+  NEW_HEAP,
+  NO_HEAP,
+  splitAnswer,
+  type Intake,
+} from '../index.ts';
 import { add, dimensionOf, quantityOf } from '#kernel';
-import { Field, Mend } from '#web/kit/form.tsx';
+import { Field, ErrorSummary } from '#web/kit/form.tsx';
 import { lotName } from '../../lots/pages/naming.ts';
 import {
-  HowRead,
-  loadAmount,
+  TicketColumnSummary,
+  formatLoadAmount,
   MaterialChoice,
   materialName,
   SkippedLines,
@@ -31,7 +39,7 @@ function Totals(step: Step) {
           loads.map(({ quantity }) => quantity),
           ({ unit }) => dimensionOf(unit),
         );
-        const totals = [...byDimension.values()].map((quantities) => loadAmount(visit, quantities.reduce(add)));
+        const totals = [...byDimension.values()].map((quantities) => formatLoadAmount(visit, quantities.reduce(add)));
         const count = words.loads(visit.say.number(loads.length), loads.length);
         return (
           <li>
@@ -80,7 +88,7 @@ function WrongSums({ visit, checked }: Step) {
     <div class="wrong">
       <h2>{words.wrongSums}</h2>
       {wrongSums.map(({ line, stated, added }) => (
-        <p>{words.wrongSum(line, loadAmount(visit, stated), loadAmount(visit, added))}</p>
+        <p>{words.wrongSum(line, formatLoadAmount(visit, stated), formatLoadAmount(visit, added))}</p>
       ))}
       <p>{words.wrongSumsHow}</p>
     </div>
@@ -96,7 +104,7 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake
     checked: { to },
   } = step;
   const { tickets: words } = visit.words.custody;
-  const heaps = heapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
+  const heaps = candidateHeapsFor(custody, load, to).slice(0, HEAPS_SHOWN);
   const named = heaps.map((row) => [row.key, `${lotName(visit, row.key)}, ${visit.amount(quantityOf(row))}`]);
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
@@ -132,7 +140,7 @@ export function PreviewPage(step: Step) {
       <h1>
         <b>{loads}</b> {words.ready(intakes.length)}
       </h1>
-      <Mend visit={visit} labels={Object.fromEntries(sources)} />
+      <ErrorSummary visit={visit} labels={Object.fromEntries(sources)} />
       <WrongSums {...step} />
       <div class="two">
         <div>
@@ -141,7 +149,7 @@ export function PreviewPage(step: Step) {
             <Totals {...step} />
             <Matches {...step} />
           </section>
-          <SkippedLines visit={visit} skipped={byReason(findings.skipped)} />
+          <SkippedLines visit={visit} skipped={groupByReason(findings.skipped)} />
         </div>
         <div>
           <div class="yours">
@@ -174,7 +182,7 @@ export function PreviewPage(step: Step) {
           </p>
         </div>
       </div>
-      <HowRead {...step} />
+      <TicketColumnSummary {...step} />
     </StepForm>
   );
 }
@@ -188,9 +196,9 @@ export function NothingNewPage(step: Step) {
         <b>{words.nothingNew}</b>
       </h1>
       <p class="big">{words.nothingRecorded}</p>
-      <SkippedLines visit={visit} skipped={byReason(checked.findings.skipped)} />
+      <SkippedLines visit={visit} skipped={groupByReason(checked.findings.skipped)} />
       <StepForm step={step} to="check">
-        <HowRead {...step} />
+        <TicketColumnSummary {...step} />
       </StepForm>
       <p>
         <a class="btn line" href="/ticket-files">

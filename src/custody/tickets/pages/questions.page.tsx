@@ -1,11 +1,11 @@
 // Asks the keeper about anything ambiguous in a ticket file. No answer is preselected.
 import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../index.ts';
 import { UNITS } from '#kernel';
-import { exactAmount, exactNumber, unitName } from '#web/kit/amount.tsx';
-import { Field, Mend } from '#web/kit/form.tsx';
-import { Speech } from '#web/speech.ts';
+import { formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
+import { Field, ErrorSummary } from '#web/kit/form.tsx';
+import { Formats } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
-import { HowRead, MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
+import { TicketColumnSummary, MaterialChoice, materialName, StepForm, type Step } from './step.tsx';
 import { materialFields, sourceField } from './upload.form.ts';
 
 function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly [value: string, label: string])[] {
@@ -15,9 +15,9 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
   if (about === 'ton') return TONS.map((ton) => [ton, words.units[ton]]);
   if (about === 'weights') return WEIGHTS.map((weights) => [weights, words.weights[weights]]);
   if (about === 'numbers') return NUMBERS.map((numbers) => [numbers, words.numbers[numbers]]);
-  const calendar = new Speech(visit.say.language, 'UTC', visit.say.now);
+  const calendar = new Formats(visit.say.language, 'UTC', visit.say.now);
   const number = (amount: string): string =>
-    Number(amount) < 1000 ? words.decimals(exactNumber(visit, amount)) : words.thousands(amount);
+    Number(amount) < 1000 ? words.decimals(formatExactNumber(visit, amount)) : words.thousands(amount);
   return Object.entries(readings).map(([answer, reading]) => [
     answer,
     about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading),
@@ -50,7 +50,7 @@ function UnknownMaterial({ step, written }: { readonly step: Step; readonly writ
   );
 }
 
-function Ask({ step, question }: { readonly step: Step; readonly question: Question }) {
+function QuestionField({ step, question }: { readonly step: Step; readonly question: Question }) {
   const { visit } = step;
   const { tickets: words } = visit.words.custody;
   const { about, line, text } = question;
@@ -73,7 +73,7 @@ function Ask({ step, question }: { readonly step: Step; readonly question: Quest
   );
 }
 
-function Improbable(step: Step) {
+function ConfirmImprobableLoads(step: Step) {
   const {
     visit,
     checked: {
@@ -87,7 +87,7 @@ function Improbable(step: Step) {
         {questions.slice(0, MOST_LISTED).map(({ line, text, quantity }) => (
           <li>
             {materialName(step, text)}
-            <b>{quantity && exactAmount(visit, quantity)}</b>
+            <b>{quantity && formatExactQuantity(visit, quantity)}</b>
             <small>{words.lines(String(line), 1)}</small>
           </li>
         ))}
@@ -119,17 +119,17 @@ export function QuestionsPage(step: Step) {
       <p class="big">
         {asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}
       </p>
-      <Mend visit={step.visit} labels={{ ...Object.fromEntries(labels), [sourceField('')]: words.noSource }} />
+      <ErrorSummary visit={step.visit} labels={{ ...Object.fromEntries(labels), [sourceField('')]: words.noSource }} />
       <StepForm step={step} to="check">
         <div class="yours">
           {asks('confirmed') ? (
-            <Improbable {...step} />
+            <ConfirmImprobableLoads {...step} />
           ) : (
-            questions.map((question) => <Ask step={step} question={question} />)
+            questions.map((question) => <QuestionField step={step} question={question} />)
           )}
           <button class="btn wide">{words.goOn}</button>
         </div>
-        <HowRead {...step} />
+        <TicketColumnSummary {...step} />
       </StepForm>
       <p>
         <a href="/ticket-files">{words.otherFile}</a>

@@ -2,22 +2,22 @@
 import { MOST_LISTED, TICKET_UPLOAD, type TicketFileOptions, type TicketTables } from '../index.ts';
 import { TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';
-import { Mend, PostForm, Select } from '#web/kit/form.tsx';
-import { partiesNamed } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
+import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { listActiveParties } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
-import { HowRead, materialName, StepForm, type Seen, type Step } from './step.tsx';
+import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type Step } from './step.tsx';
 
 export const mayUpload = ({ viewer, isPast }: Visit): boolean => viewer.roles.includes('keeper') && !isPast;
 
-function ChooseFile({ visit, custody, options }: Seen & { readonly options: Partial<TicketFileOptions> }) {
+function ChooseFile({ visit, custody, options }: TicketPageProps & { readonly options: Partial<TicketFileOptions> }) {
   const {
     custody: { tickets: words },
     materials: { intake },
   } = visit.words;
-  const places = byName(custody.place.scan()).map(({ key, name }) => [key, name] as const);
-  const facilities = partiesNamed(visit, 'facility').map(({ id, name }) => [id, name] as const);
+  const places = sortByName(custody.place.scan()).map(({ key, name }) => [key, name] as const);
+  const facilities = listActiveParties(visit, 'facility').map(({ id, name }) => [id, name] as const);
   const parties = [[visit.community?.community ?? '', intake.us] as const, ...facilities];
   return (
     <PostForm action="/ticket-files/check" enctype="multipart/form-data" class="yours ticket-step">
@@ -44,7 +44,7 @@ function ChooseFile({ visit, custody, options }: Seen & { readonly options: Part
   );
 }
 
-export function StartPage({ files, ...seen }: Seen & { readonly files: TicketTables }) {
+export function StartPage({ files, ...seen }: TicketPageProps & { readonly files: TicketTables }) {
   const { visit, custody } = seen;
   const {
     words: {
@@ -64,7 +64,7 @@ export function StartPage({ files, ...seen }: Seen & { readonly files: TicketTab
         <b>{words.title}</b>
       </h1>
       <p class="big">{mayUpload(visit) ? words.intro : words.keepersOnly}</p>
-      <Mend visit={visit} labels={{ place: words.place, newPlace: words.place }} />
+      <ErrorSummary visit={visit} labels={{ place: words.place, newPlace: words.place }} />
       {typeof line === 'number' && <p>{words.refusedAt(line, materialName(seen, String(material)))}</p>}
       {mayUpload(visit) && <ChooseFile {...seen} options={latest[0] ?? {}} />}
       {latest.length > 0 && (
@@ -120,7 +120,7 @@ export function FaultsPage(step: Step) {
       <ChooseFile {...step} />
       {columns && (
         <StepForm step={step} to="check">
-          <HowRead {...step} />
+          <TicketColumnSummary {...step} />
         </StepForm>
       )}
     </div>

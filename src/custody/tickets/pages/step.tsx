@@ -3,19 +3,19 @@ import type { ComponentChildren } from 'preact';
 import type { CustodyTables } from '#custody';
 import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFileOptions } from '../index.ts';
 import type { Quantity } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
-import { CarriedColumns, ReadAs } from '#web/kit/columns.tsx';
-import { byName } from '#web/kit/order.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { CarriedColumns, ColumnMappingSummary } from '#web/kit/columns.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialFields, NEW_MATERIAL } from './upload.form.ts';
 
-export interface Seen {
+export interface TicketPageProps {
   readonly visit: Visit;
   readonly custody: CustodyTables;
 }
 
-export interface Step extends Seen {
+export interface Step extends TicketPageProps {
   readonly options: TicketFileOptions;
   readonly checked: CheckedUpload;
   readonly kept: string;
@@ -23,14 +23,15 @@ export interface Step extends Seen {
   readonly protectedHint: string | undefined;
 }
 
-export const materialName = ({ custody }: Seen, code: string): string => custody.material.get(code)?.name ?? code;
+export const materialName = ({ custody }: TicketPageProps, code: string): string =>
+  custody.material.get(code)?.name ?? code;
 
 /** Rounds kilograms to the gram, because converting from pounds leaves many decimals. */
-export const loadAmount = (visit: Visit, { amount, unit }: Quantity): string =>
-  exactAmount(visit, { amount: unit === 'KGM' ? String(Number(Number(amount).toFixed(3))) : amount, unit });
+export const formatLoadAmount = (visit: Visit, { amount, unit }: Quantity): string =>
+  formatExactQuantity(visit, { amount: unit === 'KGM' ? String(Number(Number(amount).toFixed(3))) : amount, unit });
 
 /** Hidden fields with the file and the answers so far. */
-export function Carried({ options, kept }: Pick<Step, 'options' | 'kept'>) {
+export function CarriedFields({ options, kept }: Pick<Step, 'options' | 'kept'>) {
   // `inCount` is not carried forward, because only the final recording step asks about stock counts.
   const { material = [], source = [], heap = [], except = [], column, lines, inCount: _, ...single } = options;
   return (
@@ -47,10 +48,12 @@ export function Carried({ options, kept }: Pick<Step, 'options' | 'kept'>) {
 }
 
 /** Shows how the file's columns were read. Place it inside a `StepForm`. */
-export function HowRead({ visit, checked }: Step) {
+export function TicketColumnSummary({ visit, checked }: Step) {
   const { columns } = checked.findings;
   const words = visit.words.custody.tickets.columns;
-  return columns ? <ReadAs visit={visit} words={words} report={columns} action="/ticket-files/check" /> : null;
+  return columns ? (
+    <ColumnMappingSummary visit={visit} words={words} report={columns} action="/ticket-files/check" />
+  ) : null;
 }
 
 export function StepForm({
@@ -64,7 +67,7 @@ export function StepForm({
 }) {
   return (
     <PostForm action={`/ticket-files/${to}`} enctype="multipart/form-data" class="ticket-step">
-      <Carried {...step} />
+      <CarriedFields {...step} />
       {children}
     </PostForm>
   );
@@ -75,9 +78,9 @@ export function MaterialChoice({
   custody,
   written,
   means,
-}: Seen & { readonly written: string; readonly means?: string }) {
+}: TicketPageProps & { readonly written: string; readonly means?: string }) {
   const { tickets: words } = visit.words.custody;
-  const catalogue = byName(custody.material.scan());
+  const catalogue = sortByName(custody.material.scan());
   const wasRefused = visit.refused?.typed.has(`${materialFields(written)}.name`);
   return (
     <label class="field">
@@ -100,7 +103,7 @@ export function MaterialChoice({
 }
 
 /** Formats line numbers as ranges, such as `1, 5–7, 9`. */
-function ranges(lines: readonly number[]): string {
+function formatRanges(lines: readonly number[]): string {
   const firsts = lines.filter((line, at) => lines[at - 1] !== line - 1);
   const lasts = lines.filter((line, at) => lines[at + 1] !== line + 1);
   return firsts.map((first, at) => (first === lasts[at] ? first : `${first}–${lasts[at]}`)).join(', ');
@@ -116,7 +119,7 @@ export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readon
         {skipped.map(({ reason, lines }) => (
           <li>
             {words.reasons[reason]}
-            <small>{words.lines(ranges(lines), lines.length)}</small>
+            <small>{words.lines(formatRanges(lines), lines.length)}</small>
           </li>
         ))}
       </ul>
@@ -129,7 +132,15 @@ type Load = Pick<Intake, 'material' | 'quantity' | 'occurredAt' | 'provenance'> 
   readonly method: string;
 };
 
-export function TicketItem({ seen, load, href }: { readonly seen: Seen; readonly load: Load; readonly href?: string }) {
+export function TicketItem({
+  seen,
+  load,
+  href,
+}: {
+  readonly seen: TicketPageProps;
+  readonly load: Load;
+  readonly href?: string;
+}) {
   const {
     words: {
       custody: { tickets: words },
@@ -146,7 +157,7 @@ export function TicketItem({ seen, load, href }: { readonly seen: Seen; readonly
   return (
     <li>
       {href === undefined ? <span>{name}</span> : <a href={href}>{name}</a>}
-      <b>{loadAmount(seen.visit, load.quantity)}</b>
+      <b>{formatLoadAmount(seen.visit, load.quantity)}</b>
       <small>{facts.filter(Boolean).join(', ')}</small>
     </li>
   );

@@ -4,7 +4,7 @@ import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { unlessLagging } from '#community/sheets';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { assertKeeper, ticketFilesView, TicketUploads, type CheckedUpload, type Upload } from '../index.ts';
 import {
   Acting,
@@ -18,13 +18,13 @@ import {
   type Html,
 } from '#http';
 import type { Shown } from '#web/frame/frame.tsx';
-import { keptOf } from '#web/kit/kept-file.ts';
+import { encodeCarriedFile } from '#web/kit/kept-file.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { Adding } from '../../lots/pages/adding.ts';
-import { protectedHint } from '../../lots/pages/protected.ts';
+import { InlineRegistration } from '../../lots/pages/inline-registration.ts';
+import { loadProtectedMaterialsHint } from '../../lots/pages/protected.ts';
 import { TicketColumnsPage, TicketSheetPage } from './columns.page.tsx';
 import { CountedPage } from './counted.page.tsx';
 import { FilePage } from './file.page.tsx';
@@ -34,10 +34,10 @@ import { NothingNewPage, PreviewPage } from './preview.page.tsx';
 import { ProgressPage } from './progress.page.tsx';
 import { QuestionsPage } from './questions.page.tsx';
 import { FaultsPage, StartPage } from './start.page.tsx';
-import { FilledUpload, sourceRefusal, uploadOf } from './upload.form.ts';
+import { FilledUpload, checkSourceNames, toUpload } from './upload.form.ts';
 
 /** If recording a file takes longer than this, a progress page is shown. */
-const PATIENCE = 2_000;
+const RECORDING_WAIT_MS = 2_000;
 
 @Controller('ticket-files')
 export class TicketFilePages {
@@ -45,7 +45,7 @@ export class TicketFilePages {
     private readonly commands: Commands,
     private readonly modules: ModuleRef,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
     private readonly visits: Visits,
   ) {}
 
@@ -53,7 +53,7 @@ export class TicketFilePages {
   async start(@Visiting() visit: Visit): Promise<Html> {
     return this.show(
       visit,
-      StartPage({ visit, custody: await visit.read(materialCustody), files: await visit.read(ticketFilesView) }),
+      StartPage({ visit, custody: await visit.read(materialCustodyView), files: await visit.read(ticketFilesView) }),
     );
   }
 
@@ -69,10 +69,10 @@ export class TicketFilePages {
     assertKeeper(visit.viewer);
     const { material, position, refusal } = await addMaterials(filled, this.commands, acting);
     const host = filled.custodian ?? visit.community?.community ?? '';
-    const place = await this.adding.chosenPlace(visit, acting, filled, host);
-    const upload = await uploadOf({ ...filled, material, place }, file);
-    await this.visits.shown({ position });
-    const again = await this.visits.begin(request, refusal ?? sourceRefusal(filled));
+    const place = await this.adding.resolvePlace(visit, acting, filled, host);
+    const upload = await toUpload({ ...filled, material, place }, file);
+    await this.visits.waitForViews({ position });
+    const again = await this.visits.begin(request, refusal ?? checkSourceNames(filled));
     return this.nextStep(again, upload, await this.uploads.check(upload, acting), filled.show);
   }
 
@@ -85,13 +85,13 @@ export class TicketFilePages {
     @Req() request: FastifyRequest,
   ): Promise<Html | SeeOther> {
     assertKeeper(visit.viewer);
-    const upload = await uploadOf({ ...filled, inCount: ['ask', ...filled.counted] }, undefined);
-    const refusal = sourceRefusal(filled);
+    const upload = await toUpload({ ...filled, inCount: ['ask', ...filled.counted] }, undefined);
+    const refusal = checkSourceNames(filled);
     if (refusal)
       return this.nextStep(await this.visits.begin(request, refusal), upload, await this.uploads.check(upload, acting));
-    const outcome = await this.uploads.takeIn(upload, acting, PATIENCE);
+    const outcome = await this.uploads.takeIn(upload, acting, RECORDING_WAIT_MS);
     if (!('file' in outcome)) return this.nextStep(visit, upload, outcome);
-    if (outcome.partsLeft === 0) await unlessLagging(this.visits.shown(outcome));
+    if (outcome.partsLeft === 0) await unlessLagging(this.visits.waitForViews(outcome));
     return new SeeOther(`/ticket-files/${outcome.file}/tickets`);
   }
 
@@ -100,7 +100,7 @@ export class TicketFilePages {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
     const id = visit.params['file'] ?? '';
     if (!visit.viewer.member) notFound('file', id);
-    const reading = Promise.all([visit.read(ticketFilesView), visit.read(materialCustody)]);
+    const reading = Promise.all([visit.read(ticketFilesView), visit.read(materialCustodyView)]);
     const [files, custody] = (visit.isPast ? await reading : await unlessLagging(reading)) ?? [];
     const file = files?.file.get(id);
     if (files && custody && file && (file.partsLeft === 0 || visit.isPast))
@@ -121,11 +121,11 @@ export class TicketFilePages {
     } = checked;
     const step = {
       visit,
-      custody: await visit.read(materialCustody),
+      custody: await visit.read(materialCustodyView),
       options,
       checked,
-      kept: await keptOf(bytes),
-      protectedHint: await protectedHint(visit),
+      kept: await encodeCarriedFile(bytes),
+      protectedHint: await loadProtectedMaterialsHint(visit),
     };
     const [first] = questions;
     if (first?.sheets) return this.show(visit, TicketSheetPage(step, first.sheets));

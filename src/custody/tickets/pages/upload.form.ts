@@ -6,8 +6,8 @@ import { splitAnswer, TICKET_UPLOAD, TicketFileOptions, type Upload } from '../i
 import { edgeRejections, type FileContent } from '#http';
 import type { Rejection } from '#kernel';
 import { Optional } from '#validation';
-import { sentBytes } from '#web/kit/kept-file.ts';
-import { ChosenPlace } from '../../lots/pages/adding.ts';
+import { readSubmittedFile } from '#web/kit/kept-file.ts';
+import { ChosenPlace } from '../../lots/pages/inline-registration.ts';
 
 const LONGEST_SOURCE = 200;
 
@@ -19,7 +19,7 @@ export const fieldKey = (written: string): string => `x${Buffer.from(written).to
 export const sourceField = (written: string): string => `named.${fieldKey(written)}`;
 export const materialFields = (written: string): string => `added.${fieldKey(written)}`;
 
-function sourceAnswer([field, typed]: readonly [string, unknown]): string[] {
+function decodeSourceAnswer([field, typed]: readonly [string, unknown]): string[] {
   if (typeof typed !== 'string') return [];
   const name = typed.replaceAll('=', ' ').trim();
   return name === '' ? [] : [`${Buffer.from(field.slice(1), 'hex').toString()}=${name}`];
@@ -30,7 +30,7 @@ export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, [
   @IsString()
   readonly kept?: string;
 
-  @Transform(({ value }: { value: object }) => Object.entries(value).flatMap(sourceAnswer))
+  @Transform(({ value }: { value: object }) => Object.entries(value).flatMap(decodeSourceAnswer))
   @IsArray()
   readonly named: readonly string[] = [];
 
@@ -50,13 +50,13 @@ export class FilledUpload extends IntersectionType(OmitType(TicketFileOptions, [
 }
 
 /** A later answer about the same name replaces an earlier one. */
-const latest = (answers: readonly string[]): string[] =>
+const keepLatestAnswers = (answers: readonly string[]): string[] =>
   [...new Map(answers.map(splitAnswer))].map((pair) => pair.join('='));
 
 const isTooLong = (answer: string): boolean => splitAnswer(answer)[1].length > LONGEST_SOURCE;
 
 /** Rejects source names that are too long. The page is shown again with those names, and keeps the file. */
-export function sourceRefusal({ named }: FilledUpload): Rejection | undefined {
+export function checkSourceNames({ named }: FilledUpload): Rejection | undefined {
   const problems = named.filter(isTooLong).map((answer) => ({
     property: sourceField(splitAnswer(answer)[0]),
     problem: `a source must be shorter than or equal to ${LONGEST_SOURCE} characters`,
@@ -65,7 +65,7 @@ export function sourceRefusal({ named }: FilledUpload): Rejection | undefined {
   return problems.length > 0 ? edgeRejections.MalformedRequest({ problems }) : undefined;
 }
 
-export async function uploadOf(filled: FilledUpload, file: FileContent | undefined): Promise<Upload> {
+export async function toUpload(filled: FilledUpload, file: FileContent | undefined): Promise<Upload> {
   const {
     kept,
     named,
@@ -79,6 +79,11 @@ export async function uploadOf(filled: FilledUpload, file: FileContent | undefin
     ...rest
   } = filled;
   const sources = [...source, ...named.filter((answer) => !isTooLong(answer))];
-  const options = { ...rest, material: latest(material), source: latest(sources), heap: latest(heap) };
-  return { bytes: await sentBytes(file, kept, TICKET_UPLOAD), options };
+  const options = {
+    ...rest,
+    material: keepLatestAnswers(material),
+    source: keepLatestAnswers(sources),
+    heap: keepLatestAnswers(heap),
+  };
+  return { bytes: await readSubmittedFile(file, kept, TICKET_UPLOAD), options };
 }

@@ -17,7 +17,7 @@ const WITH_EXPONENT = /\d+(?:[.,]\d+)?E[+-]?\d\d?(?!\d)/i;
 /** The most decimal places that a quantity can have. */
 const DECIMALS = 9;
 
-function plain(digits: string, notation: RegExp): string | undefined {
+function toPlainDecimal(digits: string, notation: RegExp): string | undefined {
   const [, whole, fraction = ''] = notation.exec(digits) ?? [];
   if (whole === undefined) return undefined;
   const exact = `${BigInt(whole.replace(/\D/g, ''))}.${fraction}`;
@@ -38,12 +38,12 @@ const withoutExponent = (text: string): string =>
       .replace('.', number.includes(',') ? ',' : '.'),
   );
 
-export function writtenAmount(text: string): WrittenAmount | undefined {
+export function parseAmountCell(text: string): WrittenAmount | undefined {
   if (text.length > 50) return undefined;
   const [, sign, digits, trailingSign, unit = ''] =
     WRITTEN.exec(withoutExponent(text.replace(ESTIMATE, '').replace(/^\((.*)\)$/, '-$1'))) ?? [];
   if (digits === undefined) return undefined;
-  const readings = defined({ point: plain(digits, WITH_POINT), comma: plain(digits, WITH_COMMA) });
+  const readings = defined({ point: toPlainDecimal(digits, WITH_POINT), comma: toPlainDecimal(digits, WITH_COMMA) });
   if (Object.keys(readings).length === 0) return undefined;
   return { readings, unit, isNegative: /[-−–]/.test(`${sign}${trailingSign}`), isEstimate: ESTIMATE.test(text) };
 }
@@ -52,8 +52,8 @@ export function writtenAmount(text: string): WrittenAmount | undefined {
 const KILOGRAMS_IN = { LBR: '0.45359237', STN: '907.18474', LTN: '1016.0469088' } as const;
 export type FileUnit = Unit | keyof typeof KILOGRAMS_IN;
 
-const isForeign = (unit: FileUnit): unit is keyof typeof KILOGRAMS_IN => unit in KILOGRAMS_IN;
+const isImperialUnit = (unit: FileUnit): unit is keyof typeof KILOGRAMS_IN => unit in KILOGRAMS_IN;
 const kg = (amount: string): Quantity => quantity(amount, 'KGM');
 
-export const measured = (amount: string, unit: FileUnit): Quantity =>
-  isForeign(unit) ? inProportion(kg(amount), kg(KILOGRAMS_IN[unit]), kg('1')) : { amount, unit };
+export const toStoredQuantity = (amount: string, unit: FileUnit): Quantity =>
+  isImperialUnit(unit) ? inProportion(kg(amount), kg(KILOGRAMS_IN[unit]), kg('1')) : { amount, unit };

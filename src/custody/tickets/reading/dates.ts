@@ -28,41 +28,41 @@ const MONTHS = [
   'december dezember dezembro decembre',
 ];
 
-function monthNamed(word: string): number {
+function parseMonthName(word: string): number {
   const fits = (names: string): boolean => ` ${names}`.includes(` ${word}`);
   return MONTHS.filter(fits).length === 1 ? MONTHS.findIndex(fits) + 1 : 0;
 }
 
 const twoDigits = (value: string | number): string => String(value).padStart(2, '0');
 
-function dayOf(year = '', month: string | number = '', day = ''): string | undefined {
+function toIsoDate(year = '', month: string | number = '', day = ''): string | undefined {
   const text = `${year.length === 2 ? '20' : ''}${year}-${twoDigits(month)}-${twoDigits(day)}`;
   return /^(199|2\d\d)\d-\d\d-\d\d$/.test(text) && new Date(text).getUTCDate() === Number(day) ? text : undefined;
 }
 
-function unambiguousDay(text: string): string | undefined {
+function parseUnambiguousDate(text: string): string | undefined {
   const yearFirst = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/.exec(text) ?? /^(\d{4})(\d\d)(\d\d)$/.exec(text);
-  if (yearFirst) return dayOf(yearFirst[1], yearFirst[2], yearFirst[3]);
+  if (yearFirst) return toIsoDate(yearFirst[1], yearFirst[2], yearFirst[3]);
   const dotted = /^(\d\d?)\. ?(\d\d?)\. ?(\d+)$/.exec(text);
-  if (dotted) return dayOf(dotted[3], dotted[2], dotted[1]);
+  if (dotted) return toIsoDate(dotted[3], dotted[2], dotted[1]);
   const words = nameKey(text)
     .replace(/ de\b|(?<=\d)(st|nd|rd|th|er)\b/g, '')
     .replace(/^(\d\d?)([a-z]{3})(\d+)$/, '$1 $2 $3')
     .replace(/^([a-z]+) (\d+)/, '$2 $1');
   const [, day, month, year] = /^(\d\d?) ([a-z]{3,}) (\d+)$/.exec(words) ?? [];
-  return month === undefined ? undefined : dayOf(year, monthNamed(month), day);
+  return month === undefined ? undefined : toIsoDate(year, parseMonthName(month), day);
 }
 
-function readingsOf(text: string): WrittenDate['readings'] {
+function possibleDatesOf(text: string): WrittenDate['readings'] {
   const [, first, second, year] =
     /^(\d\d?)\/(\d\d?)\/(\d+)$/.exec(text) ?? /^(\d\d?)-(\d\d?)-(\d{4})$/.exec(text) ?? [];
   if (year !== undefined)
-    return defined({ 'day-first': dayOf(year, second, first), 'month-first': dayOf(year, first, second) });
-  const day = unambiguousDay(text);
+    return defined({ 'day-first': toIsoDate(year, second, first), 'month-first': toIsoDate(year, first, second) });
+  const day = parseUnambiguousDate(text);
   return defined({ 'day-first': day, 'month-first': day });
 }
 
-function timeIn(text: string): string | undefined {
+function parseTime(text: string): string | undefined {
   const [, hours, minutes, half, offset = ''] = TIME.exec(text) ?? [];
   if (hours === undefined || Number(hours) > 23) return undefined;
   const hour = half === undefined ? hours : (Number(hours) % 12) + (/p/i.test(half) ? 12 : 0);
@@ -77,7 +77,7 @@ const PART_OF_DAY = /^0[.,]\d{3,}$/;
 const WEEKDAY = /^[\p{L}.-]+, |^\p{L}{2,3}\.? (?=\d+[./-])/u;
 
 /** Converts a spreadsheet's serial number to a date or time, and strips the `#` that databases put around dates. */
-function spelledOut(cell: string): string {
+function normaliseDateCell(cell: string): string {
   if (!SERIAL_DAY.test(cell) && !PART_OF_DAY.test(cell)) return cell.replace(/^#(.+)#$/, '$1');
   const seconds = Math.round(Number(cell.replace(',', '.')) * 86_400);
   const instant = new Date(Date.UTC(1899, 11, 30) + seconds * 1000).toISOString();
@@ -85,15 +85,15 @@ function spelledOut(cell: string): string {
 }
 
 /** Either cell may hold both the date and the time. */
-export function writtenDate(writtenDay: string, writtenTime: string): WrittenDate | undefined {
+export function parseDateCells(writtenDay: string, writtenTime: string): WrittenDate | undefined {
   if (writtenDay.length + writtenTime.length > 100) return undefined;
-  const [dateCell, timeCell] = [spelledOut(writtenDay), spelledOut(writtenTime)];
-  const readings = readingsOf((dateCell || timeCell).replace(TIME, '').replace(WEEKDAY, ''));
+  const [dateCell, timeCell] = [normaliseDateCell(writtenDay), normaliseDateCell(writtenTime)];
+  const readings = possibleDatesOf((dateCell || timeCell).replace(TIME, '').replace(WEEKDAY, ''));
   const withColon = timeCell
     .replace(/^(\d\d?)\.(\d\d)(?:\.\d\d)?$/, '$1:$2')
     .replace(/^(\d\d)(\d\d)(?:\d\d)?$/, '$1:$2');
   const clock = (dateCell && withColon) || TIME.exec(dateCell || timeCell)?.[0];
-  const time = clock ? timeIn(clock) : '';
+  const time = clock ? parseTime(clock) : '';
   if (time === undefined || Object.keys(readings).length === 0) return undefined;
   // Spreadsheets add midnight to dates that had no time.
   return { readings, time: time === '00:00' && timeCell === '' ? '' : time };
@@ -102,7 +102,7 @@ export function writtenDate(writtenDay: string, writtenTime: string): WrittenDat
 export const isTimeOfDay = (cell: string): boolean => TIME.exec(cell)?.index === 0;
 
 /** Returns a function that converts a local date and time to epoch milliseconds. A missing time counts as noon. */
-export function clockIn(timeZone: string): (day: string, time: string) => number {
+export function localTimeConverter(timeZone: string): (day: string, time: string) => number {
   const format = new Intl.DateTimeFormat('en', { timeZone, timeZoneName: 'longOffset' });
   const offsetAt = (ms: number): string => format.format(ms).split('GMT')[1] || 'Z';
   return (day, time) => {

@@ -1,7 +1,7 @@
 // Reads each row of a ticket file: its date, its net amount, and whether it is an intake at all.
 import { AMOUNT, compare, dimensionOf, isNegative, quantity, subtract, type Quantity } from '#kernel';
 import { MOST_LINES } from '../rejections.ts';
-import { measured, writtenAmount } from './amounts.ts';
+import { toStoredQuantity, parseAmountCell } from './amounts.ts';
 import type { Findings, Notation, Question } from './findings.ts';
 import { MEASURES, type Measure, type Row } from './rows.ts';
 import { numberKey, unitOf } from './vocabulary.ts';
@@ -22,7 +22,7 @@ export interface Entry {
 }
 
 /** Infers the file's notation from the cells that can be read only one way. Undefined unless they all agree. */
-function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>>[]): Way | undefined {
+function inferNotation<Way extends string>(cells: readonly Partial<Record<Way, string>>[]): Way | undefined {
   const ways = new Set(
     cells
       .map((readings) => Object.keys(readings) as Way[])
@@ -36,7 +36,7 @@ function shownBy<Way extends string>(cells: readonly Partial<Record<Way, string>
  * A heading such as "No." can mean ticket numbers or row numbers. Row numbers may be in any order after sorting, so ask
  * if any number is small enough to be one.
  */
-function numbersIn(rows: readonly Row[], findings: Findings): Notation['numbers'] {
+function inferNumbering(rows: readonly Row[], findings: Findings): Notation['numbers'] {
   const vague = rows.filter(({ heading, cell }) => heading('ticket')?.isAnyNumber && /[1-9]/.test(cell('ticket')));
   const small = vague.find(({ cell }) => Number(numberKey(cell('ticket'))) <= MOST_LINES);
   return small ? findings.ask({ about: 'numbers', line: small.line, text: small.cell('ticket') }) : 'tickets';
@@ -51,14 +51,14 @@ export class EntryReader {
 
   constructor(rows: readonly Row[], { decimal, dates, unit, ton, numbers }: Notation, findings: Findings) {
     const amounts = rows.flatMap(({ cell }) =>
-      MEASURES.flatMap((measure) => writtenAmount(cell(measure))?.readings ?? []),
+      MEASURES.flatMap((measure) => parseAmountCell(cell(measure))?.readings ?? []),
     );
     this.notation = {
       unit,
       ton,
-      decimal: decimal ?? shownBy(amounts),
-      dates: dates ?? shownBy(rows.map(({ date }) => date.readings)),
-      numbers: numbers ?? numbersIn(rows, findings),
+      decimal: decimal ?? inferNotation(amounts),
+      dates: dates ?? inferNotation(rows.map(({ date }) => date.readings)),
+      numbers: numbers ?? inferNumbering(rows, findings),
     };
     this.findings = findings;
   }
@@ -72,12 +72,17 @@ export class EntryReader {
     const names = { ticket, material: cell('material'), wasteCode: cell('wasteCode'), source: cell('source') };
     const damaged = Object.values(names).find((text) => DAMAGED.test(text));
     if (damaged) return this.findings.fault('text', line, damaged);
-    const day = this.choose({ about: 'dates', line, text: cell('date') || cell('time'), readings: date.readings });
-    const amounts = MEASURES.flatMap((measure) => writtenAmount(cell(measure)) ?? []);
+    const day = this.chooseReading({
+      about: 'dates',
+      line,
+      text: cell('date') || cell('time'),
+      readings: date.readings,
+    });
+    const amounts = MEASURES.flatMap((measure) => parseAmountCell(cell(measure)) ?? []);
     const net = state === 'cancelled' && amounts.length === 0 ? quantity('0', 'KGM') : this.netOf(row);
     if (!day || !net) return undefined;
     if (net.amount === '0' && state === 'incoming') return this.findings.skip('zero', line);
-    const isReversal = writtenAmount(cell('net') || cell('gross'))?.isNegative;
+    const isReversal = parseAmountCell(cell('net') || cell('gross'))?.isNegative;
     const isEstimate = amounts.some((amount) => amount.isEstimate);
     return {
       lines: [line],
@@ -114,7 +119,7 @@ export class EntryReader {
 
   private quantityOf({ line, cell, heading }: Omit<Row, 'date'>, measure: Measure): Quantity | undefined {
     const text = cell(measure);
-    const written = writtenAmount(text);
+    const written = parseAmountCell(text);
     if (!written) return this.findings.fault('amount', line, text);
     const names = [written.unit || heading(measure)?.unit || '', cell('unit')].filter(Boolean);
     const units = new Set(names.map(unitOf));
@@ -125,14 +130,14 @@ export class EntryReader {
         ? (this.notation.ton ??
           this.findings.ask({ about: 'ton', line, text: written.unit ? text : `${text} ${names[0]}` }))
         : named;
-    const amount = this.choose({ about: 'decimal', line, text, readings: written.readings });
+    const amount = this.chooseReading({ about: 'decimal', line, text, readings: written.readings });
     if (!unit || !amount) return undefined;
     if (unit === 'H87' && amount.includes('.')) return this.findings.fault('pieces', line, text);
-    const read = measured(amount, unit);
+    const read = toStoredQuantity(amount, unit);
     return AMOUNT.test(read.amount) ? read : this.findings.fault('amount', line, text);
   }
 
-  private choose(
+  private chooseReading(
     question: Question & Required<Pick<Question, 'readings'>> & { readonly about: 'decimal' | 'dates' },
   ): string | undefined {
     const [first, second = first] = Object.values(question.readings);

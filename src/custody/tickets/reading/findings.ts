@@ -27,7 +27,7 @@ export interface Skipped {
 }
 
 /** Groups skipped lines by reason, starting with the reasons that need the keeper's attention. */
-export const byReason = (skipped: readonly Skipped[]): Skipped[] =>
+export const groupByReason = (skipped: readonly Skipped[]): Skipped[] =>
   SKIP_REASONS.flatMap((reason) => {
     const lines = [...new Set(skipped.flatMap((one) => (one.reason === reason ? one.lines : [])))].toSorted(
       (a, b) => a - b,

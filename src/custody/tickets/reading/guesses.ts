@@ -1,13 +1,13 @@
 // Guesses the meaning of each column in a ticket file. A known heading is trusted, and the keeper is asked to confirm
 // any other guess.
 import { FILTER, type SurveyedColumn, type Guess, type Meaning, type TableKind } from '#community/sheets';
-import { writtenAmount } from './amounts.ts';
-import { isTimeOfDay, writtenDate } from './dates.ts';
+import { parseAmountCell } from './amounts.ts';
+import { isTimeOfDay, parseDateCells } from './dates.ts';
 import { SUBHEADINGS } from './tables.ts';
 import {
-  headingOf,
+  recogniseHeading,
   headingWords,
-  hintIn,
+  guessHeadingMeaning,
   saysCancelled,
   saysNo,
   saysSum,
@@ -68,13 +68,14 @@ interface Candidate {
   guess: Guess<TicketMeaning>;
 }
 
-const holdsDates = ({ seen }: Candidate): boolean => seen.mostly((cell) => writtenDate(cell, ''));
-const holdsAmounts = ({ seen }: Candidate): boolean => seen.mostly(writtenAmount);
+const holdsDates = ({ seen }: Candidate): boolean => seen.mostly((cell) => parseDateCells(cell, ''));
+const holdsAmounts = ({ seen }: Candidate): boolean => seen.mostly(parseAmountCell);
 const holdsNames = ({ seen }: Candidate): boolean =>
-  seen.mostly((cell) => /\p{L}{2}/u.test(cell) && !writtenAmount(cell) && !writtenDate(cell, '') && !unitOf(cell));
+  seen.mostly((cell) => /\p{L}{2}/u.test(cell) && !parseAmountCell(cell) && !parseDateCells(cell, '') && !unitOf(cell));
 const isCode = ({ seen }: Candidate): boolean =>
   /\b(no|nr|number|code|id|ref)$|nummer$/.test(headingWords(seen.heading).join(' '));
-const hasUnit = ({ unit, seen }: Candidate): boolean => unit !== '' || seen.mostly((cell) => writtenAmount(cell)?.unit);
+const hasUnit = ({ unit, seen }: Candidate): boolean =>
+  unit !== '' || seen.mostly((cell) => parseAmountCell(cell)?.unit);
 const namesWeight = ({ seen }: Candidate): boolean => /weight|wt|gewicht|peso|poids/i.test(seen.heading);
 
 function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
@@ -87,9 +88,9 @@ function holdsSerialNumbers({ seen, unit }: Candidate): boolean {
 }
 
 /** Whether a cell's line should be imported. Undefined unless a known heading and a known word make that certain. */
-function counts(heading: string, cell: string): boolean | undefined {
-  const known = headingOf(heading)?.column;
-  const state = stateIn(heading, cell);
+function shouldImportLine(heading: string, cell: string): boolean | undefined {
+  const known = recogniseHeading(heading)?.column;
+  const state = lineStateFromCell(heading, cell);
   if (known === 'void') return saysNo(cell);
   if (known === 'remark') return state ? state === 'incoming' : WARNING_WORDS.test(cell) ? undefined : true;
   if (known !== 'direction' && known !== 'status' && known !== 'type') return undefined;
@@ -97,14 +98,14 @@ function counts(heading: string, cell: string): boolean | undefined {
 }
 
 /** The line's state according to this cell, if the cell contains a known word. */
-export function stateIn(heading: string, cell: string): ReturnType<typeof stateOf> {
-  const known = headingOf(heading)?.column;
+export function lineStateFromCell(heading: string, cell: string): ReturnType<typeof stateOf> {
+  const known = recogniseHeading(heading)?.column;
   if (saysCancelled(cell) || (headingWords(heading).some(saysCancelled) && !saysNo(cell))) return 'cancelled';
   // In a direction column, O, A and S mean out, Ausgang and saída. In a status column they could mean anything.
   return stateOf(known === 'direction' ? cell.replace(/^[oas]$/i, 'out') : cell);
 }
 
-function mayDecideLines({ seen, known, hint }: Candidate): boolean {
+function mightFilterLines({ seen, known, hint }: Candidate): boolean {
   if (seen.filled === 0) return false;
   if (seen.hasWarnings || known === 'direction' || known === 'status' || known === 'void') return true;
   if (!known && !hint && seen.holdsFlags) return true;
@@ -114,19 +115,19 @@ function mayDecideLines({ seen, known, hint }: Candidate): boolean {
   return hint === 'filter' || (isType && seen.varies);
 }
 
-class Guessing {
+class ColumnGuesser {
   private readonly columns: readonly Candidate[];
   private readonly lines: readonly (readonly string[])[];
   private readonly clues: Clues;
 
   constructor(surveyed: readonly SurveyedColumn[], lines: readonly (readonly string[])[], clues: Clues) {
     this.columns = surveyed.map((seen, index) => {
-      const known = headingOf(seen.heading)?.column;
+      const known = recogniseHeading(seen.heading)?.column;
       return {
         index,
         seen,
         known,
-        hint: known ? undefined : hintIn(seen.heading),
+        hint: known ? undefined : guessHeadingMeaning(seen.heading),
         unit: unitIn(seen.heading),
         guess: {},
       };
@@ -136,14 +137,14 @@ class Guessing {
   }
 
   guesses(): Guess<TicketMeaning>[] {
-    for (const meaning of TICKET_MEANINGS) this.byHeading(meaning);
+    for (const meaning of TICKET_MEANINGS) this.guessByHeading(meaning);
     this.findDate();
     this.findByHint('ticket', ({ seen }) => seen.mostly((cell) => /\d/.test(cell)));
     this.findByHint('source', holdsNames);
     this.findMaterial();
     this.findAmount();
     for (const column of this.free)
-      if (mayDecideLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
+      if (mightFilterLines(column) || this.showsDirection(column)) column.guess = { meaning: FILTER };
     this.doubtUnknownColumns();
     // Suggest these columns only if the keeper is being asked about others anyway.
     if (this.columns.some(({ guess }) => guess.doubt)) {
@@ -168,20 +169,20 @@ class Guessing {
     return this.free.filter(({ known, hint }) => !known && !hint);
   }
 
-  private holder(meaning: TicketMeaning): Candidate | undefined {
+  private columnFor(meaning: TicketMeaning): Candidate | undefined {
     return this.columns.find(({ guess }) => guess.meaning === meaning || guess.doubt === meaning);
   }
 
   private propose(meaning: TicketMeaning, column: Candidate | undefined): void {
-    if (column && !this.holder(meaning)) column.guess = { meaning, doubt: meaning };
+    if (column && !this.columnFor(meaning)) column.guess = { meaning, doubt: meaning };
   }
 
   /** Marks the columns as candidates without suggesting one, so the keeper has to choose. */
-  private doubt(meaning: TicketMeaning, columns: readonly Candidate[]): void {
+  private markAsCandidates(meaning: TicketMeaning, columns: readonly Candidate[]): void {
     for (const column of columns) column.guess = { doubt: meaning };
   }
 
-  private byHeading(meaning: TicketMeaning): void {
+  private guessByHeading(meaning: TicketMeaning): void {
     const named = (HEADINGS[meaning] ?? []).map((word) => this.columns.filter(({ known }) => known === word));
     const alike = named.find(({ length }) => length > 0) ?? [];
     const filled = alike.filter((column) => (meaning === 'date' ? holdsDates(column) : column.seen.filled > 0));
@@ -191,15 +192,15 @@ class Guessing {
     );
     if (!first) return;
     const matters = ['date', 'material', 'net', 'gross', 'tare'].includes(meaning);
-    const rivals = matters ? others.filter((other) => !this.agree(first, other)) : [];
-    if (rivals.length > 0) this.doubt(meaning, [first, ...rivals]);
+    const rivals = matters ? others.filter((other) => !this.haveSameValues(first, other)) : [];
+    if (rivals.length > 0) this.markAsCandidates(meaning, [first, ...rivals]);
     else first.guess = { meaning };
   }
 
   /** Whether two columns have the same value in every line, converting tonnes to kilograms if needed. */
-  private agree(one: Candidate, other: Candidate): boolean {
+  private haveSameValues(one: Candidate, other: Candidate): boolean {
     const kilograms = ({ index, unit }: Candidate, cells: readonly string[]): number[] =>
-      Object.values(writtenAmount(cells[index] ?? '')?.readings ?? {}).map((amount) =>
+      Object.values(parseAmountCell(cells[index] ?? '')?.readings ?? {}).map((amount) =>
         Number((Number(amount) * (/^(TNE|ton)$/.test(unitOf(unit) ?? '') ? 1000 : 1)).toFixed(6)),
       );
     return this.lines.every(
@@ -210,7 +211,7 @@ class Guessing {
   }
 
   private findDate(): void {
-    const [date, time] = [this.holder('date'), this.holder('time')];
+    const [date, time] = [this.columnFor('date'), this.columnFor('time')];
     if ((date && holdsDates(date)) || (!date && time && holdsDates(time))) return;
     const dated = this.free.filter(holdsDates);
     // A plain number counts as a date only if its heading suggests one.
@@ -222,7 +223,7 @@ class Guessing {
   }
 
   private findByHint(meaning: TicketMeaning & Hint, fits: (column: Candidate) => boolean): void {
-    const held = this.holder(meaning);
+    const held = this.columnFor(meaning);
     if (held && held.seen.filled > 0 && !VAGUE.includes(held.known)) return;
     const isNamed = ({ hint, known }: Candidate): boolean =>
       hint === meaning || (held?.seen.filled === 0 && HEADINGS[meaning]?.some((word) => word === known) === true);
@@ -235,12 +236,12 @@ class Guessing {
   private findMaterial(): void {
     const { isMaterial, supplied } = this.clues;
     this.findByHint('material', (column) => column.unit === '' && (holdsNames(column) || isCode(column)));
-    if (supplied.includes('material') || this.holder('material') || this.holder('wasteCode')) return;
+    if (supplied.includes('material') || this.columnFor('material') || this.columnFor('wasteCode')) return;
     this.propose(
       'material',
       this.free.find(({ seen }) => seen.samples.some(isMaterial)),
     );
-    if (this.holder('material')) return;
+    if (this.columnFor('material')) return;
     const amounts = this.free.filter(
       (column) => !column.known && holdsAmounts(column) && !saysSum(column.seen.heading),
     );
@@ -251,7 +252,7 @@ class Guessing {
     );
     if (named.length === 0 && withUnits.length < 2) return;
     for (const column of [...named, ...withUnits]) column.guess = { meaning: 'perMaterial', doubt: 'perMaterial' };
-    this.doubt(
+    this.markAsCandidates(
       'perMaterial',
       this.unknown.filter((column) => amounts.includes(column)),
     );
@@ -259,19 +260,19 @@ class Guessing {
   }
 
   private findAmount(): void {
-    if (this.holder('perMaterial')) return;
-    const net = this.holder('net');
+    if (this.columnFor('perMaterial')) return;
+    const net = this.columnFor('net');
     const hinted = (hint: Hint): Candidate[] => this.free.filter((one) => one.hint === hint && holdsAmounts(one));
     if (net?.guess.meaning) this.doubtNet(net);
-    else if (!net && !(this.holder('gross') && this.holder('tare'))) {
+    else if (!net && !(this.columnFor('gross') && this.columnFor('tare'))) {
       this.propose('gross', hinted('gross')[0]);
       this.propose('tare', hinted('tare')[0]);
       const measured = this.unknown.filter((column) => holdsAmounts(column) && hasUnit(column));
       const found = [...hinted('net'), ...hinted('weight'), ...measured];
-      if (found.length > 1) this.doubt('net', found);
+      if (found.length > 1) this.markAsCandidates('net', found);
       else this.propose('net', found[0]);
     }
-    const amount = this.holder('net') ?? this.holder('gross');
+    const amount = this.columnFor('net') ?? this.columnFor('gross');
     if (amount && hasUnit(amount)) return;
     const units = this.free.filter(
       ({ seen, hint }) =>
@@ -286,7 +287,7 @@ class Guessing {
    */
   private doubtNet(net: Candidate): void {
     const isWeight = hasUnit(net) || (net.known === 'net' && namesWeight(net));
-    const [gross, tare] = [this.holder('gross'), this.holder('tare')];
+    const [gross, tare] = [this.columnFor('gross'), this.columnFor('tare')];
     // No need to ask, because each line is checked against gross minus tare.
     if (gross && tare && (isWeight || net.known === 'net')) return;
     const isRival = (other: Candidate): boolean => {
@@ -298,9 +299,11 @@ class Guessing {
       if (kind === undefined) return hasUnit(other) || net.known === 'net' || net.known === 'amount';
       return ['weight', 'quantity', 'gross', 'tare'].includes(kind);
     };
-    const rivals = this.free.filter((other) => holdsAmounts(other) && isRival(other) && !this.agree(net, other));
+    const rivals = this.free.filter(
+      (other) => holdsAmounts(other) && isRival(other) && !this.haveSameValues(net, other),
+    );
     const mayBeOther = net.known !== 'net' && tare !== undefined && (gross === undefined || net.known === 'amount');
-    if (rivals.length > 0 || mayBeOther) this.doubt('net', [net, ...rivals]);
+    if (rivals.length > 0 || mayBeOther) this.markAsCandidates('net', [net, ...rivals]);
   }
 
   /**
@@ -308,7 +311,7 @@ class Guessing {
    * a customer instead of a supplier.
    */
   private showsDirection({ seen, known }: Candidate): boolean {
-    const source = this.holder('source')?.seen;
+    const source = this.columnFor('source')?.seen;
     if (!source || !seen.varies) return false;
     const isDestination = /^(to|nach|para)$|destin|ziel|empf|consignee/i.test(seen.heading);
     if (isDestination) return seen.samples.some((name) => source.samples.includes(name));
@@ -317,23 +320,25 @@ class Guessing {
 
   /** If no column was found for the material, source or ticket number, asks about the columns with unknown headings. */
   private doubtUnknownColumns(): void {
-    const lacks = (meaning: TicketMeaning): boolean => !this.holder(meaning) && !this.clues.supplied.includes(meaning);
-    if (lacks('ticket')) this.doubt('ticket', this.unknown.filter(holdsSerialNumbers).slice(0, 1));
+    const lacks = (meaning: TicketMeaning): boolean =>
+      !this.columnFor(meaning) && !this.clues.supplied.includes(meaning);
+    if (lacks('ticket')) this.markAsCandidates('ticket', this.unknown.filter(holdsSerialNumbers).slice(0, 1));
     const names = this.unknown.filter((column) => holdsNames(column) || column.seen.heading === SUBHEADINGS);
-    if (lacks('material') && !this.holder('wasteCode') && !this.holder('perMaterial')) this.doubt('material', names);
-    else if (lacks('source')) this.doubt('source', names);
+    if (lacks('material') && !this.columnFor('wasteCode') && !this.columnFor('perMaterial'))
+      this.markAsCandidates('material', names);
+    else if (lacks('source')) this.markAsCandidates('source', names);
   }
 }
 
 /** @param lines The lines that look like loads, without titles and totals. */
-export function ticketTable(
+export function guessTicketTable(
   surveyed: readonly SurveyedColumn[],
   lines: readonly (readonly string[])[],
   clues: Clues,
 ): TableKind<TicketMeaning> {
   const missing = (meanings: readonly Meaning<TicketMeaning>[]): TicketMeaning[] => {
     const has = (meaning: TicketMeaning): boolean => meanings.includes(meaning);
-    const hasDate = has('date') || surveyed[meanings.indexOf('time')]?.mostly((cell) => writtenDate('', cell));
+    const hasDate = has('date') || surveyed[meanings.indexOf('time')]?.mostly((cell) => parseDateCells('', cell));
     const hasAmount = has('net') || has('perMaterial') || (has('gross') && has('tare'));
     return [...(hasDate ? [] : (['date'] as const)), ...(hasAmount ? [] : (['net'] as const))];
   };
@@ -342,9 +347,9 @@ export function ticketTable(
   return {
     meanings: TICKET_MEANINGS,
     repeatable: ['perMaterial'],
-    guesses: new Guessing(surveyed, lines, clues).guesses(),
+    guesses: new ColumnGuesser(surveyed, lines, clues).guesses(),
     missing,
     // "E" means incoming (Eingang, entrada), unless the column also has "I", where it may mean export.
-    counts: (heading, cell) => (/^e$/i.test(cell) && hasLetterI(heading) ? undefined : counts(heading, cell)),
+    counts: (heading, cell) => (/^e$/i.test(cell) && hasLetterI(heading) ? undefined : shouldImportLine(heading, cell)),
   };
 }

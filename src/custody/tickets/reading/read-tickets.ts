@@ -4,8 +4,8 @@ import { compare, inBaseUnit, massOf, subtract } from '#kernel';
 import { NO_MEMORY, type ColumnAnswers } from '#community/sheets';
 import { EntryReader, type Entry } from './entries.ts';
 import type { Findings, Notation } from './findings.ts';
-import { rowsIn, type Knowledge, type Row } from './rows.ts';
-import { wrongSums } from './sums.ts';
+import { readRows, type Knowledge, type Row } from './rows.ts';
+import { findWrongSums } from './sums.ts';
 import { nameKey, numberKey } from './vocabulary.ts';
 
 export interface Ticket extends Entry {
@@ -15,10 +15,10 @@ export interface Ticket extends Entry {
   readonly identity: string;
 }
 
-const materialOf = ({ material, wasteCode }: Entry): string => nameKey(material || wasteCode);
-const amountOf = ({ quantity }: Entry): string => Object.values(inBaseUnit(quantity)).join(' ');
-const loadOf = (entry: Entry): string => `${materialOf(entry)}|${nameKey(entry.source)}|${amountOf(entry)}`;
-const timeOf = ({ day, time }: Entry): string => `${day} ${time}`;
+const materialKeyOf = ({ material, wasteCode }: Entry): string => nameKey(material || wasteCode);
+const amountKeyOf = ({ quantity }: Entry): string => Object.values(inBaseUnit(quantity)).join(' ');
+const loadKeyOf = (entry: Entry): string => `${materialKeyOf(entry)}|${nameKey(entry.source)}|${amountKeyOf(entry)}`;
+const timeKeyOf = ({ day, time }: Entry): string => `${day} ${time}`;
 
 /**
  * A cancellation removes the latest ticket with the same number and amount. A negative line without a number removes
@@ -27,16 +27,20 @@ const timeOf = ({ day, time }: Entry): string => `${day} ${time}`;
 function applyCancellations(entries: readonly Entry[], findings: Findings): Entry[] {
   const incoming = entries
     .filter(({ state }) => state === 'incoming')
-    .toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)));
+    .toSorted((a, b) => timeKeyOf(a).localeCompare(timeKeyOf(b)));
   if (incoming.length === entries.length) return [...entries];
-  const [byNumber, byLoad] = [Map.groupBy(incoming, ({ ticket }) => numberKey(ticket)), Map.groupBy(incoming, loadOf)];
+  const [byNumber, byLoad] = [
+    Map.groupBy(incoming, ({ ticket }) => numberKey(ticket)),
+    Map.groupBy(incoming, loadKeyOf),
+  ];
   const removed = new Set<Entry>();
   const applied = new Set<Entry>();
   for (const entry of entries.filter(({ state }) => state !== 'incoming')) {
     const numbered = entry.ticket === '' ? undefined : byNumber.get(numberKey(entry.ticket));
     const candidates =
-      numbered ?? (entry.state === 'negative' && entry.ticket === '' ? byLoad.get(loadOf(entry)) : undefined);
-    const hasAmount = (other: Entry): boolean => entry.quantity.amount === '0' || amountOf(other) === amountOf(entry);
+      numbered ?? (entry.state === 'negative' && entry.ticket === '' ? byLoad.get(loadKeyOf(entry)) : undefined);
+    const hasAmount = (other: Entry): boolean =>
+      entry.quantity.amount === '0' || amountKeyOf(other) === amountKeyOf(entry);
     const original = candidates?.findLast((other) => !removed.has(other) && other.day <= entry.day && hasAmount(other));
     if (original) {
       removed.add(original);
@@ -54,34 +58,34 @@ function withoutRepeats(entries: readonly Entry[], findings: Findings): Entry[] 
   const seen = new Set<string>();
   return entries.filter((entry) => {
     if (entry.ticket === '') return true;
-    const key = `${numberKey(entry.ticket)}|${timeOf(entry)}|${loadOf(entry)}`;
+    const key = `${numberKey(entry.ticket)}|${timeKeyOf(entry)}|${loadKeyOf(entry)}`;
     return seen.has(key) ? findings.skip('repeated', ...entry.lines) : seen.add(key);
   });
 }
 
 /** Works out whether a column headed just "weight" holds net loads, or vehicles weighed on their way in and out. */
-function weightsIn(
+function inferWeightKind(
   { heading, cell, line, namesVehicles }: Row,
   groups: readonly (readonly Entry[])[],
   findings: Findings,
 ): Notation['weights'] {
   if (!heading('net')?.isAnyWeight || heading('tare') || !heading('ticket')) return 'net';
   const pairs = groups.filter(({ length }) => length === 2);
-  if (pairs.some((pair) => pair.filter(materialOf).length === 1 && pair.every(({ time }) => time))) return 'vehicle';
+  if (pairs.some((pair) => pair.filter(materialKeyOf).length === 1 && pair.every(({ time }) => time))) return 'vehicle';
   return pairs.length > 0 || namesVehicles ? findings.ask({ about: 'weights', line, text: cell('net') }) : 'net';
 }
 
-function loadBetween(weighings: readonly Entry[], findings: Findings): Entry | undefined {
-  const [first, second, third] = weighings.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b)));
+function combineWeighings(weighings: readonly Entry[], findings: Findings): Entry | undefined {
+  const [first, second, third] = weighings.toSorted((a, b) => timeKeyOf(a).localeCompare(timeKeyOf(b)));
   if (!first || !second) return findings.skip('open', ...weighings.flatMap(({ lines }) => lines));
-  const materials = new Set(weighings.map(materialOf).filter(Boolean));
+  const materials = new Set(weighings.map(materialKeyOf).filter(Boolean));
   if (third || materials.size > 1 || !weighings.every(({ quantity }) => massOf(quantity))) {
     return findings.fault('conflict', (third ?? second).lines[0], first.ticket);
   }
   const lines = [...first.lines, ...second.lines] as const;
   const order = compare(first.quantity, second.quantity);
   if (order <= 0) return findings.skip(order === 0 ? 'zero' : 'outgoing', ...lines);
-  const { material, wasteCode } = materialOf(first) ? first : second;
+  const { material, wasteCode } = materialKeyOf(first) ? first : second;
   const quantity = subtract(first.quantity, second.quantity);
   const isEstimate = first.isEstimate || second.isEstimate;
   return { ...first, lines, material, wasteCode, source: first.source || second.source, quantity, isEstimate };
@@ -92,7 +96,7 @@ function findConflicts(loads: readonly Entry[], findings: Findings): void {
   const numbered = loads.filter(({ ticket }) => ticket !== '');
   for (const [, second] of Map.groupBy(
     numbered,
-    (load) => `${numberKey(load.ticket)}|${load.day}|${materialOf(load)}`,
+    (load) => `${numberKey(load.ticket)}|${load.day}|${materialKeyOf(load)}`,
   ).values()) {
     if (second) findings.fault('conflict', second.lines[0], second.ticket);
   }
@@ -102,9 +106,9 @@ function findConflicts(loads: readonly Entry[], findings: Findings): void {
  * A ticket is identified by its number and day, or by all its details if it has no number. Several loads can share an
  * identity.
  */
-const identified = (entry: Entry): Ticket => ({
+const withIdentity = (entry: Entry): Ticket => ({
   ...entry,
-  identity: entry.ticket === '' ? `${timeOf(entry)}|${loadOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`,
+  identity: entry.ticket === '' ? `${timeKeyOf(entry)}|${loadKeyOf(entry)}` : `${entry.day}|${numberKey(entry.ticket)}`,
 });
 
 /**
@@ -117,7 +121,7 @@ export function* readTickets(
   findings: Findings,
   knowledge: Knowledge = { layouts: NO_MEMORY, isMaterial: () => false, supplied: [] },
 ): Generator<void, Ticket[]> {
-  const { rows, sums } = yield* rowsIn(csv, notation, knowledge, findings);
+  const { rows, sums } = yield* readRows(csv, notation, knowledge, findings);
   const reader = new EntryReader(rows, notation, findings);
   const read: Entry[] = [];
   for (const row of rows) {
@@ -133,11 +137,12 @@ export function* readTickets(
   );
   yield;
   const groups = [...Map.groupBy(incoming, (entry) => numberKey(entry.ticket) || entry).values()];
-  const weights = notation.weights ?? weightsIn(rows[0], groups, findings);
+  const weights = notation.weights ?? inferWeightKind(rows[0], groups, findings);
   if (!weights) return [];
-  const loads = weights === 'net' ? incoming : groups.flatMap((weighings) => loadBetween(weighings, findings) ?? []);
+  const loads =
+    weights === 'net' ? incoming : groups.flatMap((weighings) => combineWeighings(weighings, findings) ?? []);
   findConflicts(loads, findings);
-  if (weights === 'net') findings.wrongSums.push(...(yield* wrongSums(rows, sums, notation)));
+  if (weights === 'net') findings.wrongSums.push(...(yield* findWrongSums(rows, sums, notation)));
   yield;
-  return [...loads, ...entries.filter(({ state }) => state !== 'incoming')].map(identified);
+  return [...loads, ...entries.filter(({ state }) => state !== 'incoming')].map(withIdentity);
 }

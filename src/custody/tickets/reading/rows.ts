@@ -1,13 +1,19 @@
 // Turns a file's tables into rows with named cells, separating out titles and totals.
-import { columnStep, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community/sheets';
-import { writtenAmount } from './amounts.ts';
-import { writtenDate, type WrittenDate } from './dates.ts';
-import type { Findings } from './findings.ts';
-import { stateIn, ticketTable, type Clues, type TicketMeaning } from './guesses.ts';
-import { tablesIn, type Line, type Table } from './tables.ts';
 import {
-  headingOf,
-  hintIn,
+  resolveColumns,
+  SurveyedColumn,
+  type ColumnAnswers,
+  type ColumnStep,
+  type LayoutMemory,
+} from '#community/sheets';
+import { parseAmountCell } from './amounts.ts';
+import { parseDateCells, type WrittenDate } from './dates.ts';
+import type { Findings } from './findings.ts';
+import { lineStateFromCell, guessTicketTable, type Clues, type TicketMeaning } from './guesses.ts';
+import { readTables, type Line, type Table } from './tables.ts';
+import {
+  recogniseHeading,
+  guessHeadingMeaning,
   saysCancelled,
   saysSum,
   stateOf,
@@ -47,9 +53,9 @@ export interface Rows {
   readonly sums: SumRow[];
 }
 
-function headingFrom(text: string): Heading {
-  const known = headingOf(text)?.column;
-  const kind = known ?? hintIn(text);
+function parseHeading(text: string): Heading {
+  const known = recogniseHeading(text)?.column;
+  const kind = known ?? guessHeadingMeaning(text);
   return {
     unit: unitIn(text),
     isAnyNumber: known === 'number' || /^(#|(s|sl|sr|seq|serial|lfd)\b)/i.test(text),
@@ -67,8 +73,8 @@ class RowReader {
   constructor(table: Table, step: ColumnStep<TicketMeaning>) {
     this.table = table;
     this.step = step;
-    this.headings = table.headings.map(headingFrom);
-    this.namesVehicles = table.headings.some((text) => headingOf(text)?.column === 'vehicle');
+    this.headings = table.headings.map(parseHeading);
+    this.namesVehicles = table.headings.some((text) => recogniseHeading(text)?.column === 'vehicle');
     this.perMaterial = step.meanings.flatMap((meaning, index) => (meaning === 'perMaterial' ? [index] : []));
   }
 
@@ -109,7 +115,7 @@ class RowReader {
   private stateOf(cells: readonly string[]): Row['state'] {
     const states = this.step
       .objecting((index) => cells[index] ?? '')
-      .map((index) => stateIn(this.table.headings[index] ?? '', cells[index] ?? ''));
+      .map((index) => lineStateFromCell(this.table.headings[index] ?? '', cells[index] ?? ''));
     if (states.length === 0) return 'incoming';
     return states.includes('cancelled')
       ? 'cancelled'
@@ -117,9 +123,9 @@ class RowReader {
   }
 }
 
-function kindOf({ written }: Line, { cell }: SumRow, date: WrittenDate | undefined): 'title' | 'sum' | 'load' {
+function classifyLine({ written }: Line, { cell }: SumRow, date: WrittenDate | undefined): 'title' | 'sum' | 'load' {
   const filled = written.filter(Boolean);
-  const hasAmount = MEASURES.some((measure) => writtenAmount(cell(measure)) && filled.includes(cell(measure)));
+  const hasAmount = MEASURES.some((measure) => parseAmountCell(cell(measure)) && filled.includes(cell(measure)));
   if (!hasAmount && filled.length <= (date ? 1 : 2) && !/\d[;,|]\S|\S[;,|]\d/.test(filled.join(' ')))
     return filled.some(saysSum) ? 'sum' : 'title';
   // A supplier may be called "Total", so search the source cell only if the line has no material or no date.
@@ -127,12 +133,13 @@ function kindOf({ written }: Line, { cell }: SumRow, date: WrittenDate | undefin
     cell('material') === '' || cell('date') + cell('time') === ''
       ? filled
       : [cell('ticket'), cell('date'), cell('material')];
-  const isSum = labels.some(saysSum) || (!date && cell('date') + cell('ticket') === '' && filled.every(writtenAmount));
+  const isSum =
+    labels.some(saysSum) || (!date && cell('date') + cell('ticket') === '' && filled.every(parseAmountCell));
   const isNumbered = date !== undefined && /\d/.test(cell('ticket'));
   return isSum && !isNumbered ? 'sum' : 'load';
 }
 
-function* read(
+function* readTableRows(
   table: Table,
   step: ColumnStep<TicketMeaning>,
   { rows, sums }: Rows,
@@ -141,8 +148,8 @@ function* read(
   const reader = new RowReader(table, step);
   for (const line of table.lines) {
     for (const row of reader.rowsOf(line)) {
-      const date = writtenDate(row.cell('date'), row.cell('time'));
-      const kind = kindOf(line, row, date);
+      const date = parseDateCells(row.cell('date'), row.cell('time'));
+      const kind = classifyLine(line, row, date);
       if (kind === 'sum') sums.push(row);
       if (kind !== 'load') findings.skip(kind, row.line);
       else if (line.written.slice(table.width).some(Boolean))
@@ -155,7 +162,7 @@ function* read(
   }
 }
 
-function* stepFor(
+function* identifyColumns(
   { headings, lines }: Table,
   answers: ColumnAnswers,
   knowledge: Knowledge,
@@ -164,7 +171,7 @@ function* stepFor(
   // Sample the dated lines, because titles and totals would distort the samples and rarely have a date.
   const dated: (readonly string[])[] = [];
   for (const cells of filled) {
-    if (cells.some((cell) => writtenDate(cell, ''))) dated.push(cells);
+    if (cells.some((cell) => parseDateCells(cell, ''))) dated.push(cells);
     yield;
   }
   const loads = dated.length * 2 > filled.length ? dated : filled;
@@ -173,28 +180,28 @@ function* stepFor(
     for (const [index, column] of surveyed.entries()) column.take(cells[index] ?? '');
     yield;
   }
-  return columnStep(surveyed, ticketTable(surveyed, loads, knowledge), answers, knowledge.layouts);
+  return resolveColumns(surveyed, guessTicketTable(surveyed, loads, knowledge), answers, knowledge.layouts);
 }
 
 /** A later table without dates is only a summary of the tickets above it. */
 const isSummary = ({ headings, lines }: Table): boolean =>
-  !headings.some((heading) => hintIn(heading) === 'date') &&
-  !lines.some(({ cells }) => cells.some((cell) => !writtenAmount(cell) && writtenDate(cell, '')));
+  !headings.some((heading) => guessHeadingMeaning(heading) === 'date') &&
+  !lines.some(({ cells }) => cells.some((cell) => !parseAmountCell(cell) && parseDateCells(cell, '')));
 
-export function* rowsIn(
+export function* readRows(
   csv: Buffer,
   answers: ColumnAnswers,
   knowledge: Knowledge,
   findings: Findings,
 ): Generator<void, Rows> {
   const found: Rows = { rows: [], sums: [] };
-  const [first, ...others] = yield* tablesIn(csv, findings);
+  const [first, ...others] = yield* readTables(csv, findings);
   if (!first || first.width < 2) {
     if (findings.isClear) findings.fault('no-date-column', first?.line ?? 1, first?.headings.join());
     return found;
   }
   if (first.lines.length === 0) return found;
-  const step = yield* stepFor(first, answers, knowledge);
+  const step = yield* identifyColumns(first, answers, knowledge);
   findings.columns = step.report;
   findings.layout = step.layout;
   if (!step.isClear) {
@@ -206,15 +213,15 @@ export function* rowsIn(
     });
     return found;
   }
-  yield* read(first, step, found, findings);
+  yield* readTableRows(first, step, found, findings);
   for (const table of others.filter(({ lines }) => lines.length > 0)) {
     if (isSummary(table)) {
       findings.skip('sum', ...table.lines.map(({ line }) => line));
       continue;
     }
     // The keeper's answers apply to the first table, so any other table must be readable without them.
-    const own = yield* stepFor(table, {}, knowledge);
-    if (own.isClear) yield* read(table, own, found, findings);
+    const own = yield* identifyColumns(table, {}, knowledge);
+    if (own.isClear) yield* readTableRows(table, own, found, findings);
     else findings.fault('headings', table.line, table.headings.join(', '));
   }
   return found;

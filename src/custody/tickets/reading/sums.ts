@@ -1,6 +1,6 @@
 // Compares a file's totals with the lines above them. A mismatch suggests that lines were lost or misread.
 import { inBaseUnit, type Quantity, type Unit } from '#kernel';
-import { writtenAmount } from './amounts.ts';
+import { parseAmountCell } from './amounts.ts';
 import { EntryReader } from './entries.ts';
 import { Findings, type Notation, type WrongSum } from './findings.ts';
 import type { Row, SumRow } from './rows.ts';
@@ -17,8 +17,8 @@ type Totals = Map<string, number>;
  * Adds a line to every total that a program might print: all lines, valid lines, in minus out, or one material or
  * source.
  */
-function addTo(totals: Totals, { state, cell }: Row, { amount, unit }: Quantity): void {
-  const signed = writtenAmount(cell('net') || cell('gross'))?.isNegative ? -Number(amount) : Number(amount);
+function addToTotals(totals: Totals, { state, cell }: Row, { amount, unit }: Quantity): void {
+  const signed = parseAmountCell(cell('net') || cell('gross'))?.isNegative ? -Number(amount) : Number(amount);
   const ways = {
     all: signed,
     counted: state === 'incoming' ? signed : 0,
@@ -35,9 +35,12 @@ function addTo(totals: Totals, { state, cell }: Row, { amount, unit }: Quantity)
     totals.set(`${unit} ${part}`, (totals.get(`${unit} ${part}`) ?? 0) + value);
 }
 
-const shown = (amount: number, unit: Unit): Quantity => ({ amount: amount.toFixed(3).replace(/\.?0+$/, ''), unit });
+const toRoundedQuantity = (amount: number, unit: Unit): Quantity => ({
+  amount: amount.toFixed(3).replace(/\.?0+$/, ''),
+  unit,
+});
 
-export function* wrongSums(
+export function* findWrongSums(
   rows: readonly Row[],
   sums: readonly SumRow[],
   notation: Notation,
@@ -55,7 +58,7 @@ export function* wrongSums(
     const upTo = sum.line < (rows[0]?.line ?? 0) ? Infinity : sum.line;
     for (let row = rows[next]; row && row.line < upTo; row = rows[(next += 1)]) {
       const net = reader.netOf(row);
-      if (net) addTo(totals, row, inBaseUnit(net));
+      if (net) addToTotals(totals, row, inBaseUnit(net));
       usualUnit = row.cell('unit');
       yield;
     }
@@ -77,7 +80,8 @@ export function* wrongSums(
     const ofMaterial = `${unit} of ${sum.cell('material')}`;
     const part = sum.cell('material') && totals.has(ofMaterial) ? ofMaterial : `${unit} all`;
     const added = since(earlier.at(-1), part) || since(undefined, part);
-    if (!agrees) wrong.push({ line: sum.line, stated: { amount, unit }, added: shown(Math.abs(added), unit) });
+    if (!agrees)
+      wrong.push({ line: sum.line, stated: { amount, unit }, added: toRoundedQuantity(Math.abs(added), unit) });
     earlier.push(new Map(totals));
     yield;
   }

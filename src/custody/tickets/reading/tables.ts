@@ -1,11 +1,11 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse } from 'csv-parse/sync';
-import { MOST_COLUMNS, sheetText } from '#community/sheets';
+import { MOST_COLUMNS, readSheetText } from '#community/sheets';
 import { MOST_LINES, ticketRejections } from '../rejections.ts';
-import { writtenAmount } from './amounts.ts';
-import { writtenDate } from './dates.ts';
+import { parseAmountCell } from './amounts.ts';
+import { parseDateCells } from './dates.ts';
 import type { Findings } from './findings.ts';
-import { headingOf, saysSum, unitOf, WARNING_WORDS } from './vocabulary.ts';
+import { recogniseHeading, saysSum, unitOf, WARNING_WORDS } from './vocabulary.ts';
 
 /** The heading of an extra column added to grouped reports. It holds the subheading that each line falls under. */
 export const SUBHEADINGS = '(subheadings)';
@@ -28,7 +28,7 @@ export interface Table {
 
 type WrittenLine = Omit<Line, 'cells'>;
 
-const tidy = (cell: string): string =>
+const tidyCell = (cell: string): string =>
   cell
     .replace(/[\u200b\ufeff]/g, '')
     .replace(/\s+/g, ' ')
@@ -37,8 +37,11 @@ const tidy = (cell: string): string =>
     .replace(/^'(?=\d)|^[-–—]$/, '')
     .normalize();
 
-function linesIn(csv: Buffer, findings: Findings) {
-  const { text, delimiter, above, title, hasHeadings } = sheetText(csv, (heading) => headingOf(heading)?.column);
+function parseCsvLines(csv: Buffer, findings: Findings) {
+  const { text, delimiter, above, title, hasHeadings } = readSheetText(
+    csv,
+    (heading) => recogniseHeading(heading)?.column,
+  );
   const whole = [...text]
     .join('')
     .replace(/\r{1,2}\n|\r/g, '\n')
@@ -55,7 +58,7 @@ function linesIn(csv: Buffer, findings: Findings) {
       cell.includes('\n') && cell.split(delimiter).length >= Math.max(cells.length, 3);
     if (cells.some(swallows)) findings.fault('quotes', line);
     else if (cells.length > MOST_COLUMNS) findings.fault('too-large', line);
-    else lines.push({ line, written: cells.map(tidy) });
+    else lines.push({ line, written: cells.map(tidyCell) });
     line = above + read.lines + 1;
     return null;
   };
@@ -71,11 +74,12 @@ function linesIn(csv: Buffer, findings: Findings) {
     if (!(error instanceof CsvError)) throw error;
     return findings.fault('quotes', line);
   }
-  return { lines, title: title.map(tidy), hasHeadings };
+  return { lines, title: title.map(tidyCell), hasHeadings };
 }
 
 const hasFigures = (cells: readonly string[]): boolean => cells.some((cell) => /\d\d|^\d/.test(cell));
-const isHeadingLine = (cells: readonly string[]): boolean => !hasFigures(cells) && cells.filter(headingOf).length >= 2;
+const isHeadingLine = (cells: readonly string[]): boolean =>
+  !hasFigures(cells) && cells.filter(recogniseHeading).length >= 2;
 const isUnitLine = (cells: readonly string[]): boolean =>
   !hasFigures(cells) && cells.some(unitOf) && cells.every((cell) => cell.length <= 5 || unitOf(cell));
 
@@ -83,26 +87,26 @@ const isUnitLine = (cells: readonly string[]): boolean =>
  * Joins a second heading line, such as units, to the first. Skips a column if that would make a known heading
  * unrecognisable.
  */
-const joined = (headings: readonly string[], below: readonly string[]): string[] =>
+const joinHeadingLines = (headings: readonly string[], below: readonly string[]): string[] =>
   headings.map((heading, index) => {
     const both = `${heading} ${below[index] ?? ''}`.trim();
-    return headingOf(heading) && !headingOf(both) ? heading : both;
+    return recogniseHeading(heading) && !recogniseHeading(both) ? heading : both;
   });
 
 /** "Product: Slate" gives "Slate". Totals and page numbers are not subheadings. */
 function subheadingIn(cells: readonly string[]): string | undefined {
   const filled = cells.filter(Boolean);
-  const isLoad = filled.length === 2 && filled.some((cell) => writtenDate(cell, '')) && filled.some(writtenAmount);
+  const isLoad = filled.length === 2 && filled.some((cell) => parseDateCells(cell, '')) && filled.some(parseAmountCell);
   if (filled.length === 0 || filled.length > 2 || isLoad || filled.some(saysSum)) return undefined;
   const text = filled.join(' ');
-  const isOther = /\b(page|seite|página) \d|^sep=/i.test(text) || !(/\p{L}/u.test(text) || writtenDate(text, ''));
+  const isOther = /\b(page|seite|página) \d|^sep=/i.test(text) || !(/\p{L}/u.test(text) || parseDateCells(text, ''));
   return isOther ? undefined : text.replace(/^[\p{L} .]+: ?(?=\S)/u, '');
 }
 
 /**
  * Builds a table. If the report is grouped by subheadings, such as material or direction, they become an extra column.
  */
-function tableOf(
+function buildTable(
   line: number,
   headings: readonly string[],
   written: readonly WrittenLine[],
@@ -113,7 +117,7 @@ function tableOf(
   const groups = written.map(({ written: cells }) => {
     const subheading = subheadingIn(cells);
     current = subheading ?? current;
-    const isSum = cells.some(saysSum) || cells.filter(Boolean).every(writtenAmount);
+    const isSum = cells.some(saysSum) || cells.filter(Boolean).every(parseAmountCell);
     return subheading !== undefined || isSum ? '' : current;
   });
   const used = [...new Set(groups)].filter(Boolean);
@@ -126,8 +130,8 @@ function tableOf(
 }
 
 /** A file nearly always has one table. A new one starts wherever the headings or their units change. */
-export function* tablesIn(csv: Buffer, findings: Findings): Generator<void, Table[]> {
-  const { lines = [], title = [], hasHeadings = true } = linesIn(csv, findings) ?? {};
+export function* readTables(csv: Buffer, findings: Findings): Generator<void, Table[]> {
+  const { lines = [], title = [], hasHeadings = true } = parseCsvLines(csv, findings) ?? {};
   const [first] = lines;
   if (!first) return [];
   let head = hasHeadings ? first.written : first.written.map(() => '');
@@ -141,10 +145,10 @@ export function* tablesIn(csv: Buffer, findings: Findings): Generator<void, Tabl
     const { line, written } = one;
     const continuesHead = line === first.line + 1 && !hasFigures(written) && written.filter(Boolean).length > 2;
     if (written.join().toLowerCase() === head.join().toLowerCase()) findings.skip('title', line);
-    else if (isUnitLine(written)) begin(line, joined(head, written));
+    else if (isUnitLine(written)) begin(line, joinHeadingLines(head, written));
     else if (continuesHead) {
       findings.skip('title', line);
-      begin(line, joined(head, written));
+      begin(line, joinHeadingLines(head, written));
     } else if (isHeadingLine(written) && !written.some((cell) => cell.endsWith(':'))) {
       findings.skip('title', line);
       head = written;
@@ -155,6 +159,6 @@ export function* tablesIn(csv: Buffer, findings: Findings): Generator<void, Tabl
   return tables.map((one, at) => {
     // A later table's own title, such as "Outgoing", is the last line of the table before it.
     const above = tables[at - 1]?.lines.findLast(({ written }) => written.some(Boolean))?.written ?? [];
-    return tableOf(one.line, one.headings, one.lines, subheadingIn(above) === undefined ? title : above);
+    return buildTable(one.line, one.headings, one.lines, subheadingIn(above) === undefined ? title : above);
   });
 }

@@ -1,5 +1,5 @@
 // The words that ticket files use for columns, units and states, in English, German, Portuguese and French.
-import { warningWords } from '#community/sheets';
+import { warningWordsPattern } from '#community/sheets';
 import type { FileUnit } from './amounts.ts';
 
 const wordsIn = (text: string): string[] =>
@@ -20,7 +20,9 @@ export const nameKey = (text: string): string => wordsIn(text).join(' ') + (text
 export const numberKey = (ticket: string): string =>
   nameKey(ticket.replace(/[.,]00?$|(?<=\d)[.,'’ ](?=\d{3}\b)/g, '')).replace(/^0+(?=\d)/, '');
 
-function dictionary<Meaning extends string>(entries: Record<Meaning, string>): (text: string) => Meaning | undefined {
+function createWordLookup<Meaning extends string>(
+  entries: Record<Meaning, string>,
+): (text: string) => Meaning | undefined {
   const meanings = Object.keys(entries) as Meaning[];
   const byWord = new Map(
     meanings.flatMap((meaning) => entries[meaning].split(/\s+/).map((word) => [word, meaning] as const)),
@@ -29,7 +31,7 @@ function dictionary<Meaning extends string>(entries: Record<Meaning, string>): (
 }
 
 /** A "ton" may be metric, short or long, so the keeper is asked. */
-export const unitOf = dictionary<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>({
+export const unitOf = createWordLookup<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>({
   ton: 'ton tons tn',
   LBR: 'lb lbs pound pounds',
   KGM: 'kg kgs kgm kilo kilos kilogram kilograms kilogramm quilos',
@@ -40,7 +42,7 @@ export const unitOf = dictionary<Exclude<FileUnit, 'STN' | 'LTN'> | 'ton'>({
   H87: 'pc pcs piece pieces h87 ea each items st stk stck stuck un unid unidades pecas',
 });
 
-const columnNamed = dictionary({
+const columnNamed = createWordLookup({
   ticket: `ticket ticketno ticketnr ticketnumber ticketid docket docketno beleg belegnr belegnummer wiegeschein wiegescheinnr
     wiegescheinnummer scheinnr wiegenr talao ntalao notalao guia bon nbon nticket noticket`,
   number: 'nr no n number nummer numero id',
@@ -95,7 +97,7 @@ export function withoutUnit(heading: string): string {
 }
 
 /** Recognises a known heading, with an optional unit: `Netto (kg)`, `weight_kg`, `Menge in t`. */
-export function headingOf(text: string): { readonly column: Column; readonly unit: string } | undefined {
+export function recogniseHeading(text: string): { readonly column: Column; readonly unit: string } | undefined {
   if (MONEY.test(text)) return undefined;
   const column = columnNamed(text);
   if (column) return { column, unit: '' };
@@ -133,7 +135,7 @@ const HINTS = {
 } as const;
 export type Hint = keyof typeof HINTS;
 
-export function hintIn(heading: string): Hint | undefined {
+export function guessHeadingMeaning(heading: string): Hint | undefined {
   const words = headingWords(heading).join(' ');
   if (MONEY.test(heading)) return 'other';
   // Columns such as "Void date" and "Cancelled by user" are filled in only for cancelled tickets.
@@ -144,14 +146,14 @@ export function hintIn(heading: string): Hint | undefined {
 }
 
 /** Words suggesting that a line is not an intake. They only warn: a landfill's "sale" of disposal is an intake. */
-export const WARNING_WORDS = warningWords({
+export const WARNING_WORDS = warningWordsPattern({
   anywhere: `void cancel deleted storn ungültig ungultig gelöscht an+ul estorno outbound outgoing outward d[ei]spatch rejected
     reversal reversed duplicate fehlwiegung uitgaand warenausgang auslieferung verkauf`,
   alone: `o out output abfuhr abgang uscita aus ausg[aä]nge? sa[ií]das? sorties? salidas? uit sales? sold sell venda vente export shipped shipment shipping outflow
     transfer return(?:ed)? refund credit gutschrift abholung expedição test open pending incomplete offen aberto pendente ouvert`,
 });
 
-export const stateOf = dictionary({
+export const stateOf = createWordLookup({
   incoming: `in i e inbound incoming inward received ein eingang anlieferung annahme entrada entree ok done closed complete completed
     valid paid invoiced fertig abgeschlossen gebucht erledigt fechado concluido valido termine valide`,
   outgoing: 'out outbound outgoing outward dispatch aus ausgang auslieferung saida sortie',

@@ -1,28 +1,28 @@
 // The organisers' forms for a call for help.
 import { h } from 'preact';
 import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../commands/index.ts';
-import { callById, callsView, OCCASIONS, pledgesTo, type CallSeen } from '../index.ts';
-import { membersOnly } from '#governance';
+import { callById, callsView, OCCASIONS, pledgesTo, type CallDetails } from '../index.ts';
+import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { after, defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { rowsOf } from '#web/command-form/rows.tsx';
+import { objectListKind } from '#web/command-form/rows.tsx';
 import type { Visit } from '#web/visit.ts';
-import { helperNamed } from './call.page.tsx';
-import { causeShown } from './occasions.ts';
+import { helperName } from './call.page.tsx';
+import { describeCause } from './occasions.ts';
 import { CallItems, callsFor } from './section.tsx';
-import { pledgeNamed } from './wording.ts';
+import { describePledge } from './wording.ts';
 
-export async function theCall(visit: Visit): Promise<CallSeen & { readonly href: string }> {
-  membersOnly(visit.viewer);
+export async function requireCall(visit: Visit): Promise<CallDetails & { readonly href: string }> {
+  assertMembersOnly(visit.viewer);
   const id = visit.params['call'] ?? '';
   const call = callById(await visit.read(callsView), id, visit.now) ?? notFound('call for help', id);
   return { ...call, href: `/calls-for-help/${id}` };
 }
 
-const lists = { needs: rowsOf(NeedAsked, ['kind', 'what', 'amount', 'unit'], 'need') };
+const lists = { needs: objectListKind(NeedAsked, ['kind', 'what', 'amount', 'unit'], 'need') };
 
-const sampleOf = ({ now }: Visit, needs: readonly NeedAsked[]) => ({
+const sampleAppeal = ({ now }: Visit, needs: readonly NeedAsked[]) => ({
   title: '?',
   where: '?',
   until: after(now, { hours: 1 }),
@@ -33,10 +33,10 @@ const openingForm = commandForm(OpenCallForHelp, {
   path: 'calls-for-help/new/:occasion/:subject',
   section: 'defence',
   async subject(visit) {
-    membersOnly(visit.viewer);
+    assertMembersOnly(visit.viewer);
     const { subject = '' } = visit.params;
     const occasion = OCCASIONS.find((one) => one === visit.params['occasion']);
-    const cause = (occasion && (await causeShown(visit, { occasion, subject }))) ?? notFound('subject', subject);
+    const cause = (occasion && (await describeCause(visit, { occasion, subject }))) ?? notFound('subject', subject);
     // Show any running calls, in case somebody else has just opened one.
     const calls = (await callsFor(visit, subject)).filter(({ state }) => state !== 'ended');
     const running = h(
@@ -50,14 +50,14 @@ const openingForm = commandForm(OpenCallForHelp, {
   text: ({ callsForHelp: { open, fields } }) => ({ ...open, fields }),
   lists,
   initial: ({ occasion, title, where, until }) => ({ where, until, ...(occasion !== 'incident' && { title }) }),
-  sample: (_, visit) => sampleOf(visit, [{ kind: 'hands', what: '?', amount: 1 }]),
+  sample: (_, visit) => sampleAppeal(visit, [{ kind: 'hands', what: '?', amount: 1 }]),
   next: (_, { id }) => `/calls-for-help/${id as string}`,
 });
 
 const changingForm = commandForm(ChangeCallForHelp, {
   path: 'calls-for-help/:call/change',
   section: 'defence',
-  subject: theCall,
+  subject: requireCall,
   text: ({ callsForHelp: { change, fields } }) => ({ ...change, fields }),
   lists,
   saved: ({ title, message, where, until, needs }) => ({
@@ -68,13 +68,13 @@ const changingForm = commandForm(ChangeCallForHelp, {
     // Leave out the tallies, so that a new pledge does not count as a change to the call.
     needs: needs.map(({ need, kind, what, amount, unit }) => ({ need, kind, what, amount, ...defined({ unit }) })),
   }),
-  sample: ({ needs }, visit) => sampleOf(visit, needs),
+  sample: ({ needs }, visit) => sampleAppeal(visit, needs),
 });
 
 const endingForm = commandForm(EndCallForHelp, {
   path: 'calls-for-help/:call/end',
   section: 'defence',
-  subject: theCall,
+  subject: requireCall,
   text: (words) => words.callsForHelp.end,
 });
 
@@ -82,10 +82,10 @@ const removalForm = commandForm(RemovePledge, {
   path: 'calls-for-help/:call/pledges/:pledge/removal',
   section: 'defence',
   async subject(visit) {
-    const call = await theCall(visit);
+    const call = await requireCall(visit);
     const pledges = pledgesTo(await visit.read(callsView), call.key, visit.now);
     const pledge = pledges.find(({ key }) => key === visit.params['pledge']);
-    const named = pledge && `${helperNamed(visit, pledge)} · ${pledgeNamed(visit, call, pledge)}`;
+    const named = pledge && `${helperName(visit, pledge)} · ${describePledge(visit, call, pledge)}`;
     return { title: call.title, href: call.href, details: h('p', { class: 'big' }, named) };
   },
   text: (words) => words.callsForHelp.removal,

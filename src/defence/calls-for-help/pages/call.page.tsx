@@ -1,16 +1,16 @@
 // The two pages of a call for help: the public one behind its link, and the members' one with its pledges.
 import type { ComponentChildren } from 'preact';
-import type { Board, CallSeen, PledgeRow } from '../index.ts';
+import type { Board, CallDetails, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
 import type { Instant } from '#kernel';
 import { PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
-import { LinkToHand } from '#community/people/pages/link.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Needs } from './needs.tsx';
-import type { CauseShown } from './occasions.ts';
-import { OwnPledges, PledgeForm, PledgeMend, type OwnPledge } from './pledge.form.tsx';
-import { pledgeNamed } from './wording.ts';
+import type { CauseDetails } from './occasions.ts';
+import { OwnPledges, PledgeForm, PledgeErrorSummary, type OwnPledge } from './pledge.form.tsx';
+import { describePledge } from './wording.ts';
 
 interface BoardProps {
   readonly visit: Visit;
@@ -33,7 +33,7 @@ function Share({ visit, board, link }: BoardProps) {
   return (
     <section class="share">
       <h2>{share.title}</h2>
-      <LinkToHand visit={visit} url={visit.origin + link} label={share.code} subject={board.title} how={share.how} />
+      <ShareableLink visit={visit} url={visit.origin + link} label={share.code} subject={board.title} how={share.how} />
     </section>
   );
 }
@@ -48,9 +48,9 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
         <b>{board.title}</b>
       </h1>
       <p class="big">{words.whereAndWhen(board.where, visit.deadline(board.until))}</p>
-      {board.message !== null && <Written class="message">{board.message}</Written>}
+      {board.message !== null && <UserText class="message">{board.message}</UserText>}
       {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
-      <PledgeMend visit={visit} />
+      <PledgeErrorSummary visit={visit} />
       <div class="two">
         <div>
           <OwnPledges visit={visit} board={board} own={own} />
@@ -81,15 +81,15 @@ export function LinkPage(props: BoardProps) {
 }
 
 interface CallProps extends BoardProps {
-  readonly board: CallSeen;
-  readonly cause: CauseShown | undefined;
+  readonly board: CallDetails;
+  readonly cause: CauseDetails | undefined;
   readonly pledges: readonly PledgeRow[];
 }
 
-export const helperNamed = (visit: Visit, { by, name }: PledgeRow): string =>
+export const helperName = (visit: Visit, { by, name }: PledgeRow): string =>
   (name === null ? undefined : visit.open(name)) ?? visit.nameFirst(by ?? '');
 
-function PledgeActs({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'> & { readonly pledge: PledgeRow }) {
+function PledgeActions({ visit, board, pledge }: Pick<CallProps, 'visit' | 'board'> & { readonly pledge: PledgeRow }) {
   const { pledges: words } = visit.words.callsForHelp;
   const path = `/calls-for-help/${board.key}/pledges/${pledge.key}`;
   const remove = <a href={`${path}/removal`}>{words.remove}</a>;
@@ -115,9 +115,9 @@ function Pledges({ visit, board, pledges, organises }: CallProps & { readonly or
       <ul class="news">
         {ordered.map((pledge) => (
           <li>
-            <b>{helperNamed(visit, pledge)}</b> · {pledgeNamed(visit, board, pledge)}
+            <b>{helperName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
             <span class={pledge.state}>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
-            {organises && <PledgeActs visit={visit} board={board} pledge={pledge} />}
+            {organises && <PledgeActions visit={visit} board={board} pledge={pledge} />}
           </li>
         ))}
       </ul>

@@ -2,19 +2,19 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { MarkPledgeArrived } from '../commands/index.ts';
-import { callCode, callsView, callsWhere, linkPath, pledgesTo, receiptOf } from '../index.ts';
-import { membersOnly } from '#governance';
+import { callCode, callsView, listCalls, linkPath, pledgesTo, receiptOf } from '../index.ts';
+import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { theCall } from './call.forms.ts';
+import { requireCall } from './call.forms.ts';
 import { CallPage } from './call.page.tsx';
 import { ListPage } from './list.page.tsx';
-import { causesAtHand, causeShown } from './occasions.ts';
-import { isOwn, pledgeSent } from './pledge.form.tsx';
+import { availableCauses, describeCause } from './occasions.ts';
+import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 
 @Controller('calls-for-help')
 export class CallPages {
@@ -27,21 +27,21 @@ export class CallPages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    membersOnly(visit.viewer);
+    assertMembersOnly(visit.viewer);
     const page = { after: visit.query['cursor'] || undefined, limit: 20 };
-    const calls = callsWhere(await visit.read(callsView), visit.now, page);
-    const main = ListPage({ visit, calls, causes: await causesAtHand(visit) });
+    const calls = listCalls(await visit.read(callsView), visit.now, page);
+    const main = ListPage({ visit, calls, causes: await availableCauses(visit) });
     return this.pages.show(visit, { title: visit.words.callsForHelp.title, section: 'defence', main });
   }
 
   @Page(':call')
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const board = await theCall(visit);
-    const [link, cause] = [linkPath(this.secrets, board.key), await causeShown(visit, board)];
+    const board = await requireCall(visit);
+    const [link, cause] = [linkPath(this.secrets, board.key), await describeCause(visit, board)];
     const pledges = pledgesTo(await visit.read(callsView), board.key, visit.now);
     const own = pledges
-      .filter((pledge) => isOwn(visit, pledge))
+      .filter((pledge) => isOwnPledge(visit, pledge))
       .map((pledge) => ({ pledge, path: `${link}/pledges/${receiptOf(this.secrets, pledge.key)}` }));
     return this.pages.show(visit, {
       title: board.title,
@@ -55,8 +55,8 @@ export class CallPages {
   @Form(':call/pledges', 'one')
   @ForLinkedPersons()
   async pledge(@Visiting() visit: Visit, @Req() request: FastifyRequest, @Acting() acting: Acting): Promise<SeeOther> {
-    const { key: call, href } = await theCall(visit);
-    const command = await pledgeSent(visit, request, { call, code: callCode(this.secrets, call) });
+    const { key: call, href } = await requireCall(visit);
+    const command = await readPledgeForm(visit, request, { call, code: callCode(this.secrets, call) });
     return this.forms.carryOut(command, acting, href);
   }
 

@@ -20,8 +20,8 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { LinkPage } from './call.page.tsx';
-import { causeShown } from './occasions.ts';
-import { isOwn, pledgeSent } from './pledge.form.tsx';
+import { describeCause } from './occasions.ts';
+import { isOwnPledge, readPledgeForm } from './pledge.form.tsx';
 
 const COOKIE = 'pledges';
 const MOST_REMEMBERED = 20;
@@ -29,7 +29,7 @@ const REMEMBERED_SECONDS = 90 * 86_400;
 
 const linkOf = ({ params: { call = '', code = '' } }: Visit): Link => ({ call, code });
 
-const receiptsIn = (visit: Visit): string[] =>
+const receiptsFromCookie = (visit: Visit): string[] =>
   (visit.cookie(COOKIE)?.match(/[0-9a-f.-]+/g) ?? []).slice(-MOST_REMEMBERED);
 
 @Controller('help/:call/:code')
@@ -46,9 +46,11 @@ export class CallLinkPages {
     const tables = await visit.read(callsView);
     const seen = callByLink(tables, this.secrets, linkOf(visit), visit.now);
     const [call, link, asked] = [seen.key, linkPath(this.secrets, seen.key), visit.params['receipt']];
-    const byAccount = visit.viewer.linked ? pledgesTo(tables, call, visit.now).filter((one) => isOwn(visit, one)) : [];
+    const byAccount = visit.viewer.linked
+      ? pledgesTo(tables, call, visit.now).filter((one) => isOwnPledge(visit, one))
+      : [];
     const receipts = new Set([
-      ...receiptsIn(visit),
+      ...receiptsFromCookie(visit),
       ...byAccount.map(({ key }) => receiptOf(this.secrets, key)),
       ...(asked === undefined ? [] : [asked]),
     ]);
@@ -58,7 +60,7 @@ export class CallLinkPages {
       return pledge ? [{ pledge, path: `${link}/pledges/${receipt}` }] : [];
     });
     // Show only the gathering's start time, which is public. Everything else about the occasion stays hidden.
-    const from = seen.occasion === 'gathering' ? (await causeShown(visit, seen))?.from : undefined;
+    const from = seen.occasion === 'gathering' ? (await describeCause(visit, seen))?.from : undefined;
     const main = LinkPage({ visit, board: boardOf(seen), link, own, from });
     return this.pages.show(visit, { title: seen.title, scripts: ['share'], main });
   }
@@ -72,8 +74,8 @@ export class CallLinkPages {
   @Public()
   async pledge(@Visiting() visit: Visit, @Req() request: FastifyRequest, @Acting() acting: Acting): Promise<SeeOther> {
     this.hourly.take('pledge', request, PLEDGES_AN_HOUR);
-    const command = await pledgeSent(visit, request, linkOf(visit));
-    const receipts = receiptsIn(visit);
+    const command = await readPledgeForm(visit, request, linkOf(visit));
+    const receipts = receiptsFromCookie(visit);
     // Do not redirect to the pledge's own page: people share the URL they are on, and that one lets anybody withdraw
     // the pledge.
     const { location } = await this.forms.carryOut(command, acting, ({ id }) => {

@@ -1,14 +1,14 @@
 // The list of calls for help, and the occasions for which a new one can be opened.
-import type { CallSeen } from '../index.ts';
+import type { CallDetails } from '../index.ts';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
-import { openingPath, type CauseShown } from './occasions.ts';
+import { newCallPath, type CauseDetails } from './occasions.ts';
 import { CallItems } from './section.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly calls: Page<CallSeen>;
-  readonly causes: readonly CauseShown[];
+  readonly calls: Page<CallDetails>;
+  readonly causes: readonly CauseDetails[];
 }
 
 function Causes({ visit, causes }: Props) {
@@ -22,7 +22,7 @@ function Causes({ visit, causes }: Props) {
           <li>
             <a href={cause.href}>{cause.title}</a>
             <p class="acts">
-              <a class="btn" href={openingPath(cause)}>
+              <a class="btn" href={newCallPath(cause)}>
                 {open.title}
               </a>
             </p>

@@ -1,7 +1,7 @@
 // Shows a call's needs, each with a bar for how much has arrived, is on its way and is missing.
 import type { Board, Tally } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
-import { amountOf } from './wording.ts';
+import { formatNeedAmount } from './wording.ts';
 
 function Bar({ amount, here, onItsWay }: Tally) {
   const share = (part: number): string => `${Math.min(100, (100 * part) / amount).toFixed(1)}%`;
@@ -19,7 +19,7 @@ export function Needs({ visit, board }: { readonly visit: Visit; readonly board:
   return (
     <ul class="needs">
       {board.needs.map((need) => {
-        const amount = (part: number): string => amountOf(visit, need, part);
+        const amount = (part: number): string => formatNeedAmount(visit, need, part);
         return (
           <li>
             <h3>{need.what}</h3>

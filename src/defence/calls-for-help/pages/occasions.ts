@@ -1,8 +1,14 @@
 // Titles and links for the occasions of a call for help: incidents, gatherings and voted rallies.
 import type { Occasion } from '../index.ts';
-import { gatheringById, gatheringsAhead, gatheringsView, isAhead, isOrganiser } from '../../gatherings/index.ts';
+import {
+  gatheringById,
+  upcomingGatherings,
+  gatheringsView,
+  isUpcomingOrRunning,
+  isOrganiser,
+} from '../../gatherings/index.ts';
 import { mandatesView } from '#governance';
-import { incidentById, incidentsView, incidentsWhere } from '../../incidents/index.ts';
+import { incidentById, incidentsView, listIncidents } from '../../incidents/index.ts';
 import { after, type Instant } from '#kernel';
 import { incidentTitle } from '../../incidents/pages/subject.ts';
 import type { Visit } from '#web/visit.ts';
@@ -12,7 +18,7 @@ export interface Cause {
   readonly subject: string;
 }
 
-export interface CauseShown extends Cause {
+export interface CauseDetails extends Cause {
   readonly title: string;
   readonly href: string;
   /** The default place and deadline for a new call. */
@@ -22,9 +28,9 @@ export interface CauseShown extends Cause {
   readonly from?: Instant;
 }
 
-export const openingPath = ({ occasion, subject }: Cause): string => `/calls-for-help/new/${occasion}/${subject}`;
+export const newCallPath = ({ occasion, subject }: Cause): string => `/calls-for-help/new/${occasion}/${subject}`;
 
-export async function causeShown(visit: Visit, { occasion, subject }: Cause): Promise<CauseShown | undefined> {
+export async function describeCause(visit: Visit, { occasion, subject }: Cause): Promise<CauseDetails | undefined> {
   const cause = { occasion, subject };
   if (occasion === 'incident') {
     const row = incidentById(await visit.read(incidentsView), visit.viewer, subject);
@@ -41,14 +47,14 @@ export async function causeShown(visit: Visit, { occasion, subject }: Cause): Pr
 }
 
 /** Every occasion for which the reader could open a call now. */
-export async function causesAtHand(visit: Visit): Promise<CauseShown[]> {
+export async function availableCauses(visit: Visit): Promise<CauseDetails[]> {
   const { viewer, now } = visit;
-  const incidents = incidentsWhere(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
-  const gatherings = gatheringsAhead(await visit.read(gatheringsView), now);
+  const incidents = listIncidents(await visit.read(incidentsView), viewer, { state: 'open' }).rows;
+  const gatherings = upcomingGatherings(await visit.read(gatheringsView), now);
   const rallies = (await visit.read(mandatesView)).rally.list({ order: 'newest' }).rows;
   const named = (occasion: Occasion, rows: readonly { readonly key: string }[]) =>
-    rows.map(({ key }) => causeShown(visit, { occasion, subject: key }));
-  const organised = gatherings.filter((row) => isAhead(row) && isOrganiser(viewer, row));
+    rows.map(({ key }) => describeCause(visit, { occasion, subject: key }));
+  const organised = gatherings.filter((row) => isUpcomingOrRunning(row) && isOrganiser(viewer, row));
   const running = rallies.filter(({ until }) => now < until);
   const causes = [...named('incident', incidents), ...named('gathering', organised), ...named('rally', running)];
   return (await Promise.all(causes)).filter((cause) => cause !== undefined);

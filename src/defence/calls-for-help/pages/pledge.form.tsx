@@ -1,19 +1,23 @@
 // The pledge form, and the list of the reader's own pledges.
 import { PledgeHelp } from '../commands/index.ts';
 import type { Board, Link, PledgeRow } from '../index.ts';
-import { checked, typedIn } from '#http';
+import { createValidationPipe, submittedFieldsOf } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';
-import { fieldsOf, readFields } from '#web/command-form/fields.tsx';
-import { Field, FieldGroup, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
+import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { amountOf, pledgeNamed } from './wording.ts';
+import { formatNeedAmount, describePledge } from './wording.ts';
 
-const FIELDS = fieldsOf(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
-const validation = checked(PledgeHelp);
+const FIELDS = deriveFormFields(PledgeHelp, ['need', 'amount', 'dueAt', 'name'], []);
+const validation = createValidationPipe(PledgeHelp);
 
 /** @throws Rejection MalformedRequest */
-export function pledgeSent(visit: Visit, request: Parameters<typeof typedIn>[0], link: Link): Promise<PledgeHelp> {
-  const typed = readFields(FIELDS, new Map(typedIn(request)), visit);
+export function readPledgeForm(
+  visit: Visit,
+  request: Parameters<typeof submittedFieldsOf>[0],
+  link: Link,
+): Promise<PledgeHelp> {
+  const typed = readFields(FIELDS, new Map(submittedFieldsOf(request)), visit);
   return validation.transform({ ...typed, ...link }, { type: 'custom' }) as Promise<PledgeHelp>;
 }
 
@@ -22,7 +26,7 @@ const QUARTER = 900_000;
 const STEPS = [0, 1, 2, 3, 5, 7, 11, 15, 23, 31, 47, 63, 79];
 
 /** The arrival times to offer: on the quarter hour, from at least ten minutes ahead until the call ends. */
-function timesUntil({ now }: Visit, until: Instant): Instant[] {
+function arrivalTimes({ now }: Visit, until: Instant): Instant[] {
   const first = Math.ceil(msOf(after(now, { minutes: 10 })) / QUARTER);
   return [...STEPS.map((step) => instantOf((first + step) * QUARTER)).filter((at) => at < until), until];
 }
@@ -38,10 +42,10 @@ interface Props {
 }
 
 /** Shows a list of times if help is needed within a day, and otherwise a date picker. */
-function When({ visit, board: { until }, from }: Props) {
+function ArrivalTimeField({ visit, board: { until }, from }: Props) {
   const { say, now } = visit;
   const field = { visit, name: 'dueAt', label: visit.words.callsForHelp.pledge.dueAt };
-  const times = timesUntil(visit, until);
+  const times = arrivalTimes(visit, until);
   const start = from !== undefined && from > now && from <= until ? from : undefined;
   if (start === undefined && until <= after(now, { days: 1 })) {
     const options = times.map((at) => [say.local(at), visit.when(at)] as const);
@@ -51,9 +55,9 @@ function When({ visit, board: { until }, from }: Props) {
   return <Field {...field} type="datetime-local" value={value} max={say.local(until)} required />;
 }
 
-export function PledgeMend({ visit }: { readonly visit: Visit }) {
+export function PledgeErrorSummary({ visit }: { readonly visit: Visit }) {
   const { need, amount, dueAt, name } = visit.words.callsForHelp.pledge;
-  return <Mend visit={visit} labels={{ need, amount, dueAt, name }} />;
+  return <ErrorSummary visit={visit} labels={{ need, amount, dueAt, name }} />;
 }
 
 export function PledgeForm(props: Props) {
@@ -74,7 +78,7 @@ export function PledgeForm(props: Props) {
             <input type="radio" name="need" value={need.need} checked={chosen(need.need)} required />
             <span>{need.what}</span>
             <small>
-              {amountOf(visit, need, need.missing)} {needWords.missing}
+              {formatNeedAmount(visit, need, need.missing)} {needWords.missing}
             </small>
           </label>
         ))}
@@ -87,7 +91,7 @@ export function PledgeForm(props: Props) {
         inputMode="numeric"
         required
       />
-      <When {...props} />
+      <ArrivalTimeField {...props} />
       {!visit.viewer.linked && (
         <Field visit={visit} name="name" label={words.name} hint={words.nameHint} autocomplete="name" required />
       )}
@@ -105,7 +109,8 @@ export interface OwnPledge {
   readonly path: string;
 }
 
-export const isOwn = ({ viewer }: Visit, { by, name }: PledgeRow): boolean => by === viewer.person && name === null;
+export const isOwnPledge = ({ viewer }: Visit, { by, name }: PledgeRow): boolean =>
+  by === viewer.person && name === null;
 
 export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'> & { own: readonly OwnPledge[] }) {
   const { own: words, pledgeStates } = visit.words.callsForHelp;
@@ -116,7 +121,7 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
       <ul class="news">
         {own.map(({ pledge, path }) => (
           <li>
-            <b>{pledgeNamed(visit, board, pledge)}</b>
+            <b>{describePledge(visit, board, pledge)}</b>
             <span>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
             {['on-its-way', 'late'].includes(pledge.state) && board.state !== 'ended' && !visit.isPast && (
               <PostForm class="acts" action={`${path}/withdrawal`}>

@@ -1,26 +1,26 @@
 // The members-only section on an incident's or gathering's page that lists its calls for help and links to opening one.
 import type { VNode } from 'preact';
-import { callsView, callsWhere, type CallSeen } from '../index.ts';
+import { callsView, listCalls, type CallDetails } from '../index.ts';
 import { maySee } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { Needs } from './needs.tsx';
-import { openingPath, type Cause } from './occasions.ts';
-import { standingOf } from './wording.ts';
+import { newCallPath, type Cause } from './occasions.ts';
+import { describeCallStatus } from './wording.ts';
 
-export const CallItems = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallSeen[] }) =>
+export const CallItems = ({ visit, calls }: { readonly visit: Visit; readonly calls: readonly CallDetails[] }) =>
   calls.length === 0 ? null : (
     <ul class="news">
       {calls.map((call) => (
         <li>
           <a href={visit.to(`/calls-for-help/${call.key}`)}>{call.title}</a>
-          <span>{standingOf(visit, call)}</span>
+          <span>{describeCallStatus(visit, call)}</span>
         </li>
       ))}
     </ul>
   );
 
-export const callsFor = async (visit: Visit, subject: string): Promise<readonly CallSeen[]> =>
-  callsWhere(await visit.read(callsView), visit.now, { subject, limit: 10 }).rows;
+export const callsFor = async (visit: Visit, subject: string): Promise<readonly CallDetails[]> =>
+  listCalls(await visit.read(callsView), visit.now, { subject, limit: 10 }).rows;
 
 export async function helpSection(visit: Visit, cause: Cause & { readonly mayCall: boolean }): Promise<VNode | null> {
   if (!maySee(visit.viewer, ['community'])) return null;
@@ -47,7 +47,7 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
         <>
           <p>{words.section.about}</p>
           <p class="acts">
-            <a class="btn line" href={openingPath(cause)}>
+            <a class="btn line" href={newCallPath(cause)}>
               {words.open.title}
             </a>
           </p>
@@ -61,7 +61,7 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
 export const CallForRally = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
   visit.viewer.member && !visit.isPast ? (
     <p class="acts">
-      <a class="btn line" href={openingPath({ occasion: 'rally', subject: rally })}>
+      <a class="btn line" href={newCallPath({ occasion: 'rally', subject: rally })}>
         {visit.words.callsForHelp.open.title}
       </a>
     </p>

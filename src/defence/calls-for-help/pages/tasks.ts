@@ -1,22 +1,22 @@
 // Tasks on the Today page for calls that still need something. A task disappears once the reader has pledged.
-import { callsView, pledgesTo, runningCalls, type CallSeen } from '../index.ts';
+import { callsView, pledgesTo, runningCalls, type CallDetails } from '../index.ts';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { causeShown } from './occasions.ts';
-import { isOwn } from './pledge.form.tsx';
+import { describeCause } from './occasions.ts';
+import { isOwnPledge } from './pledge.form.tsx';
 
 /** How long before a gathering its call appears on Today. Until then it is only on the gathering's page. */
-const AHEAD = { days: 7 };
+const LEAD_TIME = { days: 7 };
 
 export async function callTasks(visit: Visit): Promise<Task[]> {
   if (visit.isPast || !visit.viewer.member) return [];
   const { now, words } = visit;
   const tables = await visit.read(callsView);
-  async function taskIn(call: CallSeen): Promise<Task[]> {
-    if (call.state !== 'open' || pledgesTo(tables, call.key, now).some((one) => isOwn(visit, one))) return [];
-    const { from = now } = (await causeShown(visit, call)) ?? {};
-    if (from > after(now, AHEAD)) return [];
+  async function taskFor(call: CallDetails): Promise<Task[]> {
+    if (call.state !== 'open' || pledgesTo(tables, call.key, now).some((one) => isOwnPledge(visit, one))) return [];
+    const { from = now } = (await describeCause(visit, call)) ?? {};
+    if (from > after(now, LEAD_TIME)) return [];
     return [
       {
         kind: 'calls-for-help',
@@ -28,5 +28,5 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
       },
     ];
   }
-  return (await Promise.all(runningCalls(tables, now).map(taskIn))).flat();
+  return (await Promise.all(runningCalls(tables, now).map(taskFor))).flat();
 }

@@ -3,23 +3,25 @@ import type { Board, Need, Pledge } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** For example `200 kg`, or `3` if the need has no unit. */
-export const amountOf = ({ say }: Visit, { unit }: Need, amount: number): string =>
+export const formatNeedAmount = ({ say }: Visit, { unit }: Need, amount: number): string =>
   unit === undefined ? say.number(amount) : `${say.number(amount)} ${unit}`;
 
 /** For example `Ice: 200 kg`. */
-export const needNamed = (visit: Visit, need: Need, amount: number): string =>
-  `${need.what}: ${amountOf(visit, need, amount)}`;
+export const describeNeed = (visit: Visit, need: Need, amount: number): string =>
+  `${need.what}: ${formatNeedAmount(visit, need, amount)}`;
 
 /** Returns an empty string if the pledge's need has since been dropped, which can happen after a withdrawal. */
-export function pledgeNamed(visit: Visit, { needs }: Board, pledge: Pledge): string {
+export function describePledge(visit: Visit, { needs }: Board, pledge: Pledge): string {
   const need = needs.find((one) => one.need === pledge.need);
-  return need ? needNamed(visit, need, pledge.amount) : '';
+  return need ? describeNeed(visit, need, pledge.amount) : '';
 }
 
 /** Lists what is still missing, or says that the call has enough or has ended. */
-export function standingOf(visit: Visit, { state, needs }: Board): string {
+export function describeCallStatus(visit: Visit, { state, needs }: Board): string {
   const words = visit.words.callsForHelp;
   if (state !== 'open') return words.states[state];
   const missing = needs.filter((need) => need.missing > 0);
-  return words.stillMissing(missing.map((need) => `${need.what} (${amountOf(visit, need, need.missing)})`).join(', '));
+  return words.stillMissing(
+    missing.map((need) => `${need.what} (${formatNeedAmount(visit, need, need.missing)})`).join(', '),
+  );
 }

@@ -1,43 +1,43 @@
 // Defence pages: refused requests with the rules behind them, and sabotage reports with their witnesses. Visibility is
 // the same as in the API.
 import { Controller } from '@nestjs/common';
-import { heapsView, thefts, type TheftRow } from '#custody/heaps';
-import { materialCustody, openTo } from '#custody';
+import { heapsView, listThefts, type TheftRow } from '#custody/heaps';
+import { materialCustodyView, requestableMaterials } from '#custody';
 import {
-  attemptsCounted,
-  attemptsSince,
+  attemptCountsFor,
+  attemptCountsSince,
   corroborationKey,
-  defenceLog,
-  refusalOnRecord,
-  refusedRequest,
-  refusedRequests,
-  sabotageReport,
-  sabotageReports,
+  defenceLogView,
+  findRecordedRefusal,
+  findRefusedRequest,
+  listRefusedRequests,
+  findSabotageReport,
+  listSabotageReports,
   type DefenceTables,
 } from '../index.ts';
 import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/commands/index.ts';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '#http';
 import { isPositive, maySee } from '#kernel';
-import { activeGroups, reportedAttempts, siphoningView, summaryOf } from '../../siphoning/index.ts';
+import { activeGroups, listReportedAttempts, siphoningView, summariseGroup } from '../../siphoning/index.ts';
 import { Trends } from '../../siphoning/services/index.ts';
 import { casesOnRefusal } from '#history/cases/pages/on-subject.tsx';
-import { incidentHeadline, incidentOfReport, incidentsOnDefence } from '../../incidents/pages/links.tsx';
+import { incidentHeadline, incidentLinkForReport, openIncidentsSection } from '../../incidents/pages/links.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
 import { linkTo, strong, type Sentence } from '#web/kit/phrase.tsx';
-import { stuffOf, what } from '#custody/lots/pages/naming.ts';
+import { materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
-import { naming } from '../../siphoning/pages/naming.ts';
+import { createSummaryNames } from '../../siphoning/pages/summary-names.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import { refusedShown } from '#web/today/outside.ts';
 import type { Visit } from '#web/visit.ts';
-import { OverviewPage, RefusedPage, type ReportRow } from './overview.page.tsx';
-import { rulesOf } from './refusal.ts';
+import { OverviewPage, RefusedRequestsPage, type ReportRow } from './overview.page.tsx';
+import { describeBlockingRules } from './refusal.ts';
 import { RefusalPage } from './refusal.page.tsx';
-import { evidenceOf, witnessOf } from '../../sabotage/pages/report.ts';
+import { evidenceOf, whyCannotCorroborate } from '../../sabotage/pages/report.ts';
 import { ReportPage } from '../../sabotage/pages/report.page.tsx';
 
 const WEEK = 7;
@@ -48,7 +48,7 @@ const MOST_ATTEMPTS = 3;
 const MOST_REPORTS = 10;
 const MOST_MATERIALS = 100;
 
-function recentTheft({ say, words }: Visit, rows: readonly TheftRow[]): readonly Sentence[] {
+function recentTheftHeadline({ say, words }: Visit, rows: readonly TheftRow[]): readonly Sentence[] {
   const isNews = rows.some(({ at, missing }) => isPositive(missing) && say.daysFromNow(at) > -WEEK);
   return isNews ? [[strong(words.custody.heaps.thefts.thisWeek)]] : [];
 }
@@ -69,49 +69,52 @@ export class DefencePages {
   async overview(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, words } = visit;
     // Members see everything, and representatives see their own parties' records. Everybody else is refused.
-    if (viewer.parties.length === 0) membersOnly(viewer);
+    if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const [defence, governance, custody, siphoning] = await Promise.all([
-      visit.read(defenceLog),
-      visit.read(protocolStatus),
-      visit.read(materialCustody),
+      visit.read(defenceLogView),
+      visit.read(protocolStatusView),
+      visit.read(materialCustodyView),
       visit.read(siphoningView),
     ]);
     const [party, after] = [visit.query['party'] || undefined, visit.query['cursor'] || undefined];
     const isList = party !== undefined || after !== undefined;
     // If the viewer acts for just one party, filter by it, so that hidden rows do not leave pages half empty.
     const [own, ...others] = maySee(viewer, ['community']) ? [] : viewer.parties;
-    const page = refusedRequests(defence, viewer, {
+    const page = listRefusedRequests(defence, viewer, {
       party: party ?? (others.length === 0 ? own : undefined),
       limit: isList ? ROWS : LATEST,
       after,
     });
-    const names = naming(visit, custody, governance);
+    const names = createSummaryNames(visit, custody, governance);
     const shown = refusedShown(
       (code) => visit.materialName(code) ?? code,
       (by) => names.rule(by).text,
     );
     const refused = { ...page, rows: page.rows.map(shown) };
     const frame = { title: words.frame.defence, section: 'defence' } as const;
-    if (isList) return this.pages.show(visit, { ...frame, main: RefusedPage({ visit, refused, party }) });
+    if (isList) return this.pages.show(visit, { ...frame, main: RefusedRequestsPage({ visit, refused, party }) });
 
     const groups = activeGroups(siphoning, visit.people, viewer);
-    const trendOf = await this.trends.weekly(visit.position, visit.say.now);
+    const trendOf = await this.trends.weeklyRefusals(visit.position, visit.say.now);
     const summaries = {
       names,
       shown: groups
         .slice(0, MOST_SUMMARIES)
-        .map((group) => ({ ...summaryOf(siphoning, viewer, group), trend: trendOf(group) })),
+        .map((group) => ({ ...summariseGroup(siphoning, viewer, group), trend: trendOf(group) })),
       others: groups.slice(MOST_SUMMARIES),
     };
-    const attempts = reportedAttempts(siphoning, viewer, visit, { limit: MOST_ATTEMPTS });
-    const reports = this.reports(visit, defence);
+    const attempts = listReportedAttempts(siphoning, viewer, visit, { limit: MOST_ATTEMPTS });
+    const reports = this.listReportRows(visit, defence);
     const taken = {
       visit,
       tables: custody,
-      page: thefts(await visit.read(heapsView), viewer, { limit: MOST_REPORTS }),
+      page: listThefts(await visit.read(heapsView), viewer, { limit: MOST_REPORTS }),
     };
-    const headline = [...recentTheft(visit, taken.page.rows), ...(await this.headline(visit, defence, reports))];
-    const incidents = await incidentsOnDefence(visit);
+    const headline = [
+      ...recentTheftHeadline(visit, taken.page.rows),
+      ...(await this.buildHeadline(visit, defence, reports)),
+    ];
+    const incidents = await openIncidentsSection(visit);
     const seen = { headline, incidents, summaries, attempts, reports, taken, refused };
     const marks = reports.map(({ position, facility, reportedAt }) => ({
       at: position,
@@ -126,21 +129,21 @@ export class DefencePages {
     const { viewer, params, now } = visit;
     const id = params['attempt'] ?? '';
     const [defence, governance, custody, mandates] = await Promise.all([
-      visit.read(defenceLog),
-      visit.read(protocolStatus),
-      visit.read(materialCustody),
+      visit.read(defenceLogView),
+      visit.read(protocolStatusView),
+      visit.read(materialCustodyView),
       visit.read(mandatesView),
     ]);
-    const row = refusedRequest(defence, viewer, id) ?? notFound('refused request', id);
-    const onRecord = refusalOnRecord(defence, viewer, id) ?? notFound('refused request', id);
-    const before = await this.views.read(protocolStatus, {
+    const row = findRefusedRequest(defence, viewer, id) ?? notFound('refused request', id);
+    const onRecord = findRecordedRefusal(defence, viewer, id) ?? notFound('refused request', id);
+    const before = await this.views.read(protocolStatusView, {
       asOf: onRecord.position - 1,
       waitFor: onRecord.position - 1,
     });
     const isMine = viewer.parties.includes(row.party);
     const catalogue = isMine ? custody.material.list({ limit: MOST_MATERIALS }).rows : [];
     const open = new Set(
-      openTo(
+      requestableMaterials(
         row.party,
         catalogue.map(({ key }) => key),
         governance,
@@ -153,9 +156,9 @@ export class DefencePages {
       row,
       isMine,
       instead,
-      stuff: stuffOf(visit, custody, row.material),
-      what: what(visit, custody, row),
-      rules: rulesOf(visit, onRecord, governance, before.tables),
+      stuff: materialInSentence(visit, custody, row.material),
+      what: describeMaterialAmount(visit, custody, row),
+      rules: describeBlockingRules(visit, onRecord, governance, before.tables),
       cases: await casesOnRefusal(visit, row),
     };
     const marks = [{ at: row.since, title: visit.words.defence.asked, time: row.at }];
@@ -172,8 +175,8 @@ export class DefencePages {
   async report(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params } = visit;
     const id = params['sabotage'] ?? '';
-    const defence = await visit.read(defenceLog);
-    const report = sabotageReport(defence, viewer, this.secrets, id, { limit: 100 }) ?? notFound('sabotage', id);
+    const defence = await visit.read(defenceLogView);
+    const report = findSabotageReport(defence, viewer, this.secrets, id, { limit: 100 }) ?? notFound('sabotage', id);
     const hasCorroborated =
       viewer.person !== undefined && defence.corroboration.get(corroborationKey(id, viewer.person)) !== undefined;
     const evidence = maySee(viewer, ['community']) ? evidenceOf(defence, report) : [];
@@ -182,8 +185,8 @@ export class DefencePages {
       title: visit.name(by),
       time: at,
     }));
-    const incident = await incidentOfReport(visit, id);
-    const seen = { report, evidence, incident, noWitness: witnessOf(visit, report, hasCorroborated) };
+    const incident = await incidentLinkForReport(visit, id);
+    const seen = { report, evidence, incident, noWitness: whyCannotCorroborate(visit, report, hasCorroborated) };
     return this.pages.show(visit, {
       title: visit.words.defence.sabotageAt(visit.name(report.facility)),
       section: 'defence',
@@ -205,9 +208,9 @@ export class DefencePages {
     return this.forms.carryOut(command, acting, `/sabotage/${command.sabotage}#files`);
   }
 
-  private reports(visit: Visit, defence: DefenceTables): readonly (ReportRow & { readonly position: number })[] {
+  private listReportRows(visit: Visit, defence: DefenceTables): readonly (ReportRow & { readonly position: number })[] {
     const { viewer } = visit;
-    return sabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows.map((row) => ({
+    return listSabotageReports(defence, viewer, this.secrets, { limit: MOST_REPORTS }).rows.map((row) => ({
       sabotage: row.key,
       position: row.since,
       facility: visit.name(row.facility),
@@ -225,7 +228,7 @@ export class DefencePages {
   }
 
   /** The headline: current incidents, this week's refusals, and the reports that are waiting for witnesses. */
-  private async headline(
+  private async buildHeadline(
     visit: Visit,
     defence: DefenceTables,
     reports: readonly ReportRow[],
@@ -239,7 +242,7 @@ export class DefencePages {
       say,
     } = visit;
     const [first] = await this.lookups.lastDays(visit, WEEK);
-    const refused = attemptsSince(attemptsCounted(defence, viewer), first?.before ?? []).reduce(
+    const refused = attemptCountsSince(attemptCountsFor(defence, viewer), first?.before ?? []).reduce(
       (sum, { all }) => sum + all,
       0,
     );
@@ -247,7 +250,7 @@ export class DefencePages {
     const [one] = open;
     const isOwn = !maySee(viewer, ['community']);
     const none = isOwn ? words.noneOfYours : words.noneThisWeek;
-    const stopped = isOwn ? 0 : await this.trends.stoppedSince(first?.begins ?? 0, visit.position);
+    const stopped = isOwn ? 0 : await this.trends.deniedOffersSince(first?.begins ?? 0, visit.position);
     const incident = await incidentHeadline(visit);
     const calm = stopped > 0 || incident.length > 0 ? [] : [none];
     return [

@@ -1,15 +1,15 @@
 // Lists the offers and sales that a protocol or a barrier stopped.
 import type { DeniedOfferRow } from '../index.ts';
 import type { Page } from '#runtime';
-import { openingPath } from '#history/cases/pages/subject.ts';
-import type { RuleNamed } from '#web/kit/rules.ts';
+import { newCasePath } from '#history/cases/pages/subject.ts';
+import type { RuleLink } from '#web/kit/rules.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export type DeniedSeen = DeniedOfferRow & { readonly what: string; readonly rules: readonly RuleNamed[] };
+export type DeniedOfferItem = DeniedOfferRow & { readonly what: string; readonly rules: readonly RuleLink[] };
 
-export function DeniedPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DeniedSeen> }) {
+export function DeniedOffersPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DeniedOfferItem> }) {
   const { words, say } = visit;
   const { defence } = words;
   return (
@@ -33,7 +33,7 @@ export function DeniedPage({ visit, page }: { readonly visit: Visit; readonly pa
                 </span>
               ))}
               <p class="foot">
-                {!visit.isPast && <a href={openingPath({ refusal: key })}>{words.cases.dispute.refusal}</a>}
+                {!visit.isPast && <a href={newCasePath({ refusal: key })}>{words.cases.dispute.refusal}</a>}
                 <a href={visit.to(`/case-files/refusal/${key}`)}>{words.caseFiles.link.download}</a>
               </p>
               <QuoteThis visit={visit} kind="refusal" subject={key} />

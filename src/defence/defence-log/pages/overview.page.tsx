@@ -1,11 +1,11 @@
 import type { ComponentChildren } from 'preact';
 import type { Page } from '#runtime';
-import { seesEverybody, type ReportedAttempt } from '../../siphoning/index.ts';
+import { maySeeAllParties, type ReportedAttempt } from '../../siphoning/index.ts';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
-import { TheftList, type TheftsSeen } from '#custody/heaps/pages/thefts.page.tsx';
-import { summaryPath } from '../../siphoning/pages/naming.ts';
+import { TheftList, type TheftsPageProps } from '#custody/heaps/pages/thefts.page.tsx';
+import { summaryPath } from '../../siphoning/pages/summary-names.ts';
 import { LatestReports } from '../../siphoning/pages/reports.page.tsx';
-import { Summaries, type SummariesSeen } from '../../siphoning/pages/summaries.page.tsx';
+import { Summaries, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
 import type { RefusedShown } from '#web/today/outside.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
@@ -25,10 +25,10 @@ export interface ReportRow {
 export interface OverviewSeen {
   readonly headline: readonly Sentence[];
   readonly incidents: ComponentChildren;
-  readonly summaries: SummariesSeen;
+  readonly summaries: SummariesData;
   readonly attempts: Page<ReportedAttempt>;
   readonly reports: readonly ReportRow[];
-  readonly taken: TheftsSeen;
+  readonly taken: TheftsPageProps;
   readonly refused: Page<RefusedShown>;
 }
 
@@ -39,7 +39,7 @@ interface RefusedProps {
   readonly party?: string | undefined;
 }
 
-function Reports({ visit, reports }: { readonly visit: Visit; readonly reports: readonly ReportRow[] }) {
+function SabotageReportList({ visit, reports }: { readonly visit: Visit; readonly reports: readonly ReportRow[] }) {
   const {
     words: { defence },
     say,
@@ -71,7 +71,7 @@ function Reports({ visit, reports }: { readonly visit: Visit; readonly reports: 
   );
 }
 
-function Refused({ visit, refused, party }: RefusedProps) {
+function RefusedRequestTable({ visit, refused, party }: RefusedProps) {
   const {
     words: { defence, readable },
     say,
@@ -126,7 +126,7 @@ function Refused({ visit, refused, party }: RefusedProps) {
 }
 
 /** A page with only the refused requests, used for one party's list and for later pages. */
-export function RefusedPage(props: RefusedProps) {
+export function RefusedRequestsPage(props: RefusedProps) {
   const { visit, party, refused } = props;
   const { defence, frame, siphoning } = visit.words;
   return (
@@ -143,16 +143,16 @@ export function RefusedPage(props: RefusedProps) {
         </p>
       )}
       <section class="lead">
-        <Refused {...props} />
+        <RefusedRequestTable {...props} />
       </section>
     </>
   );
 }
 
 /** Links to the other defence pages that the viewer may open. */
-function Ways({ visit }: { readonly visit: Visit }) {
+function DefenceLinks({ visit }: { readonly visit: Visit }) {
   const { alerts, callsForHelp, gatherings, guardians, network } = visit.words;
-  const isInside = seesEverybody(visit.viewer);
+  const isInside = maySeeAllParties(visit.viewer);
   const ways = [
     ['/network', network.title, isInside],
     ['/network/gate', network.check.title, isInside],
@@ -173,7 +173,7 @@ function Ways({ visit }: { readonly visit: Visit }) {
 export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly seen: OverviewSeen }) {
   const { defence, custody } = visit.words;
   const { headline, incidents, summaries, attempts, reports, taken, refused } = seen;
-  const isInside = seesEverybody(visit.viewer);
+  const isInside = maySeeAllParties(visit.viewer);
   return (
     <>
       <h1>
@@ -184,12 +184,12 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
         ))}
       </h1>
       {incidents}
-      <Ways visit={visit} />
+      <DefenceLinks visit={visit} />
       <div class="two">
         {(isInside || summaries.shown.length > 0) && <Summaries visit={visit} {...summaries} />}
         <div>
           {isInside && <LatestReports visit={visit} names={summaries.names} page={attempts} />}
-          {(visit.viewer.member || reports.length > 0) && <Reports visit={visit} reports={reports} />}
+          {(visit.viewer.member || reports.length > 0) && <SabotageReportList visit={visit} reports={reports} />}
           {taken.page.rows.length > 0 && (
             <section>
               <h2>{custody.heaps.thefts.title}</h2>
@@ -200,7 +200,7 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
       </div>
       <section id="refused">
         <h2>{defence.refused}</h2>
-        <Refused visit={visit} refused={refused} />
+        <RefusedRequestTable visit={visit} refused={refused} />
         <QuoteThis visit={visit} kind="total" subject="refusals" />
       </section>
       {visit.viewer.member && (

@@ -5,7 +5,7 @@ import { excerpt } from '#web/kit/excerpt.ts';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { Roll } from '#web/kit/roll.tsx';
-import { AskLink } from '#custody/handovers/pages/ask-link.tsx';
+import { RequestMaterialLink } from '#custody/handovers/pages/ask-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { RuleShown } from './refusal.ts';
@@ -23,7 +23,7 @@ export interface RefusalSeen {
   readonly instead: readonly { readonly code: string; readonly name: string }[];
 }
 
-function Rule({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
+function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown }) {
   const {
     words: { defence },
     say,
@@ -51,7 +51,7 @@ function Rule({ visit, rule }: { readonly visit: Visit; readonly rule: RuleShown
 }
 
 /** Shows what the party could request instead, and how it can challenge the rule. */
-function Instead({ visit, instead }: { readonly visit: Visit; readonly instead: RefusalSeen['instead'] }) {
+function Alternatives({ visit, instead }: { readonly visit: Visit; readonly instead: RefusalSeen['instead'] }) {
   const {
     words: { defence },
   } = visit;
@@ -69,7 +69,7 @@ function Instead({ visit, instead }: { readonly visit: Visit; readonly instead: 
             </li>
           ))}
         </ul>
-        {instead.length > 0 && <AskLink visit={visit} />}
+        {instead.length > 0 && <RequestMaterialLink visit={visit} />}
       </section>
       <section>
         <h2>{defence.wrongRule}</h2>
@@ -112,14 +112,14 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
       <div class={isMine ? 'two' : 'lead'}>
         <div>
           {rules.map((rule) => (
-            <Rule visit={visit} rule={rule} />
+            <RuleSection visit={visit} rule={rule} />
           ))}
           {seen.cases}
           <CaseFileLink visit={visit} kind="refusal" id={row.key} />
         </div>
         {isMine && (
           <div>
-            <Instead visit={visit} instead={instead} />
+            <Alternatives visit={visit} instead={instead} />
           </div>
         )}
       </div>

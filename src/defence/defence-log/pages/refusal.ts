@@ -1,11 +1,11 @@
 // Prepares a refused request for its page: the rules that blocked it, and the votes that adopted them.
 import type { Clause } from '#community';
-import { explained } from '../refusal.ts';
-import type { RefusalOnRecord } from '../index.ts';
-import { proposalFor, type Certificate, type GovernanceTables } from '#governance';
+import { explainRefusal } from '../refusal.ts';
+import type { RecordedRefusal } from '../index.ts';
+import { findVisibleProposal, type Certificate, type GovernanceTables } from '#governance';
 import { msOf, type Instant } from '#kernel';
 import { clauseInWords } from '#web/kit/clause.ts';
-import type { RollShown } from '#web/kit/roll.tsx';
+import type { RollTally } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface RuleShown {
@@ -20,13 +20,13 @@ export interface RuleShown {
     readonly to: string;
     readonly decidedAt: Instant;
     /** The number of days between the vote and the request. */ readonly days: number;
-    readonly bar: RollShown | undefined;
+    readonly bar: RollTally | undefined;
   };
 }
 
 const DAY = 86_400_000;
 
-function voteOf(
+function describeVote(
   visit: Visit,
   governance: GovernanceTables,
   {
@@ -35,7 +35,7 @@ function voteOf(
     askedAt,
   }: { readonly proposal: string; readonly enactedAt: Instant; readonly askedAt: Instant },
 ): Pick<RuleShown, 'vote'> {
-  const row = proposalFor(governance, visit.viewer, proposal);
+  const row = findVisibleProposal(governance, visit.viewer, proposal);
   if (!row) return {};
   const decidedAt = row.closesAt ?? enactedAt;
   const certificate = row.certificate as Certificate | null;
@@ -54,13 +54,13 @@ function voteOf(
 }
 
 /** `before` holds the governance tables just before the refusal, so that the rules are shown as they were then. */
-export function rulesOf(
+export function describeBlockingRules(
   visit: Visit,
-  refusal: RefusalOnRecord,
+  refusal: RecordedRefusal,
   governance: GovernanceTables,
   before: GovernanceTables,
 ): readonly RuleShown[] {
-  const { clauses, barriers } = explained(refusal, before);
+  const { clauses, barriers } = explainRefusal(refusal, before);
   const protocols = [...new Set(clauses.map(({ protocol }) => protocol))].flatMap((code): RuleShown[] => {
     const text = before.protocol.get(code);
     if (!text) return [];
@@ -74,7 +74,7 @@ export function rulesOf(
         to: `/protocols/${code}`,
         prose: text.prose,
         says,
-        ...voteOf(visit, governance, { proposal: text.proposal, enactedAt: text.enactedAt, askedAt: refusal.at }),
+        ...describeVote(visit, governance, { proposal: text.proposal, enactedAt: text.enactedAt, askedAt: refusal.at }),
       },
     ];
   });
@@ -87,7 +87,7 @@ export function rulesOf(
         to: `/barriers/${barrier}`,
         prose: '',
         says: [words],
-        ...voteOf(visit, governance, { proposal: barrier, enactedAt: milestone.at, askedAt: refusal.at }),
+        ...describeVote(visit, governance, { proposal: barrier, enactedAt: milestone.at, askedAt: refusal.at }),
       },
     ];
   });

@@ -1,15 +1,15 @@
 // The page of a gathering: announcements first, then what is on now and next.
 import type { ComponentChildren } from 'preact';
-import { isAhead, type GatheringSeen, type TimedItem } from '../index.ts';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
-import { LinkToHand } from '#community/people/pages/link.tsx';
+import { isUpcomingOrRunning, type GatheringDetails, type TimedItem } from '../index.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { spanOf } from './list.page.tsx';
+import { formatGatheringTimes } from './list.page.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly gathering: GatheringSeen;
+  readonly gathering: GatheringDetails;
   /** Whether the reader is an organiser and can still make changes. */
   readonly organises: boolean;
   readonly help: ComponentChildren;
@@ -23,13 +23,13 @@ function Announcements({ visit, gathering, organises }: Props) {
     return (
       <div class="announcement">
         <p>{states.cancelled}</p>
-        <Written class="big">{cancelledBecause}</Written>
+        <UserText class="big">{cancelledBecause}</UserText>
       </div>
     );
-  return (isAhead(gathering) ? announcements : []).map(({ announcement, text, at }) => (
+  return (isUpcomingOrRunning(gathering) ? announcements : []).map(({ announcement, text, at }) => (
     <div class="announcement">
       <p>{announcing.posted(visit.when(at))}</p>
-      <Written class="big">{text}</Written>
+      <UserText class="big">{text}</UserText>
       {organises && (
         <PostForm class="no-print" action={`/gatherings/${key}/announcements/${announcement}/removal`}>
           <button class="btn line">{announcing.takeDown}</button>
@@ -82,7 +82,7 @@ function Programme({ visit, gathering: { programme, state } }: Props) {
   );
 }
 
-function Organising({ visit, gathering: { key } }: Props) {
+function OrganiserTools({ visit, gathering: { key } }: Props) {
   const { announcing, change, cancel } = visit.words.gatherings;
   return (
     <section class="no-print">
@@ -108,7 +108,7 @@ export function GatheringPage(props: Props) {
   const { visit, gathering, organises, help, material } = props;
   const words = visit.words.gatherings;
   const { key, title, description, where, state, by } = gathering;
-  const isToCome = isAhead(gathering) && !visit.isPast;
+  const isToCome = isUpcomingOrRunning(gathering) && !visit.isPast;
   return (
     <div class="gathering">
       <p class="when">
@@ -118,13 +118,13 @@ export function GatheringPage(props: Props) {
         <b>{title}</b>
       </h1>
       <p class="big">
-        {spanOf(visit, gathering)}
+        {formatGatheringTimes(visit, gathering)}
         <br />
         {where}
       </p>
-      <Mend visit={visit} labels={{ text: words.announcing.label }} />
+      <ErrorSummary visit={visit} labels={{ text: words.announcing.label }} />
       <Announcements {...props} />
-      {description !== null && <Written class="about">{description}</Written>}
+      {description !== null && <UserText class="about">{description}</UserText>}
       {isToCome && (
         <p class="acts no-print">
           <a class={state === 'coming' ? 'btn' : 'btn line'} href={`/gatherings/${key}/calendar`} download="event.ics">
@@ -138,12 +138,17 @@ export function GatheringPage(props: Props) {
           <Programme {...props} />
         </div>
         <div>
-          {organises && <Organising {...props} />}
+          {organises && <OrganiserTools {...props} />}
           {help}
           {isToCome && (
             <section class="share">
               <h2>{words.share}</h2>
-              <LinkToHand visit={visit} url={`${visit.origin}/gatherings/${key}`} label={words.code} subject={title} />
+              <ShareableLink
+                visit={visit}
+                url={`${visit.origin}/gatherings/${key}`}
+                label={words.code}
+                subject={title}
+              />
             </section>
           )}
           {isToCome && visit.viewer.member && !organises && <p class="soft">{words.whoCan(visit.nameFirst(by))}</p>}

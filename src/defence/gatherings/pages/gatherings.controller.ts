@@ -1,22 +1,22 @@
 // The pages for gatherings. They are public, except for the calls for help and the material report.
 import { Controller } from '@nestjs/common';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { PostAnnouncement, TakeDownAnnouncement } from '../commands/index.ts';
-import { allGatherings, gatheringsAhead, gatheringsView, isAhead, isOrganiser } from '../index.ts';
+import { allGatherings, upcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
 import { MaterialReports } from '../services/index.ts';
 import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
 import { maySee } from '#kernel';
 import { helpSection } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
-import { reportingSection } from '#chronicle/live/pages/section.tsx';
+import { livePageSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { theGathering } from './gathering.forms.ts';
+import { requireGathering } from './gathering.forms.ts';
 import { GatheringPage } from './gathering.page.tsx';
 import { ListPage } from './list.page.tsx';
-import { Material } from './material.tsx';
+import { MaterialReportSection } from './material.tsx';
 
 @Controller('gatherings')
 export class GatheringPages {
@@ -32,25 +32,29 @@ export class GatheringPages {
     const { now, query, words } = visit;
     const tables = await visit.read(gatheringsView);
     const all = allGatherings(tables, now, { after: query['cursor'] || undefined });
-    const main = ListPage({ visit, ahead: gatheringsAhead(tables, now), all });
+    const main = ListPage({ visit, ahead: upcomingGatherings(tables, now), all });
     return this.pages.show(visit, { title: words.gatherings.title, section: 'today', main });
   }
 
   @Page(':gathering')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const gathering = await theGathering(visit);
+    const gathering = await requireGathering(visit);
     const { key, title, state } = gathering;
-    const organises = isOrganiser(visit.viewer, gathering) && isAhead(gathering) && !visit.isPast;
+    const organises = isOrganiser(visit.viewer, gathering) && isUpcomingOrRunning(gathering) && !visit.isPast;
     const help = await helpSection(visit, { occasion: 'gathering', subject: key, mayCall: organises });
-    const live = await reportingSection(visit, { occasion: 'gathering', page: key, isAhead: isAhead(gathering) });
+    const live = await livePageSection(visit, {
+      occasion: 'gathering',
+      page: key,
+      isAhead: isUpcomingOrRunning(gathering),
+    });
     const material =
       state === 'over' &&
       maySee(visit.viewer, ['community']) &&
-      Material({
+      MaterialReportSection({
         visit,
         site: gathering.site,
-        custody: await visit.read(materialCustody),
-        report: await this.reports.of(gathering, visit.position),
+        custody: await visit.read(materialCustodyView),
+        report: await this.reports.reportFor(gathering, visit.position),
       });
     return this.pages.show(visit, {
       title,

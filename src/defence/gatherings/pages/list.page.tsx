@@ -1,18 +1,18 @@
 // The list of gatherings, and the gatherings section of the Today page.
 import type { VNode } from 'preact';
-import { gatheringsAhead, gatheringsView, type GatheringSeen } from '../index.ts';
+import { upcomingGatherings, gatheringsView, type GatheringDetails } from '../index.ts';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 
 const MOST_ON_TODAY = 3;
 
 /** For example `Saturday 20 January, 10:00 – 16:00`. */
-export function spanOf({ say }: Visit, { startsAt, endsAt }: GatheringSeen): string {
+export function formatGatheringTimes({ say }: Visit, { startsAt, endsAt }: GatheringDetails): string {
   const isOneDay = say.daysFromNow(startsAt) === say.end.daysFromNow(endsAt);
   return `${say.moment(startsAt)} – ${isOneDay ? say.end.time(endsAt) : say.end.moment(endsAt)}`;
 }
 
-function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherings: readonly GatheringSeen[] }) {
+function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherings: readonly GatheringDetails[] }) {
   const { states } = visit.words.gatherings;
   return (
     <ul class="news gatherings">
@@ -21,7 +21,7 @@ function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherin
           <a href={visit.to(`/gatherings/${one.key}`)}>{one.title}</a>
           {(one.state === 'on' || one.state === 'cancelled') && <b class={one.state}> {states[one.state]}</b>}
           <span>
-            {spanOf(visit, one)} · {one.where}
+            {formatGatheringTimes(visit, one)} · {one.where}
           </span>
           {one.state !== 'over' && one.announcements[0] && <span class="urgent">{one.announcements[0].text}</span>}
         </li>
@@ -31,7 +31,7 @@ function Items({ visit, gatherings }: { readonly visit: Visit; readonly gatherin
 }
 
 export async function gatheringsOnToday(visit: Visit): Promise<VNode | null> {
-  const ahead = gatheringsAhead(await visit.read(gatheringsView), visit.now);
+  const ahead = upcomingGatherings(await visit.read(gatheringsView), visit.now);
   const { title, list } = visit.words.gatherings;
   return ahead.length === 0 ? null : (
     <section>
@@ -46,8 +46,8 @@ export async function gatheringsOnToday(visit: Visit): Promise<VNode | null> {
 
 interface Props {
   readonly visit: Visit;
-  readonly ahead: readonly GatheringSeen[];
-  readonly all: Page<GatheringSeen>;
+  readonly ahead: readonly GatheringDetails[];
+  readonly all: Page<GatheringDetails>;
 }
 
 export function ListPage({ visit, ahead, all }: Props) {

@@ -1,7 +1,7 @@
 // Shows members the material that came in, went out or was refused at a gathering.
 import type { CustodyTables } from '#custody';
 import type { MaterialReport, MaterialTotal } from '../index.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
   readonly report: MaterialReport;
 }
 
-export function Material({ visit, custody, site, report }: Props) {
+export function MaterialReportSection({ visit, custody, site, report }: Props) {
   const { material: words } = visit.words.gatherings;
   const part = (title: string, totals: readonly MaterialTotal[]) => (
     <>
@@ -24,7 +24,7 @@ export function Material({ visit, custody, site, report }: Props) {
             {totals.map(({ material, quantity }) => (
               <tr>
                 <th scope="row">{custody.material.get(material)?.name ?? material}</th>
-                <td class="n">{exactAmount(visit, quantity)}</td>
+                <td class="n">{formatExactQuantity(visit, quantity)}</td>
               </tr>
             ))}
           </tbody>

@@ -3,26 +3,26 @@ import type { IncidentKind, PlanRow } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
-export const USUAL_NUMBER = '112';
+export const DEFAULT_EMERGENCY_NUMBER = '112';
 
 /** The zero in `+49 (0)30` is not dialled. */
-const dial = (number: string): string => `tel:${number.replace(/^(\+\d+\s*)\(0\)/, '$1').replace(/[^\d+]/g, '')}`;
+const toTelUrl = (number: string): string => `tel:${number.replace(/^(\+\d+\s*)\(0\)/, '$1').replace(/[^\d+]/g, '')}`;
 
 export function EmergencyCall({ visit, number }: { readonly visit: Visit; readonly number: string | null }) {
   const { advice } = visit.words.incidents;
   return (
     <div class="emergency">
-      <a class="btn wide" href={dial(number ?? USUAL_NUMBER)}>
-        {advice.emergency(number ?? USUAL_NUMBER)}
+      <a class="btn wide" href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
+        {advice.emergency(number ?? DEFAULT_EMERGENCY_NUMBER)}
       </a>
-      {number === null && <p class="small">{advice.usualNumber(USUAL_NUMBER)}</p>}
+      {number === null && <p class="small">{advice.usualNumber(DEFAULT_EMERGENCY_NUMBER)}</p>}
     </div>
   );
 }
 
 export const FireCall = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
-  <a class="btn line wide" href={dial(number ?? USUAL_NUMBER)}>
-    {visit.words.incidents.advice.fire(number ?? USUAL_NUMBER)}
+  <a class="btn line wide" href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
+    {visit.words.incidents.advice.fire(number ?? DEFAULT_EMERGENCY_NUMBER)}
   </a>
 );
 
@@ -41,7 +41,7 @@ export function Advice({ visit, kind, plan }: Props) {
       {phone === null ? (
         <p>{call === null ? advice.callAnybody : `${advice.call(call)}.`}</p>
       ) : (
-        <a class="btn line wide" href={dial(phone)}>
+        <a class="btn line wide" href={toTelUrl(phone)}>
           {advice.call([call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', '))}
         </a>
       )}

@@ -1,16 +1,16 @@
 // The page that an alarm label opens, with five buttons. The alarm island reveals the parts that start hidden.
 import { ALARM_KINDS, type AlarmKind } from '../index.ts';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Advice, EmergencyCall, FireCall } from './advice.tsx';
-import type { SiteShown } from './sites.ts';
+import type { AlarmSite } from './sites.ts';
 
 interface Props {
   readonly visit: Visit;
   /** The site on the scanned label, if any. */
-  readonly site: SiteShown | undefined;
+  readonly site: AlarmSite | undefined;
   /** The sites to choose from when no label was scanned. */
-  readonly others: readonly SiteShown[];
+  readonly others: readonly AlarmSite[];
   readonly number: string | null;
 }
 
@@ -23,7 +23,7 @@ const ICONS: Readonly<Record<AlarmKind, string>> = {
   other: 'M9 1h6l-1 14h-4zm3 16a3 3 0 1 1 0 6 3 3 0 0 1 0-6z',
 };
 
-function Tapped({ visit, site, others, number }: Props) {
+function AfterTapPanel({ visit, site, others, number }: Props) {
   const { alarm: words } = visit.words.incidents;
   return (
     <div class="tapped" hidden>
@@ -104,8 +104,8 @@ export function AlarmPage(props: Props) {
         {site ? <b>{site.name}</b> : <b data-unnamed={words.onTheLabel}>{others.length > 0 && words.noPlace}</b>}
         {site && <a href="/alarm">{words.elsewhere}</a>}
       </p>
-      <Mend visit={visit} />
-      <Tapped {...props} />
+      <ErrorSummary visit={visit} />
+      <AfterTapPanel {...props} />
       {others.length > 0 && (
         <details class="sites">
           <summary>{words.choosePlace}</summary>

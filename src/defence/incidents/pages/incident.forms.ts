@@ -1,19 +1,19 @@
 // Forms for closing an incident, and for editing alarm plans and the emergency number.
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
 import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../commands/index.ts';
 import { emergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { membersNamed } from '#web/kit/members.ts';
-import { USUAL_NUMBER } from './advice.tsx';
+import { searchMembers } from '#web/kit/members.ts';
+import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
 import { readSites } from './sites.ts';
-import { theIncident } from './subject.ts';
+import { requireIncident } from './subject.ts';
 
 export const closureForm = commandForm(CloseIncident, {
   path: 'incidents/:incident/closure',
   section: 'defence',
-  subject: theIncident,
+  subject: requireIncident,
   text: (words) => words.incidents.close,
   sample: () => ({ cause: '?' }),
 });
@@ -21,7 +21,7 @@ export const closureForm = commandForm(CloseIncident, {
 export const falseAlarmForm = commandForm(CloseFalseAlarm, {
   path: 'incidents/:incident/false-alarm',
   section: 'defence',
-  subject: theIncident,
+  subject: requireIncident,
   text: (words) => words.incidents.falseAlarm,
   sample: () => ({ reason: '?' }),
 });
@@ -35,7 +35,7 @@ export const planForm = commandForm(SaveAlarmPlan, {
     return { title: name, href: `/incidents/plans?site=${key}`, plan };
   },
   text: (words) => words.incidents.plan,
-  pickers: { contacts: membersNamed },
+  pickers: { contacts: searchMembers },
   saved: ({ plan }) =>
     defined({
       contacts: plan?.contacts,
@@ -50,8 +50,8 @@ export const emergencyNumberForm = commandForm(SetEmergencyNumber, {
   path: 'incidents/emergency-number',
   section: 'defence',
   async subject(visit) {
-    membersOnly(visit.viewer);
-    const number = emergencyNumber(await visit.read(incidentsView)) ?? USUAL_NUMBER;
+    assertMembersOnly(visit.viewer);
+    const number = emergencyNumber(await visit.read(incidentsView)) ?? DEFAULT_EMERGENCY_NUMBER;
     return { title: visit.words.incidents.plans.title, href: '/incidents/plans', number };
   },
   text: (words) => words.incidents.emergency,

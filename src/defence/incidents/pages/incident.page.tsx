@@ -4,17 +4,17 @@ import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Attachment } from '#web/kit/file.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Advice, EmergencyCall, FireCall } from './advice.tsx';
-import type { SiteShown } from './sites.ts';
-import { whatIsWrong } from './subject.ts';
+import type { AlarmSite } from './sites.ts';
+import { describeAlarmKinds } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly row: IncidentRow;
-  readonly site: SiteShown | undefined;
+  readonly site: AlarmSite | undefined;
   readonly number: string | null;
   readonly alarms: readonly AlarmRow[];
   readonly notes: readonly NoteRow[];
@@ -40,7 +40,7 @@ function FirstStep({ visit, row, site, number }: Props) {
 function Outcome({ visit, row, site }: Props) {
   const { outcome: words } = visit.words.incidents;
   if (row.state === 'open') return null;
-  const told: readonly (readonly [string, string | null])[] =
+  const details: readonly (readonly [string, string | null])[] =
     row.state === 'false-alarm'
       ? [[words.reason, row.cause]]
       : [
@@ -52,10 +52,10 @@ function Outcome({ visit, row, site }: Props) {
     <section class="outcome">
       <h2>{words.title}</h2>
       <p class="soft">{words.by(visit.name(row.closedBy ?? ''), visit.say.dayAndTime(row.closedAt ?? row.openedAt))}</p>
-      {told.map(([label, text]) => (
+      {details.map(([label, text]) => (
         <>
           <h3>{label}</h3>
-          {text === null ? <p class="soft">{words.nothing}</p> : <Written>{text}</Written>}
+          {text === null ? <p class="soft">{words.nothing}</p> : <UserText>{text}</UserText>}
         </>
       ))}
       {row.lost !== null && site && !visit.isPast && (
@@ -67,7 +67,7 @@ function Outcome({ visit, row, site }: Props) {
   );
 }
 
-function Raised({ visit, alarm }: { readonly visit: Visit; readonly alarm: AlarmRow }) {
+function AlarmEntry({ visit, alarm }: { readonly visit: Visit; readonly alarm: AlarmRow }) {
   const { known: words, kinds } = visit.words.incidents;
   const { by, kind, at, tappedAt, sabotage, contacts, repeats } = alarm;
   const names = visit.say.list(contacts.map((person) => visit.name(person)));
@@ -86,10 +86,10 @@ function Raised({ visit, alarm }: { readonly visit: Visit; readonly alarm: Alarm
   );
 }
 
-function Noted({ visit, fileOf, note: { by, at, text, evidence } }: Props & { readonly note: NoteRow }) {
+function NoteEntry({ visit, fileOf, note: { by, at, text, evidence } }: Props & { readonly note: NoteRow }) {
   return (
     <li>
-      {text !== null && <Written>{text}</Written>}
+      {text !== null && <UserText>{text}</UserText>}
       {text === null && evidence.length === 0 && <p class="soft">{visit.words.incidents.known.erased}</p>}
       {evidence.length > 0 && (
         <EvidenceList visit={visit} files={evidence.flatMap((hash) => fileOf(hash) ?? [])} isCredited />
@@ -101,7 +101,7 @@ function Noted({ visit, fileOf, note: { by, at, text, evidence } }: Props & { re
   );
 }
 
-function Known(props: Props) {
+function Timeline(props: Props) {
   const { visit, row, alarms, notes } = props;
   const { known: words } = visit.words.incidents;
   const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
@@ -109,7 +109,9 @@ function Known(props: Props) {
     <section id="known">
       <h2>{words.title}</h2>
       <ul class="news">
-        {entries.map((one) => ('kind' in one ? <Raised visit={visit} alarm={one} /> : <Noted {...props} note={one} />))}
+        {entries.map((one) =>
+          'kind' in one ? <AlarmEntry visit={visit} alarm={one} /> : <NoteEntry {...props} note={one} />,
+        )}
       </ul>
       {!visit.isPast && visit.viewer.member && (row.state === 'open' || visit.refused) && (
         <PostForm action={`/incidents/${row.key}/notes`}>
@@ -124,7 +126,7 @@ function Known(props: Props) {
   );
 }
 
-function Closing({ visit, row, mayClose, mayDismiss }: Props) {
+function CloseActions({ visit, row, mayClose, mayDismiss }: Props) {
   const { closing: words, close, falseAlarm } = visit.words.incidents;
   if (row.state !== 'open' || visit.isPast) return null;
   return (
@@ -165,10 +167,10 @@ export function IncidentPage(props: Props) {
       </p>
       <h1>
         {row.location !== null && `${row.location}: `}
-        <b>{whatIsWrong(visit, row)}</b>
+        <b>{describeAlarmKinds(visit, row)}</b>
       </h1>
       {isOpen ? props.reached : <p class="big">{words.states[row.state]}.</p>}
-      <Mend visit={visit} labels={{ text: words.known.text, evidence: words.known.photo }} />
+      <ErrorSummary visit={visit} labels={{ text: words.known.text, evidence: words.known.photo }} />
       <div class="two">
         <div>
           {isOpen ? <FirstStep {...props} /> : <Outcome {...props} />}
@@ -176,8 +178,8 @@ export function IncidentPage(props: Props) {
         </div>
         <div>
           {props.narrow}
-          <Known {...props} />
-          <Closing {...props} />
+          <Timeline {...props} />
+          <CloseActions {...props} />
         </div>
       </div>
     </div>

@@ -1,16 +1,16 @@
 // The pages for incidents, alarm labels and alarm plans.
 import { Controller } from '@nestjs/common';
 import { alertsView } from '#personal/alerts';
-import { defenceLog } from '../../defence-log/index.ts';
-import { membersOnly } from '#governance';
+import { defenceLogView } from '../../defence-log/index.ts';
+import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { AddIncidentNote, CloseFalseAlarm, CloseIncident } from '../commands/index.ts';
-import { alarmsIn, emergencyNumber, incidentsView, incidentsWhere, notesIn, plannedFor } from '../index.ts';
+import { incidentAlarms, emergencyNumber, incidentsView, listIncidents, incidentNotes, planSiteIds } from '../index.ts';
 import { defined } from '#kernel';
-import { Reached } from '#personal/alerts/pages/reached.tsx';
+import { AlertReach } from '#personal/alerts/pages/reached.tsx';
 import { helpSection } from '../../calls-for-help/pages/section.tsx';
 import { Forms } from '#web/forms.ts';
-import { reportingSection } from '#chronicle/live/pages/section.tsx';
+import { livePageSection } from '#chronicle/live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { responseSections } from '../../response/pages/sections.tsx';
@@ -20,7 +20,7 @@ import { IncidentPage } from './incident.page.tsx';
 import { ListPage } from './list.page.tsx';
 import { PlansPage } from './plans.page.tsx';
 import { readSites } from './sites.ts';
-import { theIncident } from './subject.ts';
+import { requireIncident } from './subject.ts';
 
 const MOST_OPEN = 500;
 
@@ -36,19 +36,19 @@ export class IncidentPages {
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const tables = await visit.read(incidentsView);
     const main = ListPage({
       visit,
-      open: incidentsWhere(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
-      all: incidentsWhere(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
+      open: listIncidents(tables, viewer, { state: 'open' }, { limit: MOST_OPEN }).rows,
+      all: listIncidents(tables, viewer, {}, defined({ after: query['cursor'] || undefined })),
     });
     return this.pages.show(visit, { title: words.incidents.title, section: 'defence', scripts: ['alarm-copy'], main });
   }
 
   @Page('plans')
   async plans(@Visiting() visit: Visit): Promise<Html> {
-    membersOnly(visit.viewer);
+    assertMembersOnly(visit.viewer);
     const [sites, id] = [await readSites(visit), visit.query['site']];
     const main = PlansPage({
       visit,
@@ -64,27 +64,27 @@ export class IncidentPages {
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { person } = visit.viewer;
     if (person === undefined) return new SeeOther(visit.signInPath);
-    const { row, title } = await theIncident(visit);
-    const [tables, defence] = [await visit.read(incidentsView), await visit.read(defenceLog)];
+    const { row, title } = await requireIncident(visit);
+    const [tables, defence] = [await visit.read(incidentsView), await visit.read(defenceLogView)];
     const may = async (command: object, sample: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&
       !(await this.commands.refusalOf(Object.assign(command, { incident: row.key }, sample), person));
     const { countdown, tasks, hold } = await responseSections(visit, row);
     const help = await helpSection(visit, { occasion: 'incident', subject: row.key, mayCall: row.state === 'open' });
-    const live = await reportingSection(visit, { occasion: 'incident', page: row.key, isAhead: row.state === 'open' });
-    const [site] = plannedFor(row);
+    const live = await livePageSection(visit, { occasion: 'incident', page: row.key, isAhead: row.state === 'open' });
+    const [site] = planSiteIds(row);
     const main = IncidentPage({
       visit,
       row,
       site: site === undefined ? undefined : (await readSites(visit)).one(site),
       number: emergencyNumber(tables),
-      alarms: alarmsIn(tables, row),
-      notes: notesIn(tables, row, visit.open),
+      alarms: incidentAlarms(tables, row),
+      notes: incidentNotes(tables, row, visit.open),
       fileOf: (hash) => defence.evidence.get(hash),
       mayClose: await may(new CloseIncident(), { cause: '?' }),
       mayDismiss: await may(new CloseFalseAlarm(), { reason: '?' }),
-      reached: Reached({ visit, alerts: await visit.read(alertsView), subject: row.key }),
+      reached: AlertReach({ visit, alerts: await visit.read(alertsView), subject: row.key }),
       wide: [countdown, tasks],
       narrow: [hold, help, live],
     });

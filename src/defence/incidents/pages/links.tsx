@@ -1,7 +1,7 @@
 // Links to the alarm and to incidents, for use on other pages.
 import type { ComponentChildren } from 'preact';
 import { assetPath } from '#http';
-import { incidentsView, incidentsWhere, seesIncidents } from '../index.ts';
+import { incidentsView, listIncidents, maySeeIncidents } from '../index.ts';
 import { linkTo, type Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { IncidentItems, RaiseButton } from './list.page.tsx';
@@ -11,17 +11,17 @@ const MOST_SHOWN = 5;
 
 /** Picks one open incident for a headline, preferring one with an injury. */
 export async function incidentHeadline(visit: Visit): Promise<readonly Sentence[]> {
-  if (!seesIncidents(visit.viewer)) return [];
-  const { rows } = incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
+  if (!maySeeIncidents(visit.viewer)) return [];
+  const { rows } = listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }, {});
   const row = rows.find(({ kinds }) => kinds.includes('hurt')) ?? rows[0];
   return row ? [[linkTo(visit.to(`/incidents/${row.key}`))(incidentTitle(visit, row), 'strong'), '.']] : [];
 }
 
-export async function incidentsOnDefence(visit: Visit): Promise<ComponentChildren> {
-  if (!seesIncidents(visit.viewer)) return null;
+export async function openIncidentsSection(visit: Visit): Promise<ComponentChildren> {
+  if (!maySeeIncidents(visit.viewer)) return null;
   const { incidents: words } = visit.words;
   const tables = await visit.read(incidentsView);
-  const { rows } = incidentsWhere(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
+  const { rows } = listIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
   return (
     <section class="lead">
       <h2>{words.list.heading(tables.incident.count({ state: 'open' }))}</h2>
@@ -48,8 +48,8 @@ export function AlarmLinks({ visit, site }: { readonly visit: Visit; readonly si
 }
 
 /** Links a sabotage report's page to its incident. Reports made before incidents were introduced have none. */
-export async function incidentOfReport(visit: Visit, sabotage: string): Promise<ComponentChildren> {
-  const [alarm] = seesIncidents(visit.viewer) ? (await visit.read(incidentsView)).alarm.scan({ sabotage }) : [];
+export async function incidentLinkForReport(visit: Visit, sabotage: string): Promise<ComponentChildren> {
+  const [alarm] = maySeeIncidents(visit.viewer) ? (await visit.read(incidentsView)).alarm.scan({ sabotage }) : [];
   return (
     alarm && (
       <p class="acts">

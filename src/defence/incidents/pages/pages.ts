@@ -1,5 +1,5 @@
 // The pages and Today tasks for alarms and incidents.
-import { incidentsView, incidentsWhere } from '../index.ts';
+import { incidentsView, listIncidents } from '../index.ts';
 import type { FeaturePages } from '#web/feature-pages.ts';
 import { AlarmPages } from './alarm.controller.ts';
 import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './incident.forms.ts';
@@ -9,7 +9,7 @@ import { incidentTitle } from './subject.ts';
 export const incidentsPages: FeaturePages = {
   routes: [AlarmPages, IncidentPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
   tasks: async (visit) =>
-    incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
+    listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
       kind: 'incidents',
       urgency: 'alarm',
       title: incidentTitle(visit, row),

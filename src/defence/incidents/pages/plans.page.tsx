@@ -1,21 +1,21 @@
 // The printable alarm labels, each shown with its site's alarm plan.
-import { PREPARERS } from '../index.ts';
+import { ALARM_PLAN_ROLES } from '../index.ts';
 import { Qr } from '#web/kit/qr.tsx';
-import { Reach } from '#community/people/pages/link.tsx';
+import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { USUAL_NUMBER } from './advice.tsx';
-import type { SiteShown } from './sites.ts';
+import { DEFAULT_EMERGENCY_NUMBER } from './advice.tsx';
+import type { AlarmSite } from './sites.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly sites: readonly SiteShown[];
+  readonly sites: readonly AlarmSite[];
   /** Whether the page was requested for a single site. */
   readonly isOne: boolean;
   readonly number: string | null;
 }
 
-const mayPrepare = ({ viewer, isPast }: Visit): boolean =>
-  !isPast && PREPARERS.some((role) => viewer.roles.includes(role));
+const mayEditPlans = ({ viewer, isPast }: Visit): boolean =>
+  !isPast && ALARM_PLAN_ROLES.some((role) => viewer.roles.includes(role));
 
 function Label({ visit, number, name, path }: Props & { readonly name: string; readonly path: string }) {
   const { label } = visit.words.incidents;
@@ -26,12 +26,12 @@ function Label({ visit, number, name, path }: Props & { readonly name: string; r
       <p>
         <b>{name}</b>
       </p>
-      <p>{label.emergency(number ?? USUAL_NUMBER)}</p>
+      <p>{label.emergency(number ?? DEFAULT_EMERGENCY_NUMBER)}</p>
     </div>
   );
 }
 
-function PlanOf({ visit, site: { key, name, href, plan } }: { readonly visit: Visit; readonly site: SiteShown }) {
+function SitePlan({ visit, site: { key, name, href, plan } }: { readonly visit: Visit; readonly site: AlarmSite }) {
   const { plans: words, plan: form } = visit.words.incidents;
   const contacts = (plan?.contacts ?? []).map((person) => visit.name(person));
   const call = [plan?.call, plan?.phone].filter(Boolean).join(', ');
@@ -48,7 +48,7 @@ function PlanOf({ visit, site: { key, name, href, plan } }: { readonly visit: Vi
         <dt>{form.fields.call.label}</dt>
         <dd>{call || words.nobody}</dd>
       </dl>
-      {mayPrepare(visit) && (
+      {mayEditPlans(visit) && (
         <p class="acts">
           <a class="btn line" href={`/incidents/plans/${key}`}>
             {form.title}
@@ -71,10 +71,10 @@ export function PlansPage(props: Props) {
         <h1>
           <b>{isOne ? words.one : words.title}</b>
         </h1>
-        <Reach visit={visit} url={visit.origin} />
+        <LocalOnlyWarning visit={visit} url={visit.origin} />
         <p class="quote">
-          {number === null ? words.noNumber(USUAL_NUMBER) : words.number(number)}{' '}
-          {mayPrepare(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
+          {number === null ? words.noNumber(DEFAULT_EMERGENCY_NUMBER) : words.number(number)}{' '}
+          {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
         </p>
         <p class="acts">
           <button class="btn" data-print hidden>
@@ -86,7 +86,7 @@ export function PlansPage(props: Props) {
       <div class="sheet">
         {sites.map((site) => (
           <section>
-            <PlanOf visit={visit} site={site} />
+            <SitePlan visit={visit} site={site} />
             <Label {...props} name={site.name} path={`/alarm/${site.key}`} />
           </section>
         ))}

@@ -1,20 +1,20 @@
 // The places and facilities that have an alarm label, each with its alarm plan.
 import { isActiveParty } from '#community';
-import { materialCustody } from '#custody';
-import { facilityById, production } from '#custody/runs';
+import { materialCustodyView } from '#custody';
+import { facilityById, productionView } from '#custody/runs';
 import {
   incidentsView,
-  planAmong,
-  plannedFor,
-  seesIncidents,
-  siteOf,
+  findAlarmPlan,
+  planSiteIds,
+  maySeeIncidents,
+  resolveSite,
   type PlanRow,
   type SiteLookup,
 } from '../index.ts';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface SiteShown {
+export interface AlarmSite {
   /** The facility's id, or the place's if there is no facility. */
   readonly key: string;
   /** Every id that one of the site's labels may carry. */
@@ -26,14 +26,14 @@ export interface SiteShown {
 
 export interface Sites {
   /** Returns undefined if the id is unknown or the reader is not a member. */
-  one(id: string): SiteShown | undefined;
+  one(id: string): AlarmSite | undefined;
   /** Sorted by name. */
-  all(): SiteShown[];
+  all(): AlarmSite[];
 }
 
 export async function readSites(visit: Visit): Promise<Sites> {
   const { people, viewer } = visit;
-  const [custody, facilities] = [await visit.read(materialCustody), await visit.read(production)];
+  const [custody, facilities] = [await visit.read(materialCustodyView), await visit.read(productionView)];
   const incidents = await visit.read(incidentsView);
   const lookup: SiteLookup = {
     place: (id) => custody.place.get(id),
@@ -42,18 +42,18 @@ export async function readSites(visit: Visit): Promise<Sites> {
       return facility && { name: facility.name, place: facility.description?.place };
     },
   };
-  const one = (id: string): SiteShown | undefined => {
-    const site = seesIncidents(viewer) ? siteOf(id, lookup) : undefined;
+  const one = (id: string): AlarmSite | undefined => {
+    const site = maySeeIncidents(viewer) ? resolveSite(id, lookup) : undefined;
     if (!site) return undefined;
     const { facility, place, location: name } = site;
-    const plan = planAmong(incidents, plannedFor(site), visit.open);
+    const plan = findAlarmPlan(incidents, planSiteIds(site), visit.open);
     if (facility === undefined) return { key: id, ids: [id], name, href: `/places/${id}`, plan };
     const ownPlace = place !== undefined && lookup.place(place)?.party === facility ? [place] : [];
     return { key: facility, ids: [facility, ...ownPlace], name, href: `/facilities/${facility}`, plan };
   };
-  const all = (): SiteShown[] => {
+  const all = (): AlarmSite[] => {
     const rows = [...[...people.party.scan({ kind: 'facility' })].filter(isActiveParty), ...custody.place.scan()];
-    return byName(rows.flatMap(({ key }) => [one(key) ?? []].flat().filter((site) => site.key === key)));
+    return sortByName(rows.flatMap(({ key }) => [one(key) ?? []].flat().filter((site) => site.key === key)));
   };
   return { one, all };
 }

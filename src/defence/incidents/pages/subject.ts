@@ -5,17 +5,17 @@ import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** Lists the kinds of all the incident's alarms. An injury always comes first, even if it was reported later. */
-export const whatIsWrong = ({ words: { incidents } }: Visit, { kinds }: IncidentRow): string =>
+export const describeAlarmKinds = ({ words: { incidents } }: Visit, { kinds }: IncidentRow): string =>
   kinds
     .toSorted((a, b) => Number(b === 'hurt') - Number(a === 'hurt'))
     .map((kind) => incidents.wrong[kind])
     .join(' · ');
 
 export const incidentTitle = (visit: Visit, row: IncidentRow): string =>
-  row.location === null ? whatIsWrong(visit, row) : `${row.location}: ${whatIsWrong(visit, row)}`;
+  row.location === null ? describeAlarmKinds(visit, row) : `${row.location}: ${describeAlarmKinds(visit, row)}`;
 
 /** Loads the incident named by the path's `:incident` parameter. */
-export async function theIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {
+export async function requireIncident(visit: Visit): Promise<Subject & { readonly row: IncidentRow }> {
   const id = visit.params['incident'] ?? '';
   const row = incidentById(await visit.read(incidentsView), visit.viewer, id) ?? notFound('incident', id);
   return { title: incidentTitle(visit, row), href: `/incidents/${id}`, row };

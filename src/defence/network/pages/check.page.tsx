@@ -1,19 +1,19 @@
 // The gate check page: the answer in one large word, the reason, and the form for the next label.
 import { ANY_OUTSIDER, type LotLeaving } from '#custody/leaving';
-import { anyLot, type CustodyTables } from '#custody';
+import { findLotUnchecked, type CustodyTables } from '#custody';
 import type { GovernanceTables, mandatesView } from '#governance';
 import { Rejection } from '#kernel';
 import type { GateCheck } from '../index.ts';
 import type { ReaderOf } from '#runtime';
 import { refusalText } from '#web/frame/refused.tsx';
 import { Field, Select } from '#web/kit/form.tsx';
-import { partiesNamed } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
-import { lotName, what } from '#custody/lots/pages/naming.ts';
-import { explainedRefusal } from '#custody/enforcement/pages/refusal.ts';
+import { listActiveParties } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
+import { lotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { explainRuleRefusal } from '#custody/enforcement/pages/refusal.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface Checked extends GateCheck {
+export interface GateCheckDetails extends GateCheck {
   readonly containerName: string | undefined;
   readonly custody: CustodyTables;
   readonly governance: GovernanceTables;
@@ -22,14 +22,14 @@ export interface Checked extends GateCheck {
 
 interface Props {
   readonly visit: Visit;
-  readonly checked: Checked;
+  readonly checked: GateCheckDetails;
 }
 
 function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeaving): readonly string[] {
   const { grounds } = visit.words.network.check;
   if (refusal) {
     const rejection = Rejection.fromJSON(refusal);
-    const byRule = explainedRefusal(visit, checked.governance, checked.mandates, rejection);
+    const byRule = explainRuleRefusal(visit, checked.governance, checked.mandates, rejection);
     if (!byRule) return [refusalText(visit, rejection)];
     const rules = byRule.rules.map(({ title, says }) => `${visit.words.materials.quoted(title)}: ${says.join(' ')}`);
     return [...byRule.barriers, ...rules];
@@ -42,11 +42,11 @@ function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeavi
 
 function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
   const { visit, checked } = props;
-  const row = anyLot(checked.custody, leaving.lot);
+  const row = findLotUnchecked(checked.custody, leaving.lot);
   return (
     <li>
       <a href={visit.to(`/lots/${leaving.lot}`)}>{lotName(visit, leaving.lot)}</a>
-      {row && `: ${what(visit, checked.custody, row)}`}
+      {row && `: ${describeMaterialAmount(visit, checked.custody, row)}`}
       {reasonsFor(props, leaving).map((reason) => (
         <p>{reason}</p>
       ))}
@@ -55,18 +55,18 @@ function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {
 }
 
 /** When viewing the past, this hidden field keeps a GET form at the same log position. */
-const Moment = ({ visit }: Pick<Props, 'visit'>) =>
+const AsOfField = ({ visit }: Pick<Props, 'visit'>) =>
   visit.isPast ? <input type="hidden" name="asOf" value={visit.position} /> : null;
 
-function Taker({ visit, checked }: Props) {
+function RecipientForm({ visit, checked }: Props) {
   const { check } = visit.words.network;
-  const outsiders = byName([...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')]);
+  const outsiders = sortByName([...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')]);
   if ((outsiders.length === 0 && checked.answer !== 'wait') || checked.lots.length === 0) return null;
   const taker = checked.lots[0]?.to ?? '';
   const options = outsiders.map(({ id, name }) => [id, name] as const);
   return (
     <form method="get" action="/network/gate" class="gate-taker">
-      <Moment visit={visit} />
+      <AsOfField visit={visit} />
       <input type="hidden" name="label" value={checked.container ?? checked.lots[0]?.lot} />
       <Select
         visit={visit}
@@ -105,7 +105,7 @@ function Answer(props: Props) {
             <Lot {...props} leaving={leaving} />
           ))}
         </ul>
-        <Taker {...props} />
+        <RecipientForm {...props} />
       </section>
     </div>
   );
@@ -116,7 +116,7 @@ export function CheckPage({
   result,
 }: {
   readonly visit: Visit;
-  readonly result: Checked | Rejection | undefined;
+  readonly result: GateCheckDetails | Rejection | undefined;
 }) {
   const { check, title } = visit.words.network;
   const { aim, denied, noCamera, notLoaded } = visit.words.custody.intake.scan;
@@ -149,7 +149,7 @@ export function CheckPage({
         data-not-loaded={notLoaded}
       />
       <form method="get" action="/network/gate">
-        <Moment visit={visit} />
+        <AsOfField visit={visit} />
         <Field
           visit={visit}
           name="label"

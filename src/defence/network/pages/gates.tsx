@@ -1,8 +1,8 @@
 // The gates section beside the map: the list of gates, the form for marking one, and a link to the gate check.
 import { PostForm, Select } from '#web/kit/form.tsx';
-import type { NetworkSeen } from './seen.ts';
+import type { NetworkPageData } from './page-data.ts';
 
-export function Gates({ seen: { visit, all } }: { readonly seen: NetworkSeen }) {
+export function Gates({ seen: { visit, all } }: { readonly seen: NetworkPageData }) {
   const { gates: words, check } = visit.words.network;
   const { viewer, isPast } = visit;
   const { gates = [], others = [] } = Object.groupBy(all.values(), ({ gate }) => (gate ? 'gates' : 'others'));

@@ -58,14 +58,14 @@ export function framesFor(places: number): readonly Frame[] {
  * The wall's distance from the centre at an angle, relative to its half axes. The shape is a slightly uneven rounded
  * square.
  */
-const reach = (angle: number): number =>
+const wallRadius = (angle: number): number =>
   (Math.abs(Math.cos(angle)) ** 3 + Math.abs(Math.sin(angle)) ** 3) ** (-1 / 3) *
   (0.97 + 0.02 * Math.sin(3 * angle + 1) + 0.01 * Math.sin(5 * angle));
 
 /** The point on the wall at an angle. The centre of the map is (0, 0). */
-export const onWall = (wall: Point, angle: number): Point => ({
-  x: wall.x * reach(angle) * Math.cos(angle),
-  y: wall.y * reach(angle) * Math.sin(angle),
+export const pointOnWall = (wall: Point, angle: number): Point => ({
+  x: wall.x * wallRadius(angle) * Math.cos(angle),
+  y: wall.y * wallRadius(angle) * Math.sin(angle),
 });
 
 interface Body {
@@ -79,7 +79,7 @@ interface Body {
 function keepInside(bodies: readonly Body[], wall: Point): void {
   for (const body of bodies) {
     const [x, y] = [(body.x ?? 0) / wall.x, (body.y ?? 0) / wall.y];
-    const excess = Math.hypot(x, y) / reach(Math.atan2(y, x));
+    const excess = Math.hypot(x, y) / wallRadius(Math.atan2(y, x));
     if (excess > 1) Object.assign(body, { x: (x * wall.x) / excess, y: (y * wall.y) / excess });
   }
 }
@@ -88,7 +88,7 @@ function keepInside(bodies: readonly Body[], wall: Point): void {
  * Runs the force simulation. A route's pull grows only when its loads double, so one more load rarely changes the
  * layout.
  */
-function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, room: number): void {
+function runSimulation(places: readonly NetworkPlace[], bodies: Body[], wall: Point, room: number): void {
   const drawn = new Set(places.map(({ key }) => key));
   const links = places.flatMap(({ key, routes }, index) =>
     routes
@@ -102,7 +102,8 @@ function settle(places: readonly NetworkPlace[], bodies: Body[], wall: Point, ro
   const inwards = ({ id }: Body): number => (joined.has(id) ? 0.02 : -0.15);
   const routes = forceLink<Body, (typeof links)[number]>(links).id(({ id }) => id);
   const alone = bodies.filter(({ id }) => !joined.has(id));
-  for (const [i, body] of alone.entries()) Object.assign(body, onWall(wall, 0.9 + (2 * Math.PI * i) / alone.length));
+  for (const [i, body] of alone.entries())
+    Object.assign(body, pointOnWall(wall, 0.9 + (2 * Math.PI * i) / alone.length));
   const simulation = forceSimulation(bodies).stop().alphaDecay(0.04);
   const run = (ticks: number): void => {
     for (let tick = 0; tick < ticks; tick++) {
@@ -134,16 +135,16 @@ export function layOut(places: readonly NetworkPlace[], { wall, room, firstGate 
   const inner = { x: (wall.x - room.x * 0.55) * squeeze, y: wall.y - room.y * 0.6 };
   const bodies = places.map(({ key }): Body => {
     const angle = angles.get(key);
-    const fixed = angle === undefined ? undefined : onWall(inner, angle);
+    const fixed = angle === undefined ? undefined : pointOnWall(inner, angle);
     return { id: key, ...(fixed && { fx: fixed.x, fy: fixed.y }) };
   });
-  settle(places, bodies, inner, room.y);
+  runSimulation(places, bodies, inner, room.y);
   return places.map((place, i) => {
     const at = { x: (bodies[i]?.x ?? 0) / squeeze, y: bodies[i]?.y ?? 0 };
     const outwards = angles.get(place.key);
     return outwards === undefined
       ? { place, x: at.x, y: at.y - 16, label: { x: at.x, y: at.y + 15 } }
-      : { place, ...onWall(wall, outwards), label: at, outwards };
+      : { place, ...pointOnWall(wall, outwards), label: at, outwards };
   });
 }
 

@@ -1,12 +1,12 @@
 // The map as a list: for screen readers, and for towns with more places than fit on the map.
 import type { NetworkPlace } from '../index.ts';
 import { NextPage } from '#custody/ledger/pages/links.tsx';
-import { stuffOf } from '#custody/lots/pages/naming.ts';
-import { coverOf, isChosen, toggling, type NetworkSeen } from './seen.ts';
+import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { barrierCoverage, isChosen, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 
 const MOST_NAMED = 3;
 
-function Place({ seen, place }: { readonly seen: NetworkSeen; readonly place: NetworkPlace }) {
+function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place: NetworkPlace }) {
   const { visit, custody, all } = seen;
   const { say, words } = visit;
   const { list, map } = words.network;
@@ -17,9 +17,9 @@ function Place({ seen, place }: { readonly seen: NetworkSeen; readonly place: Ne
         ? [...names.slice(0, MOST_NAMED), list.more(say.number(names.length - MOST_NAMED))]
         : names,
     );
-  const materials = stored.map(({ material }) => stuffOf(visit, custody, material));
+  const materials = stored.map(({ material }) => materialInSentence(visit, custody, material));
   const others = routes.map(({ other, loads }) => `${all.get(other)?.name} (${say.number(loads)})`);
-  const [chosen, cover] = [isChosen(seen, key), coverOf(place)];
+  const [chosen, cover] = [isChosen(seen, key), barrierCoverage(place)];
   return (
     <li id={`place-${key}`}>
       <div>
@@ -29,7 +29,7 @@ function Place({ seen, place }: { readonly seen: NetworkSeen; readonly place: Ne
       </div>
       <a
         class={chosen ? 'btn' : 'btn line'}
-        href={`${toggling(seen, key)}#place-${key}`}
+        href={`${toggleSelectionUrl(seen, key)}#place-${key}`}
         aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
       >
         {chosen ? list.leaveOut : list.choose}
@@ -42,7 +42,7 @@ function Place({ seen, place }: { readonly seen: NetworkSeen; readonly place: Ne
   );
 }
 
-export function PlaceList({ seen }: { readonly seen: NetworkSeen }) {
+export function PlaceList({ seen }: { readonly seen: NetworkPageData }) {
   const { visit, listed, chosen } = seen;
   const { list } = visit.words.network;
   return (

@@ -1,14 +1,14 @@
 // Draws the map: places inside a wall, joined by a thread for each load. Clicking a place selects it.
 import { framesFor, layOut, linksOf, type Frame, type Placed } from './layout.ts';
-import { coverOf, isChosen, toggling, type NetworkSeen } from './seen.ts';
-import { threadsOf, tuftAt, wallOf, waysTo } from './threads.ts';
+import { barrierCoverage, isChosen, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
+import { threadPaths, tuftPath, wallPath, roadPath } from './threads.ts';
 
 const MOST_THREADS = 300;
 const LETTERS = 15;
 const LINE = 16;
 
 /** Wraps a name onto at most two lines, truncating if needed. The link's label and the list have the full name. */
-function linesOf(name: string): string[] {
+function wrapName(name: string): string[] {
   const lines: string[] = [];
   for (const word of name.split(/\s+/)) {
     const last = lines.at(-1);
@@ -24,17 +24,17 @@ function linesOf(name: string): string[] {
 
 const radiusOf = ({ place }: Placed): number => Math.min(13, 5 + Math.floor(Math.log2(1 + place.loads)));
 
-function Spot({ seen, placed }: { readonly seen: NetworkSeen; readonly placed: Placed }) {
+function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonly placed: Placed }) {
   const { place, outwards } = placed;
   const { map, list } = seen.visit.words.network;
   const [x, y, radius] = [Math.round(placed.x), Math.round(placed.y), radiusOf(placed)];
-  const [chosen, cover, lines] = [isChosen(seen, place.key), coverOf(place), linesOf(place.name)];
+  const [chosen, cover, lines] = [isChosen(seen, place.key), barrierCoverage(place), wrapName(place.name)];
   const top = placed.label.y - (outwards === undefined ? 0 : ((lines.length - 1) * LINE) / 2 - 5);
   const notes = [place.gate && list.gate, cover && list.covered[cover]].filter(Boolean).join(', ');
   const name = notes ? `${place.name} (${notes})` : place.name;
   return (
     <a
-      href={`${toggling(seen, place.key)}#map`}
+      href={`${toggleSelectionUrl(seen, place.key)}#map`}
       class={[place.gate && 'way-in', chosen && 'chosen'].filter(Boolean).join(' ') || undefined}
       aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
     >
@@ -67,7 +67,7 @@ function Picture({
   frame,
   perThread,
 }: {
-  readonly seen: NetworkSeen;
+  readonly seen: NetworkPageData;
   readonly frame: Frame;
   readonly perThread: number;
 }) {
@@ -84,24 +84,24 @@ function Picture({
       <g aria-hidden="true">
         {placed.map(
           (one) =>
-            one.outwards !== undefined && <path class="road" d={waysTo(one, one.place.key, one.outwards, frame)} />,
+            one.outwards !== undefined && <path class="road" d={roadPath(one, one.place.key, one.outwards, frame)} />,
         )}
-        <path class="rim" d={wallOf(frame)} />
+        <path class="rim" d={wallPath(frame)} />
         {placed.map(
-          (one) => !one.place.gate && <path class="hair" d={tuftAt(one, one.place.key, radiusOf(one) * 1.6 + 6)} />,
+          (one) => !one.place.gate && <path class="hair" d={tuftPath(one, one.place.key, radiusOf(one) * 1.6 + 6)} />,
         )}
         {linksOf(placed).map((link) => (
-          <path class="thread" d={threadsOf(link, Math.ceil(link.loads / perThread)).join('')} />
+          <path class="thread" d={threadPaths(link, Math.ceil(link.loads / perThread)).join('')} />
         ))}
       </g>
       {placed.map((one) => (
-        <Spot seen={seen} placed={one} />
+        <PlaceMarker seen={seen} placed={one} />
       ))}
     </svg>
   );
 }
 
-export function NetworkMap({ seen }: { readonly seen: NetworkSeen }) {
+export function NetworkMap({ seen }: { readonly seen: NetworkPageData }) {
   const { visit, drawn, all, barriers } = seen;
   const { map, list } = visit.words.network;
   const ids = new Set(drawn.map(({ key }) => key));

@@ -1,8 +1,8 @@
 // Pages for the network of places, and for the check at a gate.
 import { Controller } from '@nestjs/common';
 import { containersView } from '#custody/containers';
-import { materialCustody } from '#custody';
-import { mandatesView, membersOnly, protocolStatus } from '#governance';
+import { materialCustodyView } from '#custody';
+import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, type Html, type SeeOther } from '#http';
 import { isUuid, Rejection } from '#kernel';
 import { MarkGate } from '../commands/index.ts';
@@ -11,12 +11,12 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { CheckPage, type Checked } from './check.page.tsx';
+import { CheckPage, type GateCheckDetails } from './check.page.tsx';
 import { NetworkPage } from './network.page.tsx';
-import { networkSeen } from './seen.ts';
+import { loadNetworkPage } from './page-data.ts';
 
 /** Returns a 4xx rejection instead of throwing it, so that a mistyped label is reported next to the form. */
-function refusalOnly(error: unknown): Rejection {
+function catchClientError(error: unknown): Rejection {
   if (error instanceof Rejection && error.status < 500) return error;
   throw error;
 }
@@ -31,8 +31,8 @@ export class NetworkPages {
 
   @Page('')
   async map(@Visiting() visit: Visit): Promise<Html> {
-    membersOnly(visit.viewer);
-    const main = NetworkPage({ seen: await networkSeen(visit) });
+    assertMembersOnly(visit.viewer);
+    const main = NetworkPage({ seen: await loadNetworkPage(visit) });
     return this.pages.show(visit, { title: visit.words.network.title, section: 'defence', main });
   }
 
@@ -44,9 +44,9 @@ export class NetworkPages {
 
   @Page('gate')
   async gate(@Visiting() visit: Visit): Promise<Html> {
-    membersOnly(visit.viewer);
+    assertMembersOnly(visit.viewer);
     const label = visit.query['label']?.trim();
-    const result = label ? await this.check(visit, label).catch(refusalOnly) : undefined;
+    const result = label ? await this.check(visit, label).catch(catchClientError) : undefined;
     return this.pages.show(visit, {
       title: visit.words.network.check.title,
       section: 'defence',
@@ -56,12 +56,12 @@ export class NetworkPages {
     });
   }
 
-  private async check(visit: Visit, label: string): Promise<Checked> {
+  private async check(visit: Visit, label: string): Promise<GateCheckDetails> {
     const { position, now, viewer, query } = visit;
     const [custody, containers, governance, mandates] = await Promise.all([
-      visit.read(materialCustody),
+      visit.read(materialCustodyView),
       visit.read(containersView),
-      visit.read(protocolStatus),
+      visit.read(protocolStatusView),
       visit.read(mandatesView),
     ]);
     const asked = { label, to: [query['to']].find(isUuid), by: viewer.person as string };

@@ -1,18 +1,18 @@
 // The network page: the map, the active barriers, and links for proposing a new one.
-import { BarrierWays } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
-import { scopeInWords } from '#governance/sessions/pages/mandates/barriers.page.tsx';
-import { Mend } from '#web/kit/form.tsx';
-import { stuffOf } from '#custody/lots/pages/naming.ts';
+import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
+import { describeBarrierScope } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
+import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { Gates } from './gates.tsx';
 import { PlaceList } from './list.tsx';
 import { NetworkMap } from './map.tsx';
-import type { NetworkSeen } from './seen.ts';
+import type { NetworkPageData } from './page-data.ts';
 
 interface Props {
-  readonly seen: NetworkSeen;
+  readonly seen: NetworkPageData;
 }
 
-function Standing({ seen }: Props) {
+function ActiveBarriers({ seen }: Props) {
   const { visit, barriers } = seen;
   return barriers.map((barrier) => (
     <section class="net-barrier">
@@ -20,13 +20,14 @@ function Standing({ seen }: Props) {
         <a href={visit.to(`/barriers/${barrier.key}`)}>{barrier.title}</a>
       </h2>
       <p>
-        <b>{visit.words.guardians.barriers.stands(visit.deadline(barrier.until))}</b> {scopeInWords(seen, barrier)}
+        <b>{visit.words.guardians.barriers.stands(visit.deadline(barrier.until))}</b>{' '}
+        {describeBarrierScope(seen, barrier)}
       </p>
     </section>
   ));
 }
 
-function Protect({ seen: { visit, custody, chosen } }: Props) {
+function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
   const { say, words } = visit;
   const { protect } = words.network;
   const places = say.list(chosen.map(({ name }) => name));
@@ -38,11 +39,11 @@ function Protect({ seen: { visit, custody, chosen } }: Props) {
       {chosen.length > 0 && materials.length === 0 && <p>{protect.nothing(places)}</p>}
       {materials.length > 0 && (
         <>
-          <p>{protect.stored(places, say.list(materials.map((code) => stuffOf(visit, custody, code))))}</p>
+          <p>{protect.stored(places, say.list(materials.map((code) => materialInSentence(visit, custody, code))))}</p>
           <p>
             <b>{protect.everywhere}</b>
           </p>
-          <BarrierWays visit={visit} materials={materials} />
+          <WaysToRaiseBarrier visit={visit} materials={materials} />
         </>
       )}
       <p class="foot">
@@ -71,7 +72,7 @@ function NoPlaces({ seen }: Props) {
         <a href={visit.to('/network/gate')}>{network.check.title}</a>
         <a href={visit.to('/barriers')}>{network.protect.all}</a>
       </p>
-      <Standing seen={seen} />
+      <ActiveBarriers seen={seen} />
     </div>
   );
 }
@@ -88,12 +89,12 @@ export function NetworkPage({ seen }: Props) {
         {loads === 0 ? network.noLoads : network.moved(loads, visit.say.number(loads))}{' '}
         <b>{network.barriers(barriers.length)}</b>
       </h1>
-      <Mend visit={visit} labels={{ place: network.gates.place }} />
+      <ErrorSummary visit={visit} labels={{ place: network.gates.place }} />
       <NetworkMap seen={seen} />
       <div class="two net-below">
         <div>
-          <Standing seen={seen} />
-          <Protect seen={seen} />
+          <ActiveBarriers seen={seen} />
+          <ProposeBarrier seen={seen} />
           <Gates seen={seen} />
         </div>
         <PlaceList seen={seen} />

@@ -1,8 +1,8 @@
 // SVG paths for the map's lines. They look organic, but every bend is derived from a place's id.
-import { onWall, type Frame, type Link, type Point } from './layout.ts';
+import { pointOnWall, type Frame, type Link, type Point } from './layout.ts';
 
 /** A seeded generator of pseudo-random numbers from -1 to 1. */
-function wobbleOf(seed: string): () => number {
+function seededRandom(seed: string): () => number {
   let state = 1;
   for (const letter of seed) state = (state * 31 + letter.charCodeAt(0)) % 2_147_483_647;
   return () => {
@@ -28,8 +28,8 @@ function branch(from: Point, angle: number, length: number, forks: number, wobbl
 }
 
 /** The more threads a route has, the wider they fan out. */
-export function threadsOf({ from, to }: Link, threads: number): string[] {
-  const wobble = wobbleOf(from.place.key + to.place.key);
+export function threadPaths({ from, to }: Link, threads: number): string[] {
+  const wobble = seededRandom(from.place.key + to.place.key);
   const [angle, length] = [Math.atan2(to.y - from.y, to.x - from.x), Math.hypot(to.x - from.x, to.y - from.y)];
   const [bend, fan] = [wobble() * 0.2, Math.min(0.55, 0.15 + 0.035 * threads)];
   return Array.from({ length: threads }, () => {
@@ -43,20 +43,20 @@ export function threadsOf({ from, to }: Link, threads: number): string[] {
 const TUFTS = 7;
 
 /** Fine hairs around a place. */
-export function tuftAt(at: Point, seed: string, length: number): string {
-  const wobble = wobbleOf(seed);
+export function tuftPath(at: Point, seed: string, length: number): string {
+  const wobble = seededRandom(seed);
   const hair = (i: number) =>
     branch(at, (2 * Math.PI * (i + wobble() * 0.4)) / TUFTS, length * (1 + wobble() * 0.3), 1, wobble);
   return Array.from({ length: TUFTS }, (_, i) => hair(i)).join('');
 }
 
 /** The branching roads that lead to a gate from outside. */
-export const waysTo = (gate: Point, seed: string, outwards: number, { name }: Frame): string =>
-  branch(gate, outwards, name === 'wide' ? 41 : 24, 2, wobbleOf(seed));
+export const roadPath = (gate: Point, seed: string, outwards: number, { name }: Frame): string =>
+  branch(gate, outwards, name === 'wide' ? 41 : 24, 2, seededRandom(seed));
 
 const WALL_POINTS = 96;
 
-export function wallOf({ wall }: Frame): string {
-  const points = Array.from({ length: WALL_POINTS }, (_, i) => onWall(wall, (2 * Math.PI * i) / WALL_POINTS));
+export function wallPath({ wall }: Frame): string {
+  const points = Array.from({ length: WALL_POINTS }, (_, i) => pointOnWall(wall, (2 * Math.PI * i) / WALL_POINTS));
   return `M${points.map(({ x, y }) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}Z`;
 }

@@ -4,25 +4,25 @@ import type { Measure } from '#governance';
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
-interface Ordered {
+interface HoldDetails {
   /** Not set if the hold was renewed by a vote. */
   readonly by?: string | null;
   readonly location: string;
   readonly until: Instant;
 }
 
-export function holdInWords(visit: Visit, { by, location, until }: Ordered): string {
+export function describeHold(visit: Visit, { by, location, until }: HoldDetails): string {
   const { orderedBy, voted } = visit.words.holds;
   const end = visit.say.end.moment(until);
   return by ? orderedBy(visit.nameFirst(by), location, end) : voted(location, end);
 }
 
 /** @param details the details of a `LotOnHold` rejection */
-export const holdRefusal = (visit: Visit, details: object): string =>
-  `${holdInWords(visit, details as Ordered)} ${visit.words.holds.onlyMoved} ${visit.words.holds.askSteward}`;
+export const describeHoldRefusal = (visit: Visit, details: object): string =>
+  `${describeHold(visit, details as HoldDetails)} ${visit.words.holds.onlyMoved} ${visit.words.holds.askSteward}`;
 
 /** Names the location that a proposal to renew a hold covers. Proposals are public, so only members get this. */
-export async function placeOfHold(visit: Visit, measure: Measure): Promise<readonly string[]> {
+export async function describeHoldLocation(visit: Visit, measure: Measure): Promise<readonly string[]> {
   if (measure.kind !== 'repeat-hold' || !visit.viewer.member) return [];
   const hold = (await visit.read(holdsView)).hold.get(measure.hold);
   return hold ? [visit.words.holds.covers(hold.location)] : [];

@@ -1,14 +1,14 @@
 // The hold section of an incident's page: the lots on hold, or links for ordering or renewing a hold.
 import type { ComponentChildren, VNode } from 'preact';
-import { isHolding, isSameSite, needsVoteUntil } from '#community';
+import { isHoldActive, isSameSite, needsVoteUntil } from '#community';
 import { holdsView, lotsOnHold, recentHolds, type HoldRow } from '#custody/holds';
-import { materialCustody, type LotRow } from '#custody';
+import { materialCustodyView, type LotRow } from '#custody';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { quantityOf } from '#kernel';
-import { proposing } from '#governance/enactment/pages/guardian.ts';
+import { newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
-import { holdInWords } from './hold-words.ts';
+import { describeHold } from './hold-words.ts';
 
 const MOST_LISTED = 12;
 
@@ -46,25 +46,25 @@ function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRo
   );
 }
 
-function Repeating({ visit, hold }: Props) {
+function RenewHoldLink({ visit, hold }: Props) {
   const { holds: words } = visit.words;
   if (visit.isPast || !visit.community?.rules.holds || visit.now >= needsVoteUntil(hold)) return null;
   return (
     <p class="quiet">
       {words.needsVote(visit.say.end.day(needsVoteUntil(hold)))}{' '}
-      <a href={proposing({ kind: 'repeat-hold', hold: hold.key })}>{words.propose}</a>
+      <a href={newProposalPath({ kind: 'repeat-hold', hold: hold.key })}>{words.propose}</a>
     </p>
   );
 }
 
-function Standing({ visit, hold, there, moved }: Props & ReturnType<typeof lotsOnHold>) {
+function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lotsOnHold>) {
   const { holds: words } = visit.words;
   const isSteward = visit.viewer.roles.includes('steward');
   return (
     <Section title={words.lotsOnHold(there.length + moved.length)}>
       <MaterialPatterns codes={[...there, ...moved].map(({ material }) => material)} />
       <p class="soft">
-        {holdInWords(visit, hold)} {words.onlyMoved}
+        {describeHold(visit, hold)} {words.onlyMoved}
       </p>
       {there.length > 0 && <Lots visit={visit} lots={there} />}
       {there.length > MOST_LISTED && hold.place !== null && (
@@ -83,24 +83,24 @@ function Standing({ visit, hold, there, moved }: Props & ReturnType<typeof lotsO
           )}
         </div>
       )}
-      <Repeating visit={visit} hold={hold} />
+      <RenewHoldLink visit={visit} hold={hold} />
     </Section>
   );
 }
 
-function Ended({ visit, hold }: Props) {
+function EndedHold({ visit, hold }: Props) {
   const { holds: words } = visit.words;
   return (
     <Section title={words.ended}>
       <p class="soft">
-        {holdInWords(visit, hold)} {hold.liftedBy !== null && words.liftedBy(visit.nameFirst(hold.liftedBy))}
+        {describeHold(visit, hold)} {hold.liftedBy !== null && words.liftedBy(visit.nameFirst(hold.liftedBy))}
       </p>
-      <Repeating visit={visit} hold={hold} />
+      <RenewHoldLink visit={visit} hold={hold} />
     </Section>
   );
 }
 
-function Ordering({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
+function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
   const { holds: words } = visit.words;
   const mayOrder = visit.viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
   if (!visit.community?.rules.holds) {
@@ -143,9 +143,9 @@ export async function holdSection(visit: Visit, incident: IncidentRow): Promise<
   // A recent hold from an earlier incident at the same site blocks a new one, so show that hold instead.
   const recent = isOpen ? recentHolds(tables, visit.now).find((one) => isSameSite(one, incident)) : undefined;
   const canOrder = isOpen && !recent && !visit.isPast;
-  if (canOrder) return <Ordering visit={visit} incident={incident} />;
+  if (canOrder) return <OrderHoldSection visit={visit} incident={incident} />;
   const hold = recent ?? [...tables.hold.scan({ incident: incident.key })].at(-1);
   if (!hold) return null;
-  if (!isHolding(hold, visit.now)) return <Ended visit={visit} hold={hold} />;
-  return <Standing visit={visit} hold={hold} {...lotsOnHold(tables, await visit.read(materialCustody), hold)} />;
+  if (!isHoldActive(hold, visit.now)) return <EndedHold visit={visit} hold={hold} />;
+  return <ActiveHold visit={visit} hold={hold} {...lotsOnHold(tables, await visit.read(materialCustodyView), hold)} />;
 }

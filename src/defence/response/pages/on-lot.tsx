@@ -1,25 +1,25 @@
 // The hold notice on a lot's page: who ordered the hold, and which actions are still allowed.
 import { holdOfLot, holdsView } from '#custody/holds';
-import { actsAs, type LotRow } from '#custody';
+import { viewerActsFor, type LotRow } from '#custody';
 import type { Link, LotParts } from '#custody/lots/pages/custody-pages.ts';
 import { changePath } from '#custody/heaps/pages/change.form.ts';
-import { possibleChanges } from '#custody/heaps/pages/possible.ts';
+import { possibleChanges } from '#custody/heaps/pages/possible-changes.ts';
 import type { Visit } from '#web/visit.ts';
-import { holdInWords } from './hold-words.ts';
+import { describeHold } from './hold-words.ts';
 
 /** Returns undefined if the lot is not on hold. */
 export async function holdOnLot(visit: Visit, lot: LotRow): Promise<LotParts | undefined> {
   const hold = holdOfLot(await visit.read(holdsView), lot, visit.now);
   if (!hold || lot.mergedInto !== null) return undefined;
   const { holds: words } = visit.words;
-  const isHolder = actsAs(visit, lot.custodian, 'transfers');
+  const isHolder = viewerActsFor(visit, lot.custodian, 'transfers');
   const acts: Link[] = [];
   if (possibleChanges(visit, lot, undefined).includes('move'))
     acts.push({ href: changePath(lot.key, 'move'), text: words.move, isMain: true });
   if (isHolder && lot.place !== null) acts.push({ href: `/counts/new?place=${lot.place}`, text: words.count });
   const notice = (
     <p class="wrong slim">
-      <b>{words.onHold}</b> {holdInWords(visit, hold)} {words.onlyMoved}{' '}
+      <b>{words.onHold}</b> {describeHold(visit, hold)} {words.onlyMoved}{' '}
       {isHolder && lot.transfer !== null && `${words.withdrawFirst} `}
       {visit.viewer.member && <a href={`${visit.to(`/incidents/${hold.incident}`)}#hold`}>{words.seeIncident}</a>}
     </p>

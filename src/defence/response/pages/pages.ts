@@ -1,6 +1,6 @@
 // The forms and Today tasks for responding to an incident.
-import { incidentsView, incidentsWhere } from '../../incidents/index.ts';
-import { responseView, tasksIn, type TaskRow } from '../index.ts';
+import { incidentsView, listIncidents } from '../../incidents/index.ts';
+import { responseView, incidentTasks, type TaskRow } from '../index.ts';
 import type { Task } from '#personal/my-page';
 import type { FeaturePages } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';
@@ -8,7 +8,7 @@ import { responseForms } from './response.forms.ts';
 import { taskStatus } from './task-list.tsx';
 
 /** A task appears on Today if the reader has taken it, or if anybody's report on it is overdue. */
-function onToday(visit: Visit, task: TaskRow): Task | undefined {
+function toTodayTask(visit: Visit, task: TaskRow): Task | undefined {
   const { today } = visit.words.response;
   const href = `/incidents/${task.incident}#task-${task.key}`;
   if (task.overdue) {
@@ -32,9 +32,11 @@ export const responsePages: FeaturePages = {
 
   async tasks(visit) {
     if (visit.isPast) return [];
-    const { rows } = incidentsWhere(await visit.read(incidentsView), visit.viewer, { state: 'open' });
+    const { rows } = listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' });
     if (rows.length === 0) return [];
     const tables = await visit.read(responseView);
-    return rows.flatMap((incident) => tasksIn(tables, incident)).flatMap((task) => onToday(visit, task) ?? []);
+    return rows
+      .flatMap((incident) => incidentTasks(tables, incident))
+      .flatMap((task) => toTodayTask(visit, task) ?? []);
   },
 };

@@ -1,7 +1,7 @@
 // The forms for an incident's countdown, tasks and hold.
 import { holdRejections, LONGEST_HOLD_HOURS } from '#community';
 import { holdsView } from '#custody/holds';
-import { seesIncidents } from '../../incidents/index.ts';
+import { maySeeIncidents } from '../../incidents/index.ts';
 import { responseRejections, responseView } from '../index.ts';
 import {
   AddIncidentTask,
@@ -16,34 +16,34 @@ import {
 } from '../../incidents/commands/index.ts';
 import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theIncident } from '../../incidents/pages/subject.ts';
+import { requireIncident } from '../../incidents/pages/subject.ts';
 import type { Visit } from '#web/visit.ts';
-import { USUAL_MINUTES } from './task-list.tsx';
+import { DEFAULT_REPORT_MINUTES } from './task-list.tsx';
 
 const section = 'defence';
 
-async function theCountdown(visit: Visit) {
-  const incident = await theIncident(visit);
+async function requireCountdown(visit: Visit) {
+  const incident = await requireIncident(visit);
   const row = (await visit.read(responseView)).countdown.get(incident.row.key);
   return { ...incident, running: row?.stoppedAt === null && visit.now < row.endsAt ? row : undefined };
 }
 
-async function theTask(visit: Visit) {
-  const incident = await theIncident(visit);
+async function requireTask(visit: Visit) {
+  const incident = await requireIncident(visit);
   const task = (await visit.read(responseView)).task.get(visit.params['task'] ?? '');
   if (task?.incident !== incident.row.key) throw responseRejections.NoSuchTask();
   return { title: task.title, href: incident.href };
 }
 
-async function theHold(visit: Visit) {
+async function requireHold(visit: Visit) {
   const hold = (await visit.read(holdsView)).hold.get(visit.params['hold'] ?? '');
-  if (!hold || !seesIncidents(visit.viewer)) throw holdRejections.NoSuchHold();
+  if (!hold || !maySeeIncidents(visit.viewer)) throw holdRejections.NoSuchHold();
   return { title: hold.location, href: `/incidents/${hold.incident}` };
 }
 
-const onTask = {
+const taskFormOptions = {
   section,
-  subject: theTask,
+  subject: requireTask,
   next: ({ incident, task }: GiveBackIncidentTask) => `/incidents/${incident}#task-${task}`,
 } as const;
 
@@ -51,7 +51,7 @@ export const responseForms = [
   commandForm(SetCountdown, {
     path: 'incidents/:incident/countdown/set',
     section,
-    subject: theCountdown,
+    subject: requireCountdown,
     text: (words) => words.response.countdown.set,
     initial: ({ running }, { now }) => running ?? { endsAt: after(now, { hours: 1 }) },
     sample: (_, { now }) => ({ loss: '…', endsAt: after(now, { hours: 1 }) }),
@@ -59,50 +59,50 @@ export const responseForms = [
   commandForm(StopCountdown, {
     path: 'incidents/:incident/countdown/end',
     section,
-    subject: theIncident,
+    subject: requireIncident,
     text: (words) => words.response.countdown.stop,
   }),
   commandForm(AddIncidentTask, {
     path: 'incidents/:incident/tasks/new',
     section,
-    subject: theIncident,
+    subject: requireIncident,
     text: (words) => words.response.add,
     sample: () => ({ title: '…' }),
     next: ({ incident }) => `/incidents/${incident}#tasks`,
   }),
   commandForm(TakeIncidentTask, {
-    ...onTask,
+    ...taskFormOptions,
     path: 'incidents/:incident/tasks/:task/take',
     text: (words) => words.response.take,
-    initial: () => ({ minutes: USUAL_MINUTES }),
-    sample: () => ({ minutes: USUAL_MINUTES }),
+    initial: () => ({ minutes: DEFAULT_REPORT_MINUTES }),
+    sample: () => ({ minutes: DEFAULT_REPORT_MINUTES }),
   }),
   commandForm(ReportOnIncidentTask, {
-    ...onTask,
+    ...taskFormOptions,
     path: 'incidents/:incident/tasks/:task/report',
     text: (words) => words.response.report,
-    initial: () => ({ minutes: USUAL_MINUTES }),
-    sample: () => ({ report: '…', minutes: USUAL_MINUTES }),
+    initial: () => ({ minutes: DEFAULT_REPORT_MINUTES }),
+    sample: () => ({ report: '…', minutes: DEFAULT_REPORT_MINUTES }),
   }),
   commandForm(FinishIncidentTask, {
-    ...onTask,
+    ...taskFormOptions,
     path: 'incidents/:incident/tasks/:task/finish',
     text: (words) => words.response.finish,
     sample: () => ({}),
   }),
   commandForm(GiveBackIncidentTask, {
-    ...onTask,
+    ...taskFormOptions,
     path: 'incidents/:incident/tasks/:task/give-back',
     text: (words) => words.response.giveBack,
   }),
   commandForm(OrderHold, {
     path: 'incidents/:incident/hold',
     section,
-    subject: theIncident,
+    subject: requireIncident,
     text: (words) => words.holds.order,
     initial: () => ({ hours: LONGEST_HOLD_HOURS }),
     sample: () => ({ hours: LONGEST_HOLD_HOURS }),
     next: ({ incident }) => `/incidents/${incident}#hold`,
   }),
-  commandForm(LiftHold, { path: 'holds/:hold/lift', section, subject: theHold, text: (words) => words.holds.lift }),
+  commandForm(LiftHold, { path: 'holds/:hold/lift', section, subject: requireHold, text: (words) => words.holds.lift }),
 ];

@@ -1,13 +1,13 @@
 // An incident's task list. Common actions take one tap; if one is rejected, its full form is shown.
 import type { IncidentRow } from '../../incidents/index.ts';
-import { reportsOn, tasksIn, type ResponseTables, type TaskRow } from '../index.ts';
+import { taskReports, incidentTasks, type ResponseTables, type TaskRow } from '../index.ts';
 import type { Instant } from '#kernel';
 import { PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export const USUAL_MINUTES = 30;
-const MINUTES = [10, USUAL_MINUTES, 60, 120, 240];
+export const DEFAULT_REPORT_MINUTES = 30;
+const MINUTES = [10, DEFAULT_REPORT_MINUTES, 60, 120, 240];
 const ORDER = ['open', 'taken', 'done'];
 
 interface Props {
@@ -16,19 +16,19 @@ interface Props {
 }
 
 /** Omits the date if it is today. */
-const shortly = (visit: Visit, at: Instant): string =>
+const formatShortTime = (visit: Visit, at: Instant): string =>
   visit.say.daysFromNow(at) === 0 ? visit.say.time(at) : visit.when(at);
 
 export function taskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
   const { status } = visit.words.response;
   if (by === null) return status.open;
-  if (reportBy === null) return status.done(visit.nameFirst(by), shortly(visit, changedAt));
-  const [name, due] = [visit.nameFirst(by), shortly(visit, reportBy)];
+  if (reportBy === null) return status.done(visit.nameFirst(by), formatShortTime(visit, changedAt));
+  const [name, due] = [visit.nameFirst(by), formatShortTime(visit, reportBy)];
   if (by === visit.viewer.person) return state === 'taken' ? status.yours(due) : status.yoursOverdue(due);
   return state === 'taken' ? status.taken(name, due) : status.overdue(name, due);
 }
 
-function Steps({ visit, task }: Props) {
+function TaskActions({ visit, task }: Props) {
   const { response: words } = visit.words;
   const path = `/incidents/${task.incident}/tasks/${task.key}`;
   // Tells screen readers which task each button belongs to.
@@ -43,7 +43,7 @@ function Steps({ visit, task }: Props) {
       <PostForm action={`${path}/take`} class="acts">
         <select class="f" name="minutes" aria-label={words.whenReport} {...about}>
           {MINUTES.map((minutes) => (
-            <option value={minutes} selected={minutes === USUAL_MINUTES}>
+            <option value={minutes} selected={minutes === DEFAULT_REPORT_MINUTES}>
               {words.reportIn(minutes)}
             </option>
           ))}
@@ -71,7 +71,7 @@ function Steps({ visit, task }: Props) {
   );
 }
 
-function Adding({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
+function AddTaskForm({ visit, incident }: { readonly visit: Visit; readonly incident: IncidentRow }) {
   const { add } = visit.words.response;
   return (
     <PostForm action={`/incidents/${incident.key}/tasks/new`} class="add-task">
@@ -85,7 +85,7 @@ function Adding({ visit, incident }: { readonly visit: Visit; readonly incident:
 export function TaskList({ visit, tables, incident }: { visit: Visit; tables: ResponseTables; incident: IncidentRow }) {
   const { response: words } = visit.words;
   const isLive = incident.state === 'open' && !visit.isPast;
-  const tasks = tasksIn(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
+  const tasks = incidentTasks(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   if (!isLive && tasks.length === 0) return null;
   return (
     <section id="tasks" class="who-does-what">
@@ -98,17 +98,17 @@ export function TaskList({ visit, tables, incident }: { visit: Visit; tables: Re
             <span>
               {incident.state !== 'open' && task.state !== 'done' ? words.status.unfinished : taskStatus(visit, task)}
             </span>
-            {reportsOn(tables, task, visit.open).map(({ by, at, text }) => (
-              <Written class="small">
-                {visit.nameFirst(by)}, {shortly(visit, at)}:{' '}
+            {taskReports(tables, task, visit.open).map(({ by, at, text }) => (
+              <UserText class="small">
+                {visit.nameFirst(by)}, {formatShortTime(visit, at)}:{' '}
                 {text === null ? words.erased : visit.words.materials.quoted(text)}
-              </Written>
+              </UserText>
             ))}
-            {isLive && task.state !== 'done' && <Steps visit={visit} task={task} />}
+            {isLive && task.state !== 'done' && <TaskActions visit={visit} task={task} />}
           </li>
         ))}
       </ul>
-      {isLive && <Adding visit={visit} incident={incident} />}
+      {isLive && <AddTaskForm visit={visit} incident={incident} />}
       {isLive && !tables.countdown.get(incident.key) && (
         <p class="foot">
           <a href={`/incidents/${incident.key}/countdown/set`}>{words.countdown.ask}</a>

@@ -1,21 +1,21 @@
 import type { ComponentChildren } from 'preact';
 import type { EvidenceRow, SabotageReport } from '../../defence-log/index.ts';
-import { callableBy } from '#governance';
-import { RaiseBarrier } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { sessionKindsCallableBy } from '#governance';
+import { RaiseBarrierLinks } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 import { mayPropose } from '#governance/enactment/pages/guardian.ts';
 import { ProposeRally } from '#governance/sessions/pages/mandates/mandates.page.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Attachment } from '#web/kit/file.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { type NoWitness } from './report.ts';
+import { type CorroborationObstacle } from './report.ts';
 
 export interface ReportSeen {
   readonly report: SabotageReport;
   readonly evidence: readonly EvidenceRow[];
-  readonly noWitness: NoWitness | undefined;
+  readonly noWitness: CorroborationObstacle | undefined;
   /** The link to the incident that the report opened or joined. */
   readonly incident?: ComponentChildren;
 }
@@ -69,7 +69,7 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
             {statement === null ? (
               defence.confirms
             ) : (
-              <Written as="span">{visit.words.people.said(statement)}</Written>
+              <UserText as="span">{visit.words.people.said(statement)}</UserText>
             )}{' '}
             <span class="soft">{say.dayAndTime(at)}</span>
           </li>
@@ -85,7 +85,7 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
   );
 }
 
-function Corroborate({
+function CorroborationForm({
   visit,
   report,
   noWitness,
@@ -122,12 +122,12 @@ function NextSteps({ visit }: { readonly visit: Visit }) {
       <h2>{next.title}</h2>
       <p>{next.ways}</p>
       <div class="acts">
-        <RaiseBarrier visit={visit} />
+        <RaiseBarrierLinks visit={visit} />
         <ProposeRally visit={visit} />
       </div>
       <hr />
       <p>{community.rules.emergency ? next.emergency : next.noEmergency}</p>
-      {callableBy(viewer, community.rules).includes('emergency') && (
+      {sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
         <div class="acts">
           <a class="btn line" href="/sessions/new?kind=emergency">
             {next.call}
@@ -156,8 +156,8 @@ export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly se
           }
         />
       </h1>
-      <Mend visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
-      {report.statement !== null && <Written class="big">{visit.words.people.said(report.statement)}</Written>}
+      <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
+      {report.statement !== null && <UserText class="big">{visit.words.people.said(report.statement)}</UserText>}
       <p class="soft">
         {visit.name(report.reporter)}
         {report.occurredAt !== null && `, ${defence.happened(say.moment(report.occurredAt))}`}
@@ -165,7 +165,7 @@ export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly se
       {seen.incident}
       <div class="two">
         <div>
-          <Corroborate visit={visit} report={report} noWitness={noWitness} />
+          <CorroborationForm visit={visit} report={report} noWitness={noWitness} />
           {report.state === 'confirmed' && <NextSteps visit={visit} />}
           <Evidence visit={visit} seen={seen} />
         </div>

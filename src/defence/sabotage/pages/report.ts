@@ -6,13 +6,13 @@ import type { Visit } from '#web/visit.ts';
  * Why the viewer cannot corroborate: they made the report, already corroborated it, are not a member, or are viewing
  * the past, or it is already confirmed.
  */
-export type NoWitness = 'reporter' | 'witness' | 'confirmed' | 'stranger' | 'past';
+export type CorroborationObstacle = 'reporter' | 'witness' | 'confirmed' | 'stranger' | 'past';
 
-export function witnessOf(
+export function whyCannotCorroborate(
   { viewer, isPast }: Pick<Visit, 'viewer' | 'isPast'>,
   report: SabotageReport,
   hasCorroborated: boolean,
-): NoWitness | undefined {
+): CorroborationObstacle | undefined {
   if (isPast) return 'past';
   if (!viewer.member) return 'stranger';
   if (report.reporter === viewer.person) return 'reporter';

@@ -1,19 +1,19 @@
 // The page of one outside party and its affiliates: figures per material, suspicious patterns, and possible responses.
 import type { Page } from '#runtime';
 import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
-import { BarrierWays } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
-import { draftAsQuery, mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
+import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
+import { draftAsQuery, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { entryPath, type Naming } from './naming.ts';
+import { entryPath, type SummaryNames } from './summary-names.ts';
 import { LatestReports } from './reports.page.tsx';
-import { Trend, type SummarySeen } from './summaries.page.tsx';
+import { Trend, type SummaryWithTrend } from './summaries.page.tsx';
 
 interface Props {
   readonly visit: Visit;
-  readonly names: Naming;
-  readonly summary: SummarySeen;
+  readonly names: SummaryNames;
+  readonly summary: SummaryWithTrend;
   readonly patterns: readonly PatternWithEntries[];
   readonly handovers: readonly (Entry & { readonly material: string })[];
   /** Undefined for readers outside the community. */
@@ -131,13 +131,13 @@ function Responses(props: Props) {
       <h2>{visit.words.defence.next.title}</h2>
       <p>{respond.rule}</p>
       <p class="acts">
-        <a class="btn" href={proposing({ rule: 'untouchable', ...draftAsQuery(draft) })}>
+        <a class="btn" href={newProposalPath({ rule: 'untouchable', ...draftAsQuery(draft) })}>
           {respond.propose}
         </a>
       </p>
       <hr />
       <p>{respond.barrier}</p>
-      <BarrierWays visit={visit} {...draft} />
+      <WaysToRaiseBarrier visit={visit} {...draft} />
     </section>
   );
 }

@@ -1,15 +1,15 @@
 // The forms for reporting an attempt made at the gate or by phone, and for withdrawing that report.
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { defined } from '#kernel';
 import { ReportAttempt, WithdrawAttemptReport } from '../commands/index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { namedLike } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
-import { summaryPath } from './naming.ts';
+import { filterByName } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
+import { summaryPath } from './summary-names.ts';
 
-const named = (rows: Iterable<{ readonly key: string; readonly name: string }>, search: string | undefined) =>
-  namedLike(
-    byName(rows).map(({ key, name }) => ({ id: key, name })),
+const toOptions = (rows: Iterable<{ readonly key: string; readonly name: string }>, search: string | undefined) =>
+  filterByName(
+    sortByName(rows).map(({ key, name }) => ({ id: key, name })),
     search,
   );
 
@@ -21,11 +21,11 @@ export const reportForm = commandForm(ReportAttempt, {
   pickers: {
     // Expelled parties stay in the list, because they can still turn up at the gate.
     party: ({ people }, search) =>
-      named(
+      toOptions(
         [...people.party.scan()].filter(({ kind, standing }) => kind !== 'facility' && standing !== 'retired'),
         search,
       ),
-    material: async (visit, search) => named((await visit.read(materialCustody)).material.scan(), search),
+    material: async (visit, search) => toOptions((await visit.read(materialCustodyView)).material.scan(), search),
   },
   initial: (_, { query }) => ({ channel: 'gate', ...defined({ party: query['party'] }) }) as const,
   sample: () => ({ channel: 'gate', statement: '…' }) as const,

@@ -2,13 +2,13 @@
 import type { Page } from '#runtime';
 import type { Channel, ReportedAttempt } from '../index.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { summaryPath, type Naming } from './naming.ts';
+import { summaryPath, type SummaryNames } from './summary-names.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly names: Naming;
+  readonly names: SummaryNames;
   readonly page: Page<ReportedAttempt>;
   /** The party to preselect in a new report. */
   readonly party?: string;
@@ -33,9 +33,9 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
       {page.rows.map(({ key, party, material, channel, statement, reporter, occurredAt }) => (
         <li>
           {party === null ? <b>{reports.unknown}</b> : <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>}
-          <Written>
+          <UserText>
             {statement === null ? words.disputes.erased : words.people.said(isBrief ? excerpt(statement) : statement)}
-          </Written>
+          </UserText>
           <span class="small">
             {[
               reports.by(visit.name(reporter)),

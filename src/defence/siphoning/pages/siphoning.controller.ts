@@ -1,23 +1,23 @@
 // A page for each outside party, and the list of attempts that members reported.
 import { Controller } from '@nestjs/common';
-import { materialCustody } from '#custody';
-import { membersOnly, protocolStatus } from '#governance';
+import { materialCustodyView } from '#custody';
+import { assertMembersOnly, protocolStatusView } from '#governance';
 import { notFound, SeeOther, type Html } from '#http';
 import {
-  groupOf,
+  findGroup,
   handoversTo,
-  reportedAttempts,
-  seesEverybody,
+  listReportedAttempts,
+  maySeeAllParties,
   siphoningView,
-  summaryOf,
-  withEntries,
+  summariseGroup,
+  withPatternEntries,
 } from '../index.ts';
 import { Trends } from '../services/index.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { naming } from './naming.ts';
+import { createSummaryNames } from './summary-names.ts';
 import { PartySummaryPage } from './party.page.tsx';
 import { ReportsPage } from './reports.page.tsx';
 
@@ -25,7 +25,7 @@ const LATEST = 5;
 const ROWS = 25;
 
 const namesFor = async (visit: Visit) =>
-  naming(visit, await visit.read(materialCustody), await visit.read(protocolStatus));
+  createSummaryNames(visit, await visit.read(materialCustodyView), await visit.read(protocolStatusView));
 
 @Controller()
 export class SiphoningPages {
@@ -38,16 +38,16 @@ export class SiphoningPages {
   @Page('defence/parties/:party')
   async party(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { viewer, people } = visit;
-    if (viewer.parties.length === 0) membersOnly(viewer);
+    if (viewer.parties.length === 0) assertMembersOnly(viewer);
     const id = visit.params['party'] ?? '';
     // A rule can also refuse one of our own facilities, but only outside parties have a summary.
     if (people.party.get(id)?.kind === 'facility') return new SeeOther(visit.to(`/parties/${id}`));
     const tables = await visit.read(siphoningView);
-    const group = groupOf(tables, people, viewer, id) ?? notFound('party', id);
-    const trendOf = await this.trends.weekly(visit.position, visit.say.now);
-    const summary = { ...summaryOf(tables, viewer, group), trend: trendOf(group) };
+    const group = findGroup(tables, people, viewer, id) ?? notFound('party', id);
+    const trendOf = await this.trends.weeklyRefusals(visit.position, visit.say.now);
+    const summary = { ...summariseGroup(tables, viewer, group), trend: trendOf(group) };
     const reports = group
-      .flatMap((party) => reportedAttempts(tables, viewer, visit, { party, limit: LATEST }).rows)
+      .flatMap((party) => listReportedAttempts(tables, viewer, visit, { party, limit: LATEST }).rows)
       .toSorted((a, b) => b.since - a.since);
     return this.pages.show(visit, {
       title: visit.name(summary.party),
@@ -57,9 +57,9 @@ export class SiphoningPages {
         visit,
         summary,
         names: await namesFor(visit),
-        patterns: summary.patterns.map((pattern) => withEntries(tables, pattern)),
+        patterns: summary.patterns.map((pattern) => withPatternEntries(tables, pattern)),
         handovers: handoversTo(tables, group, LATEST),
-        reports: seesEverybody(viewer) ? { rows: reports.slice(0, LATEST) } : undefined,
+        reports: maySeeAllParties(viewer) ? { rows: reports.slice(0, LATEST) } : undefined,
       }),
     });
   }
@@ -67,9 +67,9 @@ export class SiphoningPages {
   @Page('reported-attempts')
   async reports(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query } = visit;
-    membersOnly(viewer);
+    assertMembersOnly(viewer);
     const asked = { after: query['cursor'] || undefined, limit: ROWS };
-    const page = reportedAttempts(await visit.read(siphoningView), viewer, visit, asked);
+    const page = listReportedAttempts(await visit.read(siphoningView), viewer, visit, asked);
     return this.pages.show(visit, {
       title: visit.words.siphoning.reports.title,
       section: 'defence',

@@ -1,22 +1,22 @@
 // The summaries of outside parties on the defence page.
 import type { ComponentChildren } from 'preact';
-import { seesEverybody, type Group, type MaterialSummary, type Summary } from '../index.ts';
+import { maySeeAllParties, type Group, type MaterialSummary, type Summary } from '../index.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { summaryPath, type Naming } from './naming.ts';
+import { summaryPath, type SummaryNames } from './summary-names.ts';
 import { RecordButton } from './reports.page.tsx';
 
-export type SummarySeen = Summary & { readonly trend: readonly number[] };
+export type SummaryWithTrend = Summary & { readonly trend: readonly number[] };
 
-export interface SummariesSeen {
-  readonly names: Naming;
-  readonly shown: readonly SummarySeen[];
+export interface SummariesData {
+  readonly names: SummaryNames;
+  readonly shown: readonly SummaryWithTrend[];
   /** The remaining parties, which are listed as links only. */
   readonly others: readonly Group[];
 }
 
 /** The maximum number of items in each of a summary's lists. The party's own page shows them all. */
-const MOST = 3;
+const MOST_LISTED = 3;
 const [BAR, GAP, HEIGHT] = [14, 3, 40];
 
 const total = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
@@ -41,19 +41,19 @@ export function Trend({ visit, weeks }: { readonly visit: Visit; readonly weeks:
   );
 }
 
-function Few({ visit, items }: { readonly visit: Visit; readonly items: readonly ComponentChildren[] }) {
+function TruncatedList({ visit, items }: { readonly visit: Visit; readonly items: readonly ComponentChildren[] }) {
   const { andMore, nothing } = visit.words.siphoning;
   if (items.length === 0) return <>{nothing}</>;
   return (
     <>
-      {items.slice(0, MOST).map((item, n) => [n > 0 && ', ', item])}
-      {items.length > MOST && ` ${andMore(items.length - MOST)}`}
+      {items.slice(0, MOST_LISTED).map((item, n) => [n > 0 && ', ', item])}
+      {items.length > MOST_LISTED && ` ${andMore(items.length - MOST_LISTED)}`}
     </>
   );
 }
 
 /** For each rule, the materials that it refused. The rule with the most refusals comes first. */
-function byRule(materials: readonly MaterialSummary[]) {
+function groupByRule(materials: readonly MaterialSummary[]) {
   const refusals = materials.flatMap(({ material, refusedBy }) => refusedBy.map((one) => ({ ...one, material })));
   return [...Map.groupBy(refusals, ({ rule }) => rule)]
     .map(([rule, alike]) => ({
@@ -64,7 +64,7 @@ function byRule(materials: readonly MaterialSummary[]) {
     .toSorted((a, b) => b.refused - a.refused);
 }
 
-function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; summary: SummarySeen }) {
+function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryNames; summary: SummaryWithTrend }) {
   const { say, words } = visit;
   const { siphoning } = words;
   const { party, affiliates, materials, patterns, reports, refused, trend } = summary;
@@ -84,16 +84,16 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; 
           <>
             <dt>{siphoning.asked}</dt>
             <dd>
-              <Few visit={visit} items={asked.map((one) => counted(names.stuff(one.material), one.asked))} />
+              <TruncatedList visit={visit} items={asked.map((one) => counted(names.stuff(one.material), one.asked))} />
             </dd>
           </>
         )}
         <dt>{siphoning.refused}</dt>
         <dd>
           {refused === 0 && siphoning.nothing}
-          {byRule(materials).map((one) => (
+          {groupByRule(materials).map((one) => (
             <span class="own-line">
-              <Few visit={visit} items={one.materials.map(names.stuff)} />
+              <TruncatedList visit={visit} items={one.materials.map(names.stuff)} />
               <Phrase
                 of={siphoning.byRule(names.rule(one.rule), siphoning.times(one.refused, say.number(one.refused)))}
               />
@@ -102,7 +102,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; 
         </dd>
         <dt>{siphoning.received}</dt>
         <dd>
-          <Few visit={visit} items={got} />
+          <TruncatedList visit={visit} items={got} />
         </dd>
         {refused > 0 && (
           <>
@@ -124,7 +124,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; 
           <>
             <dt>{siphoning.patterns.title}</dt>
             <dd>
-              {patterns.slice(0, MOST).map((pattern) => (
+              {patterns.slice(0, MOST_LISTED).map((pattern) => (
                 <span class="own-line">{names.pattern(pattern)}</span>
               ))}
               <a href={`${visit.to(summaryPath(party))}#patterns`}>{siphoning.patterns.see(patterns.length)}</a>
@@ -136,11 +136,11 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: Naming; 
   );
 }
 
-export function Summaries({ visit, names, shown, others }: SummariesSeen & { readonly visit: Visit }) {
+export function Summaries({ visit, names, shown, others }: SummariesData & { readonly visit: Visit }) {
   const { siphoning } = visit.words;
   return (
     <section>
-      <h2>{seesEverybody(visit.viewer) ? siphoning.title : siphoning.ownTitle}</h2>
+      <h2>{maySeeAllParties(visit.viewer) ? siphoning.title : siphoning.ownTitle}</h2>
       {shown.length === 0 && <p class="soft">{siphoning.none}</p>}
       <RecordButton visit={visit} />
       <ul class="summaries">

@@ -10,7 +10,7 @@ import type { WrongExpectedVersion } from '@eventstore/db-client/generated/share
 import timestamp from 'google-protobuf/google/protobuf/timestamp_pb.js';
 import { randomUUID } from 'node:crypto';
 import { LogError } from '../errors.ts';
-import { openBatchAppend, within, type BatchAppendCall } from './connection.ts';
+import { openBatchAppend, withTimeout, type BatchAppendCall } from './connection.ts';
 import type { WireEvent } from './wire.ts';
 
 export interface StreamedAppend {
@@ -32,7 +32,7 @@ interface Pending {
 }
 
 /** An open call, and the appends that are waiting for a reply on it. */
-interface Open {
+interface OpenCall {
   readonly call: BatchAppendCall;
   readonly pending: Map<string, Pending>;
 }
@@ -41,7 +41,7 @@ const utf8 = new TextEncoder();
 
 export class AppendStream {
   private readonly client: EventStoreDBClient;
-  private opening: Promise<Open> | undefined;
+  private opening: Promise<OpenCall> | undefined;
 
   constructor(client: EventStoreDBClient) {
     this.client = client;
@@ -49,7 +49,7 @@ export class AppendStream {
 
   /** Waits at most `ms`. Any error that it throws means that the outcome is unknown. */
   async append(append: StreamedAppend, ms: number): Promise<Answer> {
-    const { call, pending } = await within(ms, (this.opening ??= this.open()));
+    const { call, pending } = await withTimeout(ms, (this.opening ??= this.open()));
     const correlation = randomUUID();
     const { promise, resolve, reject } = Promise.withResolvers<Answer>();
     const timer = setTimeout(() => {
@@ -59,7 +59,7 @@ export class AppendStream {
     }, ms);
     pending.set(correlation, { resolve, reject });
     try {
-      call.write(requestOf(append, correlation, ms));
+      call.write(toBatchAppendRequest(append, correlation, ms));
       return await promise;
     } finally {
       clearTimeout(timer);
@@ -67,7 +67,7 @@ export class AppendStream {
     }
   }
 
-  private open(): Promise<Open> {
+  private open(): Promise<OpenCall> {
     const pending = new Map<string, Pending>();
     const ended = (error: Error): void => {
       // An old call may end when a newer one is open already.
@@ -75,7 +75,7 @@ export class AppendStream {
       for (const { reject } of pending.values()) reject(error);
     };
     const opening = openBatchAppend(this.client).then((call) => {
-      call.on('data', (answer: BatchAppendResp) => settle(pending, answer));
+      call.on('data', (answer: BatchAppendResp) => resolvePendingAppend(pending, answer));
       call.on('error', ended);
       call.on('end', () => ended(new LogError('the cluster ended the call')));
       return { call, pending };
@@ -85,7 +85,11 @@ export class AppendStream {
   }
 }
 
-function requestOf({ stream, expected, events }: StreamedAppend, correlation: string, ms: number): BatchAppendReq {
+function toBatchAppendRequest(
+  { stream, expected, events }: StreamedAppend,
+  correlation: string,
+  ms: number,
+): BatchAppendReq {
   const options = new streams.BatchAppendReq.Options();
   options.setStreamIdentifier(new shared.StreamIdentifier().setStreamName(utf8.encode(stream)));
   options.setDeadline(timestamp.Timestamp.fromDate(new Date(Date.now() + ms)));
@@ -101,7 +105,7 @@ function requestOf({ stream, expected, events }: StreamedAppend, correlation: st
   return request;
 }
 
-function settle(pending: Map<string, Pending>, answer: BatchAppendResp): void {
+function resolvePendingAppend(pending: Map<string, Pending>, answer: BatchAppendResp): void {
   // If nobody is waiting, the append timed out and was resent in a call of its own.
   const waiting = pending.get(answer.getCorrelationId()?.getString() ?? '');
   if (!waiting) return;
@@ -114,7 +118,7 @@ function settle(pending: Map<string, Pending>, answer: BatchAppendResp): void {
         shared.WrongExpectedVersion.deserializeBinary,
         'event_store.client.WrongExpectedVersion',
       );
-      return waiting.resolve({ kind: 'conflict', actual: actualOf(wrong) });
+      return waiting.resolve({ kind: 'conflict', actual: actualRevisionOf(wrong) });
     }
     case 'event_store.client.StreamDeleted':
       return waiting.resolve({ kind: 'deleted' });
@@ -127,5 +131,5 @@ function settle(pending: Map<string, Pending>, answer: BatchAppendResp): void {
   }
 }
 
-const actualOf = (wrong: WrongExpectedVersion | null): number | 'none' =>
+const actualRevisionOf = (wrong: WrongExpectedVersion | null): number | 'none' =>
   wrong?.hasCurrentStreamRevision() ? Number(wrong.getCurrentStreamRevision()) : 'none';

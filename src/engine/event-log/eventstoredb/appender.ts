@@ -14,7 +14,7 @@ import { AppendTooLarge, LogUnavailable } from '../errors.ts';
 import { APPEND_LIMIT } from '../event-log.ts';
 import type { EncodedAppend } from '../append-encoding.ts';
 import type { AppendStream, Answer, StreamedAppend } from './append-stream.ts';
-import { clientEvent, wireEvents, type Naming, type WireEvent } from './wire.ts';
+import { toClientEvent, toWireEvents, type StreamNaming, type WireEvent } from './wire.ts';
 
 /**
  * Timeouts for an append on the shared call and on a call of its own, in ms. After a timeout it is resent with the same
@@ -26,7 +26,7 @@ const OWN_LIMIT = 3_000;
 const FIRST_PAUSE = 10;
 const LONGEST_PAUSE = 500;
 
-export type Sent =
+export type SendResult =
   | { readonly kind: 'written' }
   /** The stream is at a different revision, so nothing from this request was or will be written. */
   | { readonly kind: 'conflict'; readonly actual: number | 'none' }
@@ -36,10 +36,10 @@ export type Sent =
 export class Appender {
   private readonly client: EventStoreDBClient;
   private readonly stream: AppendStream;
-  private readonly naming: Naming;
+  private readonly naming: StreamNaming;
   private readonly clock: Clock;
 
-  constructor(client: EventStoreDBClient, stream: AppendStream, naming: Naming, clock: Clock) {
+  constructor(client: EventStoreDBClient, stream: AppendStream, naming: StreamNaming, clock: Clock) {
     this.client = client;
     this.stream = stream;
     this.naming = naming;
@@ -53,8 +53,8 @@ export class Appender {
    * @param cancelled aborts once the outcome is known by other means
    * @throws LogUnavailable 'unknown' on a timeout, or 'none' if the credentials are refused; AppendTooLarge
    */
-  send(request: EncodedAppend, until: number, cancelled: AbortSignal): Promise<Sent> {
-    const events = wireEvents(request, this.clock);
+  send(request: EncodedAppend, until: number, cancelled: AbortSignal): Promise<SendResult> {
+    const events = toWireEvents(request, this.clock);
     return this.sendEvents(
       { stream: this.naming.wireOf(request.stream), expected: request.expected, events },
       until,
@@ -67,7 +67,7 @@ export class Appender {
     { stream, expected, events }: StreamedAppend,
     until: number,
     cancelled?: AbortSignal,
-  ): Promise<Sent> {
+  ): Promise<SendResult> {
     let wait = FIRST_PAUSE;
     let ambiguous = false;
     for (let first = true; ; first = false) {
@@ -75,19 +75,23 @@ export class Appender {
       try {
         const sent = first
           ? await this.stream.append({ stream, expected, events }, Math.min(left, SHARED_LIMIT))
-          : await this.call(stream, expected, events, Math.min(left, OWN_LIMIT));
-        if (sent.kind === 'too-large') throw new AppendTooLarge(bytesOf(events), APPEND_LIMIT);
+          : await this.appendInOwnCall(stream, expected, events, Math.min(left, OWN_LIMIT));
+        if (sent.kind === 'too-large') throw new AppendTooLarge(countBytes(events), APPEND_LIMIT);
         return sent;
       } catch (cause) {
         if (cause instanceof AppendTooLarge) throw cause;
         if (!first && cause instanceof AccessDeniedError) {
           throw new LogUnavailable('the cluster refuses the credentials', ambiguous ? 'unknown' : 'none', { cause });
         }
-        ambiguous ||= !isRefusal(cause);
+        ambiguous ||= !isAccessDenied(cause);
         if (cancelled?.aborted || this.clock.monotonic() + wait >= until) {
-          throw new LogUnavailable(`the cluster did not say what became of the append: ${reasonOf(cause)}`, 'unknown', {
-            cause,
-          });
+          throw new LogUnavailable(
+            `the cluster did not say what became of the append: ${describeClientError(cause)}`,
+            'unknown',
+            {
+              cause,
+            },
+          );
         }
       }
       await pause(wait, undefined, { signal: cancelled }).catch(() => {
@@ -97,7 +101,7 @@ export class Appender {
     }
   }
 
-  private async call(
+  private async appendInOwnCall(
     stream: string,
     expected: number | 'none',
     events: readonly WireEvent[],
@@ -105,14 +109,14 @@ export class Appender {
   ): Promise<Answer> {
     const expectedRevision = expected === 'none' ? NO_STREAM : BigInt(expected);
     try {
-      await this.client.appendToStream(stream, events.map(clientEvent), {
+      await this.client.appendToStream(stream, events.map(toClientEvent), {
         expectedRevision,
         requiresLeader: true,
         deadline,
       });
       return { kind: 'written' };
     } catch (error) {
-      if (error instanceof WrongExpectedVersionError) return { kind: 'conflict', actual: revisionOf(error) };
+      if (error instanceof WrongExpectedVersionError) return { kind: 'conflict', actual: actualRevisionOf(error) };
       if (error instanceof StreamDeletedError) return { kind: 'deleted' };
       if (error instanceof MaxAppendSizeExceededError) return { kind: 'too-large' };
       throw error;
@@ -120,20 +124,20 @@ export class Appender {
   }
 }
 
-const bytesOf = (events: readonly WireEvent[]): number =>
+const countBytes = (events: readonly WireEvent[]): number =>
   events.reduce((sum, { type, data, metadata }) => sum + Buffer.byteLength(type + data + metadata), 0);
 
 /** gRPC's PERMISSION_DENIED and UNAUTHENTICATED. The shared call was rejected outright, so nothing was written. */
 const REFUSALS: readonly unknown[] = [7, 16];
 
-const isRefusal = (error: unknown): boolean =>
+const isAccessDenied = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && REFUSALS.includes(error.code);
 
-const revisionOf = ({ actualVersion }: WrongExpectedVersionError): number | 'none' =>
+const actualRevisionOf = ({ actualVersion }: WrongExpectedVersionError): number | 'none' =>
   typeof actualVersion === 'bigint' ? Number(actualVersion) : 'none';
 
 /** Describes a client error. They are all named 'Error', and some have no message. */
-export function reasonOf(error: unknown): string {
+export function describeClientError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   const type = 'type' in error && typeof error.type === 'string' ? error.type : '';
   return [type, error.message].filter((part) => part !== '').join(': ') || error.name;

@@ -3,7 +3,7 @@
 import { ANY, jsonEvent } from '@eventstore/db-client';
 import type { EventStoreDBClient } from '@eventstore/db-client';
 import type { Clock } from '#kernel';
-import { collect, within } from './connection.ts';
+import { collectEvents, withTimeout } from './connection.ts';
 
 /** How far the two clocks may differ, in ms. The same tolerance applies to jumps of the wall clock. */
 const TOLERANCE = 2_000;
@@ -35,7 +35,7 @@ export class ClusterClock {
   }
 
   start(): void {
-    this.looking = this.look();
+    this.looking = this.checkClocks();
   }
 
   async stop(): Promise<void> {
@@ -56,10 +56,10 @@ export class ClusterClock {
     return `this machine's clock is ${Math.round(Math.abs(ahead) / 1_000)} s ${ahead > 0 ? 'ahead of' : 'behind'} the cluster's`;
   }
 
-  private async look(): Promise<void> {
+  private async checkClocks(): Promise<void> {
     let wait = AGAIN;
     try {
-      this.ahead = await this.compare();
+      this.ahead = await this.measureSkew();
       wait = INTERVAL;
       this.onSeen();
     } catch {
@@ -74,11 +74,11 @@ export class ClusterClock {
    * The least amount by which this machine's clock is ahead (negative if behind), in ms. The cluster stamps a probe
    * event at some point between our request and its reply.
    */
-  private async compare(): Promise<number> {
+  private async measureSkew(): Promise<number> {
     // A simulated clock defines the log's time, so the cluster's clock does not matter.
     if (this.clock.kind === 'simulated') return 0;
     const sent = this.clock.now();
-    const { nextExpectedRevision } = await within(
+    const { nextExpectedRevision } = await withTimeout(
       LOOK_LIMIT,
       this.client.appendToStream(this.stream, jsonEvent({ type: 'looked-at', data: {} }), {
         expectedRevision: ANY,
@@ -87,11 +87,11 @@ export class ClusterClock {
     );
     const answered = this.clock.now();
     if (nextExpectedRevision === 0n)
-      await within(
+      await withTimeout(
         LOOK_LIMIT,
         this.client.setStreamMetadata(this.stream, { maxCount: KEPT }, { deadline: LOOK_LIMIT }),
       );
-    const [look] = await collect(
+    const [look] = await collectEvents(
       this.client.readStream(this.stream, { fromRevision: nextExpectedRevision, maxCount: 1 }),
       LOOK_LIMIT,
     );

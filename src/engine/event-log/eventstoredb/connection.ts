@@ -7,7 +7,7 @@ import { LogError } from '../errors.ts';
 /** The connection string sets credentials and TLS. It never appears in an error, because it may hold a password. */
 export function connect(connectionString: string): EventStoreDBClient {
   try {
-    return OwnClient.configured(EventStoreDBClient.connectionString(connectionString));
+    return PatchedClient.configured(EventStoreDBClient.connectionString(connectionString));
   } catch {
     throw new LogError(
       'the connection string is not of the form esdb://[user:password@]host:port[,host:port][?key=value]',
@@ -16,10 +16,11 @@ export function connect(connectionString: string): EventStoreDBClient {
 }
 
 /** Cancels open calls and closes the connection. */
-export const disconnect = (client: EventStoreDBClient): Promise<void> => OwnClient.close(client);
+export const disconnect = (client: EventStoreDBClient): Promise<void> => PatchedClient.close(client);
 
 /** Opens a long-lived append call to the cluster's leader. */
-export const openBatchAppend = (client: EventStoreDBClient): Promise<BatchAppendCall> => OwnClient.batchAppend(client);
+export const openBatchAppend = (client: EventStoreDBClient): Promise<BatchAppendCall> =>
+  PatchedClient.batchAppend(client);
 
 export type BatchAppendCall = ReturnType<InstanceType<typeof grpc.StreamsClient>['batchAppend']>;
 
@@ -27,10 +28,10 @@ export type BatchAppendCall = ReturnType<InstanceType<typeof grpc.StreamsClient>
 const CLOSING = 1_000;
 
 /** A subclass whose only purpose is to reach the client's protected members. */
-class OwnClient extends EventStoreDBClient {
+class PatchedClient extends EventStoreDBClient {
   /** Makes the client send each append in its own call, avoiding its module-level batch state (see `AppendStream`). */
   static configured(client: EventStoreDBClient): EventStoreDBClient {
-    const own = client as OwnClient;
+    const own = client as PatchedClient;
     own.supports = () => Promise.resolve(false);
     // The client does not await its own error handler. If that finds no node, as during a leader election, the
     // unhandled rejection would crash the process. Ignoring it is safe, because the next call looks for a node again.
@@ -40,7 +41,7 @@ class OwnClient extends EventStoreDBClient {
   }
 
   static batchAppend(client: EventStoreDBClient): Promise<BatchAppendCall> {
-    const own = client as OwnClient;
+    const own = client as PatchedClient;
     const open = own.GRPCStreamCreator(grpc.StreamsClient, 'batchAppend', (service) =>
       service.batchAppend(...own.callArguments({ requiresLeader: true }, { deadline: Infinity })),
     );
@@ -50,13 +51,13 @@ class OwnClient extends EventStoreDBClient {
   static async close(client: EventStoreDBClient): Promise<void> {
     await client.dispose();
     // `dispose` leaves the channel open, with its socket and its keep-alive timer.
-    const closed = (client as OwnClient).getChannel().then((channel) => channel.close());
-    await within(CLOSING, closed).catch(() => {});
+    const closed = (client as PatchedClient).getChannel().then((channel) => channel.close());
+    await withTimeout(CLOSING, closed).catch(() => {});
   }
 }
 
 /** Rejects after `ms` unless the promise settles first. A later result is ignored. */
-export async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
+export async function withTimeout<T>(ms: number, promise: Promise<T>): Promise<T> {
   let timer: NodeJS.Timeout | undefined;
   const late = new Promise<never>((_, reject) => {
     timer = setTimeout(() => reject(new LogError(`no answer within ${ms} ms`)), ms);
@@ -73,7 +74,7 @@ export async function within<T>(ms: number, promise: Promise<T>): Promise<T> {
  * Collects all events of a read. The client's reads have no deadline, so this cancels the read after `ms`.
  * @throws the client's errors, or LogError on a timeout
  */
-export async function collect<E extends ResolvedEvent | AllStreamResolvedEvent>(
+export async function collectEvents<E extends ResolvedEvent | AllStreamResolvedEvent>(
   read: StreamingRead<E>,
   ms: number,
 ): Promise<E[]> {
@@ -84,9 +85,9 @@ export async function collect<E extends ResolvedEvent | AllStreamResolvedEvent>(
     read.on('error', reject);
   });
   try {
-    await within(ms, ended);
+    await withTimeout(ms, ended);
   } catch (error) {
-    await within(CLOSING, read.cancel()).catch(() => {});
+    await withTimeout(CLOSING, read.cancel()).catch(() => {});
     throw error;
   }
   return events;

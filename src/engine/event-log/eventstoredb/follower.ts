@@ -5,10 +5,10 @@ import type { AllStreamResolvedEvent, AllStreamSubscription, EventStoreDBClient 
 import type { Clock } from '#kernel';
 import { LogDiverged, LogUnavailable } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
-import { within } from './connection.ts';
+import { withTimeout } from './connection.ts';
 import { Handover } from './handover.ts';
 import { verifyLastCopied } from './history.ts';
-import { positionOf, START, type Naming } from './wire.ts';
+import { toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The delay before reconnecting, in ms. It doubles each time, up to the maximum, with jitter. */
 const FIRST_PAUSE = 5;
@@ -29,7 +29,7 @@ export class Follower {
   /** While disconnected: the reason, and the monotonic time at which the interruption began. */
   interruption: { readonly reason: Error; readonly since: number } | undefined;
   private readonly client: EventStoreDBClient;
-  private readonly naming: Naming;
+  private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
   private readonly clock: Clock;
   private readonly onProgress: () => void;
@@ -40,13 +40,13 @@ export class Follower {
   private passed = -1n;
 
   /** @param onProgress called whenever the local copy or the follower's position advances */
-  constructor(client: EventStoreDBClient, naming: Naming, copy: LocalCopy, clock: Clock, onProgress: () => void) {
+  constructor(client: EventStoreDBClient, naming: StreamNaming, copy: LocalCopy, clock: Clock, onProgress: () => void) {
     this.client = client;
     this.naming = naming;
     this.copy = copy;
     this.clock = clock;
     this.onProgress = onProgress;
-    this.interrupted(new LogUnavailable('not connected yet', 'none'));
+    this.noteInterruption(new LogUnavailable('not connected yet', 'none'));
   }
 
   start(): void {
@@ -79,7 +79,7 @@ export class Follower {
           pause = FIRST_PAUSE;
         });
       } catch (error) {
-        this.interrupted(error as Error);
+        this.noteInterruption(error as Error);
         if (error instanceof LogDiverged) {
           this.diverged = error;
           this.onProgress();
@@ -87,7 +87,7 @@ export class Follower {
         }
         if (error instanceof BufferFull) continue;
       }
-      await this.rest(pause * (0.5 + Math.random()));
+      await this.sleepUnlessStopped(pause * (0.5 + Math.random()));
       pause = Math.min(pause * 2, LONGEST_PAUSE);
     }
   }
@@ -99,7 +99,7 @@ export class Follower {
       this.pass(position),
     );
     const subscription = this.client.subscribeToAll({
-      fromPosition: from === undefined ? START : positionOf(from),
+      fromPosition: from === undefined ? START : toClusterPosition(from),
       filter: streamNameFilter({
         prefixes: [this.naming.prefix, this.naming.metadataPrefix],
         checkpointReached: async (_, { commit }) => handing.pass(commit),
@@ -115,7 +115,7 @@ export class Follower {
       });
       subscription.on('data', (resolved: AllStreamResolvedEvent) => {
         try {
-          last = takeAfter(last, resolved);
+          last = requireLaterPosition(last, resolved);
           if (!handing.take(resolved)) reject(new BufferFull('the local copy does not keep up'));
         } catch (error) {
           reject(error as Error);
@@ -130,12 +130,12 @@ export class Follower {
       await ended;
     } finally {
       this.endSubscription = undefined;
-      await endOf(subscription);
+      await closeSubscription(subscription);
       await handing.finish();
     }
   }
 
-  private interrupted(reason: Error): void {
+  private noteInterruption(reason: Error): void {
     this.interruption = { reason, since: this.interruption?.since ?? this.clock.monotonic() };
   }
 
@@ -144,7 +144,7 @@ export class Follower {
     this.onProgress();
   }
 
-  private async rest(ms: number): Promise<void> {
+  private async sleepUnlessStopped(ms: number): Promise<void> {
     const { signal } = this.stopping;
     if (signal.aborted) return;
     await new Promise<void>((resolve) => {
@@ -160,15 +160,15 @@ export class Follower {
 }
 
 /** @throws WentBack */
-function takeAfter(last: bigint, { event, commitPosition }: AllStreamResolvedEvent): bigint {
+function requireLaterPosition(last: bigint, { event, commitPosition }: AllStreamResolvedEvent): bigint {
   const position = event?.position?.commit ?? commitPosition ?? last;
   if (position <= last) throw new WentBack(`an event at ${position} came after the one at ${last}`);
   return position;
 }
 
-async function endOf(subscription: AllStreamSubscription): Promise<void> {
+async function closeSubscription(subscription: AllStreamSubscription): Promise<void> {
   subscription.removeAllListeners('data');
   subscription.on('error', () => {});
-  await within(ENDING, subscription.unsubscribe()).catch(() => {});
+  await withTimeout(ENDING, subscription.unsubscribe()).catch(() => {});
   subscription.destroy();
 }

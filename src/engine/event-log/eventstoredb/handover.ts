@@ -2,8 +2,8 @@
 import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-client';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
 import type { FollowedEvent, LocalCopy } from '../sqlite/local-copy.ts';
-import { refuseRetention, refuseTombstone, refuseUnfinishedRestore } from './history.ts';
-import { followedOf, type Naming } from './wire.ts';
+import { assertNoRetention, assertNotTombstone, assertRestoreFinished } from './history.ts';
+import { toFollowedEvent, type StreamNaming } from './wire.ts';
 
 /** With this many events buffered, the subscription must stop until the local copy has stored them. */
 const BUFFER_LIMIT = 20_000;
@@ -20,7 +20,7 @@ export class Handover {
   /** Rejects if the local copy refuses an event or a check fails. Never resolves. */
   readonly failed: Promise<never>;
   private readonly client: EventStoreDBClient;
-  private readonly naming: Naming;
+  private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
   private readonly onNumbered: () => void;
   private readonly fail: (error: Error) => void;
@@ -42,7 +42,7 @@ export class Handover {
    */
   constructor(
     client: EventStoreDBClient,
-    naming: Naming,
+    naming: StreamNaming,
     copy: LocalCopy,
     onNumbered: () => void,
     onPassed: (position: bigint) => void,
@@ -66,12 +66,12 @@ export class Handover {
     if (!event || this.over) return true;
     const changed = this.naming.describedBy(event.streamId);
     const stream = this.naming.streamOf(event.streamId);
-    if (changed !== undefined) this.put(() => refuseRetention(this.client, changed));
+    if (changed !== undefined) this.put(() => assertNoRetention(this.client, changed));
     else if (stream !== undefined) {
-      refuseTombstone(event);
-      const followed = followedOf(event, stream, event.position!);
+      assertNotTombstone(event);
+      const followed = toFollowedEvent(event, stream, event.position!);
       if (stream === LOG_OPENED_STREAM && followed.wasVoid !== undefined)
-        this.put(() => refuseUnfinishedRestore(this.client, this.naming));
+        this.put(() => assertRestoreFinished(this.client, this.naming));
       this.put(followed);
     }
     return this.waiting.length < BUFFER_LIMIT;
@@ -80,7 +80,7 @@ export class Handover {
   /** Notes a checkpoint: the subscription has scanned everything up to this position. */
   pass(position: bigint): void {
     this.checkpoint = { position, after: this.taken };
-    this.tellPassed();
+    this.reportCheckpointIfReached();
   }
 
   /** Waits until all buffered events are stored, or until an error occurs. */
@@ -128,7 +128,7 @@ export class Handover {
         this.running.delete(settled);
         this.checking = false;
         this.done += items;
-        this.tellPassed();
+        this.reportCheckpointIfReached();
         this.onNumbered();
         this.handOver();
       },
@@ -140,7 +140,7 @@ export class Handover {
     this.running.add(settled);
   }
 
-  private tellPassed(): void {
+  private reportCheckpointIfReached(): void {
     if (!this.checkpoint || this.done < this.checkpoint.after) return;
     const { position } = this.checkpoint;
     this.checkpoint = undefined;

@@ -6,8 +6,8 @@ import { eventIdOf } from '#kernel';
 import { LogDiverged, RestoreUnfinished } from '../errors.ts';
 import type { LogReader, StoredEvent } from '../event-log.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
-import { collect } from './connection.ts';
-import { followedOf, positionOf, START, type Naming } from './wire.ts';
+import { collectEvents } from './connection.ts';
+import { toFollowedEvent, toClusterPosition, START, type StreamNaming } from './wire.ts';
 
 /** The timeout for reading one page, in ms. */
 const READ_LIMIT = 10_000;
@@ -35,7 +35,11 @@ export interface Comparison {
  * Checks that the local copy's last event is also in the cluster.
  * @throws LogDiverged if it is missing or different, or the client's errors
  */
-export async function verifyLastCopied(client: EventStoreDBClient, naming: Naming, copy: LocalCopy): Promise<void> {
+export async function verifyLastCopied(
+  client: EventStoreDBClient,
+  naming: StreamNaming,
+  copy: LocalCopy,
+): Promise<void> {
   const head = copy.reader.head().position;
   const last = head > 0 ? copy.reader.readAll(head - 1, 1)[0] : undefined;
   if (!last) return;
@@ -46,13 +50,13 @@ export async function verifyLastCopied(client: EventStoreDBClient, naming: Namin
     );
   const found = await readOne(client, stream, last.revision, gone);
   if (!found) throw gone('is missing');
-  if (!isNamed(found, last)) throw gone('is another one');
+  if (!hasExpectedId(found, last)) throw gone('is another one');
   const source = copy.sourcePosition();
   if (found.position !== undefined && found.position.commit.toString() !== source) throw gone('is at another position');
 }
 
 /** Void events are exempt, because a wrong id may be the very reason why they are void. */
-const isNamed = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
+const hasExpectedId = ({ id }: RecordedEvent, copied: StoredEvent): boolean =>
   copied.void || id === eventIdOf(copied.commandId, copied.attempt, copied.index);
 
 async function readOne(
@@ -63,7 +67,7 @@ async function readOne(
 ): Promise<RecordedEvent | undefined> {
   try {
     const read = client.readStream(stream, { fromRevision: BigInt(revision), maxCount: 1, direction: FORWARDS });
-    const [found] = await collect(read, READ_LIMIT);
+    const [found] = await collectEvents(read, READ_LIMIT);
     return found?.event && Number(found.event.revision) === revision ? found.event : undefined;
   } catch (error) {
     if (error instanceof StreamNotFoundError || error instanceof StreamDeletedError) throw gone('is deleted');
@@ -72,7 +76,7 @@ async function readOne(
 }
 
 /** @throws LogDiverged if the event is the tombstone of one of our streams */
-export function refuseTombstone(event: RecordedEvent): void {
+export function assertNotTombstone(event: RecordedEvent): void {
   if (event.type === STREAM_DELETED) throw new LogDiverged(`stream ${event.streamId} was tombstoned in the cluster`);
 }
 
@@ -80,9 +84,9 @@ export function refuseTombstone(event: RecordedEvent): void {
  * Reads a stream's current retention settings, since an earlier setting may have been undone.
  * @throws LogDiverged if the cluster hides or will remove some of its events, or the client's errors
  */
-export async function refuseRetention(client: EventStoreDBClient, stream: string): Promise<void> {
+export async function assertNoRetention(client: EventStoreDBClient, stream: string): Promise<void> {
   const read = client.readStream(`$$${stream}`, { fromRevision: 'end', direction: 'backwards', maxCount: 1 });
-  const [last] = await collect(read, READ_LIMIT);
+  const [last] = await collectEvents(read, READ_LIMIT);
   const metadata = (last?.event?.data ?? {}) as Readonly<Record<string, unknown>>;
   const set = RETENTION.filter((key) => metadata[key] !== undefined && metadata[key] !== null);
   if (set.length > 0)
@@ -90,9 +94,9 @@ export async function refuseRetention(client: EventStoreDBClient, stream: string
 }
 
 /** Whether a restore into the namespace has been verified against its backup. @throws the client's errors */
-export async function isRestoreFinished(client: EventStoreDBClient, naming: Naming): Promise<boolean> {
+export async function isRestoreFinished(client: EventStoreDBClient, naming: StreamNaming): Promise<boolean> {
   try {
-    return (await collect(client.readStream(naming.restored, { maxCount: 1 }), READ_LIMIT)).length > 0;
+    return (await collectEvents(client.readStream(naming.restored, { maxCount: 1 }), READ_LIMIT)).length > 0;
   } catch (error) {
     if (error instanceof StreamNotFoundError) return false;
     throw error;
@@ -100,7 +104,7 @@ export async function isRestoreFinished(client: EventStoreDBClient, naming: Nami
 }
 
 /** Call this for a namespace whose first event was restored. @throws RestoreUnfinished, or the client's errors */
-export async function refuseUnfinishedRestore(client: EventStoreDBClient, naming: Naming): Promise<void> {
+export async function assertRestoreFinished(client: EventStoreDBClient, naming: StreamNaming): Promise<void> {
   if (!(await isRestoreFinished(client, naming))) throw new RestoreUnfinished(`namespace ${naming.namespace}`);
 }
 
@@ -109,19 +113,19 @@ export async function refuseUnfinishedRestore(client: EventStoreDBClient, naming
  * @param onProgress called periodically with the number of events compared and the total
  * @throws the client's errors
  */
-export async function compare(
+export async function compareHistories(
   client: EventStoreDBClient,
-  naming: Naming,
+  naming: StreamNaming,
   copy: Pick<LogReader, 'head' | 'readAll'>,
   onProgress: (compared: number, total: number) => void,
 ): Promise<Comparison> {
   const total = copy.head().position;
-  const mine = eventsOf(copy, total);
+  const mine = readCopiedEvents(copy, total);
   let expected = mine.next().value;
   let compared = 0;
-  for await (const [event, stream] of productEvents(client, naming)) {
+  for await (const [event, stream] of readNamespaceEvents(client, naming)) {
     if (!expected) break;
-    const what = differenceOf(expected, event, stream);
+    const what = describeDifference(expected, event, stream);
     if (what !== undefined)
       return { compared, difference: { position: expected.position, stream: expected.stream, what } };
     compared++;
@@ -136,7 +140,7 @@ export async function compare(
   };
 }
 
-function* eventsOf(copy: Pick<LogReader, 'readAll'>, total: number): Generator<StoredEvent, undefined> {
+function* readCopiedEvents(copy: Pick<LogReader, 'readAll'>, total: number): Generator<StoredEvent, undefined> {
   for (let after = 0; after < total;) {
     const page = copy.readAll(after, PAGE);
     for (const event of page) if (event.position <= total) yield event;
@@ -146,7 +150,10 @@ function* eventsOf(copy: Pick<LogReader, 'readAll'>, total: number): Generator<S
 }
 
 /** Yields every event of our namespace in $all, in order. */
-async function* productEvents(client: EventStoreDBClient, naming: Naming): AsyncGenerator<[RecordedEvent, string]> {
+async function* readNamespaceEvents(
+  client: EventStoreDBClient,
+  naming: StreamNaming,
+): AsyncGenerator<[RecordedEvent, string]> {
   for await (const page of pagesOfAll(client)) {
     for (const { event } of page) {
       const stream = event && naming.streamOf(event.streamId);
@@ -161,8 +168,11 @@ export async function* pagesOfAll(
   after?: string,
 ): AsyncGenerator<AllStreamResolvedEvent[]> {
   for (let from = after; ;) {
-    const fromPosition = from === undefined ? START : positionOf(from);
-    const page: AllStreamResolvedEvent[] = await collect(client.readAll({ fromPosition, maxCount: PAGE }), READ_LIMIT);
+    const fromPosition = from === undefined ? START : toClusterPosition(from);
+    const page: AllStreamResolvedEvent[] = await collectEvents(
+      client.readAll({ fromPosition, maxCount: PAGE }),
+      READ_LIMIT,
+    );
     // A read includes its start position, so drop the event that ended the previous page.
     const fresh = from === undefined ? page : page.slice(1);
     const last = fresh.at(-1)?.event?.position?.commit;
@@ -172,13 +182,13 @@ export async function* pagesOfAll(
   }
 }
 
-function differenceOf(copied: StoredEvent, event: RecordedEvent, stream: string): string | undefined {
+function describeDifference(copied: StoredEvent, event: RecordedEvent, stream: string): string | undefined {
   if (event.type === STREAM_DELETED) return `stream ${stream} is tombstoned in the cluster`;
   const other = (name: string, theirs: unknown): string => `${name} is ${String(theirs)} in the cluster`;
   if (stream !== copied.stream) return other('stream', stream);
   if (Number(event.revision) !== copied.revision) return other('revision', event.revision);
-  if (!isNamed(event, copied)) return other('event id', event.id);
-  const followed = followedOf(event, stream, positionOf('0'));
+  if (!hasExpectedId(event, copied)) return other('event id', event.id);
+  const followed = toFollowedEvent(event, stream, toClusterPosition('0'));
   if (followed.type !== copied.type) return other('type', followed.type);
   if (followed.recordedAt !== copied.recordedAt) return other('recorded time', followed.recordedAt);
   if (JSON.stringify(followed.data) !== JSON.stringify(copied.data)) return 'its data are others in the cluster';

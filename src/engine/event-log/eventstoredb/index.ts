@@ -2,13 +2,13 @@
 import { systemClock, type Clock } from '#kernel';
 import { LogFileRejected, LogUnavailable } from '../errors.ts';
 import type { LogReader } from '../event-log.ts';
-import { logOpening, type LogOpened } from '../log-opened.ts';
+import { createOpeningAppend, type LogOpened } from '../log-opened.ts';
 import { openLocalCopy } from '../sqlite/local-copy.ts';
 import { connect, disconnect } from './connection.ts';
-import { compare, type Comparison } from './history.ts';
-import { reasonOf } from './appender.ts';
+import { compareHistories, type Comparison } from './history.ts';
+import { describeClientError } from './appender.ts';
 import { EventStoreDbLog } from './log.ts';
-import { Naming } from './wire.ts';
+import { StreamNaming } from './wire.ts';
 
 export { EventStoreDbLog } from './log.ts';
 export { restoreToCluster } from './restore.ts';
@@ -35,7 +35,7 @@ export interface EventStoreDbOptions {
 const LIMIT = 10_000;
 
 /** Timeouts for the cluster use real time, even with a simulated clock. */
-const waitingBy = (clock: Clock): Clock =>
+const withRealTimeouts = (clock: Clock): Clock =>
   clock.kind === 'simulated'
     ? { kind: clock.kind, now: () => clock.now(), monotonic: () => systemClock.monotonic() }
     : clock;
@@ -50,7 +50,7 @@ const waitingBy = (clock: Clock): Clock =>
  */
 export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise<EventStoreDbLog> {
   const { connectionString, directory, namespace, clock, maxLag = LIMIT, patience = LIMIT, onCommit } = options;
-  const naming = new Naming(namespace);
+  const naming = new StreamNaming(namespace);
   const client = connect(connectionString);
   const copy = await openLocalCopy({ directory, namespace, ...(onCommit ? { onCommit } : {}) }).catch(
     async (error: unknown) => {
@@ -58,11 +58,11 @@ export async function openEventStoreDbLog(options: EventStoreDbOptions): Promise
       throw error;
     },
   );
-  const log = new EventStoreDbLog(client, naming, copy, waitingBy(clock), { maxLag, patience });
+  const log = new EventStoreDbLog(client, naming, copy, withRealTimeouts(clock), { maxLag, patience });
   try {
     // If the log was already opened, by any replica, the cluster treats this append as a resend.
-    if (log.head().position === 0) await log.begin(logOpening(namespace, clock.kind));
-    assertOpened(log, clock);
+    if (log.head().position === 0) await log.begin(createOpeningAppend(namespace, clock.kind));
+    assertSameClockKind(log, clock);
     return log;
   } catch (error) {
     await log.shutdown();
@@ -82,15 +82,15 @@ export async function compareWithCluster(
 ): Promise<Comparison> {
   const client = connect(connectionString);
   try {
-    return await compare(client, new Naming(copy.namespace), copy, onProgress);
+    return await compareHistories(client, new StreamNaming(copy.namespace), copy, onProgress);
   } catch (cause) {
-    throw new LogUnavailable(`the cluster cannot be read: ${reasonOf(cause)}`, 'none', { cause });
+    throw new LogUnavailable(`the cluster cannot be read: ${describeClientError(cause)}`, 'none', { cause });
   } finally {
     await disconnect(client);
   }
 }
 
-function assertOpened(log: EventStoreDbLog, clock: Clock): void {
+function assertSameClockKind(log: EventStoreDbLog, clock: Clock): void {
   const opened = log.readAll(0, 1)[0]?.data as LogOpened | undefined;
   if (opened?.clock === clock.kind) return;
   throw new LogFileRejected(

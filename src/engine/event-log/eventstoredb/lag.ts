@@ -3,9 +3,9 @@ import type { AllStreamResolvedEvent, EventStoreDBClient } from '@eventstore/db-
 import type { Clock } from '#kernel';
 import { LogUnavailable } from '../errors.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
-import { collect } from './connection.ts';
+import { collectEvents } from './connection.ts';
 import type { Follower } from './follower.ts';
-import { BACKWARDS, END, type Naming } from './wire.ts';
+import { BACKWARDS, END, type StreamNaming } from './wire.ts';
 
 /** How often to poll the cluster's last position, in ms. */
 const INTERVAL = 500;
@@ -20,7 +20,7 @@ const BACK = 64;
 const STALLED = 5_000;
 
 /** The cluster's last position at one moment. */
-export interface Sight {
+export interface HeadSample {
   /** The monotonic time just before the poll. */
   readonly at: number;
   /** The position of the last event in $all. */
@@ -30,7 +30,7 @@ export interface Sight {
 
 export class Lag {
   private readonly client: EventStoreDBClient;
-  private readonly naming: Naming;
+  private readonly naming: StreamNaming;
   private readonly copy: LocalCopy;
   private readonly follower: Follower;
   private readonly clock: Clock;
@@ -38,17 +38,17 @@ export class Lag {
   private readonly openedAt: number;
   private confirmedAt: number | undefined;
   private confirmedEnd: bigint | undefined;
-  private awaited: Sight | undefined;
+  private awaited: HeadSample | undefined;
   private timer: NodeJS.Timeout | undefined;
   private looking: Promise<void> = Promise.resolve();
   private stopped = false;
   private seeing: Promise<unknown> = Promise.resolve();
-  private next: Promise<Sight> | undefined;
+  private next: Promise<HeadSample> | undefined;
 
   /** @param onConfirmed called whenever the local copy reaches a polled position */
   constructor(
     client: EventStoreDBClient,
-    naming: Naming,
+    naming: StreamNaming,
     copy: LocalCopy,
     follower: Follower,
     clock: Clock,
@@ -64,7 +64,7 @@ export class Lag {
   }
 
   start(): void {
-    this.looking = this.look();
+    this.looking = this.poll();
   }
 
   async stop(): Promise<void> {
@@ -94,10 +94,10 @@ export class Lag {
   }
 
   /** Polls the cluster's last position, starting after this call. Calls made during a poll share the next one. */
-  sight(): Promise<Sight> {
+  sight(): Promise<HeadSample> {
     this.next ??= this.seeing.then(() => {
       this.next = undefined;
-      const seen = this.see();
+      const seen = this.sampleHead();
       this.seeing = seen.catch(() => {});
       return seen;
     });
@@ -114,9 +114,9 @@ export class Lag {
     this.onConfirmed();
   }
 
-  private async look(): Promise<void> {
+  private async poll(): Promise<void> {
     try {
-      this.awaited ??= await this.see();
+      this.awaited ??= await this.sampleHead();
       this.check();
       this.restartStalled();
     } catch {
@@ -124,35 +124,35 @@ export class Lag {
     }
     if (!this.stopped && !this.follower.diverged) {
       this.timer = setTimeout(() => {
-        this.looking = this.look();
+        this.looking = this.poll();
       }, INTERVAL);
     }
   }
 
-  private async see(): Promise<Sight> {
+  private async sampleHead(): Promise<HeadSample> {
     const at = this.clock.monotonic();
-    const [last] = await this.back(1);
+    const [last] = await this.readLatest(1);
     const end = positionIn(last) ?? -1n;
     if (end === this.confirmedEnd || end <= this.follower.progress) return { at, end, reached: () => true };
     const event = last?.event;
-    if (event && this.naming.streamOf(event.streamId) !== undefined) return { at, end, reached: this.copied(end) };
+    if (event && this.naming.streamOf(event.streamId) !== undefined) return { at, end, reached: this.hasCopied(end) };
     // The last event is another application's, which the subscription skips silently. Look for our own latest event
     // instead.
-    const recent = await this.back(BACK);
+    const recent = await this.readLatest(BACK);
     const mine = recent.find(
       (resolved) => resolved.event && this.naming.streamOf(resolved.event.streamId) !== undefined,
     );
-    if (mine) return { at, end, reached: this.copied(positionIn(mine)!) };
+    if (mine) return { at, end, reached: this.hasCopied(positionIn(mine)!) };
     const oldest = recent.length < BACK ? -1n : positionIn(recent.at(-1))!;
     return { at, end, reached: () => this.follower.progress >= oldest };
   }
 
-  private copied(position: bigint): () => boolean {
+  private hasCopied(position: bigint): () => boolean {
     return () => BigInt(this.copy.sourcePosition() ?? -1) >= position;
   }
 
-  private back(maxCount: number): Promise<AllStreamResolvedEvent[]> {
-    return collect(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), LOOK_LIMIT);
+  private readLatest(maxCount: number): Promise<AllStreamResolvedEvent[]> {
+    return collectEvents(this.client.readAll({ direction: BACKWARDS, fromPosition: END, maxCount }), LOOK_LIMIT);
   }
 
   private restartStalled(): void {

@@ -19,15 +19,15 @@ import type {
 } from '../event-log.ts';
 import { Outcomes } from '../outcomes.ts';
 import type { LocalCopy } from '../sqlite/local-copy.ts';
-import { Acknowledger } from './acknowledging.ts';
+import { Acknowledger } from './acknowledger.ts';
 import { AppendStream } from './append-stream.ts';
-import { Appender, reasonOf } from './appender.ts';
+import { Appender, describeClientError } from './appender.ts';
 import { ClusterClock } from './cluster-clock.ts';
 import { disconnect } from './connection.ts';
 import { Follower } from './follower.ts';
 import { Lag } from './lag.ts';
 import { Progress } from './progress.ts';
-import type { Naming } from './wire.ts';
+import type { StreamNaming } from './wire.ts';
 
 export interface EventStoreDbLimits {
   /** Appends are refused while the local copy may lag by more than this, in ms. */
@@ -58,7 +58,13 @@ export class EventStoreDbLog implements EventLog {
   private readonly outcomes = new Outcomes();
   private closing: Promise<void> | undefined;
 
-  constructor(client: EventStoreDBClient, naming: Naming, copy: LocalCopy, clock: Clock, limits: EventStoreDbLimits) {
+  constructor(
+    client: EventStoreDBClient,
+    naming: StreamNaming,
+    copy: LocalCopy,
+    clock: Clock,
+    limits: EventStoreDbLimits,
+  ) {
     this.client = client;
     this.copy = copy;
     this.clock = clock;
@@ -66,7 +72,7 @@ export class EventStoreDbLog implements EventLog {
     this.namespace = naming.namespace;
     this.location = copy.location;
     this.progress = new Progress(clock);
-    this.follower = new Follower(client, naming, copy, clock, () => this.followed());
+    this.follower = new Follower(client, naming, copy, clock, () => this.handleFollowerProgress());
     this.lag = new Lag(client, naming, copy, this.follower, clock, () => this.progress.made());
     const shorter = (): void =>
       this.follower.resubscribe(new LogUnavailable('the cluster is behind the local copy', 'none'));
@@ -109,10 +115,10 @@ export class EventStoreDbLog implements EventLog {
   }
 
   private async reachEnd(): Promise<void> {
-    this.refuseParted();
+    this.assertClocksAgree();
     const until = this.clock.monotonic() + this.limits.patience;
     const sight = await this.lag.sight().catch((error: unknown) => {
-      throw new LogUnavailable(`the cluster's end cannot be seen: ${reasonOf(error)}`, 'none');
+      throw new LogUnavailable(`the cluster's end cannot be seen: ${describeClientError(error)}`, 'none');
     });
     if (!(await this.progress.when(sight.reached, until)))
       throw new LogUnavailable('the local copy does not reach the cluster’s end', 'none');
@@ -126,7 +132,11 @@ export class EventStoreDbLog implements EventLog {
     if (copied.state !== 'ok') return { ...copied, lag };
     if (interruption?.reason instanceof AccessDeniedError) return { state: 'unavailable', reason: MAY_NOT_READ, lag };
     if (interruption && this.clock.monotonic() - interruption.since > BLIP) {
-      return { state: 'unavailable', reason: `the cluster is out of reach: ${reasonOf(interruption.reason)}`, lag };
+      return {
+        state: 'unavailable',
+        reason: `the cluster is out of reach: ${describeClientError(interruption.reason)}`,
+        lag,
+      };
     }
     const { parted } = this.clusterClock;
     if (parted !== undefined) return { state: 'unavailable', reason: parted, lag };
@@ -200,29 +210,29 @@ export class EventStoreDbLog implements EventLog {
     const until = this.clock.monotonic() + this.limits.patience;
     const isReady = (): boolean => this.lag.caughtUp && this.clusterClock.seen;
     if (!isReady()) await this.progress.when(isReady, until);
-    this.refuseUnfit();
+    this.assertCanAppend();
     return this.acknowledger.append(request, encoded, until);
   }
 
   /** @throws LogUnavailable 'none' */
-  private refuseUnfit(): void {
+  private assertCanAppend(): void {
     const { state, reason = '', lag } = this.status();
     const behind = !this.lag.caughtUp || lag > this.limits.maxLag;
     if (behind || reason === MAY_NOT_READ || state === 'diverged' || this.copy.status().state !== 'ok')
       throw new LogUnavailable(reason, 'none');
     if (!this.clusterClock.seen) throw new LogUnavailable('the cluster’s clock has not been seen yet', 'none');
-    this.refuseParted();
+    this.assertClocksAgree();
   }
 
   /**
    * With a wrong clock, deadlines would fire early and timely ballots would be refused. @throws LogUnavailable 'none'
    */
-  private refuseParted(): void {
+  private assertClocksAgree(): void {
     const { parted } = this.clusterClock;
     if (parted !== undefined) throw new LogUnavailable(parted, 'none');
   }
 
-  private followed(): void {
+  private handleFollowerProgress(): void {
     this.lag.check();
     if (this.follower.diverged) this.stopFollowing(this.follower.diverged.message);
     else this.progress.made();

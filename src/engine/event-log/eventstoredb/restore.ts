@@ -12,13 +12,13 @@ import { openLocalCopy, type FollowedEvent, type LocalCopy } from '../sqlite/loc
 import type { SqliteLogReader } from '../sqlite/reader.ts';
 import { verifyLog, type Verification, type VerificationProgress } from '../sqlite/verify.ts';
 import { AppendStream, type StreamedAppend } from './append-stream.ts';
-import { Appender, reasonOf, type Sent } from './appender.ts';
+import { Appender, describeClientError, type SendResult } from './appender.ts';
 import { connect, disconnect } from './connection.ts';
-import { isRestoreFinished, pagesOfAll, refuseRetention, refuseTombstone } from './history.ts';
-import { followedOf, Naming, restoredEvent } from './wire.ts';
+import { isRestoreFinished, pagesOfAll, assertNoRetention, assertNotTombstone } from './history.ts';
+import { toFollowedEvent, StreamNaming, toRestoredEvent } from './wire.ts';
 
 /** How long to retry one append, in ms. A cluster replaces a hung leader in less time. */
-const PATIENCE = 30_000;
+const APPEND_TIMEOUT_MS = 30_000;
 /** Rows read from the backup at once. */
 const PAGE = 500;
 
@@ -69,7 +69,7 @@ class Restore {
   private readonly backup: SqliteLogReader;
   private readonly copy: LocalCopy;
   private readonly onStep: ClusterRestoreOptions['onStep'];
-  private readonly naming: Naming;
+  private readonly naming: StreamNaming;
   private readonly appender: Appender;
   private readonly total: number;
   /** Position in $all up to which the cluster has been read. */
@@ -82,18 +82,18 @@ class Restore {
     this.backup = backup;
     this.copy = copy;
     this.onStep = onStep;
-    this.naming = new Naming(backup.namespace);
+    this.naming = new StreamNaming(backup.namespace);
     this.appender = new Appender(client, new AppendStream(client), this.naming, systemClock);
     this.total = backup.head().position;
   }
 
   /** @returns how many events it wrote */
   async run(prepare: () => Promise<void>): Promise<number> {
-    const held = await this.compare(() => this.taken('holds another history than the backup'));
-    const isFinished = await isRestoreFinished(this.client, this.naming).catch(unreadable);
+    const held = await this.compare(() => this.namespaceTakenError('holds another history than the backup'));
+    const isFinished = await isRestoreFinished(this.client, this.naming).catch(throwUnreadable);
     const isOpen = !isFinished && (held === 0 || this.isRestored);
     if (!isOpen && held < this.total)
-      throw this.taken(`is in use, and ends at event ${held} of the backup's ${this.total}`);
+      throw this.namespaceTakenError(`is in use, and ends at event ${held} of the backup's ${this.total}`);
     if (isOpen && held > this.total)
       throw new NamespaceTaken(
         `namespace ${this.naming.namespace} is partly filled from a later backup; restore that one`,
@@ -107,15 +107,15 @@ class Restore {
 
   private async write(held: number): Promise<void> {
     const onProgress = held < this.total ? this.onStep?.('writing', held) : undefined;
-    for (const rows of appendsOf(this.backup, held)) {
+    for (const rows of groupIntoAppends(this.backup, held)) {
       const { stream, revision, position } = rows[0]!;
       const expected = revision === 0 ? 'none' : revision - 1;
-      const sent = await this.send({ stream: this.naming.wireOf(stream), expected, events: rows.map(restoredEvent) });
+      const sent = await this.send({ stream: this.naming.wireOf(stream), expected, events: rows.map(toRestoredEvent) });
       if (sent.kind !== 'written')
-        throw this.taken(`has a stream ${stream} that was deleted or written by somebody else`);
+        throw this.namespaceTakenError(`has a stream ${stream} that was deleted or written by somebody else`);
       // Every log's first event has the same id, so the cluster also reports "written" if a service or another restore
       // got there first.
-      if (position === 1) await this.compare(() => this.taken('was opened by somebody else just now'));
+      if (position === 1) await this.compare(() => this.namespaceTakenError('was opened by somebody else just now'));
       onProgress?.({ position: position + rows.length - 1, of: this.total });
     }
   }
@@ -124,12 +124,13 @@ class Restore {
     const differs = (): Error =>
       new LogDiverged('what was read back from the cluster differs from the backup, so no service will start on it');
     const held = await this.compare(differs);
-    if (held < this.total) throw interrupted(`the cluster shows only ${held} of ${this.total} events so far`);
+    if (held < this.total)
+      throw restoreInterruptedError(`the cluster shows only ${held} of ${this.total} events so far`);
     const data = JSON.stringify({ position: this.total, chain: this.backup.head().chain });
     const events = [{ id: randomUUID(), type: 'restore-finished', data, metadata: '{}' }];
     const sent = await this.send({ stream: this.naming.restored, expected: 'none', events });
     // A conflict means that another run of this restore has finished first.
-    if (sent.kind === 'deleted') throw this.taken(`has a deleted stream ${this.naming.restored}`);
+    if (sent.kind === 'deleted') throw this.namespaceTakenError(`has a deleted stream ${this.naming.restored}`);
   }
 
   /**
@@ -157,27 +158,27 @@ class Restore {
           if (!event?.position) continue;
           this.seen = event.position.commit.toString();
           const changed = this.naming.describedBy(event.streamId);
-          if (changed !== undefined) await refuseRetention(this.client, changed);
+          if (changed !== undefined) await assertNoRetention(this.client, changed);
           const stream = this.naming.streamOf(event.streamId);
           if (stream === undefined) continue;
-          refuseTombstone(event);
-          events.push(followedOf(event, stream, event.position));
+          assertNotTombstone(event);
+          events.push(toFollowedEvent(event, stream, event.position));
         }
         this.isRestored ||= events[0]?.wasVoid !== undefined;
         yield events;
       }
     } catch (error) {
-      unreadable(error);
+      throwUnreadable(error);
     }
   }
 
-  private send(append: StreamedAppend): Promise<Sent> {
-    return this.appender.sendEvents(append, systemClock.monotonic() + PATIENCE).catch((error: unknown) => {
-      throw error instanceof LogUnavailable ? interrupted(error.message, error) : error;
+  private send(append: StreamedAppend): Promise<SendResult> {
+    return this.appender.sendEvents(append, systemClock.monotonic() + APPEND_TIMEOUT_MS).catch((error: unknown) => {
+      throw error instanceof LogUnavailable ? restoreInterruptedError(error.message, error) : error;
     });
   }
 
-  private taken(how: string): NamespaceTaken {
+  private namespaceTakenError(how: string): NamespaceTaken {
     const { namespace } = this.naming;
     return new NamespaceTaken(
       `namespace ${namespace} ${how}; a log keeps its namespace, so restore to a cluster where ${namespace} is unused`,
@@ -185,18 +186,20 @@ class Restore {
   }
 }
 
-const interrupted = (why: string, cause?: unknown): LogUnavailable =>
+const restoreInterruptedError = (why: string, cause?: unknown): LogUnavailable =>
   new LogUnavailable(`${why}. Run the same restore again, and it goes on where it stopped`, 'unknown', { cause });
 
-function unreadable(error: unknown): never {
-  throw error instanceof LogDiverged ? error : interrupted(`the cluster cannot be read: ${reasonOf(error)}`, error);
+function throwUnreadable(error: unknown): never {
+  throw error instanceof LogDiverged
+    ? error
+    : restoreInterruptedError(`the cluster cannot be read: ${describeClientError(error)}`, error);
 }
 
 /**
  * Groups the rows after a position into their original appends. That way each fits the cluster's size limit, and an
  * append that was interrupted is resent identically, which the cluster recognises.
  */
-function* appendsOf(backup: SqliteLogReader, after: number): Generator<ChainedRow[]> {
+function* groupIntoAppends(backup: SqliteLogReader, after: number): Generator<ChainedRow[]> {
   let append: ChainedRow[] = [];
   for (let page = backup.readRows(after, PAGE); page.length > 0; page = backup.readRows(page.at(-1)!.position, PAGE)) {
     for (const row of page) {

@@ -35,7 +35,7 @@ const NAMESPACE = /^[A-Za-z0-9][A-Za-z0-9_-]{0,63}$/;
  * Maps stream names to and from the cluster's. A namespace has no dot and its prefix ends in one, so prefixes never
  * overlap.
  */
-export class Naming {
+export class StreamNaming {
   readonly namespace: string;
   /** The prefix of our streams. */
   readonly prefix: string;
@@ -77,10 +77,10 @@ export interface WireEvent {
 }
 
 /** Strips the closing brace from a JSON object, so that more properties can be appended. */
-const opened = (metadata: string): string => (metadata === '{}' ? '{' : `${metadata.slice(0, -1)},`);
+const reopenJsonObject = (metadata: string): string => (metadata === '{}' ? '{' : `${metadata.slice(0, -1)},`);
 
 /** Converts an append to the cluster's format. A resend gets the same event ids. */
-export function wireEvents(
+export function toWireEvents(
   { commandId, attempt, guards, touched, types, datas, metadatas }: EncodedAppend,
   clock: Clock,
 ): WireEvent[] {
@@ -93,20 +93,20 @@ export function wireEvents(
     id: eventIdOf(commandId, attempt, index),
     type: types[index]!,
     data,
-    metadata: `${opened(metadatas[index]!)}${common},"index":${index}${index === 0 ? guarded : ''}}`,
+    metadata: `${reopenJsonObject(metadatas[index]!)}${common},"index":${index}${index === 0 ? guarded : ''}}`,
   }));
 }
 
 /** Converts a backup's row to an event from which every replica rebuilds exactly that row. */
-export function restoredEvent(row: ChainedRow): WireEvent {
+export function toRestoredEvent(row: ChainedRow): WireEvent {
   const { commandId, attempt, index, recordedAt, type, data } = row;
   const restored: Restored = { command: commandId, recordedAt, void: row.void };
-  const metadata = `${opened(row.metadata)}"restored":${JSON.stringify(restored)},"attempt":${attempt},"index":${index}}`;
+  const metadata = `${reopenJsonObject(row.metadata)}"restored":${JSON.stringify(restored)},"attempt":${attempt},"index":${index}}`;
   return { id: eventIdOf(commandId, attempt, index), type, data, metadata };
 }
 
 /** Converts an event for the client's own append method, which serialises the JSON again. */
-export const clientEvent = ({ id, type, data, metadata }: WireEvent): EventData =>
+export const toClientEvent = ({ id, type, data, metadata }: WireEvent): EventData =>
   jsonEvent({
     id,
     type,
@@ -118,8 +118,8 @@ export const clientEvent = ({ id, type, data, metadata }: WireEvent): EventData 
  * Converts a cluster event to the form that the local copy stores.
  * @throws LogDiverged if the event is in our namespace but Biolithic did not write it
  */
-export function followedOf(event: RecordedEvent, stream: string, position: Position): FollowedEvent {
-  const { command, attempt, index, guards = [], simulatedAt, restored, ...metadata } = metadataOf(event);
+export function toFollowedEvent(event: RecordedEvent, stream: string, position: Position): FollowedEvent {
+  const { command, attempt, index, guards = [], simulatedAt, restored, ...metadata } = parseMetadata(event);
   return {
     stream,
     revision: Number(event.revision),
@@ -139,16 +139,17 @@ export function followedOf(event: RecordedEvent, stream: string, position: Posit
 }
 
 /** Validates an event's untrusted metadata and gives it a type. */
-function metadataOf(event: RecordedEvent): WireMetadata {
+function parseMetadata(event: RecordedEvent): WireMetadata {
   const metadata = event.metadata as (Partial<WireMetadata> & { readonly touching?: string }) | undefined;
-  if (!event.isJson || metadata === undefined || metadata instanceof Uint8Array) throw foreign(event, 'it is not JSON');
+  if (!event.isJson || metadata === undefined || metadata instanceof Uint8Array)
+    throw foreignEventError(event, 'it is not JSON');
   const { touching, ...rest } = metadata;
   const { actor, restored, command = touching ?? restored?.command, attempt, index, guards } = rest;
   const counted = Number.isSafeInteger(attempt) && Number.isSafeInteger(index);
   const whole =
     typeof actor === 'string' && isUuid(command) && counted && (guards === undefined || guards.every(isGuard));
   if (!whole || (restored !== undefined && !isRestored(restored)))
-    throw foreign(event, 'its metadata are not those of an append');
+    throw foreignEventError(event, 'its metadata are not those of an append');
   return { ...rest, command } as WireMetadata;
 }
 
@@ -158,7 +159,7 @@ const isGuard = ({ stream, revision }: Guard): boolean =>
 const isRestored = (restored: Restored | null): boolean =>
   Number.isSafeInteger(restored?.recordedAt) && typeof restored?.void === 'boolean';
 
-const foreign = (event: RecordedEvent, why: string): LogDiverged =>
+const foreignEventError = (event: RecordedEvent, why: string): LogDiverged =>
   new LogDiverged(`event ${event.revision} of stream ${event.streamId} was not written by this log: ${why}`);
 
-export const positionOf = (digits: string): Position => ({ commit: BigInt(digits), prepare: BigInt(digits) });
+export const toClusterPosition = (digits: string): Position => ({ commit: BigInt(digits), prepare: BigInt(digits) });

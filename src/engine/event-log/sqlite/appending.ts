@@ -3,7 +3,7 @@ import type { LogRows } from './rows.ts';
 import type { AppendOperation, FlatGuard, Reply } from './protocol.ts';
 
 /** The reply for a command that is already in the log: the original result for a resend, otherwise 'already'. */
-export function answerFromLog(log: LogRows, request: AppendOperation): Reply | undefined {
+export function findReplyToResend(log: LogRows, request: AppendOperation): Reply | undefined {
   const found = log.appendsOf(request.commandId);
   if (found.length === 0) return undefined;
   const same = found.find(({ attempt }) => attempt === request.attempt);
@@ -25,7 +25,7 @@ export function answerFromLog(log: LogRows, request: AppendOperation): Reply | u
 }
 
 /** Returns a conflict for the first guard that fails against the current log. */
-export function conflictWith(log: LogRows, own: string, guards: readonly FlatGuard[]): Reply | undefined {
+export function findGuardConflict(log: LogRows, own: string, guards: readonly FlatGuard[]): Reply | undefined {
   for (const { stream, revision, touchedAt } of guards) {
     const { inEffect = -1, touchedAt: touched = 0 } = log.headOf(stream) ?? {};
     if (inEffect !== revision) return { kind: 'conflict', of: 'guard', stream, expected: revision, actual: inEffect };
@@ -38,12 +38,12 @@ export function conflictWith(log: LogRows, own: string, guards: readonly FlatGua
 
 /** Checks for a resend first, so that a resend does not conflict with its own events. */
 export function append(log: LogRows, request: AppendOperation): Reply {
-  const answered = answerFromLog(log, request);
+  const answered = findReplyToResend(log, request);
   if (answered) return answered;
   const { stream, expected } = request;
   const actual = log.headOf(stream)?.revision ?? -1;
   if (actual !== expected) return { kind: 'conflict', of: 'stream', stream, expected, actual };
-  const conflict = conflictWith(log, stream, request.guards);
+  const conflict = findGuardConflict(log, stream, request.guards);
   if (conflict) return conflict;
   const first = log.end.position + 1;
   const { commandId, attempt, recordedAt } = request;

@@ -5,7 +5,7 @@ import { backup, DatabaseSync } from 'node:sqlite';
 import { LogError } from '../errors.ts';
 import { openChecked } from './file-check.ts';
 import { lockDirectory } from './lock.ts';
-import { logFileIn, putInPlace, restoringIn, sync } from './log-file.ts';
+import { logFileIn, putInPlace, restoreDraftIn, syncToDisk } from './log-file.ts';
 import { openForReading } from './schema.ts';
 import { verifyLog, type Verification, type VerificationProgress } from './verify.ts';
 
@@ -42,7 +42,7 @@ export async function backupLog(
     await copyPages(file, making);
     const verified = await verifyLog(making, onProgress);
     const made = isDirectory ? join(target, `log-${verified.position}.sqlite`) : target;
-    give(making, made);
+    linkWithoutOverwriting(making, made);
     return { ...verified, file: made };
   } finally {
     rmSync(making, { force: true });
@@ -60,17 +60,17 @@ async function copyPages(file: string, to: string): Promise<void> {
   const copy = new DatabaseSync(to);
   copy.exec('PRAGMA journal_mode = DELETE');
   copy.close();
-  sync(to);
+  syncToDisk(to);
 }
 
 /** Uses a hard link, which fails if the target exists, whereas a rename would overwrite it. */
-function give(from: string, to: string): void {
+function linkWithoutOverwriting(from: string, to: string): void {
   try {
     linkSync(from, to);
   } catch (cause) {
     throw (cause as NodeJS.ErrnoException).code === 'EEXIST' ? new TargetExists(to) : cause;
   }
-  sync(dirname(to));
+  syncToDisk(dirname(to));
 }
 
 export interface RestoreOptions {
@@ -123,14 +123,14 @@ export async function restoreInto<T>(
   make: (draft: string, prepare: () => Promise<void>) => Promise<T>,
 ): Promise<T> {
   mkdirSync(directory, { recursive: true, mode: 0o700 });
-  const [file, draft] = [logFileIn(directory), restoringIn(directory)];
+  const [file, draft] = [logFileIn(directory), restoreDraftIn(directory)];
   const lock = lockDirectory(directory);
   let isUnfinished = existsSync(draft);
   try {
     for (const taken of [file, `${file}-wal`]) if (existsSync(taken)) throw new TargetExists(taken);
     openChecked(from, namespace === undefined ? {} : { namespace }).close();
     mkdirSync(draft, { recursive: true, mode: 0o700 });
-    sync(directory);
+    syncToDisk(directory);
     for (const leftover of readdirSync(draft)) rmSync(join(draft, leftover));
     const made = await make(draft, async () => {
       isUnfinished = true;

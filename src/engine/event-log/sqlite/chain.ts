@@ -24,12 +24,12 @@ export interface StoredRow extends ChainedRow {
 }
 
 /** The hash that precedes the first row. */
-export const genesisOf = (namespace: string): Buffer => hash('sha256', `biolithic log 1\n${namespace}`, 'buffer');
+export const genesisHashOf = (namespace: string): Buffer => hash('sha256', `biolithic log 1\n${namespace}`, 'buffer');
 
 let scratch = Buffer.allocUnsafe(64 * 1024);
 
 /** SHA-256(previous ‖ UTF-8 of the JSON array of the row's fields in the order of ChainedRow). */
-export function chainOf(previous: Uint8Array, row: ChainedRow): Buffer {
+export function computeChainHash(previous: Uint8Array, row: ChainedRow): Buffer {
   const text = JSON.stringify([
     row.position,
     row.stream,
@@ -66,7 +66,7 @@ export function assertChained(
   for (const row of rows) {
     position += 1;
     if (row.position !== position) throw new LogFileRejected(file, 'damaged', `position ${position} is missing`);
-    chain = chainOf(chain, row);
+    chain = computeChainHash(chain, row);
     if (Buffer.compare(chain, row.chain) !== 0) {
       throw new LogFileRejected(
         file,

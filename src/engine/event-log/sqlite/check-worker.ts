@@ -1,8 +1,8 @@
 // The worker thread that verifies the whole log file in the background, slowly enough not to affect the service.
 import { setTimeout as pause } from 'node:timers/promises';
 import { parentPort, workerData } from 'node:worker_threads';
-import { asRejection, openChecked } from './file-check.ts';
-import { verifying } from './verify.ts';
+import { toLogFileError, openChecked } from './file-check.ts';
+import { verifyInPages } from './verify.ts';
 
 /** The worker rests this many times as long as it works. */
 const REST = 9;
@@ -14,11 +14,11 @@ parentPort?.once('message', () => {
 
 const { file } = workerData as { file: string };
 
-async function check(): Promise<void> {
+async function verifyInBackground(): Promise<void> {
   const reader = openChecked(file);
   let began = performance.now();
   try {
-    for await (const _ of verifying(reader)) {
+    for await (const _ of verifyInPages(reader)) {
       if (stopped) return;
       await pause((performance.now() - began) * REST);
       began = performance.now();
@@ -29,9 +29,9 @@ async function check(): Promise<void> {
 }
 
 try {
-  await check();
+  await verifyInBackground();
 } catch (error) {
-  parentPort?.postMessage(String(asRejection(file, error)));
+  parentPort?.postMessage(String(toLogFileError(file, error)));
 }
 parentPort?.removeAllListeners('message');
 parentPort?.close();

@@ -2,7 +2,7 @@
 import { LogFileRejected } from '../errors.ts';
 
 const DISK_FULL = 13;
-const WORDS: Readonly<Record<number, string>> = {
+const MESSAGE_BY_CODE: Readonly<Record<number, string>> = {
   3: 'the log file may not be accessed',
   5: 'the log file is locked by another program',
   6: 'the log file is locked by another program',
@@ -22,9 +22,11 @@ export function sqliteCode(error: unknown): number | undefined {
   return typeof code === 'number' ? code & 0xff : undefined;
 }
 
-export function inWords(error: unknown): string {
+export function describeSqliteError(error: unknown): string {
   const code = sqliteCode(error);
-  return code === undefined ? String(error) : `${WORDS[code] ?? 'the log file cannot be used'} (${String(error)})`;
+  return code === undefined
+    ? String(error)
+    : `${MESSAGE_BY_CODE[code] ?? 'the log file cannot be used'} (${String(error)})`;
 }
 
 /** A full disk fails before the commit frame is written, so the transaction is known not to have committed. */
@@ -33,9 +35,9 @@ export const isDiskFull = (error: unknown): boolean => sqliteCode(error) === DIS
 export const isDamage = (error: unknown): boolean => sqliteCode(error) === 11 || sqliteCode(error) === 26;
 
 /** Converts an error that means a damaged file to LogFileRejected. Returns undefined for other errors. */
-export function damageOf(file: string, error: unknown): LogFileRejected | undefined {
+export function toDamageError(file: string, error: unknown): LogFileRejected | undefined {
   if (error instanceof LogFileRejected) return error;
-  if (isDamage(error)) return new LogFileRejected(file, 'damaged', inWords(error));
+  if (isDamage(error)) return new LogFileRejected(file, 'damaged', describeSqliteError(error));
   // Avoid `instanceof`, because the error may belong to another realm.
   if (typeof error === 'object' && error !== null && 'name' in error && error.name === 'SyntaxError')
     return new LogFileRejected(file, 'damaged', 'an event is no JSON');

@@ -2,8 +2,8 @@
 import { closeSync, existsSync, fstatSync, openSync, readSync, statSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
-import { assertChained, genesisOf } from './chain.ts';
-import { inWords, isDamage, isUnopenable, sqliteCode } from './failure.ts';
+import { assertChained, genesisHashOf } from './chain.ts';
+import { describeSqliteError, isDamage, isUnopenable, sqliteCode } from './failure.ts';
 import { SqliteLogReader } from './reader.ts';
 import { APPLICATION_ID, FILE_FORMAT, openForReading, type LogFileKind } from './schema.ts';
 
@@ -27,19 +27,19 @@ export function checkHeader(file: string): boolean {
   }
   const { header, size } = readHeader(file);
   const begin = header.toString('latin1', 0, MAGIC.length);
-  if (begin !== MAGIC.slice(0, begin.length)) throw foreign(file);
+  if (begin !== MAGIC.slice(0, begin.length)) throw foreignFileError(file);
   if (header.length < HEADER) throw new LogFileRejected(file, 'truncated', `the file ends after ${size} bytes`);
   assertFormat(file, header.readUInt32BE(68), header.readUInt32BE(60));
   const pageSize = header.readUInt16BE(16);
   const pages = header.readUInt32BE(28);
   const present = Math.floor(size / pageSize);
-  if (present < pages && !walHolds(wal, pageSize, present + 1, pages)) {
+  if (present < pages && !walContainsPages(wal, pageSize, present + 1, pages)) {
     throw new LogFileRejected(file, 'truncated', `the file has ${present} of its ${pages} pages`);
   }
   return true;
 }
 
-const foreign = (file: string): LogFileRejected =>
+const foreignFileError = (file: string): LogFileRejected =>
   new LogFileRejected(file, 'foreign', 'the file is not a log of this program');
 
 function readHeader(file: string): { header: Buffer; size: number } {
@@ -61,7 +61,7 @@ function readHeader(file: string): { header: Buffer; size: number } {
  * A crash during a checkpoint leaves a short file. That is harmless if the write-ahead log still holds every missing
  * page.
  */
-function walHolds(wal: string, pageSize: number, from: number, to: number): boolean {
+function walContainsPages(wal: string, pageSize: number, from: number, to: number): boolean {
   // Check the count before listing the pages, because a damaged header may claim billions.
   if (!existsSync(wal) || to - from + 1 > statSync(wal).size / pageSize) return false;
   const missing = new Set(Array.from({ length: to - from + 1 }, (_, i) => from + i));
@@ -85,33 +85,33 @@ function walHolds(wal: string, pageSize: number, from: number, to: number): bool
 export function openChecked(file: string, expected: { kind?: LogFileKind; namespace?: string } = {}): SqliteLogReader {
   let reader: SqliteLogReader | undefined;
   try {
-    assertMarks(file);
+    assertApplicationAndVersion(file);
     reader = new SqliteLogReader(file);
     assertIdentity(reader, expected);
-    assertEnds(reader);
+    assertEndsAreChained(reader);
     return reader;
   } catch (error) {
     reader?.close();
-    throw asRejection(file, error);
+    throw toLogFileError(file, error);
   }
 }
 
-function assertMarks(file: string): void {
+function assertApplicationAndVersion(file: string): void {
   let db: DatabaseSync | undefined;
   try {
     db = openForReading(file);
-    assertFormat(file, numberOf(db, 'application_id'), numberOf(db, 'user_version'));
+    assertFormat(file, readPragma(db, 'application_id'), readPragma(db, 'user_version'));
   } catch (error) {
-    throw sqliteCode(error) === NOT_A_DATABASE ? foreign(file) : error;
+    throw sqliteCode(error) === NOT_A_DATABASE ? foreignFileError(file) : error;
   } finally {
     db?.close();
   }
 }
 
-const numberOf = (db: DatabaseSync, pragma: string): number => Number(db.prepare(`PRAGMA ${pragma}`).get()?.[pragma]);
+const readPragma = (db: DatabaseSync, pragma: string): number => Number(db.prepare(`PRAGMA ${pragma}`).get()?.[pragma]);
 
 function assertFormat(file: string, application: number, format: number): void {
-  if (application !== APPLICATION_ID) throw foreign(file);
+  if (application !== APPLICATION_ID) throw foreignFileError(file);
   if (format > FILE_FORMAT)
     throw new LogFileRejected(file, 'newer', `the file has format ${format}, this program knows ${FILE_FORMAT}`);
 }
@@ -133,20 +133,20 @@ function assertIdentity(
   }
 }
 
-function assertEnds(reader: SqliteLogReader): void {
+function assertEndsAreChained(reader: SqliteLogReader): void {
   const { position } = reader.head();
   if (position === 0) return;
   const before = Math.max(0, position - LAST_ROWS);
-  assertChained(reader.file, genesisOf(reader.namespace), 0, reader.readRows(0, 1));
+  assertChained(reader.file, genesisHashOf(reader.namespace), 0, reader.readRows(0, 1));
   const start = reader.chainAt(before);
   if (start === undefined) throw new LogFileRejected(reader.file, 'damaged', `position ${before} is missing`);
   assertChained(reader.file, Buffer.from(start, 'hex'), before, reader.readRows(before));
 }
 
 /** Converts SQLite's errors about the file to LogFileRejected, and returns other errors unchanged. */
-export function asRejection(file: string, error: unknown): unknown {
-  if (isDamage(error)) return new LogFileRejected(file, 'damaged', inWords(error));
-  if (isUnopenable(error)) return new LogFileRejected(file, 'unreadable', inWords(error));
-  if (sqliteCode(error) === 1) return new LogFileRejected(file, 'damaged', inWords(error));
+export function toLogFileError(file: string, error: unknown): unknown {
+  if (isDamage(error)) return new LogFileRejected(file, 'damaged', describeSqliteError(error));
+  if (isUnopenable(error)) return new LogFileRejected(file, 'unreadable', describeSqliteError(error));
+  if (sqliteCode(error) === 1) return new LogFileRejected(file, 'damaged', describeSqliteError(error));
   return error;
 }

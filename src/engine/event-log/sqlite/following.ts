@@ -2,7 +2,7 @@
 // all replicas agree.
 import { eventIdOf } from '#kernel';
 import { LOG_OPENED_STREAM } from '../log-opened.ts';
-import { conflictWith } from './appending.ts';
+import { findGuardConflict } from './appending.ts';
 import type { FollowedRow, FollowOperation, Reply } from './protocol.ts';
 import type { LogRows } from './rows.ts';
 
@@ -14,16 +14,16 @@ export const isLater = (a: string, b: string): boolean => (a.length === b.length
  * which means that its stream was truncated or rewritten, or that this is another log. Returns 'unavailable' and stores
  * nothing if an earlier batch failed, because that would leave a permanent gap.
  */
-export function follow(log: LogRows, { after, rows }: FollowOperation): Reply {
+export function storeFollowedRows(log: LogRows, { after, rows }: FollowOperation): Reply {
   let source = log.setting('source-position') ?? '';
   if (isLater(after, source))
     return { kind: 'unavailable', outcome: 'none', reason: 'what comes before was not written' };
   let broken: string | undefined;
   for (const row of rows) {
     if (!isLater(row.sourcePosition, source)) continue;
-    broken = whyNot(log, row);
+    broken = describeDivergence(log, row);
     if (broken !== undefined) break;
-    number(log, row);
+    storeRow(log, row);
     source = row.sourcePosition;
   }
   if (source !== '') log.set('source-position', source);
@@ -32,7 +32,7 @@ export function follow(log: LogRows, { after, rows }: FollowOperation): Reply {
     : { kind: 'diverged', reason: broken };
 }
 
-function whyNot(log: LogRows, row: FollowedRow): string | undefined {
+function describeDivergence(log: LogRows, row: FollowedRow): string | undefined {
   if (log.end.position === 0 && row.stream !== LOG_OPENED_STREAM)
     return `the followed log begins with ${row.stream}, not with its opening`;
   const next = (log.headOf(row.stream)?.revision ?? -1) + 1;
@@ -40,7 +40,7 @@ function whyNot(log: LogRows, row: FollowedRow): string | undefined {
   return `${row.stream} goes on with revision ${row.revision} where ${next} was due: the followed log was cut or is another one`;
 }
 
-function number(log: LogRows, row: FollowedRow): void {
+function storeRow(log: LogRows, row: FollowedRow): void {
   const ongoing = row.index > 0 ? log.openAppend(row) : undefined;
   const isVoid = row.wasVoid ?? (ongoing ? ongoing.void || !hasOwnId(row) : row.index > 0 || !isInEffect(log, row));
   log.add({ ...row, void: isVoid }, ongoing === undefined);
@@ -52,5 +52,5 @@ const hasOwnId = (row: FollowedRow): boolean => row.eventId === eventIdOf(row.co
 function isInEffect(log: LogRows, row: FollowedRow): boolean {
   if (!hasOwnId(row)) return false;
   if (log.appendsOf(row.commandId).some((earlier) => !earlier.void || earlier.attempt === row.attempt)) return false;
-  return conflictWith(log, row.stream, row.guards) === undefined;
+  return findGuardConflict(log, row.stream, row.guards) === undefined;
 }

@@ -151,7 +151,7 @@ class SqliteLocalCopy implements LocalCopy {
     if (reply.kind !== 'followed') throw new Error(`the writer answered followed events with '${reply.kind}'`);
     if (reply.source !== '') this.source = reply.source;
     if (this.waiting.size > 0)
-      for (const event of events) this.settle(keyOf(event.commandId, event.attempt), event.index + 1);
+      for (const event of events) this.settle(attemptKeyOf(event.commandId, event.attempt), event.index + 1);
     return { lastPosition: reply.last };
   }
 
@@ -173,10 +173,10 @@ class SqliteLocalCopy implements LocalCopy {
     attempt: number,
     count: number,
   ): { readonly verdict: Promise<Verdict>; cancel(): void } {
-    const key = keyOf(commandId, attempt);
+    const key = attemptKeyOf(commandId, attempt);
     let cancel = (): void => {};
     const verdict = new Promise<Verdict>((resolve, reject) => {
-      if (this.closed) return reject(CLOSED());
+      if (this.closed) return reject(logClosedError());
       const waiting = { commandId, attempt, count, resolve, reject };
       const others = this.waiting.get(key) ?? new Set();
       this.waiting.set(key, others.add(waiting));
@@ -201,7 +201,7 @@ class SqliteLocalCopy implements LocalCopy {
   async shutdown(): Promise<void> {
     this.closed = true;
     await this.log.close();
-    for (const waiters of this.waiting.values()) for (const { reject } of waiters) reject(CLOSED());
+    for (const waiters of this.waiting.values()) for (const { reject } of waiters) reject(logClosedError());
     this.waiting.clear();
   }
 
@@ -232,6 +232,6 @@ class SqliteLocalCopy implements LocalCopy {
   }
 }
 
-const CLOSED = (): LogUnavailable => new LogUnavailable('the log is closed', 'unknown');
+const logClosedError = (): LogUnavailable => new LogUnavailable('the log is closed', 'unknown');
 
-const keyOf = (commandId: string, attempt: number): string => `${commandId}/${attempt}`;
+const attemptKeyOf = (commandId: string, attempt: number): string => `${commandId}/${attempt}`;

@@ -22,13 +22,15 @@ export function lockDirectory(directory: string): WriterLock {
   } catch (error) {
     db.close();
     if (sqliteCode(error) !== BUSY) throw error;
-    throw new LogLocked(`${directory}: another process writes this log${holder(pidFile)}`, { cause: error });
+    throw new LogLocked(`${directory}: another process writes this log${describeLockHolder(pidFile)}`, {
+      cause: error,
+    });
   }
   writeFileSync(pidFile, `${process.pid}\n`, { mode: 0o600 });
   return { release: () => db.close() };
 }
 
-function holder(pidFile: string): string {
+function describeLockHolder(pidFile: string): string {
   try {
     return ` (pid ${readFileSync(pidFile, 'utf8').trim()})`;
   } catch {

@@ -30,7 +30,7 @@ const CHECK_LIMITS = { maxYoungGenerationSizeMb: 6 };
 export const logFileIn = (directory: string): string => join(directory, 'log.sqlite');
 
 /** The draft directory for a restore. It exists only while a restore is unfinished. */
-export const restoringIn = (directory: string): string => join(directory, 'restoring');
+export const restoreDraftIn = (directory: string): string => join(directory, 'restoring');
 
 export class LogFile {
   readonly file: string;
@@ -58,10 +58,10 @@ export class LogFile {
         options.onCommit?.(size);
       },
       // A failed commit may have been written after all, so any stream may have changed.
-      recovered: () => this.changed([undefined]),
+      recovered: () => this.notifyChanged([undefined]),
     });
     this.checkLater = setTimeout(() => {
-      this.checker = this.check();
+      this.checker = this.startBackgroundCheck();
     }, CHECK_AFTER_MS).unref();
   }
 
@@ -73,7 +73,7 @@ export class LogFile {
     try {
       const file = logFileIn(directory);
       if (!checkHeader(file)) {
-        if (existsSync(restoringIn(directory))) throw new RestoreUnfinished(directory);
+        if (existsSync(restoreDraftIn(directory))) throw new RestoreUnfinished(directory);
         createFile(file, namespace, kind);
       }
       return new LogFile(file, lock, openChecked(file, { kind, namespace }), options);
@@ -91,7 +91,7 @@ export class LogFile {
   /** Sends one operation to the writer thread, then reports `streams` as changed. @throws LogUnavailable */
   async write(operation: (to: unknown[]) => void, streams: readonly string[]): Promise<Reply> {
     if (this.damage !== undefined) throw new LogUnavailable(this.damage, 'none');
-    const reply = await this.writer.send(operation).finally(() => this.changed(streams));
+    const reply = await this.writer.send(operation).finally(() => this.notifyChanged(streams));
     if (reply.kind === 'unavailable') throw new LogUnavailable(reply.reason, reply.outcome);
     return reply;
   }
@@ -107,7 +107,7 @@ export class LogFile {
     return this.closing;
   }
 
-  private changed(streams: readonly (string | undefined)[]): void {
+  private notifyChanged(streams: readonly (string | undefined)[]): void {
     for (const stream of streams) for (const changed of this.watching) changed(stream);
   }
 
@@ -125,7 +125,7 @@ export class LogFile {
     this.lock.release();
   }
 
-  private check(): Worker {
+  private startBackgroundCheck(): Worker {
     const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
     const checker = new Worker(new URL(`./check-worker.${extension}`, import.meta.url), {
       workerData: { file: this.file },
@@ -157,12 +157,12 @@ function createFile(file: string, namespace: string, kind: LogFileKind): void {
 /** Durably renames a finished file. The new name must not be in use. */
 export function putInPlace(from: string, to: string): void {
   if (existsSync(to)) throw new Error(`${to} exists already`);
-  sync(from);
+  syncToDisk(from);
   renameSync(from, to);
-  sync(dirname(to));
+  syncToDisk(dirname(to));
 }
 
-export function sync(path: string): void {
+export function syncToDisk(path: string): void {
   const descriptor = openSync(path, 'r');
   fsyncSync(descriptor);
   closeSync(descriptor);

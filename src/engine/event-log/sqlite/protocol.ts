@@ -81,19 +81,19 @@ export type FromWriter =
 /** To the writer: operations, or 'close' when no more will come. */
 export type ToWriter = readonly unknown[] | 'close';
 
-export const flatRevision = (revision: number | 'none'): RevisionOrNone => (revision === 'none' ? -1 : revision);
-export const namedRevision = (revision: RevisionOrNone): number | 'none' => (revision === -1 ? 'none' : revision);
+export const encodeRevision = (revision: number | 'none'): RevisionOrNone => (revision === 'none' ? -1 : revision);
+export const decodeRevision = (revision: RevisionOrNone): number | 'none' => (revision === -1 ? 'none' : revision);
 
 type Guards = readonly Guard[];
 
 function writeGuards(to: unknown[], guards: Guards): void {
   to.push(guards.length);
-  for (const { stream, revision, touchedAt = 0 } of guards) to.push(stream, flatRevision(revision), touchedAt);
+  for (const { stream, revision, touchedAt = 0 } of guards) to.push(stream, encodeRevision(revision), touchedAt);
 }
 
 export function writeAppend(to: unknown[], append: EncodedAppend, recordedAt: number): void {
   const { stream, expected, commandId, attempt, types, datas, metadatas } = append;
-  to.push('append', stream, flatRevision(expected), commandId, attempt, recordedAt);
+  to.push('append', stream, encodeRevision(expected), commandId, attempt, recordedAt);
   writeGuards(to, append.guards);
   to.push(types.length);
   for (let i = 0; i < types.length; i++) to.push(types[i], datas[i], metadatas[i]);

@@ -1,8 +1,8 @@
 // Reads a log file synchronously, in pages. No statement stays open between calls, so readers never block a checkpoint.
 import { DatabaseSync, type StatementSync } from 'node:sqlite';
 import { LogFileRejected } from '../errors.ts';
-import { assertChained, genesisOf, type StoredRow } from './chain.ts';
-import { damageOf } from './failure.ts';
+import { assertChained, genesisHashOf, type StoredRow } from './chain.ts';
+import { toDamageError } from './failure.ts';
 import { hashOfCommand, hashOfName, openForReading, type LogFileKind } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 import type { CommandTrace, Head, LogReader, ReadStreamOptions, StoredEvent, StoredFact } from '../event-log.ts';
@@ -40,41 +40,41 @@ export class SqliteLogReader implements LogReader {
     this.touches = new Touches(this.db);
     this.namespace = this.setting('namespace') ?? '';
     this.kind = this.setting('kind') === 'copy' ? 'copy' : 'log';
-    this.genesis = genesisOf(this.namespace).toString('hex');
+    this.genesis = genesisHashOf(this.namespace).toString('hex');
   }
 
   head(): Head {
-    const row = this.sound(() => rows(this.statements.head.all())[0]);
+    const row = this.detectingDamage(() => asArrays(this.statements.head.all())[0]);
     if (!row) return { position: 0, time: 0, chain: this.genesis };
-    return { position: row[0] as number, time: row[1] as number, chain: hex(row[2]) };
+    return { position: row[0] as number, time: row[1] as number, chain: toHex(row[2]) };
   }
 
   streamHead(stream: string): { revision: number; position: number; inEffect: number | 'none' } | undefined {
-    return this.sound(() => {
+    return this.detectingDamage(() => {
       const id = this.streamId(stream);
-      const last = id === undefined ? undefined : rows(this.statements.streamHead.all(id))[0];
+      const last = id === undefined ? undefined : asArrays(this.statements.streamHead.all(id))[0];
       if (id === undefined || !last) return undefined;
       const revision = last[0] as number;
-      const inEffect = last[2] === 0 ? revision : rows(this.statements.streamInEffect.all(id))[0]?.[0];
+      const inEffect = last[2] === 0 ? revision : asArrays(this.statements.streamInEffect.all(id))[0]?.[0];
       return { revision, position: last[1] as number, inEffect: typeof inEffect === 'number' ? inEffect : 'none' };
     });
   }
 
   touchedAt(stream: string): number {
-    return this.sound(() => {
+    return this.detectingDamage(() => {
       const id = this.streamId(stream);
       return id === undefined ? 0 : this.touches.last(id);
     });
   }
 
   readStream(stream: string, { from = 0, limit, upTo, touchedAfter }: ReadStreamOptions = {}): StoredEvent[] {
-    return this.sound(() => {
+    return this.detectingDamage(() => {
       const id = this.streamId(stream);
       if (id === undefined) return [];
       const most = pageSize(limit);
       const to = upTo === undefined ? Number.MAX_SAFE_INTEGER : this.revisionUpTo(id, upTo);
       const own = (): StoredEvent[] =>
-        rows(this.statements.stream.all(id, from, to, most)).map((cells) => this.eventOf(cells, stream));
+        asArrays(this.statements.stream.all(id, from, to, most)).map((cells) => this.eventOf(cells, stream));
       if (touchedAfter === undefined) return own();
       // A commit between the two reads would leave a cached fold out of order for good.
       return this.inOneTransaction(() => {
@@ -86,8 +86,8 @@ export class SqliteLogReader implements LogReader {
   }
 
   readAll(after: number, limit?: number, proof?: 'proven'): StoredEvent[] {
-    return this.sound(() => {
-      const found = rows((proof ? this.statements.rows : this.statements.all).all(after, pageSize(limit)));
+    return this.detectingDamage(() => {
+      const found = asArrays((proof ? this.statements.rows : this.statements.all).all(after, pageSize(limit)));
       const before = proof && found.length > 0 ? this.chainAt(after) : undefined;
       if (before !== undefined)
         assertChained(
@@ -101,16 +101,16 @@ export class SqliteLogReader implements LogReader {
   }
 
   readOf(types: readonly string[], after: number, upTo: number): StoredEvent[] {
-    return this.sound(() =>
-      rows(this.statements.ofTypes.all(after, upTo, JSON.stringify(types))).map((cells) =>
+    return this.detectingDamage(() =>
+      asArrays(this.statements.ofTypes.all(after, upTo, JSON.stringify(types))).map((cells) =>
         this.eventOf(cells, cells[11] as string),
       ),
     );
   }
 
   readFacts(types: readonly string[], after: number, upTo: number): StoredFact[] {
-    return this.sound(() =>
-      rows(this.statements.facts.all(after, upTo, JSON.stringify(types))).map(
+    return this.detectingDamage(() =>
+      asArrays(this.statements.facts.all(after, upTo, JSON.stringify(types))).map(
         ([position, revision, type, time, data]) => ({
           position: position as number,
           revision: revision as number,
@@ -124,31 +124,34 @@ export class SqliteLogReader implements LogReader {
 
   /** Raw rows with their chain hashes, for verification. */
   readRows(after: number, limit?: number): StoredRow[] {
-    return this.sound(() => rows(this.statements.rows.all(after, pageSize(limit))).map((cells) => this.rowOf(cells)));
+    return this.detectingDamage(() =>
+      asArrays(this.statements.rows.all(after, pageSize(limit))).map((cells) => this.rowOf(cells)),
+    );
   }
 
   /** Whether the stream, touch and command indexes all point to this row. */
   isIndexed(row: StoredRow): boolean {
     const id = this.streamId(row.stream);
-    if (id === undefined || rows(this.statements.place.all(id, row.revision))[0]?.[0] !== row.position) return false;
+    if (id === undefined || asArrays(this.statements.place.all(id, row.revision))[0]?.[0] !== row.position)
+      return false;
     const isTouched = (stream: string): boolean =>
       this.touches.between(this.streamId(stream) ?? 0, row.position - 1, row.position, 1).length > 0;
     if (!touchesOf(row).every(isTouched)) return false;
     return (
       row.index > 0 ||
-      rows(this.statements.command.all(hashOfCommand(row.commandId))).some(([at]) => at === row.position)
+      asArrays(this.statements.command.all(hashOfCommand(row.commandId))).some(([at]) => at === row.position)
     );
   }
 
   /** How many touches the file lists up to a position. */
   countTouches(upTo: number): number {
-    return this.sound(() => this.touches.count(upTo));
+    return this.detectingDamage(() => this.touches.count(upTo));
   }
 
   findCommand(commandId: string): CommandTrace | undefined {
-    return this.sound(() => {
+    return this.detectingDamage(() => {
       const events: StoredEvent[] = [];
-      for (const [first] of rows(this.statements.command.all(hashOfCommand(commandId)))) {
+      for (const [first] of asArrays(this.statements.command.all(hashOfCommand(commandId)))) {
         events.push(...this.appendAt(first as number, commandId));
       }
       return events.length === 0 ? undefined : { events };
@@ -156,12 +159,12 @@ export class SqliteLogReader implements LogReader {
   }
 
   positionAt(time: number): number {
-    return this.sound(() => {
+    return this.detectingDamage(() => {
       let low = 0;
       let high = this.head().position;
       while (low < high) {
         const middle = Math.ceil((low + high) / 2);
-        const at = rows(this.statements.time.all(middle))[0]?.[0] as number;
+        const at = asArrays(this.statements.time.all(middle))[0]?.[0] as number;
         if (at <= time) low = middle;
         else high = middle - 1;
       }
@@ -171,12 +174,12 @@ export class SqliteLogReader implements LogReader {
 
   chainAt(position: number): string | undefined {
     if (position === 0) return this.genesis;
-    const row = this.sound(() => rows(this.statements.chain.all(position))[0]);
-    return row && hex(row[0]);
+    const row = this.detectingDamage(() => asArrays(this.statements.chain.all(position))[0]);
+    return row && toHex(row[0]);
   }
 
   setting(key: 'namespace' | 'kind' | 'source-position'): string | undefined {
-    return rows(this.statements.setting.all(key))[0]?.[0] as string | undefined;
+    return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 
   close(): void {
@@ -193,11 +196,11 @@ export class SqliteLogReader implements LogReader {
   }
 
   /** Runs a read, and reports SQLite corruption or malformed rows as damage. @throws LogFileRejected */
-  private sound<R>(read: () => R): R {
+  private detectingDamage<R>(read: () => R): R {
     try {
       return read();
     } catch (error) {
-      const damage = damageOf(this.file, error);
+      const damage = toDamageError(this.file, error);
       if (!damage) throw error;
       this.onDamage(damage.message);
       throw damage;
@@ -208,7 +211,7 @@ export class SqliteLogReader implements LogReader {
   private appendAt(first: number, commandId: string): StoredEvent[] {
     const events: StoredEvent[] = [];
     for (;;) {
-      const page = rows(this.statements.all.all(first + events.length - 1, APPEND_PAGE));
+      const page = asArrays(this.statements.all.all(first + events.length - 1, APPEND_PAGE));
       for (const cells of page) {
         if (cells[3] !== commandId) return events;
         const event = this.eventOf(cells, cells[11] as string);
@@ -222,13 +225,13 @@ export class SqliteLogReader implements LogReader {
 
   /** A stream's last revision at or before a position, by binary search. */
   private revisionUpTo(id: number, position: number): number {
-    const last = rows(this.statements.streamHead.all(id))[0];
+    const last = asArrays(this.statements.streamHead.all(id))[0];
     if (!last || (last[1] as number) <= position) return Number.MAX_SAFE_INTEGER;
     let low = -1;
     let high = (last[0] as number) - 1;
     while (low < high) {
       const middle = Math.ceil((low + high) / 2);
-      const at = rows(this.statements.place.all(id, middle))[0]?.[0] as number;
+      const at = asArrays(this.statements.place.all(id, middle))[0]?.[0] as number;
       if (at <= position) low = middle;
       else high = middle - 1;
     }
@@ -238,7 +241,7 @@ export class SqliteLogReader implements LogReader {
   private streamId(name: string): number | undefined {
     const known = this.streamIds.get(name);
     if (known !== undefined) return known;
-    const row = rows(this.statements.streamId.all(hashOfName(name), name))[0];
+    const row = asArrays(this.statements.streamId.all(hashOfName(name), name))[0];
     if (!row) return undefined;
     if (this.streamIds.size >= CACHED_STREAMS) this.streamIds.clear();
     this.streamIds.set(name, row[0] as number);
@@ -283,7 +286,8 @@ export class SqliteLogReader implements LogReader {
   private typeOf(id: number): string {
     let name = this.types.get(id);
     if (name === undefined) {
-      for (const [known, text] of rows(this.statements.types.all())) this.types.set(known as number, text as string);
+      for (const [known, text] of asArrays(this.statements.types.all()))
+        this.types.set(known as number, text as string);
       name = this.types.get(id);
       if (name === undefined) throw new LogFileRejected(this.file, 'damaged', `event type ${id} is missing`);
     }
@@ -328,8 +332,8 @@ function prepareReads(db: DatabaseSync) {
 }
 
 // node:sqlite types rows as objects; with setReturnArrays they are arrays of cells.
-const rows = (result: unknown): Cells[] => result as Cells[];
+const asArrays = (result: unknown): Cells[] => result as Cells[];
 
 const pageSize = (limit = PAGE): number => Math.min(limit, PAGE);
 
-const hex = (cell: Cell | undefined): string => Buffer.from(cell as Uint8Array).toString('hex');
+const toHex = (cell: Cell | undefined): string => Buffer.from(cell as Uint8Array).toString('hex');

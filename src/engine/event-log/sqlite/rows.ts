@@ -1,6 +1,6 @@
 // Writes rows with their positions and chain hashes, and tracks each stream's head. The caller must hold a transaction.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
-import { chainOf, genesisOf } from './chain.ts';
+import { computeChainHash, genesisHashOf } from './chain.ts';
 import { hashOfCommand, hashOfName } from './schema.ts';
 import { Touches, touchesOf } from './touches.ts';
 
@@ -60,7 +60,7 @@ export class LogRows {
   constructor(db: DatabaseSync, namespace: string) {
     this.statements = prepareWrites(db);
     this.touches = new Touches(db);
-    this.genesis = genesisOf(namespace);
+    this.genesis = genesisHashOf(namespace);
     this.end = this.readEnd();
   }
 
@@ -68,17 +68,17 @@ export class LogRows {
   headOf(stream: string): StreamHead | undefined {
     const known = this.heads.get(stream);
     if (known) return known;
-    const id = cells(this.statements.streamId.all(hashOfName(stream), stream))[0]?.[0] as number | undefined;
+    const id = asArrays(this.statements.streamId.all(hashOfName(stream), stream))[0]?.[0] as number | undefined;
     if (id === undefined) return undefined;
-    const [revision = -1, isVoid] = (cells(this.statements.streamHead.all(id))[0] ?? []) as number[];
+    const [revision = -1, isVoid] = (asArrays(this.statements.streamHead.all(id))[0] ?? []) as number[];
     const inEffect =
-      isVoid === 0 ? revision : ((cells(this.statements.streamInEffect.all(id))[0]?.[0] as number) ?? -1);
-    return this.keep(stream, { id, revision, inEffect, touchedAt: this.touches.last(id) });
+      isVoid === 0 ? revision : ((asArrays(this.statements.streamInEffect.all(id))[0]?.[0] as number) ?? -1);
+    return this.cacheHead(stream, { id, revision, inEffect, touchedAt: this.touches.last(id) });
   }
 
   /** A command's appends, in log order. */
   appendsOf(commandId: string): FoundAppend[] {
-    const positions = cells(this.statements.command.all(hashOfCommand(commandId)));
+    const positions = asArrays(this.statements.command.all(hashOfCommand(commandId)));
     return positions.flatMap(([position]) => this.appendAt(position as number, commandId) ?? []);
   }
 
@@ -89,7 +89,7 @@ export class LogRows {
   openAppend(
     row: Pick<NewRow, 'stream' | 'revision' | 'commandId' | 'attempt' | 'index'>,
   ): { void: boolean } | undefined {
-    const last = cells(this.statements.row.all(this.end.position))[0];
+    const last = asArrays(this.statements.row.all(this.end.position))[0];
     if (!last) return undefined;
     const [stream, revision, commandId, attempt, index, isVoid] = last;
     const goesOn =
@@ -106,7 +106,7 @@ export class LogRows {
     const head = this.headOf(row.stream) ?? this.addStream(row.stream);
     const position = this.end.position + 1;
     const time = Math.max(this.end.time, row.recordedAt);
-    const chain = chainOf(this.end.chain, { ...row, position, time });
+    const chain = computeChainHash(this.end.chain, { ...row, position, time });
     this.statements.addEvent.run(
       position,
       head.id,
@@ -135,7 +135,7 @@ export class LogRows {
   }
 
   setting(key: 'source-position'): string | undefined {
-    return cells(this.statements.setting.all(key))[0]?.[0] as string | undefined;
+    return asArrays(this.statements.setting.all(key))[0]?.[0] as string | undefined;
   }
 
   set(key: 'source-position' | 'written-again', value: string): void {
@@ -143,12 +143,12 @@ export class LogRows {
   }
 
   private appendAt(first: number, commandId: string): FoundAppend | undefined {
-    const [row] = cells(this.statements.row.all(first));
+    const [row] = asArrays(this.statements.row.all(first));
     if (!row || row[2] !== commandId) return undefined;
     let last = row;
     let position = first;
     for (;;) {
-      const [next] = cells(this.statements.row.all(position + 1));
+      const [next] = asArrays(this.statements.row.all(position + 1));
       if (!next || next[2] !== commandId || next[3] !== row[3] || next[4] !== (last[4] as number) + 1) break;
       last = next;
       position += 1;
@@ -167,24 +167,24 @@ export class LogRows {
 
   private addStream(name: string): StreamHead {
     const { lastInsertRowid } = this.statements.addStream.run(hashOfName(name), name);
-    return this.keep(name, { id: Number(lastInsertRowid), revision: -1, inEffect: -1, touchedAt: 0 });
+    return this.cacheHead(name, { id: Number(lastInsertRowid), revision: -1, inEffect: -1, touchedAt: 0 });
   }
 
-  private keep(name: string, head: StreamHead): StreamHead {
+  private cacheHead(name: string, head: StreamHead): StreamHead {
     if (this.heads.size >= CACHED_STREAMS) this.heads.clear();
     this.heads.set(name, head);
     return head;
   }
 
   private typeId(name: string): number {
-    let id = this.types.get(name) ?? (cells(this.statements.typeId.all(name))[0]?.[0] as number | undefined);
+    let id = this.types.get(name) ?? (asArrays(this.statements.typeId.all(name))[0]?.[0] as number | undefined);
     id ??= Number(this.statements.addType.run(name).lastInsertRowid);
     this.types.set(name, id);
     return id;
   }
 
   private readEnd(): LogEnd {
-    const row = cells(this.statements.end.all())[0];
+    const row = asArrays(this.statements.end.all())[0];
     if (!row) return { position: 0, time: 0, chain: this.genesis };
     return { position: row[0] as number, time: row[1] as number, chain: row[2] as Uint8Array };
   }
@@ -215,4 +215,4 @@ function prepareWrites(db: DatabaseSync) {
 }
 
 // node:sqlite types rows as objects; with setReturnArrays they are arrays of cells.
-const cells = (result: unknown): Cells[] => result as Cells[];
+const asArrays = (result: unknown): Cells[] => result as Cells[];

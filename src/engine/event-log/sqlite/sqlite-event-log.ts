@@ -15,11 +15,11 @@ import type {
   StoredEvent,
   Subscription,
 } from '../event-log.ts';
-import { LOG_FORMAT, LOG_OPENED_TYPE, logOpening, type LogOpened } from '../log-opened.ts';
+import { LOG_FORMAT, LOG_OPENED_TYPE, createOpeningAppend, type LogOpened } from '../log-opened.ts';
 import { Outcomes } from '../outcomes.ts';
 import type { EventHandler } from '../tail.ts';
 import { LogFile, type LogFileOptions } from './log-file.ts';
-import { namedRevision, writeAppend, type Reply } from './protocol.ts';
+import { decodeRevision, writeAppend, type Reply } from './protocol.ts';
 
 export interface SqliteLogOptions extends LogFileOptions {
   /** Timestamps the events. A log can only be opened with the kind of clock that it was created with. */
@@ -62,7 +62,7 @@ export class SqliteEventLog implements EventLog {
   /** Writes the first event of a new log, or checks that of an old one. */
   async begin(): Promise<void> {
     const { kind } = this.clock;
-    if (this.head().position === 0) await this.append(logOpening(this.namespace, kind));
+    if (this.head().position === 0) await this.append(createOpeningAppend(this.namespace, kind));
     const [first] = this.readAll(0, 1);
     if (first?.type !== LOG_OPENED_TYPE)
       throw new LogFileRejected(this.location.file, 'damaged', 'the log has no opening');
@@ -81,7 +81,7 @@ export class SqliteEventLog implements EventLog {
     const recordedAt = this.clock.now();
     const written = this.log.write((to) => writeAppend(to, encoded, recordedAt), [request.stream, ...encoded.touched]);
     written.then(this.outcomes.succeeded, this.outcomes.failed);
-    return appended(await written, request.commandId);
+    return toAppendResult(await written, request.commandId);
   }
 
   /** Nothing to do, because this process is the only writer. */
@@ -140,14 +140,14 @@ export class SqliteEventLog implements EventLog {
   }
 }
 
-function appended(reply: Reply, commandId: string): Appended {
+function toAppendResult(reply: Reply, commandId: string): Appended {
   switch (reply.kind) {
     case 'appended':
       return { firstPosition: reply.first, lastPosition: reply.last, revision: reply.revision, time: reply.time };
     case 'already':
       throw new CommandAlreadyAppended(commandId);
     case 'conflict':
-      throw new RevisionConflict(reply.stream, namedRevision(reply.expected), namedRevision(reply.actual), reply.of);
+      throw new RevisionConflict(reply.stream, decodeRevision(reply.expected), decodeRevision(reply.actual), reply.of);
     default:
       throw new Error(`the writer answered an append with '${reply.kind}'`);
   }

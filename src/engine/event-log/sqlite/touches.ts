@@ -12,7 +12,7 @@ export function touchesOf(row: { readonly void: boolean; readonly metadata: stri
   return [...new Set((JSON.parse(row.metadata) as EventMetadata).touches)];
 }
 
-const prepare = (db: DatabaseSync) => ({
+const prepareTouchStatements = (db: DatabaseSync) => ({
   last: db.prepare('SELECT position FROM touch WHERE stream = ? ORDER BY position DESC LIMIT 1'),
   between: db.prepare(
     'SELECT position FROM touch WHERE stream = ? AND position > ? AND position <= ? ORDER BY position LIMIT +?',
@@ -25,7 +25,7 @@ const prepare = (db: DatabaseSync) => ({
 export class Touches {
   private readonly db: DatabaseSync;
   private readonly format: StatementSync;
-  private prepared: ReturnType<typeof prepare> | undefined;
+  private prepared: ReturnType<typeof prepareTouchStatements> | undefined;
 
   constructor(db: DatabaseSync) {
     this.db = db;
@@ -52,13 +52,14 @@ export class Touches {
   /** Must be called inside the writer's transaction. */
   add(stream: number, position: number): void {
     if (!this.statements()) this.db.exec(`${TABLE}; PRAGMA user_version = ${FILE_FORMAT}`);
-    this.prepared ??= prepare(this.db);
+    this.prepared ??= prepareTouchStatements(this.db);
     this.prepared.add.run(stream, position);
   }
 
   /** Returns undefined while the table does not exist. Another connection may create it at any time. */
-  private statements(): ReturnType<typeof prepare> | undefined {
-    if (!this.prepared && this.format.get()?.['user_version'] === FILE_FORMAT) this.prepared = prepare(this.db);
+  private statements(): ReturnType<typeof prepareTouchStatements> | undefined {
+    if (!this.prepared && this.format.get()?.['user_version'] === FILE_FORMAT)
+      this.prepared = prepareTouchStatements(this.db);
     return this.prepared;
   }
 }

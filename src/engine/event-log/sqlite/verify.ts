@@ -1,8 +1,8 @@
 // Verifies a whole log file: every row's chain hash, every stream's revisions, and the indexes.
 import { setImmediate as tick } from 'node:timers/promises';
 import { LogFileRejected } from '../errors.ts';
-import { assertChained, genesisOf } from './chain.ts';
-import { asRejection, openChecked } from './file-check.ts';
+import { assertChained, genesisHashOf } from './chain.ts';
+import { toLogFileError, openChecked } from './file-check.ts';
 import type { SqliteLogReader } from './reader.ts';
 import { touchesOf } from './touches.ts';
 
@@ -32,21 +32,21 @@ export async function verifyLog(
   const reader = openChecked(file);
   try {
     const { position, chain } = reader.head();
-    for await (const progress of verifying(reader, position)) onProgress(progress);
+    for await (const progress of verifyInPages(reader, position)) onProgress(progress);
     return { namespace: reader.namespace, position, chain };
   } catch (error) {
-    throw asRejection(file, error);
+    throw toLogFileError(file, error);
   } finally {
     reader.close();
   }
 }
 
 /** Verifies one page at a time, and yields to the event loop in between. */
-export async function* verifying(
+export async function* verifyInPages(
   reader: SqliteLogReader,
   of = reader.head().position,
 ): AsyncGenerator<VerificationProgress> {
-  let chain: Uint8Array = genesisOf(reader.namespace);
+  let chain: Uint8Array = genesisHashOf(reader.namespace);
   let position = 0;
   let touches = 0;
   for (; position < of; await tick()) {

@@ -40,7 +40,7 @@ export class WriterThread {
       workerData: { file, namespace },
       resourceLimits: LIMITS,
     });
-    this.worker.on('message', (message: FromWriter) => this.hear(message));
+    this.worker.on('message', (message: FromWriter) => this.handleMessage(message));
     this.worker.on('error', (error) => {
       const reason = `the log's writer stopped: ${String(error)}`;
       this.state = { state: 'unavailable', reason };
@@ -92,7 +92,7 @@ export class WriterThread {
     this.worker.postMessage(message);
   }
 
-  private hear(message: FromWriter): void {
+  private handleMessage(message: FromWriter): void {
     if ('replies' in message) {
       const replies = readReplies(message.replies);
       for (const reply of replies) this.waiting.shift()?.resolve(reply);

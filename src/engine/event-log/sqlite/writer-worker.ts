@@ -12,20 +12,20 @@ const port = parentPort;
 if (!port) throw new Error('the writer runs in a thread of its own');
 const { file, namespace } = workerData as { file: string; namespace: string };
 const writer = new LogFileWriter(file, namespace);
-const tell = (message: FromWriter): void => port.postMessage(message);
+const postToParent = (message: FromWriter): void => port.postMessage(message);
 
 let waiting: NodeJS.Timeout | undefined;
 
-function retry(delay: number): void {
+function scheduleRecovery(delay: number): void {
   waiting = setTimeout(() => {
     if (writer.recover()) {
       waiting = undefined;
-      tell({ state: 'ok' });
-    } else retry(Math.min(delay * 2, LAST_RETRY_MS));
+      postToParent({ state: 'ok' });
+    } else scheduleRecovery(Math.min(delay * 2, LAST_RETRY_MS));
   }, delay);
 }
 
-function group(first: readonly unknown[]): { operations: Operation[]; closing: boolean } {
+function collectBatch(first: readonly unknown[]): { operations: Operation[]; closing: boolean } {
   const operations = readOperations(first);
   while (operations.length < GROUP_BOUND) {
     const next = receiveMessageOnPort(port as NonNullable<typeof port>) as { message: ToWriter } | undefined;
@@ -36,27 +36,27 @@ function group(first: readonly unknown[]): { operations: Operation[]; closing: b
   return { operations, closing: false };
 }
 
-function write(operations: readonly Operation[]): void {
+function commitBatch(operations: readonly Operation[]): void {
   const replies: unknown[] = [];
   for (const reply of writer.write(operations)) writeReply(replies, reply);
   const { trouble } = writer;
   if (trouble && !waiting) {
-    tell({ state: 'unavailable', reason: trouble.reason });
-    if (!trouble.lasting) retry(FIRST_RETRY_MS);
+    postToParent({ state: 'unavailable', reason: trouble.reason });
+    if (!trouble.lasting) scheduleRecovery(FIRST_RETRY_MS);
   }
-  tell({ replies });
+  postToParent({ replies });
 }
 
 function close(): void {
   clearTimeout(waiting);
   writer.close();
-  tell({ state: 'closed' });
+  postToParent({ state: 'closed' });
   port?.close();
 }
 
 port.on('message', (message: ToWriter) => {
   if (message === 'close') return close();
-  const { operations, closing } = group(message);
-  write(operations);
+  const { operations, closing } = collectBatch(message);
+  commitBatch(operations);
   if (closing) close();
 });

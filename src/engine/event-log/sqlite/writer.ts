@@ -1,8 +1,8 @@
 // Writes a batch of operations to the log file in one commit, and recovers after a failed commit.
 import type { DatabaseSync } from 'node:sqlite';
-import { answerFromLog, append } from './appending.ts';
-import { inWords, isDamage, isDiskFull, sqliteCode } from './failure.ts';
-import { follow, isLater } from './following.ts';
+import { findReplyToResend, append } from './appending.ts';
+import { describeSqliteError, isDamage, isDiskFull, sqliteCode } from './failure.ts';
+import { storeFollowedRows, isLater } from './following.ts';
 import type { Operation, Reply } from './protocol.ts';
 import { LogRows } from './rows.ts';
 import { openForWriting } from './schema.ts';
@@ -38,7 +38,7 @@ export class LogFileWriter {
     try {
       db.exec('BEGIN IMMEDIATE');
       replies = operations.map((operation) =>
-        operation.kind === 'append' ? append(rows, operation) : follow(rows, operation),
+        operation.kind === 'append' ? append(rows, operation) : storeFollowedRows(rows, operation),
       );
     } catch (error) {
       this.fail(error);
@@ -51,7 +51,7 @@ export class LogFileWriter {
       this.fail(error);
       if (isDiskFull(error)) return operations.map(() => this.refusal('none'));
       const rows = this.recover();
-      return operations.map((operation) => (rows ? look(rows, operation) : this.refusal('unknown')));
+      return operations.map((operation) => (rows ? checkIfWritten(rows, operation) : this.refusal('unknown')));
     }
   }
 
@@ -100,7 +100,7 @@ export class LogFileWriter {
 
   private fail(error: unknown): void {
     if (sqliteCode(error) === undefined) throw error;
-    this.troubled = { reason: inWords(error), lasting: isDamage(error) };
+    this.troubled = { reason: describeSqliteError(error), lasting: isDamage(error) };
     this.shut();
   }
 
@@ -112,8 +112,8 @@ export class LogFileWriter {
 const NOT_THERE: Reply = { kind: 'unavailable', outcome: 'none', reason: 'the commit failed' };
 
 /** After a commit of unknown outcome, checks whether the operation was written. */
-function look(rows: LogRows, operation: Operation): Reply {
-  if (operation.kind === 'append') return answerFromLog(rows, operation) ?? NOT_THERE;
+function checkIfWritten(rows: LogRows, operation: Operation): Reply {
+  if (operation.kind === 'append') return findReplyToResend(rows, operation) ?? NOT_THERE;
   const source = rows.setting('source-position') ?? '';
   const wanted = operation.rows.at(-1)?.sourcePosition ?? '';
   return isLater(wanted, source) ? NOT_THERE : { kind: 'followed', last: rows.end.position, source };

@@ -5,7 +5,7 @@ import type { FastifyRequest } from 'fastify';
 import { isSameCode, isUuid, msOf, SIGN_IN_KEY, signedCode, type Clock } from '#kernel';
 import type { Secrets } from '#runtime';
 import type { Identity } from './caller.ts';
-import { cookieHeader, cookieIn } from './cookies.ts';
+import { cookieHeader, readCookie } from './cookies.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import type { CallerStanding } from './standing.ts';
 
@@ -39,22 +39,22 @@ export class BrowserSessions {
   cookie(request: FastifyRequest, { person, signIn }: SignedInBrowser): string {
     return cookieHeader(
       request,
-      this.own.name,
-      `${person}.${signIn}.${signedCode(this.own.key, 'cookie', person, signIn)}`,
+      this.cookieSettings.name,
+      `${person}.${signIn}.${signedCode(this.cookieSettings.key, 'cookie', person, signIn)}`,
       COOKIE_MAX_AGE,
     );
   }
 
   /** The Set-Cookie header that clears the sign-in cookie. */
   ending(request: FastifyRequest): string {
-    return cookieHeader(request, this.own.name, '', 0);
+    return cookieHeader(request, this.cookieSettings.name, '', 0);
   }
 
   /** The sign-in in the request's cookie, if its signature is valid. The sign-in may have ended since. */
   proven(request: FastifyRequest): SignedInBrowser | undefined {
     if (request.headers.cookie === undefined) return undefined;
-    const { key, name } = this.own;
-    const [person, signIn, code] = cookieIn(request, name)?.split('.') ?? [];
+    const { key, name } = this.cookieSettings;
+    const [person, signIn, code] = readCookie(request, name)?.split('.') ?? [];
     if (
       !isUuid(person) ||
       !isUuid(signIn) ||
@@ -99,7 +99,7 @@ export class BrowserSessions {
   }
 
   /** The cookie's key and name. Cookies ignore ports, so each community on a machine needs its own name. */
-  private get own(): { readonly key: Uint8Array; readonly name: string } {
+  private get cookieSettings(): { readonly key: Uint8Array; readonly name: string } {
     if (!this.known) {
       const key = this.secrets.key(SIGN_IN_KEY);
       this.known = { key, name: `biolithic-${hash('sha256', key).slice(0, 6)}` };

@@ -12,7 +12,7 @@ export function cookieHeader(request: FastifyRequest, name: string, value: strin
 }
 
 /** Over HTTPS, only the `__Host-` cookie is accepted, because other sites and plain HTTP responses cannot set it. */
-export function cookieIn(request: FastifyRequest, name: string): string | undefined {
+export function readCookie(request: FastifyRequest, name: string): string | undefined {
   const prefix = isSecure(request) ? '(?:__Host-)' : '(?:__Host-)?';
   return new RegExp(`(?:^|; *)${prefix}${name}=([^;]+)`).exec(request.headers.cookie ?? '')?.[1];
 }

@@ -3,7 +3,7 @@ import type { FastifyRequest } from 'fastify';
 import { hasSignInCookie } from './browser-sessions.ts';
 
 /** An anonymous GET without a query, whose response is therefore the same for everybody. */
-export const isOneOfCrowd = (request: FastifyRequest): boolean =>
+export const isCrowdRequest = (request: FastifyRequest): boolean =>
   request.method === 'GET' &&
   request.headers.authorization === undefined &&
   !request.url.includes('?') &&

@@ -5,7 +5,7 @@ import type { FastifyReply, FastifyRequest } from 'fastify';
 import { ACCESS, type Access } from './access.ts';
 import { assertSameOrigin, BrowserSessions } from './browser-sessions.ts';
 import { Caller, setCaller, type Identity } from './caller.ts';
-import { isOneOfCrowd } from './crowd.ts';
+import { isCrowdRequest } from './crowd.ts';
 import { OPERATOR } from '#kernel';
 import { DRY_RUN_HEADER } from '../commands/dry-run.ts';
 import { routeMetadata } from '../openapi/metadata.ts';
@@ -18,10 +18,10 @@ import { TokenVerifier } from './tokens.ts';
 const BEARER = /^Bearer +([A-Za-z0-9._~+/=-]+)$/i;
 
 /** The rate-limit key for invalid tokens. They are counted separately from ordinary anonymous requests. */
-const refusedFrom = ({ ip }: FastifyRequest): string => `refused ${ip}`;
+const badTokenKeyOf = ({ ip }: FastifyRequest): string => `refused ${ip}`;
 
 /** Refuses a dry run on a route that would ignore the header and really act. @throws NoDryRun */
-function assertCanBeTried(context: ExecutionContext): void {
+function assertSupportsDryRun(context: ExecutionContext): void {
   const { acting, takesFile, triesFile } = routeMetadata(context.getHandler() as never);
   if (!acting || (takesFile && !triesFile)) throw edgeRejections.NoDryRun();
 }
@@ -42,7 +42,7 @@ export class AccessGuard implements CanActivate {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
     const access = this.accessOf(context);
     if (!access) throw edgeRejections.RefusedToAll();
-    if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertCanBeTried(context);
+    if (request.headers[DRY_RUN_HEADER] !== undefined && request.method !== 'GET') assertSupportsDryRun(context);
     const { authorization } = request.headers;
     if (authorization === undefined) {
       const signedIn = this.browsers.identify(request);
@@ -74,8 +74,8 @@ export class AccessGuard implements CanActivate {
     identity: Identity | undefined,
   ): boolean | Promise<boolean> {
     const request = context.switchToHttp().getRequest<FastifyRequest>();
-    const isExempt = access.to === 'public' && access.crowds && isOneOfCrowd(request);
-    if (!identity && !isExempt) this.limited(request.ip);
+    const isExempt = access.to === 'public' && access.crowds && isCrowdRequest(request);
+    if (!identity && !isExempt) this.enforceRateLimit(request.ip);
     if (request.method !== 'GET' && request.method !== 'HEAD' && (identity || asksForPage(request)))
       assertSameOrigin(request);
     if (!identity && access.to !== 'public') throw edgeRejections.TokenRequired();
@@ -99,7 +99,7 @@ export class AccessGuard implements CanActivate {
   private identify(request: FastifyRequest, token: string): Identity | Promise<Identity> {
     try {
       const identity = this.tokens.identify(token, () => {
-        if (!this.limit.has(refusedFrom(request))) throw edgeRejections.TooManyRequests();
+        if (!this.limit.has(badTokenKeyOf(request))) throw edgeRejections.TooManyRequests();
       });
       return identity instanceof Promise ? identity.catch((error: unknown) => this.refuse(request, error)) : identity;
     } catch (error) {
@@ -108,22 +108,22 @@ export class AccessGuard implements CanActivate {
   }
 
   private refuse(request: FastifyRequest, error: unknown): never {
-    this.limited(refusedFrom(request));
+    this.enforceRateLimit(badTokenKeyOf(request));
     throw error;
   }
 
   private admit(request: FastifyRequest, access: Access, identity: Identity | undefined): boolean | Promise<boolean> {
-    if (identity) this.limited(identity.person);
+    if (identity) this.enforceRateLimit(identity.person);
     try {
-      return this.judge(request, access, identity);
+      return this.authorise(request, access, identity);
     } catch (refusal) {
       if (!identity) throw refusal;
-      return this.judgeAgain(request, access, identity, refusal);
+      return this.authoriseAfterCatchUp(request, access, identity, refusal);
     }
   }
 
   /** Catches up with the log and checks again, because another replica may have just granted the caller access. */
-  private async judgeAgain(
+  private async authoriseAfterCatchUp(
     request: FastifyRequest,
     access: Access,
     identity: Identity,
@@ -134,11 +134,11 @@ export class AccessGuard implements CanActivate {
     } catch {
       throw refusal;
     }
-    return this.judge(request, access, identity);
+    return this.authorise(request, access, identity);
   }
 
-  private judge(request: FastifyRequest, access: Access, by: Identity | undefined): boolean {
-    const identity = by && this.standing.proven(by);
+  private authorise(request: FastifyRequest, access: Access, claimed: Identity | undefined): boolean {
+    const identity = claimed && this.standing.proven(claimed);
     const caller = new Caller(identity, this.standing, request.headers['biolithic-on-behalf-of']);
     if (access.to === 'linked' && !this.standing.isLinked((identity as Identity).person))
       throw edgeRejections.NotLinked();
@@ -149,7 +149,7 @@ export class AccessGuard implements CanActivate {
     return true;
   }
 
-  private limited(who: string): void {
+  private enforceRateLimit(who: string): void {
     if (!this.limit.take(who)) throw edgeRejections.TooManyRequests();
   }
 

@@ -8,7 +8,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 const HOUR_IN_SECONDS = 3_600;
 
 /** Creates a limit of `most` requests an hour for each key. */
-export const hourly = (most: number): RateLimit => new RateLimit(most / HOUR_IN_SECONDS, most);
+export const createHourlyLimit = (most: number): RateLimit => new RateLimit(most / HOUR_IN_SECONDS, most);
 
 @Injectable()
 export class HourlyLimits {
@@ -19,7 +19,7 @@ export class HourlyLimits {
    * @throws Rejection TooManyRequests
    */
   take(what: string, { ip }: Pick<FastifyRequest, 'ip'>, most: number): void {
-    const limit = this.limits.get(what) ?? hourly(most);
+    const limit = this.limits.get(what) ?? createHourlyLimit(most);
     this.limits.set(what, limit);
     if (!limit.take(ip)) throw edgeRejections.TooManyRequests({ retryAfter: Math.ceil(HOUR_IN_SECONDS / most) });
   }

@@ -38,7 +38,7 @@ export interface IssuerSettings {
 }
 
 /** The timeout for requests to the issuer, in seconds. */
-const PATIENCE = 5;
+const TIMEOUT_SECONDS = 5;
 
 /** Google does not support `prompt=login`. */
 export const promptForAnotherAccount = (issuer: string): string =>
@@ -95,7 +95,9 @@ export class OpenIdIssuer {
     if (url.searchParams.get('state') !== state) throw issuerRejections.SignInLapsed();
     const client = await this.client();
     const checks = { expectedState: state, expectedNonce: nonce, pkceCodeVerifier: verifier, idTokenExpected: true };
-    const claims = (await openid.authorizationCodeGrant(client, url, checks).catch(refuse)).claims() as openid.IDToken;
+    const claims = (
+      await openid.authorizationCodeGrant(client, url, checks).catch(throwAsRejection)
+    ).claims() as openid.IDToken;
     if (claims.sub === this.settings.operator) throw issuerRejections.AccountNotTaken();
     return personIdOf(claims.iss, claims.sub);
   }
@@ -121,14 +123,14 @@ export class OpenIdIssuer {
     // fine.
     await openid
       .genericGrantRequest(client, 'authorization_code', madeUp)
-      .catch((error: unknown) => (isAboutClient(error) ? refuse(error) : undefined));
+      .catch((error: unknown) => (isClientCredentialsError(error) ? throwAsRejection(error) : undefined));
   }
 
   /** Runs discovery until it first succeeds, then caches the result. */
   private client(): Promise<openid.Configuration> {
     this.known ??= this.discover().catch((error: unknown) => {
       this.known = undefined;
-      return refuse(error);
+      return throwAsRejection(error);
     });
     return this.known;
   }
@@ -142,10 +144,10 @@ export class OpenIdIssuer {
       new URL(issuer),
       clientId,
       undefined,
-      clientSecret === undefined ? openid.None() : provenBy(clientSecret),
-      { execute, timeout: PATIENCE },
+      clientSecret === undefined ? openid.None() : authenticateWithSecret(clientSecret),
+      { execute, timeout: TIMEOUT_SECONDS },
     );
-    const fault = faultOf(client.serverMetadata(), issuer);
+    const fault = findIssuerProblem(client.serverMetadata(), issuer);
     if (fault !== undefined) throw issuerRejections.IssuerUnfit({ why: fault });
     return client;
   }
@@ -155,14 +157,14 @@ export class OpenIdIssuer {
  * Sends the client secret in the body if the issuer supports that, and otherwise by Basic authentication, the
  * standard's default.
  */
-const provenBy =
+const authenticateWithSecret =
   (secret: string): openid.ClientAuth =>
   (server, ...rest) =>
     (server.token_endpoint_auth_methods_supported?.includes('client_secret_post')
       ? openid.ClientSecretPost(secret)
       : openid.ClientSecretBasic(secret))(server, ...rest);
 
-function faultOf(server: openid.ServerMetadata, issuer: string): string | undefined {
+function findIssuerProblem(server: openid.ServerMetadata, issuer: string): string | undefined {
   const {
     authorization_endpoint: authorization,
     token_endpoint: token,
@@ -178,22 +180,22 @@ function faultOf(server: openid.ServerMetadata, issuer: string): string | undefi
   return undefined;
 }
 
-const isAboutClient = (error: unknown): boolean =>
+const isClientCredentialsError = (error: unknown): boolean =>
   error instanceof openid.WWWAuthenticateChallengeError ||
   (error instanceof openid.ResponseBodyError && ['invalid_client', 'unauthorized_client'].includes(error.error));
 
 /** Converts any issuer or network error to a rejection, and throws it. */
-function refuse(error: unknown): never {
+function throwAsRejection(error: unknown): never {
   if (error instanceof Rejection) throw error;
   if (error instanceof openid.AuthorizationResponseError && error.error === 'access_denied')
     throw issuerRejections.SignInDeclined();
   if (error instanceof openid.ResponseBodyError && error.error === 'invalid_grant')
     throw issuerRejections.SignInLapsed();
-  const why = wordsOf(error);
-  throw isOutOfReach(error) ? edgeRejections.IssuerUnavailable({ why }) : issuerRejections.IssuerUnfit({ why });
+  const why = describeIssuerError(error);
+  throw isIssuerUnreachable(error) ? edgeRejections.IssuerUnavailable({ why }) : issuerRejections.IssuerUnfit({ why });
 }
 
-function isOutOfReach(error: unknown): boolean {
+function isIssuerUnreachable(error: unknown): boolean {
   if (error instanceof openid.AuthorizationResponseError)
     return ['temporarily_unavailable', 'server_error'].includes(error.error);
   const { message, code, cause } = error as {
@@ -205,7 +207,7 @@ function isOutOfReach(error: unknown): boolean {
 }
 
 /** Joins the library's message with the issuer's own error details. */
-function wordsOf(error: unknown): string {
+function describeIssuerError(error: unknown): string {
   const { message, cause } = error as Error;
   const { error: name, error_description: description } = error as Partial<openid.ResponseBodyError>;
   const under =

@@ -3,7 +3,7 @@ import { hash } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
 import { EncryptJWT, errors, jwtDecrypt } from 'jose';
 import type { Secrets } from '#runtime';
-import { cookieHeader, cookieIn } from './cookies.ts';
+import { cookieHeader, readCookie } from './cookies.ts';
 
 /** The values that the issuer's response is checked against. */
 export interface Challenge {
@@ -25,8 +25,8 @@ export interface PendingSignIn {
 const KEY_PURPOSE = 'errand';
 
 /** How long a pending sign-in lasts, in seconds. A founder's lasts as long as the founding link. */
-const HOLDS = 600;
-const HOLDS_FOR_FOUNDERS = 86_400;
+const LIFETIME_SECONDS = 600;
+const FOUNDER_LIFETIME_SECONDS = 86_400;
 
 export class PendingSignIns {
   private readonly secrets: Pick<Secrets, 'key'>;
@@ -37,7 +37,7 @@ export class PendingSignIns {
 
   /** The Set-Cookie header that stores a pending sign-in, replacing any earlier one. */
   async keep(request: FastifyRequest, pending: PendingSignIn): Promise<string> {
-    const seconds = pending.founds ? HOLDS_FOR_FOUNDERS : HOLDS;
+    const seconds = pending.founds ? FOUNDER_LIFETIME_SECONDS : LIFETIME_SECONDS;
     const sealed = await new EncryptJWT({ ...pending })
       .setProtectedHeader({ alg: 'dir', enc: 'A256GCM' })
       .setExpirationTime(`${seconds}s`)
@@ -47,7 +47,7 @@ export class PendingSignIns {
 
   /** The browser's pending sign-in; undefined if it has none, or it has expired. */
   async of(request: FastifyRequest): Promise<PendingSignIn | undefined> {
-    const sealed = cookieIn(request, this.name);
+    const sealed = readCookie(request, this.name);
     if (sealed === undefined) return undefined;
     try {
       return (await jwtDecrypt<PendingSignIn>(sealed, this.key, { keyManagementAlgorithms: ['dir'] })).payload;

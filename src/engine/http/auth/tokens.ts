@@ -15,7 +15,7 @@ import type { SigningIssuer } from './local-issuer.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /** The most tokens cached, at about 300 bytes each. Beyond that, the oldest are evicted. */
-const REMEMBERED = 65_536;
+const MAX_CACHED_TOKENS = 65_536;
 
 /** No reasonable issuer makes longer tokens. */
 const LONGEST_TOKEN = 8_192;
@@ -106,9 +106,9 @@ export class TokenVerifier {
 
   private async check(token: string, key: string): Promise<Identity> {
     const identity = await this.verify(token, new Date(this.clock.now())).catch((error: unknown) => {
-      throw refusalOf(error);
+      throw toTokenRejection(error);
     });
-    if (this.verified.size >= REMEMBERED) this.verified.delete(this.verified.keys().next().value as string);
+    if (this.verified.size >= MAX_CACHED_TOKENS) this.verified.delete(this.verified.keys().next().value as string);
     this.verified.set(key, identity);
     return identity;
   }
@@ -124,7 +124,7 @@ function identityOf(payload: JWTPayload, person: (issuer: string, subject: strin
 }
 
 /** A bad token is the client's error (401). A key set that cannot be fetched is ours (503). */
-function refusalOf(error: unknown): Error {
+function toTokenRejection(error: unknown): Error {
   if (error instanceof Rejection) return error;
   if (error instanceof errors.JWTExpired) return edgeRejections.InvalidToken({ why: 'expired' });
   if (error instanceof errors.JWTClaimValidationFailed)

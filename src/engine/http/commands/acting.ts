@@ -25,11 +25,15 @@ export interface Acting {
   as(person: string): Acting;
 }
 
-const acting = (actor: string, key: string, rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun'>): Acting => ({
+const createActing = (
+  actor: string,
+  key: string,
+  rest: Pick<Acting, 'onBehalfOf' | 'ifPosition' | 'dryRun'>,
+): Acting => ({
   actor,
   commandId: commandIdOfRequest(actor, key),
   ...rest,
-  as: (person) => acting(person, key, rest),
+  as: (person) => createActing(person, key, rest),
 });
 
 const KEY = /^[\x21-\x7e]{1,255}$/;
@@ -38,7 +42,7 @@ const STRUCTURED = /^"((?:[\x20\x21\x23-\x5b\x5d-\x7e]|\\["\\])*)"$/;
 /**
  * Accepts the key bare or quoted as a structured-field string. @throws IdempotencyKeyRequired, InvalidIdempotencyKey
  */
-export function idempotencyKeyOf(header: string | readonly string[] | undefined): string {
+export function parseIdempotencyKey(header: string | readonly string[] | undefined): string {
   if (header === undefined || header === '') throw edgeRejections.IdempotencyKeyRequired();
   if (typeof header !== 'string') throw edgeRejections.InvalidIdempotencyKey();
   const quoted = STRUCTURED.exec(header);
@@ -53,19 +57,19 @@ export function idempotencyKeyOf(header: string | readonly string[] | undefined)
 const POSITION_TAG = /^(?:W\/)?"(0|[1-9][0-9]{0,14})(?:-(?:gzip|br|zstd))?"$/;
 
 /** `*` sets no condition. A list matches if any of its tags does, so its latest position decides. @throws InvalidPrecondition */
-export function positionOfIfMatch(header: string | undefined): number | undefined {
+export function parseIfMatch(header: string | undefined): number | undefined {
   if (header === undefined || header === '*') return undefined;
   const positions = header.split(',').flatMap((tag) => POSITION_TAG.exec(tag.trim())?.[1] ?? []);
   if (positions.length === 0) throw edgeRejections.InvalidPrecondition();
   return Math.max(...positions.map(Number));
 }
 
-const decorate = createParamDecorator((_: unknown, context: ExecutionContext): Acting => {
+const actingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Acting => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
   const caller = callerOf(request);
   const { identity, onBehalfOf } = caller;
-  const ifPosition = positionOfIfMatch(request.headers['if-match']);
-  return acting(identity?.person ?? NOBODY, idempotencyKeyOf(request.headers['idempotency-key']), {
+  const ifPosition = parseIfMatch(request.headers['if-match']);
+  return createActing(identity?.person ?? NOBODY, parseIdempotencyKey(request.headers['idempotency-key']), {
     ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
     ...(ifPosition === undefined ? {} : { ifPosition }),
     ...(isDryRun(request.headers[DRY_RUN_HEADER]) ? { dryRun: caller.viewer } : {}),
@@ -80,5 +84,5 @@ export const Acting = (): ParameterDecorator => (target, name, index) => {
     name as string,
     Object.getOwnPropertyDescriptor(target, name as string) as PropertyDescriptor,
   );
-  decorate()(target, name, index);
+  actingParameter()(target, name, index);
 };

@@ -3,9 +3,9 @@ import { createParamDecorator, type ExecutionContext } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { describeRoute } from '../openapi/metadata.ts';
 import { edgeRejections } from '../problems/rejections.ts';
-import { checked } from '../requests/validation.ts';
+import { createValidationPipe } from '../requests/validation.ts';
 
-const merged = createParamDecorator((_: unknown, context: ExecutionContext): object => {
+const bodyAndPathParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
   const { body, params } = context.switchToHttp().getRequest<FastifyRequest>() as {
     body: unknown;
     params: Record<string, string>;
@@ -28,5 +28,5 @@ export const Command =
   <C extends object>(of: new () => C): ParameterDecorator =>
   (target, name, index) => {
     describeRoute(target, name as string, { command: of });
-    merged(checked(of))(target, name, index);
+    bodyAndPathParameter(createValidationPipe(of))(target, name, index);
   };

@@ -7,7 +7,7 @@ import { CommandExecutor, type Acknowledgement as Executed, type Submission } fr
 import type { Acting } from './acting.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { submissions } from './decider-handler.ts';
-import { DryRun, Foretold } from './dry-run.ts';
+import { DryRun, DryRunFinished } from './dry-run.ts';
 
 @Injectable()
 export class Commands {
@@ -31,7 +31,7 @@ export class Commands {
       ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
       ...(ifPosition === undefined ? {} : { ifPosition }),
     };
-    if (dryRun) throw new Foretold(new DryRun(await this.executor.rehearse(submission), dryRun));
+    if (dryRun) throw new DryRunFinished(new DryRun(await this.executor.rehearse(submission), dryRun));
     submissions.set(command, submission);
     return new Acknowledgement(await this.bus.execute<object, Executed>(command));
   }

@@ -18,7 +18,7 @@ export const submissions = new WeakMap<object, Submission>();
 
 export type HandlerClass = Type<ICommandHandler<object>> & { readonly binding: CommandBinding };
 
-function handlerFor(binding: CommandBinding): HandlerClass {
+function createHandlerClass(binding: CommandBinding): HandlerClass {
   @Injectable()
   class Handler implements ICommandHandler<object> {
     static readonly binding = binding;
@@ -46,13 +46,13 @@ export function DeciderHandler<
   D extends Record<string, Decide<never, E, S, never>>,
   C extends CommandOf<D> & object,
 >(decider: Decider<E, S, D>, command: CommandClass<C>, streams: CommandStreams<NoInfer<C>, S, D>): HandlerClass {
-  return handlerFor(handles(decider, [command], streams as CommandStreams<CommandOf<D>, S, D>));
+  return createHandlerClass(handles(decider, [command], streams as CommandStreams<CommandOf<D>, S, D>));
 }
 
 /** Makes a handler class for each command that is listed with `handles`. */
-export const handlersOf = (binding: CommandBinding): HandlerClass[] =>
+export const createHandlerClasses = (binding: CommandBinding): HandlerClass[] =>
   binding.commands.map((command) => {
-    const handler = handlerFor({ ...binding, commands: [command] });
+    const handler = createHandlerClass({ ...binding, commands: [command] });
     CommandHandler(command)(handler);
     return Object.defineProperty(handler, 'name', { value: `${command.name}Handler` });
   });

@@ -11,12 +11,12 @@ import { POSITION_HEADER } from '../responses/responses.ts';
 export const DRY_RUN_HEADER = 'biolithic-dry-run';
 export const DRY_RUN_TYPE = 'application/vnd.biolithic.dry-run+json';
 
-const SAID: Readonly<Record<string, boolean>> = { '?1': true, true: true, '?0': false, false: false };
+const HEADER_VALUES: Readonly<Record<string, boolean>> = { '?1': true, true: true, '?0': false, false: false };
 
 /** @throws MalformedRequest for an unrecognised value, which must not be treated as "no" and run for real */
 export function isDryRun(header: string | readonly string[] | undefined): boolean {
   if (header === undefined) return false;
-  const said = typeof header === 'string' ? SAID[header.toLowerCase()] : undefined;
+  const said = typeof header === 'string' ? HEADER_VALUES[header.toLowerCase()] : undefined;
   if (said === undefined)
     throw edgeRejections.MalformedRequest({
       problems: [{ property: 'Biolithic-Dry-Run', problem: 'Biolithic-Dry-Run is true or false' }],
@@ -90,12 +90,12 @@ export class DryRun {
     this.accepted = rejection === undefined;
     this.asOf = position;
     this.events = events.map(({ type, data, audience }) => (maySee(viewer, audience) ? { type, data } : { type }));
-    if (rejection) this.refusal = refusalOf(rejection);
+    if (rejection) this.refusal = toDryRunRefusal(rejection);
     if (doneAt !== undefined) this.doneAt = doneAt;
   }
 }
 
-const refusalOf = ({ name, status, message, rule, details }: Rejection): ForetoldRefusal => ({
+const toDryRunRefusal = ({ name, status, message, rule, details }: Rejection): ForetoldRefusal => ({
   name,
   status,
   detail: message,
@@ -107,7 +107,7 @@ const refusalOf = ({ name, status, message, rule, details }: Rejection): Foretol
  * Ends a request with a dry run's result. It is thrown so that the rest of the route is skipped, and no token or code
  * is issued for something that did not happen.
  */
-export class Foretold extends Error {
+export class DryRunFinished extends Error {
   private readonly answer: DryRun;
 
   constructor(answer: DryRun) {

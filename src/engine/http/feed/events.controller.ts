@@ -10,17 +10,18 @@ import { Public } from '../auth/access.ts';
 import { callerOf, type Caller } from '../auth/caller.ts';
 import { Answers, Describes, Rejects, Resumes } from '../openapi/describe.ts';
 import { Feed } from './feed.ts';
-import { FeedReader, type Sight } from './feed-reader.ts';
+import { FeedReader, type FeedAccess } from './feed-reader.ts';
 import { FeedReaders } from './feed-readers.ts';
 import { LogReader, ServiceClock } from '../ports.ts';
 import { Listing, parsePosition, Reading } from '../requests/reading.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 import { POSITION_HEADER } from '../responses/responses.ts';
 import { CallerStanding, LogDisclosures } from '../auth/standing.ts';
-import { reached } from '../requests/waiting.ts';
+import { waitForLogPosition } from '../requests/waiting.ts';
 import { Doc, Optional } from '#validation';
 
-const asList = ({ value }: { value: unknown }): unknown => (typeof value === 'string' ? value.split(',') : value);
+const splitCommaList = ({ value }: { value: unknown }): unknown =>
+  typeof value === 'string' ? value.split(',') : value;
 
 class FeedFilter {
   @Doc(
@@ -36,7 +37,7 @@ class FeedFilter {
 
   @Doc('Only these event types, separated by commas, such as `community.party-registered.v1`.')
   @Optional()
-  @Transform(asList)
+  @Transform(splitCommaList)
   @ArrayMaxSize(100)
   @Matches(/^[a-z][a-z-]*\.[a-z][a-z-]*\.v[1-9][0-9]*$/, { each: true })
   readonly types?: readonly string[];
@@ -118,10 +119,10 @@ export class EventsController {
     // A positions-only feed first sends the current position, so that a page that reconnects learns that it has missed
     // something.
     const start = positions ? Math.max(this.feed.position - 1, 0) : this.feed.position;
-    const from = lastEventId(request) ?? after ?? start;
+    const from = parseLastEventId(request) ?? after ?? start;
     const head = this.log.head().position;
     if (from > head) throw runtimeRejections.PositionBeyondHead({ position: from, head });
-    const recordedOn = seesMore(caller.viewer) && !positions ? this.disclosures.today() : undefined;
+    const recordedOn = seesConfidentialEvents(caller.viewer) && !positions ? this.disclosures.today() : undefined;
     if (recordedOn !== undefined) await this.disclosures.record(caller.viewer, 'log');
     const who = caller.identity?.person;
     this.readers.assertRoom(who, request.ip);
@@ -142,7 +143,7 @@ export class EventsController {
           after: from,
           types: types && new Set(types),
           positions,
-          sight: () => (positions ? NOTHING : this.sightOf(caller, recordedOn)),
+          sight: () => (positions ? NO_EVENTS : this.accessOf(caller, recordedOn)),
           isEntitled: () => caller.identity === undefined || caller.identity.expiresAt > this.clock.now(),
           onEnd,
         }),
@@ -163,10 +164,10 @@ export class EventsController {
     @Req() request: FastifyRequest,
     @Res() reply: FastifyReply,
   ): Promise<void> {
-    await reached(this.log, Math.max(after, asOf ?? 0, waitFor ?? 0));
+    await waitForLogPosition(this.log, Math.max(after, asOf ?? 0, waitFor ?? 0));
     const end = asOf ?? this.log.head().position;
     const caller = callerOf(request);
-    const sight = this.sightOf(caller);
+    const sight = this.accessOf(caller);
     const outOfOffice = { ...caller.viewer, roles: [] };
     let inConfidence = false;
     const wanted = types && new Set(types);
@@ -190,7 +191,7 @@ export class EventsController {
       await turn();
     }
     if (inConfidence) await this.disclosures.record(caller.viewer, 'log');
-    if (cursor < end) reply.header('link', `</events?${nextQuery(request.query, cursor, asOf)}>; rel="next"`);
+    if (cursor < end) reply.header('link', `</events?${buildNextPageQuery(request.query, cursor, asOf)}>; rel="next"`);
     void reply
       .header('content-type', 'application/jsonl; charset=utf-8')
       .header('cache-control', 'private, no-cache')
@@ -204,25 +205,25 @@ export class EventsController {
    * What the caller may see right now. `recordedOn` is the day for which their access to confidential events has been
    * recorded.
    */
-  private sightOf({ identity }: Caller, recordedOn?: string): Sight {
+  private accessOf({ identity }: Caller, recordedOn?: string): FeedAccess {
     const viewer = this.standing.viewerOf(identity && this.standing.personBehind(identity));
     const until = viewer.until === undefined ? Infinity : msOf(viewer.until);
     return {
       maySee: (audience) => maySee(viewer, audience),
-      isOnRecord: () => !seesMore(viewer) || this.disclosures.today() === recordedOn,
+      isOnRecord: () => !seesConfidentialEvents(viewer) || this.disclosures.today() === recordedOn,
       isOver: () => this.clock.now() >= until,
     };
   }
 }
 
 /** For readers that receive only positions, and no events. */
-const NOTHING: Sight = { maySee: () => false, isOnRecord: () => true, isOver: () => false };
+const NO_EVENTS: FeedAccess = { maySee: () => false, isOnRecord: () => true, isOver: () => false };
 
 /** Whether the viewer has a role that can see more on the feed than ordinary members. */
-const seesMore = ({ roles }: Viewer): boolean =>
+const seesConfidentialEvents = ({ roles }: Viewer): boolean =>
   roles.some((role) => role === 'steward' || role === 'guardian' || role === 'auditor');
 
-function lastEventId(request: FastifyRequest): number | undefined {
+function parseLastEventId(request: FastifyRequest): number | undefined {
   const header = request.headers['last-event-id'];
   if (header === undefined || header === '') return undefined;
   const position = parsePosition(header);
@@ -230,7 +231,7 @@ function lastEventId(request: FastifyRequest): number | undefined {
   return position;
 }
 
-function nextQuery(query: unknown, after: number, asOf: number | undefined): string {
+function buildNextPageQuery(query: unknown, after: number, asOf: number | undefined): string {
   const { limit, types } = query as Record<string, string | undefined>;
   const next = new URLSearchParams({ after: String(after) });
   if (limit !== undefined) next.set('limit', limit);

@@ -4,7 +4,7 @@ import type { ServerResponse } from 'node:http';
 import type { Audience } from '#kernel';
 import type { Feed, FeedBatch } from './feed.ts';
 
-export interface Sight {
+export interface FeedAccess {
   readonly maySee: (audience: readonly Audience[]) => boolean;
   /** False if the reader can see confidential events and that access has not been recorded today. */
   readonly isOnRecord: () => boolean;
@@ -19,14 +19,14 @@ export interface FeedReaderOptions {
   /** Send only log positions, and no events. */
   readonly positions?: boolean;
   /** Computes what the reader may see now. Called again when anybody's roles change or the result expires. */
-  readonly sight: () => Sight;
+  readonly sight: () => FeedAccess;
   /** Whether the reader's token is still valid. */
   readonly isEntitled: () => boolean;
   readonly onEnd: () => void;
 }
 
 /** A client that stops reading for this long is disconnected, in ms. */
-const PATIENCE = 30_000;
+const STALL_TIMEOUT_MS = 30_000;
 /** Roughly how many bytes are written to the socket at a time. */
 const CHUNK = 64 * 1024;
 
@@ -35,7 +35,7 @@ export class FeedReader {
   private readonly response: ServerResponse;
   private readonly options: FeedReaderOptions;
   private readonly unlisten: () => void;
-  private sight: Sight;
+  private sight: FeedAccess;
   private standingSeen: number;
   private cursor: number;
   /** The last position sent to the client, as the id of an event or a heartbeat. */
@@ -54,7 +54,7 @@ export class FeedReader {
     this.unlisten = feed.listen(() => this.schedule());
     response.on('close', () => this.end());
     response.on('error', () => this.end());
-    response.on('drain', () => this.drained());
+    response.on('drain', () => this.handleDrain());
     // The first write opens the stream at once, and tells the client to reconnect quickly.
     this.write('retry: 1000\n\n');
     this.schedule();
@@ -81,7 +81,7 @@ export class FeedReader {
     this.options.onEnd();
   }
 
-  private look(): void {
+  private refreshAccess(): void {
     this.standingSeen = this.feed.standingChanges;
     this.sight = this.options.sight();
   }
@@ -98,7 +98,7 @@ export class FeedReader {
     if (!this.options.isEntitled()) return this.end('token expired');
     let batch: FeedBatch;
     try {
-      if (this.standingSeen !== this.feed.standingChanges || this.sight.isOver()) this.look();
+      if (this.standingSeen !== this.feed.standingChanges || this.sight.isOver()) this.refreshAccess();
       batch = this.feed.after(this.cursor);
     } catch {
       // The log cannot be read now. The client will reconnect with its last id.
@@ -135,11 +135,11 @@ export class FeedReader {
   private write(text: string): void {
     if (this.response.write(text)) return;
     this.state = 'blocked';
-    this.impatience = setTimeout(() => this.end(), PATIENCE);
+    this.impatience = setTimeout(() => this.end(), STALL_TIMEOUT_MS);
     this.impatience.unref();
   }
 
-  private drained(): void {
+  private handleDrain(): void {
     if (this.state !== 'blocked') return;
     clearTimeout(this.impatience);
     this.state = 'idle';

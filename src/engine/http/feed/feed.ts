@@ -1,5 +1,5 @@
 // The live feed. One subscription to the log serves any number of readers, each at its own pace.
-import { followSurely, type EventLog, type Following, type StoredEvent } from '#event-log';
+import { followWithRetry, type EventLog, type Following, type StoredEvent } from '#event-log';
 import { instantOf, type Audience, type EventCatalogue, type Instant } from '#kernel';
 
 /** An event as clients see it. Personal texts stay encrypted. */
@@ -84,14 +84,14 @@ export class Feed {
     this.listeners.add(arrived);
     if (!this.following && !this.closed) this.open();
     return () => {
-      if (this.listeners.delete(arrived) && this.listeners.size === 0) this.rest();
+      if (this.listeners.delete(arrived) && this.listeners.size === 0) this.unsubscribeFromLog();
     };
   }
 
   close(): void {
     this.closed = true;
     this.listeners.clear();
-    this.rest();
+    this.unsubscribeFromLog();
   }
 
   publish(events: readonly StoredEvent[]): FeedEntry[] {
@@ -117,7 +117,7 @@ export class Feed {
       actor,
       ...(onBehalfOf === undefined ? {} : { onBehalfOf }),
       commandId: stored.commandId,
-      data: this.catalogue.toldOf(event),
+      data: this.catalogue.visibleDataOf(event),
     };
     return {
       position: stored.position,
@@ -135,30 +135,30 @@ export class Feed {
     this.length = 0;
     // Roles may have changed while nobody was listening.
     this.standingChanges += 1;
-    this.following = followSurely(this.log, this.head, (events) => this.arrive(events), this.onFailure);
+    this.following = followWithRetry(this.log, this.head, (events) => this.handleNewEvents(events), this.onFailure);
   }
 
-  private rest(): void {
+  private unsubscribeFromLog(): void {
     this.following?.close();
     this.following = undefined;
     this.recent = [];
     this.length = 0;
   }
 
-  private arrive(events: readonly StoredEvent[]): void {
+  private handleNewEvents(events: readonly StoredEvent[]): void {
     const last = events.at(-1);
     if (!last) return;
     const entries = this.publish(events);
     this.recent.push(...entries);
     for (const { json } of entries) this.length += json.length;
-    if (this.recent.length > RECENT || this.length > RECENT_LENGTH) this.drop();
+    if (this.recent.length > RECENT || this.length > RECENT_LENGTH) this.trimRecent();
     this.head = last.position;
-    if (events.some(({ stream }) => changesStanding(stream))) this.standingChanges += 1;
+    if (events.some(({ stream }) => affectsAccess(stream))) this.standingChanges += 1;
     for (const arrived of this.listeners) arrived();
   }
 
   /** Trims the buffer to half of its limit, keeping the newest events. */
-  private drop(): void {
+  private trimRecent(): void {
     let kept = 0;
     let first = this.recent.length;
     while (first > 0 && this.recent.length - first < RECENT / 2) {
@@ -184,4 +184,4 @@ export class Feed {
 }
 
 /** Whether a stream affects access: people, sign-ins, memberships, parties and the charter. */
-const changesStanding = (stream: string): boolean => /^(person|signins|member|party|charter)-/.test(stream);
+const affectsAccess = (stream: string): boolean => /^(person|signins|member|party|charter)-/.test(stream);

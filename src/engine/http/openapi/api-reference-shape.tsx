@@ -62,7 +62,9 @@ export function Shape({ schema }: { readonly schema: Schema }): VNode {
           <a href={`#type-${name}`}>{name}</a>{' '}
         </>
       )}
-      <span class="soft">{Object.keys(schema).length === 0 ? 'any value' : factsOf(schema).join(', ')}</span>
+      <span class="soft">
+        {Object.keys(schema).length === 0 ? 'any value' : describeTypeAndConstraints(schema).join(', ')}
+      </span>
       {description && (
         <p>
           <Prose text={description} />
@@ -104,7 +106,7 @@ export function Shape({ schema }: { readonly schema: Schema }): VNode {
   );
 }
 
-function factsOf(schema: Schema): string[] {
+function describeTypeAndConstraints(schema: Schema): string[] {
   const type = schema.enum?.map((value) => JSON.stringify(value)) ?? [schema.type ?? []].flat();
   const constraints = Object.entries(schema)
     .filter(([keyword]) => !LAID_OUT.has(keyword))

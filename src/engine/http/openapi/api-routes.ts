@@ -27,12 +27,12 @@ export function apiRoutes(app: INestApplication): ApiRoute[] {
 /** The schema of one row of a list route. `route` uses Fastify's syntax: `/lots/:lot`. */
 export function rowSchemaOf(app: INestApplication, route: string): Schema | undefined {
   const { answers } =
-    apiRoutes(app).find(({ method, path }) => method === 'get' && path === inBraces(route))?.metadata ?? {};
+    apiRoutes(app).find(({ method, path }) => method === 'get' && path === toOpenApiPath(route))?.metadata ?? {};
   if (!answers?.as.endsWith('page')) return undefined;
   return typeof answers.of === 'function' ? new ApiSchemas().ofClass(answers.of) : answers.of;
 }
 
-const inBraces = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
+const toOpenApiPath = (path: string): string => path.replace(/:(\w+)/g, '{$1}');
 
 function routesOf(controller: Function): ApiRoute[] {
   return new MetadataScanner().getAllMethodNames(controller.prototype).flatMap((name) => {
@@ -43,7 +43,7 @@ function routesOf(controller: Function): ApiRoute[] {
     return {
       id: `${controller.name}.${name}`,
       method: RequestMethod[method].toLowerCase(),
-      path: inBraces(`/${[controller, handler].flatMap(segmentsOf).join('/')}`),
+      path: toOpenApiPath(`/${[controller, handler].flatMap(pathSegmentsOf).join('/')}`),
       status: Reflect.getMetadata(HTTP_CODE_METADATA, handler) ?? (method === RequestMethod.POST ? 201 : 200),
       metadata,
       access: Reflect.getMetadata(ACCESS, handler) ?? Reflect.getMetadata(ACCESS, controller),
@@ -51,5 +51,5 @@ function routesOf(controller: Function): ApiRoute[] {
   });
 }
 
-const segmentsOf = (target: object): string[] =>
+const pathSegmentsOf = (target: object): string[] =>
   (Reflect.getMetadata(PATH_METADATA, target) as string).split('/').filter(Boolean);

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module';
 import { IS_ISO8601, ValidationTypes } from 'class-validator';
 import { targetConstructorToSchema } from 'class-validator-jsonschema';
 import { docOf, type TypeOfKind } from '#validation';
-import { withTerms } from './api-terms.ts';
+import { withTermDescriptions } from './api-terms.ts';
 
 export interface Schema {
   readonly type?: string | readonly string[];
@@ -49,7 +49,7 @@ const PRIMITIVES = new Map<unknown, string>([
 ]);
 
 /** For a validator that JSON Schema cannot express, give only the property's type. Use `@JSONSchema` to add more. */
-function ofPropertyType({ target, propertyName }: Property): Schema {
+function schemaFromPropertyType({ target, propertyName }: Property): Schema {
   if (typeof target !== 'function') return {};
   const type = PRIMITIVES.get(Reflect.getMetadata('design:type', target.prototype as object, propertyName));
   return type === undefined ? {} : { type };
@@ -70,8 +70,8 @@ export class ApiSchemas {
     } = targetConstructorToSchema(of as never, {
       classTransformerMetadataStorage: types as never,
       additionalConverters: {
-        [ValidationTypes.CUSTOM_VALIDATION]: ofPropertyType as never,
-        [ValidationTypes.NESTED_VALIDATION]: ((property: Property) => this.ofNested(property)) as never,
+        [ValidationTypes.CUSTOM_VALIDATION]: schemaFromPropertyType as never,
+        [ValidationTypes.NESTED_VALIDATION]: ((property: Property) => this.schemaOfNestedProperty(property)) as never,
         // This service uses IsISO8601 only for full timestamps.
         [IS_ISO8601]: { type: 'string', format: 'date-time' },
       },
@@ -81,8 +81,13 @@ export class ApiSchemas {
       { ...property, description: docOf(of, name) },
     ]);
     // Unknown properties are refused, and the schema says so.
-    const schema = { type, properties: withTerms(Object.fromEntries(described)), ...rest, additionalProperties: false };
-    this.collect(schema);
+    const schema = {
+      type,
+      properties: withTermDescriptions(Object.fromEntries(described)),
+      ...rest,
+      additionalProperties: false,
+    };
+    this.collectReferences(schema);
     return schema;
   }
 
@@ -94,7 +99,7 @@ export class ApiSchemas {
   /** Replaces the classes in a schema with references, and adds the descriptions of shared terms. */
   resolved(schema: unknown): Schema {
     const resolved = this.resolve(schema) as Schema;
-    this.collect(resolved);
+    this.collectReferences(resolved);
     return resolved;
   }
 
@@ -103,7 +108,7 @@ export class ApiSchemas {
     const before = this.components.get(name);
     if (before && JSON.stringify(before) !== JSON.stringify(schema)) throw new Error(`two schemas are named ${name}`);
     this.components.set(name, schema);
-    this.collect(schema);
+    this.collectReferences(schema);
     return { $ref: PREFIX + name };
   }
 
@@ -122,17 +127,17 @@ export class ApiSchemas {
     return Object.fromEntries([...this.components].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }
 
-  private ofNested({ target, propertyName }: Property): Schema {
+  private schemaOfNestedProperty({ target, propertyName }: Property): Schema {
     const metadata = types.findTypeMetadata(target, propertyName);
     if (!metadata) throw new Error(`${propertyName} does not say of which class it is`);
     const { typeFunction } = metadata;
-    if (!('kinds' in typeFunction)) return this.inner(typeFunction());
-    const kinds = Object.entries(typeFunction.kinds).map(([kind, of]) => [kind, this.inner(of)] as const);
+    if (!('kinds' in typeFunction)) return this.referToNestedClass(typeFunction());
+    const kinds = Object.entries(typeFunction.kinds).map(([kind, of]) => [kind, this.referToNestedClass(of)] as const);
     const mapping = Object.fromEntries(kinds.map(([kind, { $ref }]) => [kind, $ref]));
     return { oneOf: kinds.map(([, of]) => of), discriminator: { propertyName: 'kind', mapping } };
   }
 
-  private inner(of: Class): Schema {
+  private referToNestedClass(of: Class): Schema {
     const other = this.inside.get(of.name);
     if (other && other !== of) throw new Error(`two classes are named ${of.name}`);
     this.inside.set(of.name, of);
@@ -146,14 +151,14 @@ export class ApiSchemas {
     const schema: Schema = Object.fromEntries(
       Object.entries(value).map(([keyword, inside]) => [keyword, this.resolve(inside)]),
     );
-    return schema.properties ? { ...schema, properties: withTerms(schema.properties) } : schema;
+    return schema.properties ? { ...schema, properties: withTermDescriptions(schema.properties) } : schema;
   }
 
   /** Records the names that a schema refers to. */
-  private collect(schema: unknown): void {
+  private collectReferences(schema: unknown): void {
     if (typeof schema !== 'object' || schema === null) return;
     for (const [keyword, value] of Object.entries(schema)) {
-      if (keyword !== '$ref') this.collect(value);
+      if (keyword !== '$ref') this.collectReferences(value);
       else if (typeof value === 'string' && value.startsWith(PREFIX)) this.named.add(value.slice(PREFIX.length));
     }
   }

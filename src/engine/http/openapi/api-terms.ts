@@ -38,11 +38,11 @@ const TERMS: ReadonlyMap<string, string> = new Map(
 );
 
 /** Terms apply to text only: an object named `lot` or a count named `request` means something else. */
-export function withTerm(name: string, schema: Schema): Schema {
+export function withTermDescription(name: string, schema: Schema): Schema {
   const isText = schema.enum !== undefined || [schema.type].flat().includes('string');
   const description = schema.description ?? (isText ? TERMS.get(name) : undefined);
   return description === undefined ? schema : { ...schema, description };
 }
 
-export const withTerms = (properties: Readonly<Record<string, Schema>>): Record<string, Schema> =>
-  Object.fromEntries(Object.entries(properties).map(([name, schema]) => [name, withTerm(name, schema)]));
+export const withTermDescriptions = (properties: Readonly<Record<string, Schema>>): Record<string, Schema> =>
+  Object.fromEntries(Object.entries(properties).map(([name, schema]) => [name, withTermDescription(name, schema)]));

@@ -47,7 +47,7 @@ const SCHEMAS: Record<string, object> = {
 
 type Words = Readonly<Record<string, unknown>>;
 
-function orNull(schema: object): object {
+function makeNullable(schema: object): object {
   if (typeof schema === 'function') return { anyOf: [schema, { type: 'null' }] };
   const { type, enum: listed } = schema as { readonly type?: string; readonly enum?: readonly unknown[] };
   if (type === undefined) {
@@ -62,7 +62,7 @@ function schemaOfColumn(column: Column, said: object | string = {}): object {
   if (typeof said === 'string') return schemaOfColumn(column, { description: said });
   const nullable = column.endsWith('?');
   const schema = typeof said === 'function' ? said : { ...SCHEMAS[nullable ? column.slice(0, -1) : column], ...said };
-  return nullable ? orNull(schema) : schema;
+  return nullable ? makeNullable(schema) : schema;
 }
 
 /**

@@ -4,7 +4,7 @@ import type { INestApplication } from '@nestjs/common';
 import type { Access } from '../auth/access.ts';
 import { apiRoutes, type ApiRoute } from './api-routes.ts';
 import { ApiSchemas, type Schema } from './api-schemas.ts';
-import { withTerm, withTerms } from './api-terms.ts';
+import { withTermDescription, withTermDescriptions } from './api-terms.ts';
 import { Acknowledgement } from '../responses/answer.ts';
 import { DRY_RUN_TYPE, DryRun } from '../commands/dry-run.ts';
 import type { ResponseShape, RouteMetadata } from './metadata.ts';
@@ -22,7 +22,7 @@ export interface ApiAnswer {
 }
 
 type Answers = Readonly<Record<string, ApiAnswer>>;
-type Parameter = ReturnType<typeof parameter>;
+type Parameter = ReturnType<typeof defineParameter>;
 
 export interface Operation {
   readonly operationId: string;
@@ -47,7 +47,7 @@ export type OpenApi = ReturnType<typeof describeApi>;
 
 const PATH_ID = { type: 'string', pattern: '^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$' };
 const POSITION = { type: 'integer', minimum: 0 };
-const parameter = (
+const defineParameter = (
   name: string,
   place: 'query' | 'header' | 'path',
   schema: Schema,
@@ -61,45 +61,50 @@ const parameter = (
   description,
 });
 
-const AS_OF = parameter(
+const AS_OF = defineParameter(
   'asOf',
   'query',
   { anyOf: [POSITION, { type: 'string', format: 'date-time' }, { type: 'string', format: 'date' }] },
   'Read the past: a log position, a time, or the end of a day in the community’s time zone. Default: now.',
 );
-const WAIT_FOR = parameter('waitFor', 'query', POSITION, 'Wait briefly until the answer reflects this log position.');
-const IF_NONE_MATCH = parameter(
+const WAIT_FOR = defineParameter(
+  'waitFor',
+  'query',
+  POSITION,
+  'Wait briefly until the answer reflects this log position.',
+);
+const IF_NONE_MATCH = defineParameter(
   'If-None-Match',
   'header',
   { type: 'string' },
   'The ETag of an earlier answer. You get 304 if nothing has happened since, unless the answer depends on the time.',
 );
-const IDEMPOTENCY_KEY = parameter(
+const IDEMPOTENCY_KEY = defineParameter(
   'Idempotency-Key',
   'header',
   { type: 'string', minLength: 1, maxLength: 255, pattern: '^[\\x21-\\x7e]+$' },
   'A unique key that you choose for each command. Reuse it when you resend the command.',
   true,
 );
-const IF_MATCH = parameter(
+const IF_MATCH = defineParameter(
   'If-Match',
   'header',
   { type: 'string' },
   'The ETag of your last read. The command is refused if its subject has changed since. Weak tags, lists and * are accepted.',
 );
-const LAST_EVENT_ID = parameter(
+const LAST_EVENT_ID = defineParameter(
   'Last-Event-ID',
   'header',
   POSITION,
   'Id of the last event received. The feed resumes after it.',
 );
-const ON_BEHALF_OF = parameter(
+const ON_BEHALF_OF = defineParameter(
   'Biolithic-On-Behalf-Of',
   'header',
   { type: 'string', format: 'uuid' },
   'Id of the party you are acting for.',
 );
-const DRY_RUN = parameter(
+const DRY_RUN = defineParameter(
   'Biolithic-Dry-Run',
   'header',
   { type: 'string', enum: ['true', 'false', '?1', '?0'] },
@@ -128,8 +133,8 @@ const DESCRIPTION =
 export function describeApi(app: INestApplication, events: readonly EventMeaning[]) {
   const schemas = new ApiSchemas();
   const paths: Record<string, Record<string, Operation>> = {};
-  for (const route of apiRoutes(app)) (paths[route.path] ??= {})[route.method] = operationOf(route, schemas);
-  if (events.length > 0) schemas.put('EventType', eventTypes(events));
+  for (const route of apiRoutes(app)) (paths[route.path] ??= {})[route.method] = describeOperation(route, schemas);
+  if (events.length > 0) schemas.put('EventType', buildEventTypeSchema(events));
   return {
     openapi: '3.1.0',
     info: { title: 'Biolithic', description: DESCRIPTION, version: '1', contact: {} },
@@ -144,7 +149,7 @@ export function describeApi(app: INestApplication, events: readonly EventMeaning
 }
 
 /** No property refers to this schema, because clients must accept the types that later versions add. */
-const eventTypes = (events: readonly EventMeaning[]): Schema => ({
+const buildEventTypeSchema = (events: readonly EventMeaning[]): Schema => ({
   type: 'string',
   description:
     'Every `type` that `/feed` and `/events` can send, with the name that it has in the answer to a command. ' +
@@ -154,7 +159,7 @@ const eventTypes = (events: readonly EventMeaning[]): Schema => ({
     .map(({ name, type, meaning = '' }) => ({ const: type, title: name, description: meaning })),
 });
 
-function operationOf(route: ApiRoute, schemas: ApiSchemas): Operation {
+function describeOperation(route: ApiRoute, schemas: ApiSchemas): Operation {
   const { method, path, metadata, access } = route;
   const pathNames = [...path.matchAll(/\{([^}]+)\}/g)].map(([, name]) => name as string);
   const words = access ? ACCESS_WORDS[access.to](access) : 'Open to nobody.';
@@ -165,25 +170,25 @@ function operationOf(route: ApiRoute, schemas: ApiSchemas): Operation {
     summary: metadata.summary,
     description: metadata.description === undefined ? words : `${metadata.description} ${words}`,
     security: access && access.to !== 'public' ? [{ bearer: [] }] : [{}, { bearer: [] }],
-    parameters: parametersOf(pathNames, metadata, command, schemas),
-    requestBody: bodyOf(pathNames, metadata, command, schemas),
-    responses: together(
-      answersOf(route, schemas),
-      otherAnswers(metadata, schemas),
+    parameters: describeParameters(pathNames, metadata, command, schemas),
+    requestBody: describeRequestBody(pathNames, metadata, command, schemas),
+    responses: mergeResponses(
+      describeSuccessResponses(route, schemas),
+      describeOtherResponses(metadata, schemas),
       problemResponses(problemSources(method, pathNames, metadata, access), schemas),
     ),
   };
 }
 
-function parametersOf(
+function describeParameters(
   pathNames: readonly string[],
   metadata: RouteMetadata,
   command: Schema | undefined,
   schemas: ApiSchemas,
 ): Parameter[] {
   const found = pathNames.map((name) => {
-    const { description, ...schema } = command?.properties?.[name] ?? withTerm(name, PATH_ID);
-    return parameter(name, 'path', schema, metadata.pathIds?.[name] ?? description);
+    const { description, ...schema } = command?.properties?.[name] ?? withTermDescription(name, PATH_ID);
+    return defineParameter(name, 'path', schema, metadata.pathIds?.[name] ?? description);
   });
   if (metadata.reading) found.push(AS_OF, WAIT_FOR);
   if (isConditional(metadata)) found.push(IF_NONE_MATCH);
@@ -191,7 +196,10 @@ function parametersOf(
     const listing = schemas.ofClass(metadata.listing);
     for (const [name, { description, ...schema }] of Object.entries(listing.properties ?? {})) {
       const listed = schema.type === 'array' ? { style: 'form', explode: false } : {};
-      found.push({ ...parameter(name, 'query', schema, description, listing.required?.includes(name)), ...listed });
+      found.push({
+        ...defineParameter(name, 'query', schema, description, listing.required?.includes(name)),
+        ...listed,
+      });
     }
   }
   if (metadata.resumes) found.push(LAST_EVENT_ID);
@@ -199,7 +207,7 @@ function parametersOf(
   return found;
 }
 
-function bodyOf(
+function describeRequestBody(
   pathNames: readonly string[],
   metadata: RouteMetadata,
   command: Schema | undefined,
@@ -225,14 +233,14 @@ function bodyOf(
   };
 }
 
-function otherAnswers({ answers, alsoAnswers }: RouteMetadata, schemas: ApiSchemas): Answers {
+function describeOtherResponses({ answers, alsoAnswers }: RouteMetadata, schemas: ApiSchemas): Answers {
   if (!answers || !alsoAnswers) return {};
   const { status, description } = alsoAnswers;
-  return { [status]: { description, content: { 'application/json': { schema: shapeOf(answers, schemas) } } } };
+  return { [status]: { description, content: { 'application/json': { schema: responseSchemaOf(answers, schemas) } } } };
 }
 
 /** Merges sets of responses. Those with the same status are combined, keeping the media types of both. */
-function together(...parts: readonly Answers[]): Answers {
+function mergeResponses(...parts: readonly Answers[]): Answers {
   const all: Record<string, ApiAnswer> = {};
   for (const [status, answer] of parts.flatMap(Object.entries<ApiAnswer>)) {
     const before = all[status];
@@ -247,10 +255,10 @@ function together(...parts: readonly Answers[]): Answers {
   return all;
 }
 
-function answersOf({ status: succeeded, metadata }: ApiRoute, schemas: ApiSchemas): Answers {
+function describeSuccessResponses({ status: succeeded, metadata }: ApiRoute, schemas: ApiSchemas): Answers {
   const { status = succeeded, mediaType = 'application/json' } = metadata.answers ?? {};
   const schema = metadata.answers
-    ? shapeOf(metadata.answers, schemas)
+    ? responseSchemaOf(metadata.answers, schemas)
     : metadata.acting
       ? schemas.ref(Acknowledgement)
       : {};
@@ -276,13 +284,13 @@ const isConditional = ({ reading, answers }: RouteMetadata): boolean =>
   reading === true &&
   [undefined, 'application/atom+xml', 'text/calendar', 'text/markdown', 'text/plain'].includes(answers?.mediaType);
 
-function shapeOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
+function responseSchemaOf({ of, as }: ResponseShape, schemas: ApiSchemas): Schema {
   const one = schemas.resolved(of);
   if (as === 'list') return { type: 'array', items: one };
   if (as === 'one') return one;
   return {
     type: 'object',
-    properties: withTerms({
+    properties: withTermDescriptions({
       rows: { type: 'array', items: one, description: 'The entries on this page.' },
       next: { type: 'string' },
       ...(as === 'counted page' ? { total: TOTAL } : {}),

@@ -18,7 +18,7 @@ export interface KeyPair {
 }
 
 /** How often to poll the files, in ms. Symbolic links are followed. */
-const LOOK = 5_000;
+const POLL_MS = 5_000;
 
 export class CertificateUnusable extends Error {
   constructor({ cert, key }: CertificateFiles, cause: unknown) {
@@ -48,7 +48,7 @@ const validUntil = ({ cert }: KeyPair): string => instantOf(Date.parse(new X509C
 /**
  * Applies a renewed certificate to new connections, and leaves open ones alone. @returns a function that stops watching
  */
-export function followCertificate(
+export function watchCertificate(
   server: Pick<Server, 'setSecureContext'>,
   files: CertificateFiles,
   logger: Logger,
@@ -63,7 +63,7 @@ export function followCertificate(
       logger.warn({ reason: (error as Error).message }, 'a new certificate cannot be used yet');
     }
   };
-  for (const file of [files.cert, files.key]) watchFile(file, { interval: LOOK, persistent: false }, takeOver);
+  for (const file of [files.cert, files.key]) watchFile(file, { interval: POLL_MS, persistent: false }, takeOver);
   return () => {
     for (const file of [files.cert, files.key]) unwatchFile(file, takeOver);
   };

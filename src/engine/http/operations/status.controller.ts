@@ -6,16 +6,19 @@ import { AlsoAnswers, Answers, Describes } from '../openapi/describe.ts';
 import { Metrics } from './metrics.ts';
 import { ApiDocument } from '../openapi/api-document.ts';
 import { Readiness, type ReadinessReport } from './readiness.ts';
-import { VIEW_STANDING } from './views.controller.ts';
+import { VIEW_STATUS_SCHEMA } from './views.controller.ts';
 
 const count = { type: 'integer', minimum: 0 };
-const object = (properties: Readonly<Record<string, object>>, optional: Readonly<Record<string, object>> = {}) => ({
+const objectSchema = (
+  properties: Readonly<Record<string, object>>,
+  optional: Readonly<Record<string, object>> = {},
+) => ({
   type: 'object',
   properties: { ...properties, ...optional },
   required: Object.keys(properties),
 });
-const check = (facts: Readonly<Record<string, object>> = {}, optional: Readonly<Record<string, object>> = {}) =>
-  object(
+const checkSchema = (facts: Readonly<Record<string, object>> = {}, optional: Readonly<Record<string, object>> = {}) =>
+  objectSchema(
     {
       ok: { type: 'boolean', description: 'Whether the check passed.' },
       ...facts,
@@ -27,7 +30,7 @@ type Checks = Readonly<Record<keyof ReadinessReport['checks'], object>>;
 
 const CHECKS: Checks = {
   log: {
-    ...check({
+    ...checkSchema({
       state: {
         enum: ['ok', 'catching-up', 'unavailable', 'diverged'],
         description: 'The state of this replica’s copy of the log.',
@@ -38,11 +41,11 @@ const CHECKS: Checks = {
     description: 'Whether the event log is available.',
   },
   views: {
-    ...check({ views: { type: 'array', items: VIEW_STANDING, description: 'The status of each view.' } }),
+    ...checkSchema({ views: { type: 'array', items: VIEW_STATUS_SCHEMA, description: 'The status of each view.' } }),
     description: 'Whether the views can serve reads.',
   },
   obligations: {
-    ...check({
+    ...checkSchema({
       open: { ...count, description: 'How many tasks are pending.' },
       overdue: { ...count, description: 'How many tasks are overdue.' },
       refused: { ...count, description: 'How many tasks were refused.' },
@@ -50,15 +53,15 @@ const CHECKS: Checks = {
     description: 'Whether the service is keeping up with its own tasks, such as closing votes.',
   },
   clock: {
-    ...check({}, { driftMs: { type: 'integer', description: 'How far the clock has jumped, in milliseconds.' } }),
+    ...checkSchema({}, { driftMs: { type: 'integer', description: 'How far the clock has jumped, in milliseconds.' } }),
     description: 'Whether the system clock can be trusted.',
   },
-  accepting: { ...check(), description: 'Whether the service is accepting commands.' },
+  accepting: { ...checkSchema(), description: 'Whether the service is accepting commands.' },
 };
 
-const REPORT = object({
+const REPORT = objectSchema({
   ready: { type: 'boolean', description: 'Whether the service is ready for requests.' },
-  checks: { ...object(CHECKS), description: 'The individual checks.' },
+  checks: { ...objectSchema(CHECKS), description: 'The individual checks.' },
 });
 
 @Controller()

@@ -10,7 +10,7 @@ import { edgeRejections } from '../problems/rejections.ts';
 import { Doc, Optional } from '#validation';
 
 /** A view's status. `progress` is set while it is being built. */
-export interface ViewStanding {
+export interface ViewStatusReport {
   readonly name: string;
   readonly version: number;
   readonly state: string;
@@ -23,7 +23,7 @@ export interface ViewStanding {
 
 /** Reports on the service's views and rebuilds them. */
 export abstract class ViewKeeping {
-  abstract status(): readonly ViewStanding[];
+  abstract status(): readonly ViewStatusReport[];
   /** Resolves once the new views are in use. @throws Error naming the views that failed */
   abstract rebuild(names: readonly string[]): Promise<void>;
 }
@@ -53,7 +53,7 @@ const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
 };
 
 /** The schema of a view's status. */
-export const VIEW_STANDING = {
+export const VIEW_STATUS_SCHEMA = {
   type: 'object',
   properties: {
     name: { type: 'string', description: 'The view’s name.' },
@@ -86,7 +86,7 @@ const KEPT = {
   type: 'object',
   properties: {
     position: { ...count, description: 'The latest position in the log.' },
-    views: { type: 'array', items: VIEW_STANDING, description: 'The status of each view.' },
+    views: { type: 'array', items: VIEW_STATUS_SCHEMA, description: 'The status of each view.' },
     rebuild: { ...REBUILD, description: 'The latest rebuild since the service started.' },
   },
   required: ['position', 'views'],
@@ -100,7 +100,7 @@ interface Rebuild {
 
 interface KeptViews {
   readonly position: number;
-  readonly views: readonly ViewStanding[];
+  readonly views: readonly ViewStatusReport[];
   readonly rebuild?: Rebuild;
 }
 

@@ -1,9 +1,9 @@
 // The exception filter, which turns every thrown error into a problem response or an error page.
 import { Catch, type ArgumentsHost, type ExceptionFilter } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { Foretold } from '../commands/dry-run.ts';
-import { asHtml, type BrowserPages } from '../responses/pages.ts';
-import { FAILED, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
+import { DryRunFinished } from '../commands/dry-run.ts';
+import { prepareHtmlReply, type BrowserPages } from '../responses/pages.ts';
+import { INTERNAL_ERROR, noteProblem, rejectionOf, sendProblem, type OnProblem } from './problem.ts';
 import { edgeRejections } from './rejections.ts';
 import { isBrowserDownload } from '../requests/extension.ts';
 import { asksForPage } from '../requests/representation.ts';
@@ -23,15 +23,15 @@ export class ProblemFilter implements ExceptionFilter {
     const http = host.switchToHttp();
     const request = http.getRequest<FastifyRequest>();
     const reply = http.getResponse<FastifyReply>();
-    if (error instanceof Foretold) return error.send(reply);
-    const refusal = this.named(error, request, reply);
+    if (error instanceof DryRunFinished) return error.send(reply);
+    const refusal = this.detectWrongMethod(error, request, reply);
     const pages = asksForPage(request) || isBrowserDownload(request.raw) ? this.pages() : undefined;
     if (!pages) return sendProblem(refusal, request, reply, this.onProblem);
-    void this.show(pages, refusal, request, reply);
+    void this.sendErrorPage(pages, refusal, request, reply);
   }
 
   /** Turns a 404 into a 405 if the path exists with another method. */
-  private named(error: unknown, request: FastifyRequest, reply: FastifyReply): unknown {
+  private detectWrongMethod(error: unknown, request: FastifyRequest, reply: FastifyReply): unknown {
     if (rejectionOf(error)?.name !== 'NoSuchRoute') return error;
     const path = request.url.split('?', 1)[0] as string;
     const methods = this.routes.filter(({ pattern }) => pattern.test(path)).map(({ method }) => method);
@@ -41,11 +41,16 @@ export class ProblemFilter implements ExceptionFilter {
   }
 
   /** Shows the refusal as a page. If that fails, sends it as JSON. */
-  private async show(pages: BrowserPages, error: unknown, request: FastifyRequest, reply: FastifyReply): Promise<void> {
+  private async sendErrorPage(
+    pages: BrowserPages,
+    error: unknown,
+    request: FastifyRequest,
+    reply: FastifyReply,
+  ): Promise<void> {
     try {
-      const page = await pages.refused(request, rejectionOf(error) ?? FAILED);
+      const page = await pages.refused(request, rejectionOf(error) ?? INTERNAL_ERROR);
       noteProblem(error, request, this.onProblem);
-      if (!reply.sent) void reply.send(asHtml(reply, page));
+      if (!reply.sent) void reply.send(prepareHtmlReply(reply, page));
     } catch {
       sendProblem(error, request, reply, this.onProblem);
     }

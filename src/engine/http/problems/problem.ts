@@ -38,7 +38,7 @@ const titleOf = (name: string): string => {
   return words.charAt(0).toUpperCase() + words.slice(1);
 };
 
-export const problemOf = (rejection: Rejection, requestId: string): Problem => ({
+export const toProblem = (rejection: Rejection, requestId: string): Problem => ({
   type: `urn:biolithic:rejection:${rejection.name}`,
   title: titleOf(rejection.name),
   status: rejection.status,
@@ -87,7 +87,7 @@ function statusOf(error: unknown): number | undefined {
   return typeof status === 'number' && status >= 400 ? status : undefined;
 }
 
-export const FAILED = new Rejection(
+export const INTERNAL_ERROR = new Rejection(
   'InternalError',
   500,
   'the service failed',
@@ -104,7 +104,7 @@ export type OnProblem = (name: string) => void;
 
 /** Counts a problem response. Unexpected server errors are logged with their stack; ordinary refusals are not. */
 export function noteProblem(error: unknown, request: FastifyRequest, onProblem: OnProblem): Rejection {
-  const rejection = rejectionOf(error) ?? FAILED;
+  const rejection = rejectionOf(error) ?? INTERNAL_ERROR;
   if (rejection.status >= 500 && !(error instanceof Rejection))
     request.log.error({ request: request.id, err: error }, 'request failed');
   onProblem(rejection.name);
@@ -123,5 +123,5 @@ export function sendProblem(error: unknown, request: FastifyRequest, reply: Fast
   if (rejection.recordedAt !== undefined) void reply.header(POSITION_HEADER, String(rejection.recordedAt));
   // Close the connection instead of reading the rest of an oversized body.
   if (rejection.status === 413) reply.header('connection', 'close');
-  void reply.send(JSON.stringify(problemOf(rejection, request.id)));
+  void reply.send(JSON.stringify(toProblem(rejection, request.id)));
 }

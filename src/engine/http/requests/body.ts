@@ -5,7 +5,7 @@ import { FILE } from './file-content.ts';
 import { edgeRejections } from '../problems/rejections.ts';
 
 /** The maximum nesting depth of objects and arrays. */
-export const DEEPEST = 32;
+export const MAX_JSON_DEPTH = 32;
 
 /** Names that every object inherits. Validation would mistake them for known properties. */
 export const isForbiddenName = (name: string): boolean => name === 'prototype' || name in Object.prototype;
@@ -13,27 +13,28 @@ export const isForbiddenName = (name: string): boolean => name === 'prototype' |
 /**
  * The maximum length of any list. Needed because validation checks every entry before it checks the list's own limit.
  */
-const LONGEST = 2_000;
+const MAX_LIST_LENGTH = 2_000;
 
 /** Text that cannot be stored or hashed as canonical JSON: unpaired surrogates, NUL. */
-const isUnfit = (text: string): boolean => !text.isWellFormed() || text.includes('\0');
+const isUnstorableText = (text: string): boolean => !text.isWellFormed() || text.includes('\0');
 
-function check(value: unknown, depth: number): void {
+function assertSafeJson(value: unknown, depth: number): void {
   if (typeof value === 'string') {
-    if (isUnfit(value)) throw edgeRejections.NotJson({ why: 'text with unpaired surrogates or NUL' });
+    if (isUnstorableText(value)) throw edgeRejections.NotJson({ why: 'text with unpaired surrogates or NUL' });
   } else if (typeof value === 'number') {
     // JSON.parse reads 1e999 as Infinity.
     if (!Number.isFinite(value)) throw edgeRejections.NotJson({ why: 'a number out of range' });
   } else if (typeof value === 'object' && value !== null) {
-    if (depth > DEEPEST) throw edgeRejections.NestedTooDeeply({ deepest: DEEPEST });
+    if (depth > MAX_JSON_DEPTH) throw edgeRejections.NestedTooDeeply({ deepest: MAX_JSON_DEPTH });
     if (Array.isArray(value)) {
-      if (value.length > LONGEST) throw edgeRejections.ListTooLong({ longest: LONGEST });
-      for (const item of value) check(item, depth + 1);
+      if (value.length > MAX_LIST_LENGTH) throw edgeRejections.ListTooLong({ longest: MAX_LIST_LENGTH });
+      for (const item of value) assertSafeJson(item, depth + 1);
       return;
     }
     for (const name of Object.keys(value)) {
-      if (isForbiddenName(name) || isUnfit(name)) throw edgeRejections.NotJson({ why: 'a forbidden property name' });
-      check((value as Record<string, unknown>)[name], depth + 1);
+      if (isForbiddenName(name) || isUnstorableText(name))
+        throw edgeRejections.NotJson({ why: 'a forbidden property name' });
+      assertSafeJson((value as Record<string, unknown>)[name], depth + 1);
     }
   }
 }
@@ -49,7 +50,7 @@ export function parseBody(bytes: Buffer): unknown {
     // The parser's message is left out because it quotes the body.
     throw edgeRejections.NotJson();
   }
-  check(value, 1);
+  assertSafeJson(value, 1);
   return value;
 }
 
@@ -57,7 +58,7 @@ export const takesFile = (request: FastifyRequest): boolean =>
   (request.routeOptions.config as unknown as Record<string, unknown>)[FILE] === true;
 
 /** Replaces Fastify's body parsers with ours. */
-export function parseBodies(server: FastifyInstance): void {
+export function installBodyParsers(server: FastifyInstance): void {
   server.removeAllContentTypeParsers();
   server.addContentTypeParser('application/json', { parseAs: 'buffer' }, (request, bytes: Buffer, done) => {
     if (takesFile(request)) return done(edgeRejections.UnsupportedMediaType());

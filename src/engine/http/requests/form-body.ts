@@ -24,14 +24,14 @@ const DEEPEST = 8;
 type Fields = Record<string, unknown>;
 
 /** Form values are text, unless the field's name has a type suffix: `textRevision:number`, `named:boolean`. */
-function valueOf(text: string, kind: string | undefined): unknown {
+function parseFieldValue(text: string, kind: string | undefined): unknown {
   if (kind === 'number') return /^-?\d+(\.\d+)?$/.test(text.trim()) ? Number(text) : text;
   if (kind === 'boolean') return text === 'true' || text === 'on';
   // Browsers send line ends as CRLF.
   return text.replaceAll('\r\n', '\n');
 }
 
-function put(into: Fields, path: readonly string[], value: unknown): void {
+function setAtPath(into: Fields, path: readonly string[], value: unknown): void {
   const [name, ...rest] = path as [string, ...string[]];
   if (isForbiddenName(name)) throw edgeRejections.NotJson({ why: 'a forbidden property name' });
   if (rest.length > 0) {
@@ -39,7 +39,7 @@ function put(into: Fields, path: readonly string[], value: unknown): void {
     const inner: unknown = Object.hasOwn(into, name) ? into[name] : (into[name] = {});
     if (typeof inner !== 'object' || inner === null || Array.isArray(inner))
       throw edgeRejections.NotJson({ why: 'a field that is both a value and a group' });
-    return put(inner as Fields, rest, value);
+    return setAtPath(inner as Fields, rest, value);
   }
   into[name] = value;
 }
@@ -48,7 +48,7 @@ function put(into: Fields, path: readonly string[], value: unknown): void {
  * Builds a body from form fields. `quantity.amount` is nested, `evidence[]` is a list, and empty fields are left out.
  * @throws Rejection NotJson, ListTooLong, NestedTooDeeply
  */
-export function bodyOf(entries: Iterable<readonly [string, string]>): Fields {
+export function formToBody(entries: Iterable<readonly [string, string]>): Fields {
   const body: Fields = {};
   const lists = new Map<string, unknown[]>();
   let count = 0;
@@ -58,29 +58,29 @@ export function bodyOf(entries: Iterable<readonly [string, string]>): Fields {
     if (!text.isWellFormed() || text.includes('\0'))
       throw edgeRejections.NotJson({ why: 'text with unpaired surrogates or NUL' });
     const [name = '', kind] = field.split(':', 2);
-    const value = valueOf(text, kind);
+    const value = parseFieldValue(text, kind);
     const path = name.replace(/\[\]$/, '').split('.');
     if (path.length > DEEPEST) throw edgeRejections.NestedTooDeeply({ deepest: DEEPEST });
     if (!name.endsWith('[]')) {
-      put(body, path, value);
+      setAtPath(body, path, value);
       continue;
     }
     const list = lists.get(name) ?? [];
-    if (!lists.has(name)) put(body, path, list);
+    if (!lists.has(name)) setAtPath(body, path, list);
     lists.set(name, list);
     list.push(value);
   }
   return body;
 }
 
-const formOf = (request: FastifyRequest): FormKind | undefined =>
+const acceptedFormKind = (request: FastifyRequest): FormKind | undefined =>
   (request.routeOptions.config as unknown as Readonly<Record<string, FormKind | undefined>>)[FORM];
 
 const TYPED = Symbol('typed');
 type Typed = FastifyRequest & { [TYPED]?: readonly (readonly [string, string])[] };
 
 /** The fields exactly as they were submitted, for showing the form again. */
-export const typedIn = (request: FastifyRequest): readonly (readonly [string, string])[] =>
+export const submittedFieldsOf = (request: FastifyRequest): readonly (readonly [string, string])[] =>
   (request as Typed)[TYPED] ?? [];
 
 /** Saves the submitted fields, copies the header fields to the headers, and returns the command's body. */
@@ -88,18 +88,18 @@ export function takeForm(request: FastifyRequest, entries: readonly (readonly [s
   (request as Typed)[TYPED] = entries;
   for (const [name, value] of entries)
     if (name in HEADERS && value !== '') request.headers[HEADERS[name] as string] = value;
-  return bodyOf(entries);
+  return formToBody(entries);
 }
 
 /** Only routes that opt in accept forms. JSON routes refuse them. */
-export function parseForms(server: FastifyInstance): void {
+export function installFormParsers(server: FastifyInstance): void {
   server.addContentTypeParser(
     'application/x-www-form-urlencoded',
     { parseAs: 'string' },
     (request, text: string, done) => {
       // A file route gets the raw body. One-click unsubscribe (RFC 8058) arrives this way.
       if (takesFile(request)) return done(null, Readable.from([Buffer.from(text)]));
-      if (formOf(request) === undefined) return done(edgeRejections.UnsupportedMediaType());
+      if (acceptedFormKind(request) === undefined) return done(edgeRejections.UnsupportedMediaType());
       try {
         done(null, takeForm(request, [...new URLSearchParams(text)]));
       } catch (error) {
@@ -109,7 +109,7 @@ export function parseForms(server: FastifyInstance): void {
   );
   // `ReadsForm` reads the body after the access guard has run, so that unauthorised callers cannot upload files.
   server.addContentTypeParser('multipart/form-data', (request, payload, done) => {
-    if (formOf(request) === 'file' || ANY_FORM in request.routeOptions.config) done(null, payload);
+    if (acceptedFormKind(request) === 'file' || ANY_FORM in request.routeOptions.config) done(null, payload);
     else done(edgeRejections.UnsupportedMediaType());
   });
 }

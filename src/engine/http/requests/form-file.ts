@@ -21,7 +21,7 @@ type Sending = FastifyRequest & { [SENT]?: FileContent };
 /** Fields can be large, because a page may carry a packed file to its next step in a field. */
 const LIMITS = { fields: 2_000, fieldSize: 16 * 1024 * 1024, files: 1, parts: 2_001 };
 
-function parserFor({ headers }: FastifyRequest): BusboyInstance {
+function createMultipartParser({ headers }: FastifyRequest): BusboyInstance {
   try {
     return new Busboy({ headers: headers as BusboyHeaders, limits: LIMITS });
   } catch {
@@ -32,8 +32,8 @@ function parserFor({ headers }: FastifyRequest): BusboyInstance {
 }
 
 /** Resolves when the file begins, or at the end of a form that has no file. */
-function read(request: FastifyRequest, payload: Readable): Promise<FileContent | undefined> {
-  const form = parserFor(request);
+function readUntilFile(request: FastifyRequest, payload: Readable): Promise<FileContent | undefined> {
+  const form = createMultipartParser(request);
   const entries: (readonly [string, string])[] = [];
   return new Promise((resolve, reject) => {
     const settle = (file?: FileContent): void => {
@@ -66,7 +66,7 @@ export class ReadsForm implements NestInterceptor {
     const request = context.switchToHttp().getRequest<Sending>();
     // A form without a file may arrive as plain fields.
     if (!(request.body instanceof Readable)) return next.handle();
-    const reading = read(request, request.body).then((file) => {
+    const reading = readUntilFile(request, request.body).then((file) => {
       if (file) request[SENT] = file;
     });
     return from(reading).pipe(switchMap(() => next.handle()));

@@ -8,7 +8,7 @@ import type { ReadAt } from '#runtime';
 import { isForbiddenName } from './body.ts';
 import { describeRoute, routeMetadata } from '../openapi/metadata.ts';
 import { edgeRejections } from '../problems/rejections.ts';
-import { checked } from './validation.ts';
+import { createValidationPipe } from './validation.ts';
 import { Doc, Optional } from '#validation';
 
 export interface Reading extends ReadAt {
@@ -58,15 +58,15 @@ export function parsePosition(text: unknown): number | undefined {
   return typeof text === 'string' && POSITION.test(text) ? Number(text) : undefined;
 }
 
-function asOfFrom(text: unknown, timeline: Timeline): number {
+function parseAsOf(text: unknown, timeline: Timeline): number {
   const position = parsePosition(text);
   if (position !== undefined) return position;
   if (typeof text !== 'string') throw edgeRejections.InvalidAsOf();
-  return timeline.positionAt(timeFrom(text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00'), timeline));
+  return timeline.positionAt(parseAsOfTime(text.replace(LOST_PLUS, '+').replace(WITHOUT_SECONDS, '$&:00'), timeline));
 }
 
 /** A date without a time means the end of that day in the community's time zone. Today's date means now. */
-function timeFrom(asOf: string, timeline: Timeline): number {
+function parseAsOfTime(asOf: string, timeline: Timeline): number {
   const isDay = DAY.test(asOf);
   if (!(isDay || INSTANT.test(asOf)) || !isISO8601(asOf, { strict: true })) throw edgeRejections.InvalidAsOf();
   const day = isDay ? boundsOfDay(asOf, timeline.timeZone()) : undefined;
@@ -75,14 +75,14 @@ function timeFrom(asOf: string, timeline: Timeline): number {
   return day ? Math.min(day.end - 1, timeline.now()) : start;
 }
 
-const unknownProperty = (name: string): Error =>
+const unknownPropertyError = (name: string): Error =>
   edgeRejections.MalformedRequest({ problems: [{ property: name, problem: `property ${name} should not exist` }] });
 
 /** Parses a request's `asOf` and `waitFor`. @throws Rejection InvalidAsOf, InstantInFuture, InvalidWaitFor */
 export function readingOf(request: FastifyRequest): Reading {
   const query = request.query as Record<string, unknown>;
   const reading: { asOf?: number; waitFor?: number } = {};
-  if (query['asOf'] !== undefined) reading.asOf = asOfFrom(query['asOf'], timelines.get(request.server) as Timeline);
+  if (query['asOf'] !== undefined) reading.asOf = parseAsOf(query['asOf'], timelines.get(request.server) as Timeline);
   if (query['waitFor'] !== undefined) {
     const position = parsePosition(query['waitFor']);
     if (position === undefined) throw edgeRejections.InvalidWaitFor();
@@ -91,24 +91,25 @@ export function readingOf(request: FastifyRequest): Reading {
   return reading;
 }
 
-const read = createParamDecorator((_: unknown, context: ExecutionContext): Reading => {
+const readingParameter = createParamDecorator((_: unknown, context: ExecutionContext): Reading => {
   const request = context.switchToHttp().getRequest<FastifyRequest>();
   if (!routeMetadata(context.getHandler() as never).listing) {
-    for (const name in request.query as object) if (name !== 'asOf' && name !== 'waitFor') throw unknownProperty(name);
+    for (const name in request.query as object)
+      if (name !== 'asOf' && name !== 'waitFor') throw unknownPropertyError(name);
   }
   return readingOf(request);
 });
 
 export const Reading = (): ParameterDecorator => (target, name, index) => {
   describeRoute(target, name as string, { reading: true });
-  read()(target, name, index);
+  readingParameter()(target, name, index);
 };
 
-const listed = createParamDecorator((_: unknown, context: ExecutionContext): object => {
+const listingParameter = createParamDecorator((_: unknown, context: ExecutionContext): object => {
   const query = context.switchToHttp().getRequest<FastifyRequest>().query as Record<string, unknown>;
   // Nest's pipe would silently drop some of these names, and accept others as known properties.
   const forbidden = Object.keys(query).find(isForbiddenName);
-  if (forbidden !== undefined) throw unknownProperty(forbidden);
+  if (forbidden !== undefined) throw unknownPropertyError(forbidden);
   if (!routeMetadata(context.getHandler() as never).reading) return query;
   const { asOf: _asOf, waitFor: _waitFor, ...rest } = query;
   return rest;
@@ -119,7 +120,7 @@ export const Listing =
   (of: new () => object = Paging): ParameterDecorator =>
   (target, name, index) => {
     describeRoute(target, name as string, { listing: of });
-    listed(checked(of))(target, name, index);
+    listingParameter(createValidationPipe(of))(target, name, index);
   };
 
 const ID = /^[A-Za-z0-9][A-Za-z0-9._:-]{0,127}$/;

@@ -16,37 +16,37 @@ export interface PropertyProblem {
 const MOST_PROBLEMS = 50;
 
 /** Type checks. If one of these fails, the value's other errors are only noise. */
-const OF_ITS_KIND = ['isObject', 'isArray', 'isString', 'isInt', 'isBoolean'];
+const TYPE_CHECKS = ['isObject', 'isArray', 'isString', 'isInt', 'isBoolean'];
 
 /** Returns a single error if the property is missing or has the wrong type, in place of one error from every check. */
-function faultOf({
+function findMissingOrWrongType({
   property,
   value,
   constraints = {},
 }: ValidationError): readonly [code: string, problem: string] | undefined {
   if (value === undefined && Object.keys(constraints).length > 0 && !('whitelistValidation' in constraints))
     return ['missing', `${property} is missing`];
-  return Object.entries(constraints).find(([code]) => OF_ITS_KIND.includes(code));
+  return Object.entries(constraints).find(([code]) => TYPE_CHECKS.includes(code));
 }
 
-function* problemsOf(errors: readonly ValidationError[], under = ''): Generator<PropertyProblem> {
+function* listPropertyProblems(errors: readonly ValidationError[], under = ''): Generator<PropertyProblem> {
   for (const error of errors) {
     const path = under === '' ? error.property : `${under}.${error.property}`;
-    const fault = faultOf(error);
+    const fault = findMissingOrWrongType(error);
     for (const [code, problem] of fault === undefined ? Object.entries(error.constraints ?? {}) : [fault])
       yield { property: path, problem, code };
-    if (fault === undefined && error.children) yield* problemsOf(error.children, path);
+    if (fault === undefined && error.children) yield* listPropertyProblems(error.children, path);
   }
 }
 
-export const malformed = (errors: readonly ValidationError[]): Rejection =>
-  edgeRejections.MalformedRequest({ problems: [...problemsOf(errors)].slice(0, MOST_PROBLEMS) });
+export const toMalformedRequest = (errors: readonly ValidationError[]): Rejection =>
+  edgeRejections.MalformedRequest({ problems: [...listPropertyProblems(errors)].slice(0, MOST_PROBLEMS) });
 
 /**
  * Caches each class's rules, including inherited ones, on first use. Otherwise class-validator scans all classes for
  * every object.
  */
-function findRulesOnce(): void {
+function cacheValidationRules(): void {
   const storage = getMetadataStorage();
   const find = storage.getTargetValidationMetadatas.bind(storage);
   const found = new Map<unknown, ReturnType<typeof find>>();
@@ -59,7 +59,7 @@ function findRulesOnce(): void {
   };
 }
 
-findRulesOnce();
+cacheValidationRules();
 
 /**
  * A faster container. Every rule is its own class, and class-validator's default searches a list of thousands for the
@@ -77,7 +77,7 @@ useContainer({
  * Creates a pipe that validates its input as an instance of the class. Called once per parameter, when the route is
  * declared.
  */
-export const checked = (expectedType: new () => object): ValidationPipe =>
+export const createValidationPipe = (expectedType: new () => object): ValidationPipe =>
   new ValidationPipe({
     expectedType,
     validateCustomDecorators: true,
@@ -86,7 +86,7 @@ export const checked = (expectedType: new () => object): ValidationPipe =>
     forbidNonWhitelisted: true,
     // Allows commands that have no properties. `forbidNonWhitelisted` still refuses unknown ones.
     forbidUnknownValues: false,
-    exceptionFactory: malformed,
+    exceptionFactory: toMalformedRequest,
     // Keep values in the errors. Otherwise an object with a nested error would look as if it were missing.
     validationError: { value: true },
   });

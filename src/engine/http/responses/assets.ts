@@ -24,7 +24,7 @@ interface Asset {
   readonly brotli?: Buffer;
 }
 
-function load(): { readonly files: ReadonlyMap<string, Asset>; readonly version: string } {
+function readAssets(): { readonly files: ReadonlyMap<string, Asset>; readonly version: string } {
   const files = new Map<string, Asset>();
   // Tests that run from source have no build, and so no assets.
   const names = existsSync(DIRECTORY) ? readdirSync(DIRECTORY).toSorted() : [];
@@ -37,8 +37,8 @@ function load(): { readonly files: ReadonlyMap<string, Asset>; readonly version:
   return { files, version: hash('sha256', Buffer.concat([...files.values()].map(({ bytes }) => bytes))).slice(0, 10) };
 }
 
-let loaded: ReturnType<typeof load> | undefined;
-const assets = (): ReturnType<typeof load> => (loaded ??= load());
+let loaded: ReturnType<typeof readAssets> | undefined;
+const assets = (): ReturnType<typeof readAssets> => (loaded ??= readAssets());
 
 /** An asset's URL. It changes whenever any asset changes, so browsers can cache it forever. */
 export const assetPath = (name: string): string => `/assets/${assets().version}/${name}`;

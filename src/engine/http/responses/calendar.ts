@@ -35,18 +35,18 @@ export interface CalendarParts {
 export const CALENDAR = 'text/calendar; charset=utf-8';
 
 /** Matches control characters, which iCalendar cannot represent. */
-const PRINTABLE = /[\p{Cc}--[\n\t]]/gv;
+const CONTROL_CHARACTERS = /[\p{Cc}--[\n\t]]/gv;
 
 /** The library escapes the texts of events, but not the calendar's name. */
-const escaped = (text: string): string => text.replaceAll(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
+const escapeCalendarText = (text: string): string => text.replaceAll(/[\\;,]/g, '\\$&').replaceAll('\n', '\\n');
 
 /**
  * Renders the calendar. The same input gives the same file, because SEQUENCE and LAST-MODIFIED come from log positions.
  */
-export function calendarOf({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
-  const plain = (text: string): string => text.toWellFormed().replace(PRINTABLE, ' ');
+export function renderCalendar({ name, timeZone, language, entries, timeOf }: CalendarParts): string {
+  const plain = (text: string): string => text.toWellFormed().replace(CONTROL_CHARACTERS, ' ');
   const prodId = { company: 'Biolithic', product: 'Biolithic', language: 'EN' };
-  const calendar = ical({ name: escaped(plain(name)), method: ICalCalendarMethod.PUBLISH, prodId });
+  const calendar = ical({ name: escapeCalendarText(plain(name)), method: ICalCalendarMethod.PUBLISH, prodId });
   for (const { uid, at, until, location, isEnd, isCalledOff, summary, description, url, since } of entries) {
     const changed = instantOf(timeOf(since));
     calendar.createEvent({

@@ -6,23 +6,24 @@ import type { FastifyInstance, FastifyRequest } from 'fastify';
 const compress = promisify(brotliCompress);
 
 /** A shorter response fits in one packet anyway. */
-const WORTH_IT = 1_200;
+const MIN_LENGTH = 1_200;
 /** Twice as fast as the next level, for a tenth more bytes. */
 const QUALITY = 4;
 /**
  * Up to this length, compress synchronously. That blocks barely longer than handing off to a thread, and uses half the
  * CPU.
  */
-const AT_ONCE = 16_384;
+const MAX_SYNC_LENGTH = 16_384;
 const TYPES = /^text\/(html|csv)/;
 
-export const takesBrotli = ({ headers }: FastifyRequest): boolean => /\bbr\b/.test(String(headers['accept-encoding']));
+export const acceptsBrotli = ({ headers }: FastifyRequest): boolean =>
+  /\bbr\b/.test(String(headers['accept-encoding']));
 
 export function compressPages(server: FastifyInstance): void {
   server.addHook('onSend', (request, reply, payload, done) => {
     const worth =
-      typeof payload === 'string' && payload.length > WORTH_IT && TYPES.test(String(reply.getHeader('content-type')));
-    if (!worth || !takesBrotli(request)) return done(null, payload);
+      typeof payload === 'string' && payload.length > MIN_LENGTH && TYPES.test(String(reply.getHeader('content-type')));
+    if (!worth || !acceptsBrotli(request)) return done(null, payload);
     const options = {
       params: { [constants.BROTLI_PARAM_QUALITY]: QUALITY, [constants.BROTLI_PARAM_SIZE_HINT]: payload.length },
     };
@@ -30,7 +31,7 @@ export function compressPages(server: FastifyInstance): void {
       void reply.header('content-encoding', 'br').removeHeader('content-length');
       done(null, bytes);
     };
-    if (payload.length <= AT_ONCE) return send(brotliCompressSync(payload, options));
+    if (payload.length <= MAX_SYNC_LENGTH) return send(brotliCompressSync(payload, options));
     compress(payload, options).then(send, done);
   });
 }

@@ -70,7 +70,7 @@ const HEADERS = {
 };
 
 /** Sets a page's headers and returns the text to send. */
-export function asHtml(reply: FastifyReply, { text, status, savedAs }: Html): string {
+export function prepareHtmlReply(reply: FastifyReply, { text, status, savedAs }: Html): string {
   if (savedAs !== undefined) void reply.header('content-disposition', `attachment; filename="${savedAs}"`);
   void reply
     .code(status)
@@ -79,7 +79,7 @@ export function asHtml(reply: FastifyReply, { text, status, savedAs }: Html): st
   return text;
 }
 
-export function asRedirect(reply: FastifyReply, { location, cookie }: SeeOther): string {
+export function prepareRedirectReply(reply: FastifyReply, { location, cookie }: SeeOther): string {
   if (cookie !== undefined) void reply.header('set-cookie', cookie);
-  return asHtml(reply.header('location', location), new Html('', 303));
+  return prepareHtmlReply(reply.header('location', location), new Html('', 303));
 }

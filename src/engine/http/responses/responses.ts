@@ -1,21 +1,29 @@
 // Turns routes' return values into responses, with position headers, ETags and 304s.
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import { Answer, notFound, TimedAnswer } from './answer.ts';
-import { asHtml, asRedirect, Html, SeeOther, type BrowserPages } from './pages.ts';
+import { prepareHtmlReply, prepareRedirectReply, Html, SeeOther, type BrowserPages } from './pages.ts';
 import { asksForPage } from '../requests/representation.ts';
-import { allRows, asSheet, sheetAskedFor, type SheetFormat, type WholeList } from './sheets.ts';
+import {
+  fetchAllRows,
+  prepareSheetDownload,
+  requestedSheetFormat,
+  type SheetFormat,
+  type WholeList,
+} from './sheets.ts';
 
 export const POSITION_HEADER = 'biolithic-position';
 
-const tagOf = (position: number): string => `"${position}"`;
+const etagOf = (position: number): string => `"${position}"`;
 
 /** Whether If-None-Match is `*` or lists the tag, weak or strong (RFC 9110, 13.1.2). */
-export const isKnownTo = ({ headers: { 'if-none-match': known = '' } }: FastifyRequest, tag: string): boolean =>
-  known.trim() === '*' || known.split(',').some((part) => part.trim().replace(/^W\//, '') === tag);
+export const matchesIfNoneMatch = (
+  { headers: { 'if-none-match': known = '' } }: FastifyRequest,
+  tag: string,
+): boolean => known.trim() === '*' || known.split(',').some((part) => part.trim().replace(/^W\//, '') === tag);
 
-function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): unknown {
+function unwrapAnswer(request: FastifyRequest, reply: FastifyReply, answer: Answer): unknown {
   const { position, body, mediaType } = answer;
-  const tag = tagOf(position);
+  const tag = etagOf(position);
   reply
     .header('etag', tag)
     .header(POSITION_HEADER, String(position))
@@ -24,7 +32,7 @@ function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): u
   // A read of the past also depends on the viewer's current roles, which its ETag does not cover, so it never gets a
   // 304.
   const isPast = (request.query as Record<string, unknown>)['asOf'] !== undefined;
-  if (isKnownTo(request, tag) && !isPast && !(answer instanceof TimedAnswer)) {
+  if (matchesIfNoneMatch(request, tag) && !isPast && !(answer instanceof TimedAnswer)) {
     reply.code(304);
     return undefined;
   }
@@ -36,7 +44,7 @@ function unwrap(request: FastifyRequest, reply: FastifyReply, answer: Answer): u
  * Unwraps pages and `Answer`s, and adds the position header to acknowledgements. `pages` returns undefined until pages
  * are available.
  */
-export function describeAnswers(
+export function installResponseHook(
   server: FastifyInstance,
   pages: () => BrowserPages | undefined,
   rowSchema: (route: string) => WholeList['schema'],
@@ -49,9 +57,9 @@ export function describeAnswers(
     browsers: BrowserPages,
   ): Promise<unknown> {
     const route = request.routeOptions.url ?? '';
-    const rows = (await allRows(server, request, answer)) ?? browsers.rowsIn(route, answer.body);
-    if (!rows) return format === 'csv' ? unwrap(request, reply, answer) : notFound('list', route);
-    return asSheet(
+    const rows = (await fetchAllRows(server, request, answer)) ?? browsers.rowsIn(route, answer.body);
+    if (!rows) return format === 'csv' ? unwrapAnswer(request, reply, answer) : notFound('list', route);
+    return prepareSheetDownload(
       request,
       reply,
       format,
@@ -60,16 +68,16 @@ export function describeAnswers(
   }
 
   server.addHook('preSerialization', (request, reply, payload: unknown, done) => {
-    if (payload instanceof Html) return done(null, asHtml(reply, payload));
-    if (payload instanceof SeeOther) return done(null, asRedirect(reply, payload));
+    if (payload instanceof Html) return done(null, prepareHtmlReply(reply, payload));
+    if (payload instanceof SeeOther) return done(null, prepareRedirectReply(reply, payload));
     if (payload instanceof Answer) {
-      const [format, browsers] = [sheetAskedFor(request), pages()];
+      const [format, browsers] = [requestedSheetFormat(request), pages()];
       if (format && browsers)
         return void download(request, reply, payload, format, browsers).then((file) => done(null, file), done);
       const shown =
         asksForPage(request) && payload.mediaType === undefined ? browsers?.readable(request, payload) : undefined;
-      if (!shown) return done(null, unwrap(request, reply, payload));
-      return void shown.then((page) => done(null, asHtml(reply, page)), done);
+      if (!shown) return done(null, unwrapAnswer(request, reply, payload));
+      return void shown.then((page) => done(null, prepareHtmlReply(reply, page)), done);
     }
     if (request.method !== 'GET' && typeof payload === 'object' && payload !== null && 'position' in payload) {
       reply.header(POSITION_HEADER, String(payload.position)).header('cache-control', 'no-store');

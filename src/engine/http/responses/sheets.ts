@@ -28,7 +28,7 @@ export interface SheetFile {
   readonly content: string | Buffer;
 }
 
-export function sheetAskedFor({ headers: { accept = '' }, method }: FastifyRequest): SheetFormat | undefined {
+export function requestedSheetFormat({ headers: { accept = '' }, method }: FastifyRequest): SheetFormat | undefined {
   if (method !== 'GET') return undefined;
   if (accept.startsWith(XLSX)) return 'xlsx';
   return accept.startsWith('text/csv') ? 'csv' : undefined;
@@ -44,15 +44,15 @@ const PAGE = 500;
  * Fetches all pages of a list as of one position, or returns undefined if the response is not a list. It calls the same
  * route with the caller's credentials, so an export shows no more than paging would.
  */
-export function allRows(
+export function fetchAllRows(
   server: FastifyInstance,
   request: FastifyRequest,
   { body, position }: Answer,
 ): Promise<readonly Row[]> | undefined {
-  return isPage(body) ? follow(server, request, body, position) : undefined;
+  return isPage(body) ? fetchRemainingPages(server, request, body, position) : undefined;
 }
 
-async function follow(
+async function fetchRemainingPages(
   server: FastifyInstance,
   { url, headers, query }: FastifyRequest,
   first: PageOfRows,
@@ -85,7 +85,7 @@ async function follow(
 }
 
 /** Sets the download headers and returns the body to send. */
-export function asSheet(
+export function prepareSheetDownload(
   request: FastifyRequest,
   reply: FastifyReply,
   format: SheetFormat,

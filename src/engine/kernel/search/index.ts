@@ -45,12 +45,13 @@ const PAIRS_OF_DIGITS = /\b\d\d(?:(?:\s+|\.)\d\d){1,2}\b/g;
 const withPairsJoined = (text: string): string => text.replace(PAIRS_OF_DIGITS, (pairs) => pairs.replace(/\D/g, ''));
 
 /** The alternative spelling: Mueller for Müller, OBrien for O'Brien. */
-const respelled = (text: string): string => text.normalize('NFD').replace(UMLAUT, '$1e').replace(APOSTROPHE, '');
+const toAlternativeSpelling = (text: string): string =>
+  text.normalize('NFD').replace(UMLAUT, '$1e').replace(APOSTROPHE, '');
 
 /** The distinct words under which a text can be found. */
-export function termsOf(text: string): string[] {
+export function searchTermsOf(text: string): string[] {
   const plain = text.normalize('NFD');
-  const other = withPairsJoined(respelled(plain));
+  const other = withPairsJoined(toAlternativeSpelling(plain));
   return [...new Set(wordsOf(other === plain ? plain : `${plain} ${other}`))];
 }
 
@@ -58,34 +59,34 @@ export function termsOf(text: string): string[] {
  * The query's words, once for each spelling. A text matches if it has every word of one spelling. Empty if the query
  * has no words.
  */
-export function readingsOf(typed: string): string[][] {
+export function parseSearchQuery(typed: string): string[][] {
   const plain = withPairsJoined(typed.normalize('NFD'));
-  return [...new Set([plain, respelled(plain)])]
+  return [...new Set([plain, toAlternativeSpelling(plain)])]
     .map((spelling) => [...new Set(wordsOf(spelling))])
     .filter((words) => words.length > 0);
 }
 
-export const isFoundInside = (word: string): boolean => /^\p{L}{3}/u.test(word);
+export const matchesInsideWords = (word: string): boolean => /^\p{L}{3}/u.test(word);
 
 /** A text's search terms, each preceded by a space. Cache it if the text is searched repeatedly. */
 export type Searchable = string & { readonly isSearchable: true };
 
-export const searchable = (text: string): Searchable => ['', ...termsOf(text)].join(' ') as Searchable;
+export const searchable = (text: string): Searchable => ['', ...searchTermsOf(text)].join(' ') as Searchable;
 
-const soughtAs = (word: string): string => (isFoundInside(word) ? word : ` ${word}`);
+const toSearchPattern = (word: string): string => (matchesInsideWords(word) ? word : ` ${word}`);
 
 /** @param word a word from `parseSearchQuery` */
-export const hasWord = (text: Searchable, word: string): boolean => text.includes(soughtAs(word));
+export const hasWord = (text: Searchable, word: string): boolean => text.includes(toSearchPattern(word));
 
 /** A blank search matches everything. A search with only punctuation matches nothing. */
 export function searchFor(typed = ''): (text: Searchable) => boolean {
   if (typed.trim() === '') return () => true;
-  const readings = readingsOf(typed).map((words) => words.map(soughtAs));
+  const readings = parseSearchQuery(typed).map((words) => words.map(toSearchPattern));
   return (text) => readings.some((parts) => parts.every((part) => text.includes(part)));
 }
 
 /** Creates a filter for plain strings: `names.filter(matchesSearch('vega tom'))`. */
-export function matching(typed?: string): (text: string) => boolean {
+export function matchesSearch(typed?: string): (text: string) => boolean {
   const fits = searchFor(typed);
   return (text) => fits(searchable(text));
 }

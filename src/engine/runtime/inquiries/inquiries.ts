@@ -4,7 +4,7 @@ import type { Inquiry } from './inquiry.ts';
 import type { InquiryWorkerData } from './inquiry-worker.ts';
 import { InquiryThreads } from './threads.ts';
 
-export interface Asking {
+export interface InquiryRequest {
   /** The person who asks. */
   readonly by: string;
   /** The log position as of which to answer. */
@@ -12,12 +12,12 @@ export interface Asking {
 }
 
 /** The most inquiries that run at once. */
-const AT_ONCE = 2;
+const MAX_RUNNING = 2;
 /** Limits on the queue's length, and on one person's running and queued inquiries. Further inquiries are rejected. */
-const MOST_WAITING = 32;
-const MOST_OF_ONE = 4;
+const MAX_WAITING = 32;
+const MAX_PER_PERSON = 4;
 /** How many answers to the service's own inquiries are cached. */
-const MOST_REMEMBERED = 8;
+const MAX_CACHED = 8;
 
 export class Inquiries {
   private readonly threads: InquiryThreads;
@@ -40,12 +40,12 @@ export class Inquiries {
    * @throws Rejection from the inquiry, or TooMuchContention or ShuttingDown
    * @throws LogUnavailable if the log's file cannot be read
    */
-  async answer<A, R>(inquiry: Inquiry<A, R>, asked: A, { by, asOf }: Asking): Promise<Awaited<R>> {
+  async answer<A, R>(inquiry: Inquiry<A, R>, asked: A, { by, asOf }: InquiryRequest): Promise<Awaited<R>> {
     const own = this.asking.get(by) ?? 0;
-    if (own >= MOST_OF_ONE) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
+    if (own >= MAX_PER_PERSON) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
     this.asking.set(by, own + 1);
     try {
-      return (await this.shared(inquiry.name, asked, asOf)) as Awaited<R>;
+      return (await this.runOrJoin(inquiry.name, asked, asOf)) as Awaited<R>;
     } finally {
       const left = (this.asking.get(by) ?? 1) - 1;
       if (left === 0) this.asking.delete(by);
@@ -59,10 +59,10 @@ export class Inquiries {
    */
   async own<A, R>(inquiry: Inquiry<A, R>, asked: A, asOf: number): Promise<Awaited<R>> {
     const question = JSON.stringify([inquiry.name, asked, asOf]);
-    const answer = this.ownAnswers.get(question) ?? this.shared(inquiry.name, asked, asOf, true);
+    const answer = this.ownAnswers.get(question) ?? this.runOrJoin(inquiry.name, asked, asOf, true);
     this.ownAnswers.set(question, answer);
     const [oldest] = this.ownAnswers.keys();
-    if (this.ownAnswers.size > MOST_REMEMBERED && oldest !== undefined) this.ownAnswers.delete(oldest);
+    if (this.ownAnswers.size > MAX_CACHED && oldest !== undefined) this.ownAnswers.delete(oldest);
     try {
       return (await answer) as Awaited<R>;
     } catch (error) {
@@ -78,20 +78,20 @@ export class Inquiries {
     await this.threads.close();
   }
 
-  private shared(inquiry: string, asked: unknown, asOf: number, first = false): Promise<unknown> {
+  private runOrJoin(inquiry: string, asked: unknown, asOf: number, first = false): Promise<unknown> {
     const question = JSON.stringify([inquiry, asked, asOf]);
     const before = this.underWay.get(question);
     if (before) return before;
-    const answer = this.inTurn(inquiry, asked, asOf, first).finally(() => this.underWay.delete(question));
+    const answer = this.runQueued(inquiry, asked, asOf, first).finally(() => this.underWay.delete(question));
     this.underWay.set(question, answer);
     return answer;
   }
 
-  private async inTurn(inquiry: string, asked: unknown, asOf: number, first: boolean): Promise<unknown> {
+  private async runQueued(inquiry: string, asked: unknown, asOf: number, first: boolean): Promise<unknown> {
     if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });
-    if (this.atWork < AT_ONCE) this.atWork += 1;
+    if (this.atWork < MAX_RUNNING) this.atWork += 1;
     else {
-      if (this.waiting.length >= MOST_WAITING && !first) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
+      if (this.waiting.length >= MAX_WAITING && !first) throw runtimeRejections.TooMuchContention({ retryAfter: 5 });
       // An inquiry that finishes hands its slot to the next one in the queue.
       await new Promise<void>((resolve) => (first ? this.waiting.unshift(resolve) : this.waiting.push(resolve)));
       if (this.closed) throw runtimeRejections.ShuttingDown({ retryAfter: 1 });

@@ -4,7 +4,7 @@ import { parentPort, workerData, type MessagePort } from 'node:worker_threads';
 import { LogError, openLogReader } from '#event-log';
 import { Rejection, type EventCatalogue, type RejectionJson } from '#kernel';
 import { isSqliteError } from '../views/view-writer.ts';
-import { wholeLog, type Inquiry } from './inquiry.ts';
+import { readLogAsOf, type Inquiry } from './inquiry.ts';
 
 export interface InquiryWorkerData {
   readonly logFile: string;
@@ -29,20 +29,20 @@ type Answer = { readonly answer: unknown } | { readonly rejection: RejectionJson
 export type FromInquiry = Answer & { readonly ends: boolean };
 
 /** A thread whose heap grows beyond this many bytes exits, to free the memory that a large count used. */
-const HEAVY = 128 * 1024 * 1024;
+const MAX_HEAP_BYTES = 128 * 1024 * 1024;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl } = workerData as InquiryWorkerData;
 const { catalogue, inquiries } = (await import(registryUrl)) as InquiryRegistry;
 
 /** @throws Error only on a bug, which ends the thread */
-async function answerTo({ inquiry: name, asked, asOf }: Question): Promise<Answer> {
+async function runInquiry({ inquiry: name, asked, asOf }: Question): Promise<Answer> {
   const inquiry = inquiries.find((one) => one.name === name);
   if (!inquiry) throw new Error(`there is no inquiry ${name}`);
   try {
     const log = openLogReader(logFile);
     try {
-      return { answer: await inquiry.answer(wholeLog(log, catalogue, asOf), asked as never) };
+      return { answer: await inquiry.answer(readLogAsOf(log, catalogue, asOf), asked as never) };
     } finally {
       log.close();
     }
@@ -55,8 +55,8 @@ async function answerTo({ inquiry: name, asked, asOf }: Question): Promise<Answe
 }
 
 port.on('message', async (question: Question) => {
-  const answer = await answerTo(question);
-  const ends = getHeapStatistics().total_heap_size > HEAVY;
+  const answer = await runInquiry(question);
+  const ends = getHeapStatistics().total_heap_size > MAX_HEAP_BYTES;
   port.postMessage({ ...answer, ends } satisfies FromInquiry);
   if (ends) port.close();
 });

@@ -1,7 +1,7 @@
 // An inquiry is a query that reads the log directly, and may read any number of events.
-import { pastOf, type LogReader } from '#event-log';
+import { readStreamHistory, type LogReader } from '#event-log';
 import type { Event, EventCatalogue, Fold, Place, Recorded } from '#kernel';
-import { recordedOf } from '../recorded.ts';
+import { toRecordedEvent } from '../recorded.ts';
 
 export interface Inquiry<A = never, R = unknown> {
   /** Unique in the service. */
@@ -33,7 +33,7 @@ export type Fact<E extends Event> = E extends Event ? E & Pick<Place, 'position'
 /** How many positions one SQL statement reads, so that no statement stays open while events are processed. */
 const SPAN = 4_096;
 
-export function wholeLog(
+export function readLogAsOf(
   log: Pick<LogReader, 'readStream' | 'readOf' | 'readFacts'>,
   catalogue: EventCatalogue,
   asOf: number,
@@ -52,8 +52,8 @@ export function wholeLog(
     catalogue,
     fold<E extends Event, S>({ initial, evolve }: Fold<E, S>, stream: string): S {
       let state = initial;
-      for (const stored of pastOf(log, stream, { upTo: asOf })) {
-        const event = recordedOf(catalogue, stored);
+      for (const stored of readStreamHistory(log, stream, { upTo: asOf })) {
+        const event = toRecordedEvent(catalogue, stored);
         if (event) state = evolve(state, event as never);
       }
       return state;
@@ -61,7 +61,7 @@ export function wholeLog(
     *events<E extends Event>(types: readonly E['type'][], after: number, upTo: number): Iterable<Recorded<E>> {
       for (const page of pages((...span) => log.readOf(...span), types, after, upTo)) {
         for (const stored of page) {
-          const event = recordedOf(catalogue, stored);
+          const event = toRecordedEvent(catalogue, stored);
           if (event) yield event as unknown as Recorded<E>;
         }
       }

@@ -11,7 +11,7 @@ const LIMITS = { maxOldGenerationSizeMb: 1024, maxYoungGenerationSizeMb: 96 };
  * How long an idle thread is kept, in ms. Starting one takes a third of a second, and closing votes runs several
  * inquiries in a row.
  */
-const WARM = 30_000;
+const IDLE_TIMEOUT_MS = 30_000;
 
 /** A worker, and the question that it is answering, if any. */
 interface Thread {
@@ -31,7 +31,7 @@ export class InquiryThreads {
   private closed = false;
 
   /** `warm` is how long an idle thread is kept, in ms. */
-  constructor(log: InquiryWorkerData, warm = WARM) {
+  constructor(log: InquiryWorkerData, warm = IDLE_TIMEOUT_MS) {
     this.log = log;
     this.warm = warm;
   }
@@ -70,10 +70,10 @@ export class InquiryThreads {
     });
     const thread: Thread = { worker };
     this.threads.add(thread);
-    worker.on('message', (message: FromInquiry) => this.told(thread, message));
+    worker.on('message', (message: FromInquiry) => this.handleAnswer(thread, message));
     worker.on('error', (error: NodeJS.ErrnoException) => {
       const tooMuch = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
-      this.gone(
+      this.handleExit(
         thread,
         tooMuch
           ? new LogUnavailable(
@@ -84,7 +84,7 @@ export class InquiryThreads {
       );
     });
     worker.on('exit', () => {
-      this.gone(
+      this.handleExit(
         thread,
         this.closed
           ? runtimeRejections.ShuttingDown({ retryAfter: 1 })
@@ -94,7 +94,7 @@ export class InquiryThreads {
     return thread;
   }
 
-  private told(thread: Thread, message: FromInquiry): void {
+  private handleAnswer(thread: Thread, message: FromInquiry): void {
     const { answering } = thread;
     delete thread.answering;
     if (message.ends) this.threads.delete(thread);
@@ -111,7 +111,7 @@ export class InquiryThreads {
     else answering?.resolve(message.answer);
   }
 
-  private gone(thread: Thread, why: Error): void {
+  private handleExit(thread: Thread, why: Error): void {
     clearTimeout(thread.ends);
     this.threads.delete(thread);
     thread.answering?.reject(why);

@@ -7,7 +7,7 @@ import { MEMORY, type BuildProgress } from './build.ts';
 import type { FromBuild } from './build-worker.ts';
 import type { BuildWorkerData } from './protocol.ts';
 import { viewNamed, viewsOf, type Registry } from './registry.ts';
-import { sharesOf } from './shares.ts';
+import { groupViewsByCost } from './build-groups.ts';
 import { isSqliteError } from './view-writer.ts';
 
 export interface BuiltView {
@@ -54,10 +54,10 @@ export function startBuild(
   const { requests } = data;
   const all = viewsOf(registry);
   const views = requests.map(({ view }) => viewNamed(all, view));
-  const shares = dealtOut(views, log, registry, coresLeft);
-  const told: (BuildProgress | 'nothing yet' | 'done')[] = shares.map(() => 'nothing yet');
-  const tell = (): void => {
-    const unfinished = told.filter((progress) => progress !== 'done');
+  const shares = assignViewsToThreads(views, log, registry, coresLeft);
+  const progressByThread: (BuildProgress | 'nothing yet' | 'done')[] = shares.map(() => 'nothing yet');
+  const reportProgress = (): void => {
+    const unfinished = progressByThread.filter((progress) => progress !== 'done');
     if (unfinished.length === 0 || unfinished.includes('nothing yet')) return;
     // Report the slowest thread's progress, since it determines when the build ends.
     const hindmost = (unfinished as BuildProgress[]).reduce((a, b) => (b.position < a.position ? b : a));
@@ -66,8 +66,8 @@ export function startBuild(
   const threads = shares.map((share, n) => {
     const own = requests.filter(({ view }) => share.some(({ name }) => name === view));
     return startThread({ ...data, requests: own, memory: MEMORY / shares.length }, (progress) => {
-      told[n] = progress;
-      if (progress !== 'done') tell();
+      progressByThread[n] = progress;
+      if (progress !== 'done') reportProgress();
     });
   });
   const outcomes = Promise.all(threads.map((thread) => thread.outcomes)).then((settled) => {
@@ -83,14 +83,14 @@ export function startBuild(
 }
 
 /** Splits the views into one group per thread. */
-export function dealtOut(
+export function assignViewsToThreads(
   views: readonly View[],
   log: BuildTask['log'],
   { catalogue }: Registry,
   coresLeft: number,
 ): readonly (readonly View[])[] {
   try {
-    return sharesOf(views, Math.max(1, Math.min(THREADS, availableParallelism() - coresLeft)), log, catalogue);
+    return groupViewsByCost(views, Math.max(1, Math.min(THREADS, availableParallelism() - coresLeft)), log, catalogue);
   } catch (error) {
     if (!(error instanceof LogError) && !isSqliteError(error)) throw error;
     // If the log cannot be read, let the build thread report the error.

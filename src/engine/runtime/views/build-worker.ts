@@ -20,7 +20,7 @@ const NICE = 10;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl, requests, upTo, memory } = workerData as BuildWorkerData;
-const tell = (message: FromBuild): void => port.postMessage(message);
+const postToParent = (message: FromBuild): void => port.postMessage(message);
 
 /** Lower this thread's priority so that serving requests comes first. Only Linux has per-thread priorities. */
 if (platform() === 'linux') setPriority(Number(basename(readlinkSync('/proc/thread-self'))), NICE);
@@ -33,14 +33,18 @@ try {
     log,
     registry.catalogue,
     requests.map(({ view, path }) => ({ view: viewNamed(views, view), path })),
-    { ...(upTo === undefined ? {} : { upTo }), memory, onProgress: (progress) => tell({ kind: 'progress', progress }) },
+    {
+      ...(upTo === undefined ? {} : { upTo }),
+      memory,
+      onProgress: (progress) => postToParent({ kind: 'progress', progress }),
+    },
   );
   const told = outcomes.map((outcome) => {
     if (!('error' in outcome)) return outcome;
     const { view, error } = outcome;
     return { view, reason: error.message, lasting: error instanceof ProjectionFailed };
   });
-  tell({ kind: 'done', outcomes: told });
+  postToParent({ kind: 'done', outcomes: told });
 } finally {
   log.close();
 }

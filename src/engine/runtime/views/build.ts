@@ -2,10 +2,10 @@
 import { rmSync } from 'node:fs';
 import type { LogReader } from '#event-log';
 import type { EventCatalogue } from '#kernel';
-import { recordedOf } from '../recorded.ts';
+import { toRecordedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
-import { typesOf } from './shares.ts';
+import { handledWireNamesOf } from './build-groups.ts';
 import { buildingPath, putInPlace } from './view-directory.ts';
 import { ViewFileBuild } from './view-file.ts';
 
@@ -75,7 +75,7 @@ export function buildViews(
         build.file = new ViewFileBuild(buildingPath(build.path), build.view, layoutOf(build.view));
       });
     }
-    const position = project(log, catalogue, builds, attempt, options);
+    const position = projectLog(log, catalogue, builds, attempt, options);
     const checkpoint = { position, chain: log.chainAt(position) as string };
     return builds.map((build): BuildOutcome => {
       attempt(build, () => {
@@ -98,7 +98,7 @@ function abandon(build: Build): void {
 }
 
 /** @returns the position of the last event projected */
-function project(
+function projectLog(
   log: LogOfBuild,
   catalogue: EventCatalogue,
   builds: readonly Build[],
@@ -106,14 +106,14 @@ function project(
   { upTo = Infinity, memory = MEMORY, onProgress }: BuildOptions,
 ): number {
   const views = builds.map(({ view }) => view.name);
-  const types = [...new Set(builds.flatMap(({ view }) => typesOf(view, catalogue)))];
+  const types = [...new Set(builds.flatMap(({ view }) => handledWireNamesOf(view, catalogue)))];
   const start = performance.now();
   let told = start;
   let position = 0;
   while (position < upTo && builds.some(({ error }) => !error)) {
     const end = Math.min(position + PAGE, upTo, log.head().position);
     if (end <= position) break;
-    const events = log.readOf(types, position, end).flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+    const events = log.readOf(types, position, end).flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
     for (const build of builds) {
       attempt(build, () => {
         const writer = (build.file as ViewFileBuild).writer;

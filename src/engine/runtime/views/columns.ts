@@ -5,7 +5,7 @@ import type { Columns } from '../view.ts';
 export type SqlValue = string | number | null;
 
 /** Encodes and decodes one column. `encode` throws on a value of the wrong type, which is a bug in `project`. */
-export interface ColumnForm {
+export interface ColumnCodec {
   readonly name: string;
   readonly encode: (value: unknown) => SqlValue;
   readonly decode: (value: SqlValue) => unknown;
@@ -48,7 +48,7 @@ export const SQL_TYPE: Record<string, string> = {
 
 export const baseTypeOf = (column: string): string => (column.endsWith('?') ? column.slice(0, -1) : column);
 
-export function formsOf(table: string, columns: Columns): readonly ColumnForm[] {
+export function createColumnCodecs(table: string, columns: Columns): readonly ColumnCodec[] {
   return Object.entries(columns).map(([name, column]) => {
     const type = baseTypeOf(column);
     const nullable = column.endsWith('?');
@@ -59,7 +59,7 @@ export function formsOf(table: string, columns: Columns): readonly ColumnForm[] 
       encode: (value) => {
         if (value === null && nullable) return null;
         const encoded = encode(value);
-        if (encoded === undefined) throw new TypeError(`${table}.${name} takes ${column}, not ${told(value)}`);
+        if (encoded === undefined) throw new TypeError(`${table}.${name} takes ${column}, not ${describeValue(value)}`);
         return encoded;
       },
       decode: (value) => (value === null ? null : decode(value)),
@@ -67,15 +67,16 @@ export function formsOf(table: string, columns: Columns): readonly ColumnForm[] 
   });
 }
 
-const told = (value: unknown): string => (value === undefined ? 'undefined' : `${JSON.stringify(value)?.slice(0, 60)}`);
+const describeValue = (value: unknown): string =>
+  value === undefined ? 'undefined' : `${JSON.stringify(value)?.slice(0, 60)}`;
 
 /** Returns the values in column order. @throws TypeError for a missing or extra column, or a value of the wrong type */
-export function encodeRow(table: string, forms: readonly ColumnForm[], row: object): SqlValue[] {
+export function encodeRow(table: string, forms: readonly ColumnCodec[], row: object): SqlValue[] {
   const values: SqlValue[] = [];
   values.length = forms.length;
   let given = 0;
   for (let i = 0; i < forms.length; i++) {
-    const form = forms[i] as ColumnForm;
+    const form = forms[i] as ColumnCodec;
     values[i] = form.encode((row as Record<string, unknown>)[form.name]);
   }
   for (const _ in row) given++;
@@ -88,13 +89,13 @@ export function encodeRow(table: string, forms: readonly ColumnForm[], row: obje
 
 /** Builds a row from the values that start at `offset`. */
 export function decodeRow(
-  forms: readonly ColumnForm[],
+  forms: readonly ColumnCodec[],
   values: readonly SqlValue[],
   offset: number,
 ): Record<string, unknown> {
   const row: Record<string, unknown> = {};
   for (let i = 0; i < forms.length; i++) {
-    const form = forms[i] as ColumnForm;
+    const form = forms[i] as ColumnCodec;
     row[form.name] = form.decode(values[offset + i] as SqlValue);
   }
   return row;

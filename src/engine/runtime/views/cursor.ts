@@ -27,7 +27,7 @@ export interface CursorScope {
   readonly order: string;
 }
 
-function mark({ source, table, list, order }: CursorScope, position: number, id: number): string {
+function computeChecksum({ source, table, list, order }: CursorScope, position: number, id: number): string {
   const { name, version, chainAt } = source;
   return hash53(JSON.stringify([name, version, table, list, order, position, chainAt(position) ?? '', id])).toString(
     36,
@@ -38,16 +38,18 @@ function mark({ source, table, list, order }: CursorScope, position: number, id:
  * `position` is the log position at which the page was read. The checksum covers its chain hash, so a restore to an
  * older log invalidates the cursor.
  */
-export const cursorOf = (scope: CursorScope, position: number, id: number): string =>
-  Buffer.from(`${id.toString(36)}.${position.toString(36)}.${mark(scope, position, id)}`).toString('base64url');
+export const encodeCursor = (scope: CursorScope, position: number, id: number): string =>
+  Buffer.from(`${id.toString(36)}.${position.toString(36)}.${computeChecksum(scope, position, id)}`).toString(
+    'base64url',
+  );
 
 const CURSOR = /^([0-9a-z]{1,11})\.([0-9a-z]{1,11})\.([0-9a-z]{1,11})$/;
 
 /** Returns the id of the previous page's last row. @throws InvalidCursor */
-export function idOfCursor(scope: CursorScope, cursor: string): number {
+export function decodeCursor(scope: CursorScope, cursor: string): number {
   const [, ...parts] = CURSOR.exec(Buffer.from(cursor, 'base64url').toString('latin1')) ?? [];
   const [id = Number.NaN, position = Number.NaN] = parts.map((digits) => Number.parseInt(digits, 36));
-  if (!Number.isSafeInteger(id) || !Number.isSafeInteger(position) || cursorOf(scope, position, id) !== cursor)
+  if (!Number.isSafeInteger(id) || !Number.isSafeInteger(position) || encodeCursor(scope, position, id) !== cursor)
     throw cursorRejections.InvalidCursor();
   return id;
 }

@@ -3,9 +3,9 @@ import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { Columns, ListOptions, Page, Read, Seek } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, type SqlValue } from './columns.ts';
-import { FACTS_PER_EVENT, quoted, type TableLayout } from './layout.ts';
-import { filterOf, listRequest, type Filter } from './list-request.ts';
-import { readable } from './rows-damaged.ts';
+import { FACTS_PER_EVENT, quoteIdentifier, type TableLayout } from './layout.ts';
+import { resolveFilter, resolveListRequest, type Filter } from './list-request.ts';
+import { detectingRowDamage } from './rows-damaged.ts';
 import type { Scanned } from './temporal-reader.ts';
 
 type ReadRow = Read<Columns>;
@@ -36,8 +36,8 @@ export class FactReader {
     this.source = source;
     this.layout = layout;
     this.valueNumber = valueNumber;
-    const table = quoted(layout.name);
-    const cells = ['_id', ...layout.forms.map(({ name }) => quoted(name))].join(', ');
+    const table = quoteIdentifier(layout.name);
+    const cells = ['_id', ...layout.forms.map(({ name }) => quoteIdentifier(name))].join(', ');
     const prepare = (sql: string): StatementSync => {
       const statement = db.prepare(sql);
       statement.setReturnArrays(true);
@@ -46,7 +46,7 @@ export class FactReader {
     this.byId = prepare(`SELECT ${cells} FROM ${table} WHERE _id = ?`);
     this.lists = new Map(
       layout.lists.map(({ at, columns }) => {
-        const range = `FROM ${table} WHERE ${columns.length === 0 ? '? = 0' : `${quoted(at)} = ?`} AND _id BETWEEN ? AND ?`;
+        const range = `FROM ${table} WHERE ${columns.length === 0 ? '? = 0' : `${quoteIdentifier(at)} = ?`} AND _id BETWEEN ? AND ?`;
         const page = (order: string) => prepare(`SELECT ${cells} ${range} ORDER BY _id ${order} LIMIT +?`);
         return [at, { oldest: page('ASC'), newest: page('DESC'), count: prepare(`SELECT count(*) ${range}`) }];
       }),
@@ -61,7 +61,7 @@ export class FactReader {
   }
 
   list(position: number, options: ListOptions<Columns>): Page<ReadRow> {
-    const request = listRequest(this.source, this.layout, position, options);
+    const request = resolveListRequest(this.source, this.layout, position, options);
     const { after, descending, limit } = request;
     const low = after === undefined || descending ? 0 : after + 1;
     const high = after === undefined || !descending ? lastIdAt(position) : Math.min(after - 1, lastIdAt(position));
@@ -71,7 +71,7 @@ export class FactReader {
   }
 
   count(position: number, where: object | undefined): number {
-    const filter = filterOf(this.layout, where);
+    const filter = resolveFilter(this.layout, where);
     const list = this.listNumber(filter);
     if (list === undefined) return 0;
     const found = this.lists.get(filter.list.at)?.count.get(list, 0, lastIdAt(position)) as unknown as
@@ -82,13 +82,13 @@ export class FactReader {
   }
 
   scan(position: number, where: object | undefined, from: number): Scanned {
-    const page = this.page(filterOf(this.layout, where), from, lastIdAt(position), SCAN_PAGE, false);
+    const page = this.page(resolveFilter(this.layout, where), from, lastIdAt(position), SCAN_PAGE, false);
     const rows = page.map((cells) => this.decode(cells));
     return page.length < SCAN_PAGE ? { rows } : { rows, next: (page.at(-1)?.[0] as number) + 1 };
   }
 
   seeker(position: number, where: object, order: 'oldest' | 'newest'): Seek {
-    const filter = filterOf(this.layout, where);
+    const filter = resolveFilter(this.layout, where);
     const list = this.listNumber(filter);
     const statement = this.lists.get(filter.list.at)?.[order];
     if (list === undefined || !statement) return () => undefined;
@@ -121,7 +121,7 @@ export class FactReader {
   }
 
   private decode(cells: Cells): ReadRow {
-    const row = readable(() => decodeRow(this.layout.forms, cells, 1));
+    const row = detectingRowDamage(() => decodeRow(this.layout.forms, cells, 1));
     const id = cells[0] as number;
     const position = Math.floor(id / FACTS_PER_EVENT);
     row['key'] = `${position}.${id % FACTS_PER_EVENT}`;

@@ -2,7 +2,7 @@
 import type { DatabaseSync } from 'node:sqlite';
 import { encodeRow } from './columns.ts';
 import { Inserter } from './inserter.ts';
-import { FACTS_PER_EVENT, quoted, type TableLayout } from './layout.ts';
+import { FACTS_PER_EVENT, quoteIdentifier, type TableLayout } from './layout.ts';
 import type { ListValues, NumberOf } from './list-values.ts';
 import type { Place } from './temporal-rows.ts';
 
@@ -20,9 +20,9 @@ export class FactRowsWriter {
     this.numbers = layout.lists.slice(1).map((list) => values.numbersOf(list));
     this.place = place;
     const columns = ['_id', ...layout.lists.slice(1).map(({ at }) => at), ...layout.forms.map(({ name }) => name)].map(
-      quoted,
+      quoteIdentifier,
     );
-    this.inserter = new Inserter(db, `${quoted(layout.name)} (${columns.join(', ')})`, columns.length);
+    this.inserter = new Inserter(db, `${quoteIdentifier(layout.name)} (${columns.join(', ')})`, columns.length);
   }
 
   add(row: object): void {

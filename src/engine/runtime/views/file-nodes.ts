@@ -2,7 +2,7 @@
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { Generations } from './generations.ts';
 import { newNode, packNode, unpackNode, type HistoryNode, type HistoryNodes } from './history-tree.ts';
-import { quoted } from './layout.ts';
+import { quoteIdentifier } from './layout.ts';
 
 interface Root {
   readonly from: number;
@@ -24,7 +24,7 @@ export class FileNodes implements HistoryNodes {
   private top: Root | undefined;
 
   constructor(db: DatabaseSync, name: string) {
-    const [nodes, roots] = [quoted(name), quoted(`${name}~roots`)];
+    const [nodes, roots] = [quoteIdentifier(name), quoteIdentifier(`${name}~roots`)];
     this.read = db.prepare(`SELECT words FROM ${nodes} WHERE node = ?`);
     this.write = db.prepare(`INSERT OR REPLACE INTO ${nodes} (node, words) VALUES (?, ?)`);
     this.erase = db.prepare(`DELETE FROM ${nodes} WHERE node = ?`);
@@ -45,13 +45,13 @@ export class FileNodes implements HistoryNodes {
     const row = this.read.get(no) as { words: Uint8Array } | undefined;
     if (!row) throw new Error(`history tree: node ${no} is missing`);
     const node = unpackNode(no, row.words);
-    this.hold(node);
+    this.cacheNode(node);
     return node;
   }
 
   add(level: number): HistoryNode {
     const node = newNode(++this.last, level);
-    this.hold(node);
+    this.cacheNode(node);
     this.changed(node);
     return node;
   }
@@ -107,7 +107,7 @@ export class FileNodes implements HistoryNodes {
     node.dirty = false;
   }
 
-  private hold(node: HistoryNode): void {
+  private cacheNode(node: HistoryNode): void {
     if (node.level > 0) this.inner.set(node.no, node);
     else this.cache.set(node.no, node);
   }

@@ -22,13 +22,13 @@ export class HashIndex {
   }
 
   /** The first number with this hash that the predicate accepts. */
-  find(hash: number, is: (number: number) => boolean): number | undefined {
+  find(hash: number, matches: (number: number) => boolean): number | undefined {
     const [low, high] = [hash >>> 0, Math.floor(hash / 4294967296)];
     const mask = this.numbers.length - 1;
     for (let slot = low & mask; ; slot = (slot + 1) & mask) {
       const number = this.numbers[slot] as number;
       if (number === EMPTY) return undefined;
-      if (this.low[slot] === low && this.high[slot] === high && is(number)) return number;
+      if (this.low[slot] === low && this.high[slot] === high && matches(number)) return number;
     }
   }
 

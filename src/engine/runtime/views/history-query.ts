@@ -1,6 +1,6 @@
 // Reads pages and counts from a history tree as of any position, loading nodes from the file as needed.
-import { FOREVER, wordsOf } from './history-tree.ts';
-import { readable } from './rows-damaged.ts';
+import { FOREVER, toUint32Array } from './history-tree.ts';
+import { detectingRowDamage } from './rows-damaged.ts';
 
 const LEAF_STRIDE = 4;
 const INNER_STRIDE = 5;
@@ -27,17 +27,17 @@ export interface HistoryRange {
 
 export const LAST_ID = FOREVER - 1;
 
-const above = (a: Member, b: Member): number => a.list - b.list || a.id - b.id;
+const compareMembers = (a: Member, b: Member): number => a.list - b.list || a.id - b.id;
 
 /** Returns up to `limit` members of the range, sorted by list and id. @throws RowsDamaged */
 export function membersAt(source: HistorySource, range: HistoryRange, limit: number, descending = false): Member[] {
   const found: Member[] = [];
-  if (above(range.low, range.high) <= 0)
-    readable(() => collect(source, source.rootAt(range.position), range, limit, descending, found));
+  if (compareMembers(range.low, range.high) <= 0)
+    detectingRowDamage(() => collectMembers(source, source.rootAt(range.position), range, limit, descending, found));
   return found;
 }
 
-function collect(
+function collectMembers(
   source: HistorySource,
   no: number,
   range: HistoryRange,
@@ -45,13 +45,13 @@ function collect(
   descending: boolean,
   found: Member[],
 ): void {
-  const words = wordsOf(source.node(no));
+  const words = toUint32Array(source.node(no));
   if (words[0] === 0) {
     const members: Member[] = [];
     for (let at = 1; at < words.length; at += LEAF_STRIDE) {
       if (isWithin(words, at, range)) members.push({ list: words[at + LIST] as number, id: words[at + ID] as number });
     }
-    members.sort(descending ? (a, b) => above(b, a) : above);
+    members.sort(descending ? (a, b) => compareMembers(b, a) : compareMembers);
     for (let i = 0; i < members.length && found.length < limit; i++) found.push(members[i] as Member);
     return;
   }
@@ -59,16 +59,16 @@ function collect(
   if (descending) children.reverse();
   for (const child of children) {
     if (found.length >= limit) return;
-    collect(source, child, range, limit, descending, found);
+    collectMembers(source, child, range, limit, descending, found);
   }
 }
 
 /** Counts the members of the range, which reads all its leaves. @throws RowsDamaged */
-export const countAt = (source: HistorySource, range: HistoryRange): number =>
-  readable(() => countUnder(source, range, source.rootAt(range.position)));
+export const countMembersAt = (source: HistorySource, range: HistoryRange): number =>
+  detectingRowDamage(() => countUnder(source, range, source.rootAt(range.position)));
 
 function countUnder(source: HistorySource, range: HistoryRange, no: number): number {
-  const words = wordsOf(source.node(no));
+  const words = toUint32Array(source.node(no));
   let count = 0;
   if (words[0] === 0) {
     for (let at = 1; at < words.length; at += LEAF_STRIDE) if (isWithin(words, at, range)) count++;

@@ -87,13 +87,13 @@ export function packNode(node: HistoryNode): Uint8Array {
   return new Uint8Array(packed.buffer);
 }
 
-export const wordsOf = (bytes: Uint8Array): Uint32Array =>
+export const toUint32Array = (bytes: Uint8Array): Uint32Array =>
   bytes.byteOffset % 4 === 0
     ? new Uint32Array(bytes.buffer, bytes.byteOffset, bytes.byteLength / 4)
     : new Uint32Array(bytes.slice().buffer);
 
 export function unpackNode(no: number, bytes: Uint8Array): HistoryNode {
-  const packed = wordsOf(bytes);
+  const packed = toUint32Array(bytes);
   const node = newNode(no, packed[0] as number);
   const stride = node.level > 0 ? STRIDE : CHILD;
   node.entries = (packed.length - 1) / stride;
@@ -104,11 +104,11 @@ export function unpackNode(no: number, bytes: Uint8Array): HistoryNode {
   return node;
 }
 
-const before = (list: number, id: number, otherList: number, otherId: number): boolean =>
+const isKeyBefore = (list: number, id: number, otherList: number, otherId: number): boolean =>
   list < otherList || (list === otherList && id < otherId);
 
 /** A newly split node is small too, but merging it would undo the split. */
-const hasDwindled = ({ alive, entries }: HistoryNode): boolean => alive === 0 || (alive < FEW && alive < entries);
+const isUnderfull = ({ alive, entries }: HistoryNode): boolean => alive === 0 || (alive < FEW && alive < entries);
 
 export class HistoryTree {
   private readonly nodes: HistoryNodes;
@@ -124,9 +124,9 @@ export class HistoryTree {
   enter(list: number, id: number, position: number): void {
     const path = this.pathTo(list, id);
     const leaf = path.at(-1) as HistoryNode;
-    append(leaf, list, id, position, 0);
+    appendEntry(leaf, list, id, position, 0);
     this.nodes.changed(leaf);
-    this.settle(path, path.length - 1, position);
+    this.rebalance(path, path.length - 1, position);
   }
 
   /** Removes an id from a list from this position on. @throws Error if it is not in the list, which is a bug */
@@ -142,9 +142,9 @@ export class HistoryTree {
     )
       i--;
     if (i < 0) throw new Error(`history tree: ${id} is not in list ${list}`);
-    end(leaf, i, position);
+    endEntry(leaf, i, position);
     this.nodes.changed(leaf);
-    this.settle(path, path.length - 1, position);
+    this.rebalance(path, path.length - 1, position);
   }
 
   private pathTo(list: number, id: number): HistoryNode[] {
@@ -153,8 +153,8 @@ export class HistoryTree {
     path.length = 0;
     path.push(node);
     while (node.level > 0) {
-      const { words, children } = (node.order ??= inOrder(node));
-      const at = search(words, list, id);
+      const { words, children } = (node.order ??= sortLiveChildren(node));
+      const at = searchChildren(words, list, id);
       let child = children[at];
       if (!child || child.gone) child = children[at] = this.nodes.get(words[at * 3 + 2] as number);
       path.push((node = child));
@@ -163,32 +163,32 @@ export class HistoryTree {
   }
 
   /** Rebalances the changed node at this depth of the path, and then its parent. */
-  private settle(path: readonly HistoryNode[], depth: number, position: number): void {
+  private rebalance(path: readonly HistoryNode[], depth: number, position: number): void {
     const node = path[depth] as HistoryNode;
     if (depth === 0) {
-      this.settleRoot(node, position);
+      this.rebalanceRoot(node, position);
       return;
     }
     const parent = path[depth - 1] as HistoryNode;
     if (node.entries > CAPACITY) {
-      if (!this.splitLast(node, parent, position)) this.copy(node, parent, position);
-    } else if (hasDwindled(node) && parent.alive > 1) {
-      this.copy(node, parent, position);
+      if (!this.splitLast(node, parent, position)) this.copyLiveEntries(node, parent, position);
+    } else if (isUnderfull(node) && parent.alive > 1) {
+      this.copyLiveEntries(node, parent, position);
     } else return;
     this.nodes.changed(parent);
-    this.settle(path, depth - 1, position);
+    this.rebalance(path, depth - 1, position);
   }
 
-  private settleRoot(node: HistoryNode, position: number): void {
+  private rebalanceRoot(node: HistoryNode, position: number): void {
     if (node.entries > CAPACITY) {
       const root = this.nodes.add(node.level + 1);
-      append(root, 0, 0, (this.nodes.root() as { from: number }).from, node.no);
-      if (!this.splitLast(node, root, position)) this.copy(node, root, position);
+      appendEntry(root, 0, 0, (this.nodes.root() as { from: number }).from, node.no);
+      if (!this.splitLast(node, root, position)) this.copyLiveEntries(node, root, position);
       this.changeRoot(root, node, position);
     }
     let root = this.nodes.get((this.nodes.root() as { node: number }).node);
     while (root.level > 0 && root.alive === 1) {
-      const only = this.nodes.get(root.words[livingAt(root, 0) * STRIDE + CHILD] as number);
+      const only = this.nodes.get(root.words[findNextLiveEntry(root, 0) * STRIDE + CHILD] as number);
       this.changeRoot(only, root, position);
       root = only;
     }
@@ -215,43 +215,43 @@ export class HistoryTree {
     const [list, id] = [words[last + LIST] as number, words[last + ID] as number];
     if (words[last + TO] !== FOREVER || words[last + FROM] !== position) return false;
     for (let i = 0; i < last; i += STRIDE) {
-      if (words[i + TO] === FOREVER && !before(words[i + LIST] as number, words[i + ID] as number, list, id))
+      if (words[i + TO] === FOREVER && !isKeyBefore(words[i + LIST] as number, words[i + ID] as number, list, id))
         return false;
     }
     const next = this.nodes.add(node.level);
-    append(next, list, id, position, words[last + CHILD] as number);
+    appendEntry(next, list, id, position, words[last + CHILD] as number);
     node.entries--;
     node.alive--;
     node.order = undefined;
     this.nodes.changed(next);
     this.nodes.changed(node);
-    append(parent, list, id, position, next.no);
+    appendEntry(parent, list, id, position, next.no);
     return true;
   }
 
   /**
    * Retires a node and copies its live entries to one or two new nodes, merging in a neighbour's if there are too few.
    */
-  private copy(node: HistoryNode, parent: HistoryNode, position: number): void {
-    let first = childNo(parent, node.no);
+  private copyLiveEntries(node: HistoryNode, parent: HistoryNode, position: number): void {
+    let first = indexOfChild(parent, node.no);
     let router = first * STRIDE;
     let [list, id] = [parent.words[router + LIST] as number, parent.words[router + ID] as number];
-    const living = [{ node, at: aliveIn(node) }];
+    const living = [{ node, at: liveOffsetsOf(node) }];
     let count = node.alive;
-    this.end(parent, first, node, position);
+    this.retireChild(parent, first, node, position);
     if (count < TOO_FEW) {
-      const neighbour = neighbourOf(parent, list, id);
+      const neighbour = findNeighbour(parent, list, id);
       if (neighbour >= 0) {
         first = neighbour;
         router = first * STRIDE;
         const [otherList, otherId] = [parent.words[router + LIST] as number, parent.words[router + ID] as number];
         const other = this.nodes.get(parent.words[router + CHILD] as number);
         count += other.alive;
-        if (before(otherList, otherId, list, id)) {
+        if (isKeyBefore(otherList, otherId, list, id)) {
           [list, id] = [otherList, otherId];
-          living.unshift({ node: other, at: aliveIn(other) });
-        } else living.push({ node: other, at: aliveIn(other) });
-        this.end(parent, first, other, position);
+          living.unshift({ node: other, at: liveOffsetsOf(other) });
+        } else living.push({ node: other, at: liveOffsetsOf(other) });
+        this.retireChild(parent, first, other, position);
       }
     }
     // The two nodes' ranges do not overlap, so their entries are already in order.
@@ -263,23 +263,23 @@ export class HistoryTree {
         const { words } = from;
         const [ownList, ownId] = [words[offset + LIST] as number, words[offset + ID] as number];
         if (!made || copied === cut) {
-          if (made) append(parent, ownList, ownId, position, (made = this.nodes.add(node.level)).no);
-          else append(parent, list, id, position, (made = this.nodes.add(node.level)).no);
+          if (made) appendEntry(parent, ownList, ownId, position, (made = this.nodes.add(node.level)).no);
+          else appendEntry(parent, list, id, position, (made = this.nodes.add(node.level)).no);
         }
-        append(made, ownList, ownId, words[offset + FROM] as number, words[offset + CHILD] as number);
+        appendEntry(made, ownList, ownId, words[offset + FROM] as number, words[offset + CHILD] as number);
         copied++;
       }
     }
-    if (!made) append(parent, list, id, position, this.nodes.add(node.level).no);
+    if (!made) appendEntry(parent, list, id, position, this.nodes.add(node.level).no);
   }
 
-  private end(parent: HistoryNode, i: number, node: HistoryNode, position: number): void {
-    if (end(parent, i, position)) this.nodes.remove(node);
+  private retireChild(parent: HistoryNode, i: number, node: HistoryNode, position: number): void {
+    if (endEntry(parent, i, position)) this.nodes.remove(node);
     else this.nodes.bury(node);
   }
 }
 
-function append(node: HistoryNode, list: number, id: number, from: number, child: number): void {
+function appendEntry(node: HistoryNode, list: number, id: number, from: number, child: number): void {
   const { words } = node;
   const at = node.entries * STRIDE;
   words[at + LIST] = list;
@@ -293,7 +293,7 @@ function append(node: HistoryNode, list: number, id: number, from: number, child
 }
 
 /** Ends an entry. If it began at this same position, deletes it instead and returns true. */
-function end(node: HistoryNode, i: number, position: number): boolean {
+function endEntry(node: HistoryNode, i: number, position: number): boolean {
   const { words } = node;
   const at = i * STRIDE;
   node.alive--;
@@ -308,14 +308,14 @@ function end(node: HistoryNode, i: number, position: number): boolean {
 }
 
 /** The offsets of the live entries, in key order. */
-function aliveIn({ words, entries }: HistoryNode): number[] {
+function liveOffsetsOf({ words, entries }: HistoryNode): number[] {
   const living: number[] = [];
   let sorted = true;
   for (let at = 0, last = -1; at < entries * STRIDE; at += STRIDE) {
     if (words[at + TO] !== FOREVER) continue;
     if (
       last >= 0 &&
-      before(
+      isKeyBefore(
         words[at + LIST] as number,
         words[at + ID] as number,
         words[last + LIST] as number,
@@ -334,8 +334,8 @@ function aliveIn({ words, entries }: HistoryNode): number[] {
   return living;
 }
 
-function inOrder(node: HistoryNode): Routers {
-  const living = aliveIn(node);
+function sortLiveChildren(node: HistoryNode): Routers {
+  const living = liveOffsetsOf(node);
   const words = new Uint32Array(living.length * 3);
   living.forEach((at, i) => {
     words[i * 3] = node.words[at + LIST] as number;
@@ -346,26 +346,27 @@ function inOrder(node: HistoryNode): Routers {
 }
 
 /** The index of the child with the highest key that is not above the given one. The first child's key is (0, 0). */
-function search(words: Uint32Array, list: number, id: number): number {
+function searchChildren(words: Uint32Array, list: number, id: number): number {
   let low = 0;
   let high = words.length / 3 - 1;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
-    if (before(list, id, words[middle * 3] as number, words[middle * 3 + 1] as number)) high = middle - 1;
+    if (isKeyBefore(list, id, words[middle * 3] as number, words[middle * 3 + 1] as number)) high = middle - 1;
     else low = middle;
   }
   return low;
 }
 
 /** The index of the live child with the highest key that is not above the given one, or -1. */
-function childFor(node: HistoryNode, list: number, id: number): number {
+function findChildForKey(node: HistoryNode, list: number, id: number): number {
   const { words } = node;
   let best = -1;
   for (let i = 0, at = 0; i < node.entries; i++, at += STRIDE) {
-    if (words[at + TO] !== FOREVER || before(list, id, words[at + LIST] as number, words[at + ID] as number)) continue;
+    if (words[at + TO] !== FOREVER || isKeyBefore(list, id, words[at + LIST] as number, words[at + ID] as number))
+      continue;
     if (
       best < 0 ||
-      before(
+      isKeyBefore(
         words[best * STRIDE + LIST] as number,
         words[best * STRIDE + ID] as number,
         words[at + LIST] as number,
@@ -378,8 +379,8 @@ function childFor(node: HistoryNode, list: number, id: number): number {
 }
 
 /** The index of the nearest live child below the key, or else the lowest one above it, or -1. */
-function neighbourOf(node: HistoryNode, list: number, id: number): number {
-  const below = childFor(node, list, id);
+function findNeighbour(node: HistoryNode, list: number, id: number): number {
+  const below = findChildForKey(node, list, id);
   if (below >= 0) return below;
   const { words } = node;
   let best = -1;
@@ -387,7 +388,7 @@ function neighbourOf(node: HistoryNode, list: number, id: number): number {
     if (words[at + TO] !== FOREVER) continue;
     if (
       best < 0 ||
-      before(
+      isKeyBefore(
         words[at + LIST] as number,
         words[at + ID] as number,
         words[best * STRIDE + LIST] as number,
@@ -399,13 +400,13 @@ function neighbourOf(node: HistoryNode, list: number, id: number): number {
   return best;
 }
 
-function livingAt(node: HistoryNode, start: number): number {
+function findNextLiveEntry(node: HistoryNode, start: number): number {
   let i = start;
   while (node.words[i * STRIDE + TO] !== FOREVER) i++;
   return i;
 }
 
-function childNo(node: HistoryNode, no: number): number {
+function indexOfChild(node: HistoryNode, no: number): number {
   let i = 0;
   while (!(node.words[i * STRIDE + CHILD] === no && node.words[i * STRIDE + TO] === FOREVER)) i++;
   return i;

@@ -2,7 +2,7 @@
 export type { BuildProgress } from './build.ts';
 export type { BuiltView, FailedBuild } from './build-thread.ts';
 export { cursorRejections } from './cursor.ts';
-export { LiveViews, openViews, type OwedAt, type ViewsParts } from './live-views.ts';
+export { LiveViews, openViews, type OpenObligationsAt, type ViewsParts } from './live-views.ts';
 export {
   OBLIGATIONS,
   obligationsView,
@@ -14,7 +14,7 @@ export { rebuildViews, viewFilesStatus, type OfflineParts, type OfflineStatus } 
 export { viewsOf, type Registry } from './registry.ts';
 export type { ViewStatus } from './serving.ts';
 export { verifyViews, type VerifiedView } from './verify.ts';
-export { RebuildFailed } from './upkeep.ts';
+export { RebuildFailed } from './view-supervisor.ts';
 export { ViewsLocked } from './view-directory.ts';
 export { isSqliteError } from './view-writer.ts';
 export { wordsOf } from '#engine/kernel/search';

@@ -7,7 +7,7 @@
 // A fact table has only `T`. Its id combines the event's position with the fact's number within that event.
 // `~values` numbers the values that lists are filtered by, so that trees and indexes hold small integers.
 import type { FactTable, TemporalTable, View } from '../view.ts';
-import { SQL_TYPE, baseTypeOf, formsOf, type ColumnForm, type SqlValue } from './columns.ts';
+import { SQL_TYPE, baseTypeOf, createColumnCodecs, type ColumnCodec, type SqlValue } from './columns.ts';
 
 export interface ListLayout {
   /** The indices of the list's columns in the table. Empty for the list of all rows. */
@@ -20,7 +20,7 @@ export interface ListLayout {
 export interface TableLayout {
   readonly name: string;
   readonly kind: 'temporal' | 'facts';
-  readonly forms: readonly ColumnForm[];
+  readonly forms: readonly ColumnCodec[];
   readonly columnIndex: ReadonlyMap<string, number>;
   /** The first list is always the list of all rows. */
   readonly lists: readonly ListLayout[];
@@ -51,7 +51,7 @@ export const FACTS_PER_EVENT = 65_536;
 const NAME = /^[A-Za-z][A-Za-z0-9_]*$/;
 const VIEW_NAME = /^[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
 
-export const quoted = (name: string): string => `"${name}"`;
+export const quoteIdentifier = (name: string): string => `"${name}"`;
 
 /** @throws Error if the view's definition is invalid */
 export function layoutOf(view: View): readonly TableLayout[] {
@@ -99,7 +99,7 @@ function tableLayout(where: string, name: string, table: TemporalTable | FactTab
   return {
     name,
     kind: table.kind,
-    forms: formsOf(name, table.columns),
+    forms: createColumnCodecs(name, table.columns),
     columnIndex,
     lists,
     ordered: ordered.map((column) => ({ column: indexOf(column), name: column, at: `${name}~in-order-of~${column}` })),
@@ -118,7 +118,7 @@ export interface DefinitionTexts {
 }
 
 /** The SQL that creates an empty file for the view. */
-export function definitionOf(view: View, layout: readonly TableLayout[]): DefinitionTexts {
+export function buildSchemaSql(view: View, layout: readonly TableLayout[]): DefinitionTexts {
   const tables = [
     `CREATE TABLE "~checkpoint" (one INTEGER PRIMARY KEY CHECK (one = 1), position INTEGER NOT NULL, chain TEXT NOT NULL) STRICT`,
     `CREATE TABLE "~values" (n INTEGER PRIMARY KEY, hash INTEGER NOT NULL, value TEXT NOT NULL) STRICT`,
@@ -126,40 +126,41 @@ export function definitionOf(view: View, layout: readonly TableLayout[]): Defini
   const indexes = [`CREATE INDEX "~values~hash" ON "~values" (hash)`];
   for (const { name, kind, lists, ordered, text } of layout) {
     const columns = Object.entries(view.tables[name]?.columns ?? {}).map(
-      ([column, type]) => `${quoted(column)} ${SQL_TYPE[baseTypeOf(type)]}${type.endsWith('?') ? '' : ' NOT NULL'}`,
+      ([column, type]) =>
+        `${quoteIdentifier(column)} ${SQL_TYPE[baseTypeOf(type)]}${type.endsWith('?') ? '' : ' NOT NULL'}`,
     );
     if (kind === 'facts') {
-      const listed = lists.slice(1).map(({ at }) => `${quoted(at)} INTEGER NOT NULL`);
+      const listed = lists.slice(1).map(({ at }) => `${quoteIdentifier(at)} INTEGER NOT NULL`);
       tables.push(
-        `CREATE TABLE ${quoted(name)} (${['_id INTEGER PRIMARY KEY', ...columns, ...listed].join(', ')}) STRICT`,
+        `CREATE TABLE ${quoteIdentifier(name)} (${['_id INTEGER PRIMARY KEY', ...columns, ...listed].join(', ')}) STRICT`,
       );
       for (const { at } of lists.slice(1))
-        indexes.push(`CREATE INDEX ${quoted(name + at)} ON ${quoted(name)} (${quoted(at)})`);
+        indexes.push(`CREATE INDEX ${quoteIdentifier(name + at)} ON ${quoteIdentifier(name)} (${quoteIdentifier(at)})`);
       continue;
     }
     const life = ['_from INTEGER NOT NULL', '_to INTEGER'];
     tables.push(
-      `CREATE TABLE ${quoted(name)} (${['_id INTEGER PRIMARY KEY', '_key TEXT NOT NULL', '_hash INTEGER NOT NULL', ...life, ...columns].join(', ')}) STRICT`,
-      `CREATE TABLE ${quoted(`${name}~past`)} (${['_id INTEGER NOT NULL', ...life, ...columns].join(', ')}) STRICT`,
+      `CREATE TABLE ${quoteIdentifier(name)} (${['_id INTEGER PRIMARY KEY', '_key TEXT NOT NULL', '_hash INTEGER NOT NULL', ...life, ...columns].join(', ')}) STRICT`,
+      `CREATE TABLE ${quoteIdentifier(`${name}~past`)} (${['_id INTEGER NOT NULL', ...life, ...columns].join(', ')}) STRICT`,
     );
     indexes.push(
-      `CREATE INDEX ${quoted(`${name}~hash`)} ON ${quoted(name)} (_hash)`,
-      `CREATE INDEX ${quoted(`${name}~past~id`)} ON ${quoted(`${name}~past`)} (_id, _from)`,
+      `CREATE INDEX ${quoteIdentifier(`${name}~hash`)} ON ${quoteIdentifier(name)} (_hash)`,
+      `CREATE INDEX ${quoteIdentifier(`${name}~past~id`)} ON ${quoteIdentifier(`${name}~past`)} (_id, _from)`,
     );
     if (text) {
-      const versions = quoted(`${text.at}~versions`);
+      const versions = quoteIdentifier(`${text.at}~versions`);
       tables.push(
         // A minimal index: it stores no copy of the text, and no word positions or counts.
-        `CREATE VIRTUAL TABLE ${quoted(text.at)} USING fts5 (words, content = '', detail = none, columnsize = 0, tokenize = 'ascii')`,
+        `CREATE VIRTUAL TABLE ${quoteIdentifier(text.at)} USING fts5 (words, content = '', detail = none, columnsize = 0, tokenize = 'ascii')`,
         `CREATE TABLE ${versions} (doc INTEGER PRIMARY KEY, _id INTEGER NOT NULL, _from INTEGER NOT NULL, _to INTEGER) STRICT`,
         // This index is needed even during a rebuild, because changing a row's text looks up its previous document.
-        `CREATE INDEX ${quoted(`${text.at}~versions~id`)} ON ${versions} (_id) WHERE _to IS NULL`,
+        `CREATE INDEX ${quoteIdentifier(`${text.at}~versions~id`)} ON ${versions} (_id) WHERE _to IS NULL`,
       );
     }
     for (const { at } of [...lists, ...ordered]) {
       tables.push(
-        `CREATE TABLE ${quoted(at)} (node INTEGER PRIMARY KEY, words BLOB NOT NULL) STRICT`,
-        `CREATE TABLE ${quoted(`${at}~roots`)} ("from" INTEGER PRIMARY KEY, node INTEGER NOT NULL) STRICT`,
+        `CREATE TABLE ${quoteIdentifier(at)} (node INTEGER PRIMARY KEY, words BLOB NOT NULL) STRICT`,
+        `CREATE TABLE ${quoteIdentifier(`${at}~roots`)} ("from" INTEGER PRIMARY KEY, node INTEGER NOT NULL) STRICT`,
       );
     }
   }
@@ -167,7 +168,7 @@ export function definitionOf(view: View, layout: readonly TableLayout[]): Defini
 }
 
 /** Encodes a row's values for a list as one string. Length prefixes keep different combinations distinct. */
-export function listText(list: ListLayout, values: readonly SqlValue[]): string {
+export function encodeListValues(list: ListLayout, values: readonly SqlValue[]): string {
   let text = '';
   for (const i of list.columns) {
     const value = values[i] as SqlValue;
@@ -181,9 +182,9 @@ export function listText(list: ListLayout, values: readonly SqlValue[]): string 
  * Converts ms to the seconds that an ordered tree uses. Values out of range are clamped, and then sorted by reading
  * their rows.
  */
-export const secondOf = (ms: number): number => Math.min(Math.max(Math.floor(ms / 1000), 0), LAST_SECOND);
+export const toTreeSecond = (ms: number): number => Math.min(Math.max(Math.floor(ms / 1000), 0), LAST_SECOND);
 
 const LAST_SECOND = 0xffff_fffe;
 
 /** The table definitions as stored in the file. If they differ from the view's, the file is rebuilt. */
-export const tablesText = (view: View): string => JSON.stringify(view.tables);
+export const serialiseTables = (view: View): string => JSON.stringify(view.tables);

@@ -1,8 +1,8 @@
 // Validates a read's filter, cursor and limit against the table's declaration.
 import type { Columns, FindOptions, ListOptions } from '../view.ts';
 import type { SqlValue } from './columns.ts';
-import { cursorOf, idOfCursor, type CursorScope, type ListSource } from './cursor.ts';
-import { listText, type ListLayout, type TableLayout } from './layout.ts';
+import { encodeCursor, decodeCursor, type CursorScope, type ListSource } from './cursor.ts';
+import { encodeListValues, type ListLayout, type TableLayout } from './layout.ts';
 
 /** One of a table's lists, with its encoded filter values. `text` is '' for the list of all rows. */
 export interface Filter {
@@ -10,29 +10,29 @@ export interface Filter {
   readonly text: string;
 }
 
-function indexOf(table: TableLayout, name: string): number {
+function columnIndexOf(table: TableLayout, name: string): number {
   const index = table.columnIndex.get(name);
   if (index === undefined) throw new Error(`${table.name} has no column ${name}`);
   return index;
 }
 
-const encoded = (table: TableLayout, index: number, value: unknown): SqlValue =>
+const encodeColumnValue = (table: TableLayout, index: number, value: unknown): SqlValue =>
   (table.forms[index] as TableLayout['forms'][number]).encode(value);
 
 /** @throws Error if the filter matches no declared list, which is a bug in the caller */
-export function filterOf(table: TableLayout, where: object | undefined): Filter {
+export function resolveFilter(table: TableLayout, where: object | undefined): Filter {
   const values: SqlValue[] = [];
   let named = 0;
   for (const [name, value] of Object.entries(where ?? {})) {
-    const index = indexOf(table, name);
-    values[index] = encoded(table, index, value);
+    const index = columnIndexOf(table, name);
+    values[index] = encodeColumnValue(table, index, value);
     named++;
   }
   const list = table.lists.find(
     ({ columns }) => columns.length === named && columns.every((i) => values[i] !== undefined),
   );
   if (!list) throw new Error(`${table.name} has no list by ${Object.keys(where ?? {}).join(', ')}`);
-  return { list, text: named === 0 ? '' : listText(list, values) };
+  return { list, text: named === 0 ? '' : encodeListValues(list, values) };
 }
 
 export interface PageRequest {
@@ -56,18 +56,18 @@ export interface FindRequest extends Filter, PageRequest {
 const [PAGE, GREATEST_PAGE] = [50, 500];
 
 /** @throws InvalidCursor, or Error for an undeclared list or a limit out of range */
-export function listRequest(
+export function resolveListRequest(
   source: ListSource,
   table: TableLayout,
   position: number,
   options: ListOptions<Columns>,
 ): ListRequest {
-  const filter = filterOf(table, options.where);
-  return { ...filter, ...pageRequest(source, table, position, options, `${filter.list.at} ${filter.text}`) };
+  const filter = resolveFilter(table, options.where);
+  return { ...filter, ...resolvePageRequest(source, table, position, options, `${filter.list.at} ${filter.text}`) };
 }
 
 /** @throws InvalidCursor, or Error for a text search on a table without text columns or a limit out of range */
-export function findRequest(
+export function resolveFindRequest(
   source: ListSource,
   table: TableLayout,
   position: number,
@@ -76,7 +76,8 @@ export function findRequest(
   const { text, names, where = {} } = options;
   if (text !== undefined && !table.text) throw new Error(`${table.name} has no columns declared as text`);
   const sieve = Object.entries(where).map(
-    ([name, value]) => [indexOf(table, name), encoded(table, indexOf(table, name), value)] as const,
+    ([name, value]) =>
+      [columnIndexOf(table, name), encodeColumnValue(table, columnIndexOf(table, name), value)] as const,
   );
   const given = new Map(sieve);
   // Of the lists that the filter covers, pick the one with the most columns, because it has the fewest rows.
@@ -88,15 +89,15 @@ export function findRequest(
   const asked = JSON.stringify([text ?? null, sieve.toSorted(([a], [b]) => a - b)]);
   return {
     list,
-    text: list.columns.length === 0 ? '' : listText(list, values),
+    text: list.columns.length === 0 ? '' : encodeListValues(list, values),
     match: text,
     names,
     sieve,
-    ...pageRequest(source, table, position, options, `find ${asked}`),
+    ...resolvePageRequest(source, table, position, options, `find ${asked}`),
   };
 }
 
-function pageRequest(
+function resolvePageRequest(
   source: ListSource,
   table: TableLayout,
   position: number,
@@ -110,7 +111,7 @@ function pageRequest(
   return {
     descending: order === 'newest',
     limit,
-    after: after === undefined ? undefined : idOfCursor(scope, after),
-    cursorAt: (id) => cursorOf(scope, position, id),
+    after: after === undefined ? undefined : decodeCursor(scope, after),
+    cursorAt: (id) => encodeCursor(scope, position, id),
   };
 }

@@ -3,7 +3,7 @@ import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { hash53, type SqlValue } from './columns.ts';
 import { HashIndex } from './hash-index.ts';
 import { Inserter } from './inserter.ts';
-import { listText, type ListLayout } from './layout.ts';
+import { encodeListValues, type ListLayout } from './layout.ts';
 
 /** Gives the number for a row's values in one list. */
 export type NumberOf = (values: readonly SqlValue[]) => number;
@@ -41,7 +41,7 @@ export class ListValues {
   numbersOf(list: ListLayout): NumberOf {
     if (list.columns.length === 0) return () => 0;
     let numbers = this.lists.get(list);
-    if (!numbers) this.lists.set(list, (numbers = new ListNumbers(list, (text) => this.number(text))));
+    if (!numbers) this.lists.set(list, (numbers = new ListNumbers(list, (text) => this.getOrAssignNumber(text))));
     const known = numbers;
     return (values) => known.of(values);
   }
@@ -63,7 +63,7 @@ export class ListValues {
     this.last = (this.lastNumber.get() as { n: number | null }).n ?? 0;
   }
 
-  private number(text: string): number {
+  private getOrAssignNumber(text: string): number {
     const hash = hash53(text);
     let n = this.unwritten.get(text) ?? this.lookUp(text, hash);
     if (n === undefined) {
@@ -123,7 +123,7 @@ class ListNumbers {
     let old: Branch | number | undefined = this.old;
     for (let i = 0; i < columns.length && old !== undefined; i++)
       old = (old as Branch).get(values[columns[i] as number] as SqlValue);
-    const n = (old as number | undefined) ?? this.number(listText(this.list, values));
+    const n = (old as number | undefined) ?? this.number(encodeListValues(this.list, values));
     let at = this.young;
     for (const column of columns.slice(0, -1)) {
       const value = values[column] as SqlValue;

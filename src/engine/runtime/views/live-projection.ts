@@ -2,7 +2,7 @@
 // delay the others.
 import { LogError, type LogReader } from '#event-log';
 import type { Event, EventCatalogue, Recorded } from '#kernel';
-import { recordedOf } from '../recorded.ts';
+import { toRecordedEvent } from '../recorded.ts';
 import type { View } from '../view.ts';
 import { layoutOf } from './layout.ts';
 import { isDamage, LiveViewFile, ViewFileUnusable } from './view-file.ts';
@@ -106,7 +106,7 @@ export class LiveProjection {
     const page = log.readAll(front, front < foremost ? HINDMOST_PAGE : PAGE);
     const end = page.at(-1)?.position;
     if (end === undefined) return 'unseen';
-    const events = page.flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+    const events = page.flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
     for (const projected of this.files)
       if (projected.state === 'running' && projected.position === front) this.apply(projected, events, end);
     this.parts.tell({ kind: 'applied' });
@@ -122,14 +122,14 @@ export class LiveProjection {
   /** Saves every file's checkpoint, and closes the files. */
   close(): void {
     for (const projected of this.files) {
-      if (projected.state === 'running') this.guarded(projected, () => this.note(projected));
-      this.shut(projected);
+      if (projected.state === 'running') this.runHandlingErrors(projected, () => this.saveCheckpoint(projected));
+      this.closeFile(projected);
     }
     this.files = [];
   }
 
   private apply(projected: Projected, events: readonly Recorded<Event>[], end: number): void {
-    this.guarded(
+    this.runHandlingErrors(
       projected,
       () => {
         const file = projected.file as LiveViewFile;
@@ -142,7 +142,7 @@ export class LiveProjection {
           writer.apply(event, this.parts.catalogue);
         }
         projected.position = end;
-        if (wrote || end - projected.noted >= NOTED_EVERY) this.note(projected);
+        if (wrote || end - projected.noted >= NOTED_EVERY) this.saveCheckpoint(projected);
         if (writer.weight > MEMORY) writer.retire();
         this.parts.advance(projected.slot, end);
         if (projected.candidate) this.promote(projected);
@@ -155,7 +155,7 @@ export class LiveProjection {
    * Runs work on a file and handles its errors. A projection bug stops the view, damage discards the file, and anything
    * else pauses it.
    */
-  private guarded(projected: Projected, work: () => void, events: readonly Recorded<Event>[] = []): void {
+  private runHandlingErrors(projected: Projected, work: () => void, events: readonly Recorded<Event>[] = []): void {
     try {
       work();
     } catch (error) {
@@ -165,7 +165,7 @@ export class LiveProjection {
     }
   }
 
-  private note(projected: Projected): void {
+  private saveCheckpoint(projected: Projected): void {
     const { position } = projected;
     if (position === projected.noted) return;
     projected.file?.commit({ position, chain: this.parts.log.chainAt(position) as string });
@@ -175,7 +175,7 @@ export class LiveProjection {
   /** Stops the view, keeping its rows as they were just before the event that failed. */
   private stop(projected: Projected, failed: ProjectionFailed, events: readonly Recorded<Event>[]): void {
     const before = failed.position - 1;
-    this.guarded(projected, () => {
+    this.runHandlingErrors(projected, () => {
       const file = projected.file as LiveViewFile;
       file.rollback();
       for (const event of events) {
@@ -184,7 +184,7 @@ export class LiveProjection {
         file.writer.apply(event, this.parts.catalogue);
       }
       projected.position = Math.max(before, projected.noted);
-      this.note(projected);
+      this.saveCheckpoint(projected);
       this.parts.advance(projected.slot, projected.position);
       projected.state = 'stopped';
     });
@@ -199,14 +199,14 @@ export class LiveProjection {
   }
 
   private pause(projected: Projected, error: unknown): void {
-    this.shut(projected);
+    this.closeFile(projected);
     projected.state = 'paused';
     projected.retryAt = this.parts.monotonic() + RETRY_AFTER;
     this.parts.tell({
       kind: 'failed',
       view: projected.view,
       path: projected.path,
-      reason: inWords(error),
+      reason: errorMessageOf(error),
       lasting: false,
     });
   }
@@ -241,7 +241,7 @@ export class LiveProjection {
   /** Discards a file that retrying cannot fix. */
   private giveUp(projected: Projected, reason: string): void {
     const { view, path, slot } = projected;
-    this.shut(projected);
+    this.closeFile(projected);
     this.files = this.files.filter((one) => one !== projected);
     this.parts.tell({ kind: 'unusable', reason, view, path, slot });
   }
@@ -254,7 +254,7 @@ export class LiveProjection {
     if (before && before.position > candidate.position) return;
     candidate.candidate = false;
     if (before) {
-      this.shut(before);
+      this.closeFile(before);
       this.files = this.files.filter((one) => one !== before);
     }
     this.serve(candidate);
@@ -264,7 +264,7 @@ export class LiveProjection {
     this.parts.tell({ kind: 'serving', view, path, slot });
   }
 
-  private shut(projected: Projected): void {
+  private closeFile(projected: Projected): void {
     try {
       projected.file?.close();
     } catch (error) {
@@ -274,4 +274,4 @@ export class LiveProjection {
   }
 }
 
-const inWords = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const errorMessageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));

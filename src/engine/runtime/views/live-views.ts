@@ -6,12 +6,12 @@ import type { BuildProgress } from './build.ts';
 import { obligationsView, openObligations } from './obligations-view.ts';
 import { RowsDamaged } from './rows-damaged.ts';
 import type { ServingView, ViewStatus } from './serving.ts';
-import { Upkeep, type UpkeepParts } from './upkeep.ts';
+import { ViewSupervisor, type ViewSupervisorParts } from './view-supervisor.ts';
 import { ViewDirectory } from './view-directory.ts';
 import { isDamage } from './view-file.ts';
 import { tablesAt } from './view-reader.ts';
 
-export interface ViewsParts extends UpkeepParts {
+export interface ViewsParts extends ViewSupervisorParts {
   /** Files are in `<directory>/views`. */
   readonly directory: string;
   /** How long a read waits for its view, ms. Default 5000. */
@@ -20,27 +20,27 @@ export interface ViewsParts extends UpkeepParts {
   readonly patienceBeyondHead?: number;
 }
 
-export interface OwedAt {
+export interface OpenObligationsAt {
   readonly position: number;
   readonly owed: ReturnType<typeof openObligations>;
 }
 
 /** How often to check again while waiting for a view that is being built, in ms. */
-const BUILD_GLANCE = 1_000;
+const BUILD_POLL_MS = 1_000;
 
 /** A read waits this many ms for a view that is at most `NEAR` events behind. */
 const FRESHEN = 250;
 const NEAR = 1_024;
 
 /** The most distinct row errors to remember. */
-const MOST_SAID = 100;
+const MAX_REMEMBERED_ERRORS = 100;
 
 /**
  * @throws ViewsLocked if another process has these views open, or Error (`EACCES`, …) if the directory cannot be
  * created
  */
 export async function openViews(parts: ViewsParts): Promise<LiveViews> {
-  const upkeep = new Upkeep(parts, new ViewDirectory(parts.directory));
+  const upkeep = new ViewSupervisor(parts, new ViewDirectory(parts.directory));
   try {
     await upkeep.opened;
     return new LiveViews(parts, upkeep);
@@ -52,13 +52,13 @@ export async function openViews(parts: ViewsParts): Promise<LiveViews> {
 
 export class LiveViews implements Views {
   private readonly parts: ViewsParts;
-  private readonly upkeep: Upkeep;
+  private readonly upkeep: ViewSupervisor;
   /** For each view and error message, the file in which that row error was first seen. */
   private readonly nonsense = new Map<string, string>();
   private closing: Promise<void> | undefined;
 
   /** Use `openViews`. */
-  constructor(parts: ViewsParts, upkeep: Upkeep) {
+  constructor(parts: ViewsParts, upkeep: ViewSupervisor) {
     this.parts = parts;
     this.upkeep = upkeep;
   }
@@ -66,7 +66,7 @@ export class LiveViews implements Views {
   async read<T extends Tables>(view: View<T>, { asOf, waitFor, catchUpFor }: ReadAt = {}): Promise<Snapshot<T>> {
     const serving = this.upkeep.named(view.name);
     if (catchUpFor !== undefined) await this.upkeep.reached(serving, this.parts.log.head().position, catchUpFor);
-    else if (asOf === undefined) await this.freshened(serving);
+    else if (asOf === undefined) await this.catchUpIfClose(serving);
     const wanted = Math.max(asOf ?? 0, waitFor ?? 0);
     if ((serving.position ?? -1) < wanted) await this.wait(serving, wanted);
     const position = asOf ?? (serving.position as number);
@@ -76,19 +76,20 @@ export class LiveViews implements Views {
         view,
         position,
         () => serving.reader,
-        (error) => this.readFailed(serving, error),
+        (error) => this.handleReadError(serving, error),
       ),
     };
   }
 
   /** The open obligations of all processes, as of position `atLeast` or later. */
-  async owed(atLeast: number): Promise<OwedAt> {
+  async owed(atLeast: number): Promise<OpenObligationsAt> {
     const { processes } = this.parts.registry;
-    if (processes.length === 0) return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OwedAt['owed'] };
+    if (processes.length === 0)
+      return { position: atLeast, owed: [][Symbol.iterator]() as unknown as OpenObligationsAt['owed'] };
     const view = obligationsView(processes);
     const serving = this.upkeep.named(view.name);
     // The view may need building first, which is slow on a long log, so there is no timeout here.
-    while (!this.closing && !serving.standsStill && !(await this.upkeep.reached(serving, atLeast, BUILD_GLANCE)));
+    while (!this.closing && !serving.standsStill && !(await this.upkeep.reached(serving, atLeast, BUILD_POLL_MS)));
     const { position, tables } = await this.read(view, { waitFor: atLeast });
     return { position, owed: openObligations(tables) };
   }
@@ -118,7 +119,7 @@ export class LiveViews implements Views {
   /** Stops any build, lets the worker save its checkpoints, and closes. Idempotent. */
   close(): Promise<void> {
     const views = [...this.upkeep.serving.values()];
-    this.closing ??= Promise.all(views.map((serving) => this.freshened(serving))).then(() => this.upkeep.close());
+    this.closing ??= Promise.all(views.map((serving) => this.catchUpIfClose(serving))).then(() => this.upkeep.close());
     return this.closing;
   }
 
@@ -126,30 +127,30 @@ export class LiveViews implements Views {
    * Waits briefly for a view to apply the events that batching has delayed. Does not wait for a failed view, or one
    * that is far behind.
    */
-  private async freshened(serving: ServingView): Promise<void> {
+  private async catchUpIfClose(serving: ServingView): Promise<void> {
     const head = this.parts.log.head().position;
     const { state, lag } = serving.status(head);
     if (state === 'live' && lag > 0 && lag <= NEAR) await this.upkeep.reached(serving, head, FRESHEN);
   }
 
   /** If a read finds the file damaged, starts a rebuild and returns ViewLagging, so that the caller retries. */
-  private readFailed(serving: ServingView, error: unknown): unknown {
+  private handleReadError(serving: ServingView, error: unknown): unknown {
     // The view has no file right now: the old one was discarded, and its replacement is not ready.
-    if (serving.position === undefined) return this.lagging(serving, 0);
-    if (!isDamage(error) && !this.isNonsenseIn(serving, error)) return error;
-    this.upkeep.condemn(serving, `the file is damaged: ${error.message}`);
-    return this.lagging(serving, serving.position ?? 0);
+    if (serving.position === undefined) return this.viewLaggingError(serving, 0);
+    if (!isDamage(error) && !this.isRowDamage(serving, error)) return error;
+    this.upkeep.rebuildDamaged(serving, `the file is damaged: ${error.message}`);
+    return this.viewLaggingError(serving, serving.position ?? 0);
   }
 
   /** Whether a row error counts as damage. If the same error recurs in a rebuilt file, it is a bug instead. */
-  private isNonsenseIn({ view, path }: ServingView, error: unknown): error is RowsDamaged {
+  private isRowDamage({ view, path }: ServingView, error: unknown): error is RowsDamaged {
     if (!(error instanceof RowsDamaged) || path === undefined) return false;
     const said = `${view.name}: ${error.message}`;
-    if (!this.nonsense.has(said) && this.nonsense.size < MOST_SAID) this.nonsense.set(said, path);
+    if (!this.nonsense.has(said) && this.nonsense.size < MAX_REMEMBERED_ERRORS) this.nonsense.set(said, path);
     return this.nonsense.get(said) === path;
   }
 
-  private lagging(serving: ServingView, wanted: number): Rejection {
+  private viewLaggingError(serving: ServingView, wanted: number): Rejection {
     const { state, position, reason } = serving.status(this.parts.log.head().position);
     return runtimeRejections.ViewLagging({
       view: serving.view.name,
@@ -170,6 +171,6 @@ export class LiveViews implements Views {
     };
     if (!(await isThere())) throw runtimeRejections.PositionBeyondHead({ position: wanted, head: log.head().position });
     if (await this.upkeep.reached(serving, wanted, patience)) return;
-    throw this.lagging(serving, wanted);
+    throw this.viewLaggingError(serving, wanted);
   }
 }

@@ -1,6 +1,6 @@
 // An ordinary view that holds the open obligations of all processes.
 import { instantOf, type Event, type Recorded } from '#kernel';
-import { owedChanges, type Process } from '../process.ts';
+import { obligationChangesOf, type Process } from '../process.ts';
 import { temporal, type ReaderOf, type TemporalRows, type View } from '../view.ts';
 import { hash53 } from './columns.ts';
 
@@ -17,7 +17,7 @@ const tables = {
 export type ObligationsTables = typeof tables;
 export type ObligationsView = View<ObligationsTables>;
 
-const keyOf = (process: string, key: string): string => `${process}\u001f${key}`;
+const obligationKeyOf = (process: string, key: string): string => `${process}\u001f${key}`;
 
 /** Builds the view of open obligations. Its version is derived from the processes' versions. */
 export function obligationsView(processes: readonly Process[]): ObligationsView {
@@ -32,11 +32,12 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
     (concerned: readonly Process[]) =>
     (event: Recorded<Event>, { owed }: Rows) => {
       for (const process of concerned) {
-        const { discharged, opened } = owedChanges(process, event);
-        for (const key of discharged) if (owed.current(keyOf(process.name, key))) owed.close(keyOf(process.name, key));
+        const { discharged, opened } = obligationChangesOf(process, event);
+        for (const key of discharged)
+          if (owed.current(obligationKeyOf(process.name, key))) owed.close(obligationKeyOf(process.name, key));
         for (const { key, due, data } of opened) {
-          if (owed.current(keyOf(process.name, key))) owed.close(keyOf(process.name, key));
-          owed.open(keyOf(process.name, key), {
+          if (owed.current(obligationKeyOf(process.name, key))) owed.close(obligationKeyOf(process.name, key));
+          owed.open(obligationKeyOf(process.name, key), {
             process: process.name,
             owedKey: key,
             due: due ?? instantOf(event.time),
@@ -47,11 +48,11 @@ export function obligationsView(processes: readonly Process[]): ObligationsView 
       }
     };
   const project = Object.fromEntries([...byType].map(([type, concerned]) => [type, projectWith(concerned)]));
-  return { name: OBLIGATIONS, version: versionOf(processes), tables, project };
+  return { name: OBLIGATIONS, version: deriveViewVersion(processes), tables, project };
 }
 
 /** Adding or changing a process changes the view's version, which causes a rebuild. */
-function versionOf(processes: readonly Process[]): number {
+function deriveViewVersion(processes: readonly Process[]): number {
   const versions = processes.map(({ name, version, opens, discharges }) => [
     name,
     version,

@@ -9,12 +9,12 @@ import { isSqliteError } from './view-writer.ts';
 
 /** The delay before reading the log again after an error, in ms. */
 const LOG_RETRY = 500;
-const LOG_GLANCE = 5;
+const LOG_POLL_MS = 5;
 
 const port = parentPort as MessagePort;
 const { logFile, registryUrl, shared } = workerData as ProjectionWorkerData;
 const positions = new SharedPositions(shared);
-const tell = (message: FromProjection): void => port.postMessage(message);
+const postToParent = (message: FromProjection): void => port.postMessage(message);
 
 const registry = await loadRegistry(registryUrl);
 const log = openLogReader(logFile);
@@ -22,7 +22,7 @@ const projection = new LiveProjection({
   log,
   catalogue: registry.catalogue,
   views: viewsOf(registry),
-  tell,
+  tell: postToParent,
   advance: (slot, position) => positions.advance(slot, position),
   monotonic: () => performance.now(),
 });
@@ -46,18 +46,18 @@ async function sleep(ms: number | undefined): Promise<void> {
 }
 
 /** @returns how many ms to sleep: 0 to continue at once, or undefined to sleep until woken */
-function work(): number | undefined {
+function projectNextPage(): number | undefined {
   try {
     const done = projection.step(positions.head());
-    if (logTrouble) tell({ kind: 'log-trouble', reason: undefined });
+    if (logTrouble) postToParent({ kind: 'log-trouble', reason: undefined });
     logTrouble = false;
-    if (done !== 'nothing') return done === 'applied' ? 0 : LOG_GLANCE;
+    if (done !== 'nothing') return done === 'applied' ? 0 : LOG_POLL_MS;
     const retry = projection.nextRetry();
     return retry === undefined ? undefined : Math.max(1, retry - performance.now());
   } catch (error) {
     // Errors in view files are handled elsewhere, so this one came from the log.
     if (!isSqliteError(error) && !(error instanceof LogError)) throw error;
-    tell({ kind: 'log-trouble', reason: error.message });
+    postToParent({ kind: 'log-trouble', reason: error.message });
     logTrouble = true;
     return LOG_RETRY;
   }
@@ -65,7 +65,7 @@ function work(): number | undefined {
 
 while (!stopped) {
   const head = positions.head();
-  const wait = work();
+  const wait = projectNextPage();
   if (wait === 0) {
     await tick();
     continue;

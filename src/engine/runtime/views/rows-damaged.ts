@@ -8,18 +8,18 @@ export class RowsDamaged extends Error {
 }
 
 /** The errors that reading malformed rows causes: missing values, numbers out of range and invalid JSON. */
-const NONSENSE: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError'];
+const MALFORMED_ROW_ERRORS: readonly string[] = ['TypeError', 'RangeError', 'SyntaxError'];
 
 /**
  * Runs a read whose arguments are already validated. SQLite's own errors pass through.
  * @throws RowsDamaged for malformed rows, or for a bug
  */
-export function readable<R>(read: () => R): R {
+export function detectingRowDamage<R>(read: () => R): R {
   try {
     return read();
   } catch (error) {
     // Avoid `instanceof`, because errors from built-in modules may belong to another realm.
-    if (NONSENSE.includes((error as Error).name)) throw new RowsDamaged(error as Error);
+    if (MALFORMED_ROW_ERRORS.includes((error as Error).name)) throw new RowsDamaged(error as Error);
     throw error;
   }
 }

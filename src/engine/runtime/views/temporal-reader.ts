@@ -6,10 +6,17 @@ import { msOf } from '#kernel';
 import type { Columns, FindOptions, ListOptions, Page, Read } from '../view.ts';
 import type { ListSource } from './cursor.ts';
 import { decodeRow, hash53, type SqlValue } from './columns.ts';
-import { countAt, LAST_ID, membersAt, type HistorySource, type Member } from './history-query.ts';
-import { quoted, secondOf, type TableLayout } from './layout.ts';
-import { filterOf, findRequest, listRequest, type Filter, type FindRequest, type PageRequest } from './list-request.ts';
-import { readable } from './rows-damaged.ts';
+import { countMembersAt, LAST_ID, membersAt, type HistorySource, type Member } from './history-query.ts';
+import { quoteIdentifier, toTreeSecond, type TableLayout } from './layout.ts';
+import {
+  resolveFilter,
+  resolveFindRequest,
+  resolveListRequest,
+  type Filter,
+  type FindRequest,
+  type PageRequest,
+} from './list-request.ts';
+import { detectingRowDamage } from './rows-damaged.ts';
 import { TextReader } from './text-reader.ts';
 
 type ReadRow = Read<Columns>;
@@ -45,13 +52,13 @@ export class TemporalReader {
     this.source = source;
     this.layout = layout;
     this.valueNumber = valueNumber;
-    const columns = layout.forms.map(({ name }) => quoted(name));
+    const columns = layout.forms.map(({ name }) => quoteIdentifier(name));
     const prepare = (sql: string): StatementSync => {
       const statement = db.prepare(sql);
       statement.setReturnArrays(true);
       return statement;
     };
-    const [own, past] = [quoted(layout.name), quoted(`${layout.name}~past`)];
+    const [own, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
     const version = (by: string, id: string, key: string) =>
       prepare(
         `SELECT ${['_id', '_key', '_from', '_to', ...columns].join(', ')} FROM ${own} WHERE ${by} AND _from <= ? UNION ALL SELECT * FROM ` +
@@ -60,7 +67,7 @@ export class TemporalReader {
     this.byKey = version('_hash = ? AND _key = ?', `(SELECT _id FROM ${own} WHERE _hash = ? AND _key = ?)`, 'NULL');
     this.byId = version('_id = ?', '?', `(SELECT _key FROM ${own} t WHERE t._id = p._id)`);
     this.text = layout.text && new TextReader(db, layout.text);
-    this.trees = new Map([...layout.lists, ...layout.ordered].map(({ at }) => [at, treeOf(db, at)]));
+    this.trees = new Map([...layout.lists, ...layout.ordered].map(({ at }) => [at, openHistorySource(db, at)]));
   }
 
   get(position: number, key: string): ReadRow | undefined {
@@ -69,15 +76,15 @@ export class TemporalReader {
     const cells = this.byKey.get(hash, wellFormed, position, hash, wellFormed, position) as Cells | undefined;
     const closedAt = cells?.[3] as number | null | undefined;
     if (!cells || (typeof closedAt === 'number' && closedAt <= position)) return undefined;
-    return readable(() => this.decode(cells, wellFormed));
+    return detectingRowDamage(() => this.decode(cells, wellFormed));
   }
 
   list(position: number, options: ListOptions<Columns>): Page<ReadRow> {
-    const request = listRequest(this.source, this.layout, position, options);
+    const request = resolveListRequest(this.source, this.layout, position, options);
     const list = this.listNumber(request);
     if (list === undefined) return { rows: [] };
     const { descending, limit } = request;
-    const [low, high] = boundsOf(request);
+    const [low, high] = remainingIdRange(request);
     const members = membersAt(
       this.tree(request.list.at),
       { position, low: { list, id: low }, high: { list, id: high } },
@@ -89,24 +96,24 @@ export class TemporalReader {
   }
 
   find(position: number, options: FindOptions<Columns>): Page<ReadRow> {
-    const request = findRequest(this.source, this.layout, position, options);
+    const request = resolveFindRequest(this.source, this.layout, position, options);
     const { limit, sieve } = request;
     const found: Cells[] = [];
-    readable(() => {
+    detectingRowDamage(() => {
       for (const id of this.candidates(position, request)) {
         const cells = this.cellsAt(position, id);
         if (!sieve.every(([column, value]) => cells[4 + column] === value)) continue;
         if (found.push(cells) > limit) return;
       }
     });
-    const rows = readable(() => found.slice(0, limit).map((cells) => this.decode(cells)));
+    const rows = detectingRowDamage(() => found.slice(0, limit).map((cells) => this.decode(cells)));
     return found.length > limit ? { rows, next: request.cursorAt(found[limit - 1]?.[0] as number) } : { rows };
   }
 
   /** The ids that a search must check, in order: those that match its text, or else all those in its list. */
   private *candidates(position: number, request: FindRequest): Generator<number, void> {
     const { descending, match, names } = request;
-    let [low, high] = boundsOf(request);
+    let [low, high] = remainingIdRange(request);
     if (match !== undefined) {
       const ids = (this.text as TextReader).idsWith(match, names, position, low, high);
       return yield* descending ? ids.toReversed() : ids;
@@ -128,10 +135,10 @@ export class TemporalReader {
   }
 
   count(position: number, where: object | undefined): number {
-    const filter = filterOf(this.layout, where);
+    const filter = resolveFilter(this.layout, where);
     const list = this.listNumber(filter);
     if (list === undefined) return 0;
-    return countAt(this.tree(filter.list.at), { position, low: { list, id: 0 }, high: { list, id: LAST_ID } });
+    return countMembersAt(this.tree(filter.list.at), { position, low: { list, id: 0 }, high: { list, id: LAST_ID } });
   }
 
   /** The id at which a scan resumes after this key. @throws Error if there is no such row */
@@ -143,7 +150,7 @@ export class TemporalReader {
   }
 
   scan(position: number, where: object | undefined, from: number): Scanned {
-    const filter = filterOf(this.layout, where);
+    const filter = resolveFilter(this.layout, where);
     const list = this.listNumber(filter);
     if (list === undefined) return { rows: [] };
     const members = membersAt(
@@ -162,7 +169,7 @@ export class TemporalReader {
     const tree = this.tree(ordered.at);
     const members = membersAt(
       tree,
-      { position, low: { list: 0, id: 0 }, high: { list: secondOf(last), id: LAST_ID } },
+      { position, low: { list: 0, id: 0 }, high: { list: toTreeSecond(last), id: LAST_ID } },
       limit + 1,
     );
     const cut = members[limit - 1];
@@ -177,7 +184,7 @@ export class TemporalReader {
         ),
       );
     }
-    return readable(() => {
+    return detectingRowDamage(() => {
       const dated = members
         .map(({ id }) => ({ id, cells: this.cellsAt(position, id) }))
         .map((row) => ({ ...row, ms: row.cells[4 + ordered.column] as number }));
@@ -192,7 +199,7 @@ export class TemporalReader {
   }
 
   private rowsOf(position: number, members: readonly Member[]): ReadRow[] {
-    return readable(() => members.map(({ id }) => this.decode(this.cellsAt(position, id))));
+    return detectingRowDamage(() => members.map(({ id }) => this.decode(this.cellsAt(position, id))));
   }
 
   private decode(cells: Cells, key = cells[1] as string): ReadRow {
@@ -212,12 +219,14 @@ export class TemporalReader {
 }
 
 /** The range of ids that remains after the cursor. */
-const boundsOf = ({ after, descending }: PageRequest): [low: number, high: number] =>
+const remainingIdRange = ({ after, descending }: PageRequest): [low: number, high: number] =>
   descending ? [0, after === undefined ? LAST_ID : after - 1] : [after === undefined ? 0 : after + 1, LAST_ID];
 
-export function treeOf(db: DatabaseSync, name: string): HistorySource {
-  const root = db.prepare(`SELECT node FROM ${quoted(`${name}~roots`)} WHERE "from" <= ? ORDER BY "from" DESC LIMIT 1`);
-  const node = db.prepare(`SELECT words FROM ${quoted(name)} WHERE node = ?`);
+export function openHistorySource(db: DatabaseSync, name: string): HistorySource {
+  const root = db.prepare(
+    `SELECT node FROM ${quoteIdentifier(`${name}~roots`)} WHERE "from" <= ? ORDER BY "from" DESC LIMIT 1`,
+  );
+  const node = db.prepare(`SELECT words FROM ${quoteIdentifier(name)} WHERE node = ?`);
   return {
     rootAt: (position) => (root.get(position) as { node: number }).node,
     node: (no) => (node.get(no) as { words: Uint8Array }).words,

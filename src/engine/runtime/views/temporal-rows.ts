@@ -2,17 +2,17 @@
 // Rows in use are cached. An old version is written when it ends. The latest is written at each flush in a live view,
 // but only on eviction in a rebuild, so that a rebuild writes nearly every version once.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
-import { decodeRow, encodeRow, hash53, type ColumnForm, type SqlValue } from './columns.ts';
+import { decodeRow, encodeRow, hash53, type ColumnCodec, type SqlValue } from './columns.ts';
 import { FileNodes } from './file-nodes.ts';
 import { Generations } from './generations.ts';
 import { HashIndex } from './hash-index.ts';
 import { HistoryTree } from './history-tree.ts';
 import { Inserter } from './inserter.ts';
-import { quoted, secondOf, type TableLayout } from './layout.ts';
+import { quoteIdentifier, toTreeSecond, type TableLayout } from './layout.ts';
 import type { ListValues, NumberOf } from './list-values.ts';
 import { TextRowsWriter } from './text-rows.ts';
 
-interface HeldRow {
+interface CachedRow {
   readonly id: number;
   readonly key: string;
   readonly hash: number;
@@ -40,7 +40,7 @@ interface List {
 const NONE = -1;
 
 /** Whether the list uses any of the first `count` columns in `changed`. */
-function concerns({ columns }: List, changed: readonly number[], count: number): boolean {
+function usesChangedColumn({ columns }: List, changed: readonly number[], count: number): boolean {
   for (let n = 0; n < count; n++) if (columns.includes(changed[n] as number)) return true;
   return false;
 }
@@ -54,14 +54,14 @@ export class TemporalRowsWriter {
   private readonly layout: TableLayout;
   private readonly values: ListValues;
   private readonly place: Place;
-  private readonly held = new Generations<string, HeldRow>();
+  private readonly held = new Generations<string, CachedRow>();
   /** In a live view, the rows that the next flush must write. */
-  private changed: HeldRow[] = [];
+  private changed: CachedRow[] = [];
   /** In a rebuild, an index of the evicted rows, because the file has no index yet. */
   private readonly index: HashIndex | undefined;
   /** The last row looked up, cached because projections often read a row and then change it. */
   private lastKey: string | undefined;
-  private last: HeldRow | undefined;
+  private last: CachedRow | undefined;
   private lists: readonly List[];
   private readonly text: TextRowsWriter | undefined;
   /** Scratch arrays for the changed columns, reused to avoid allocating on every change. */
@@ -84,8 +84,8 @@ export class TemporalRowsWriter {
     this.values = values;
     this.place = place;
     this.index = indexed ? undefined : new HashIndex();
-    const [table, past] = [quoted(layout.name), quoted(`${layout.name}~past`)];
-    const columns = layout.forms.map(({ name }) => quoted(name));
+    const [table, past] = [quoteIdentifier(layout.name), quoteIdentifier(`${layout.name}~past`)];
+    const columns = layout.forms.map(({ name }) => quoteIdentifier(name));
     const latest = ['_id', '_key', '_hash', '_from', '_to', ...columns];
     this.latest = new Inserter(db, `${table} (${latest.join(', ')})`, latest.length);
     this.past = new Inserter(db, `${past} (${['_id', '_from', '_to', ...columns].join(', ')})`, columns.length + 3);
@@ -118,13 +118,13 @@ export class TemporalRowsWriter {
       held.to = null;
       held.values = values;
       held.row = undefined;
-      this.touch(held);
+      this.markChanged(held);
       this.enterAll(held);
       return;
     }
     const wellFormed = key.toWellFormed();
     const hash = hash53(wellFormed);
-    const made: HeldRow = {
+    const made: CachedRow = {
       id: ++this.lastId,
       key: wellFormed,
       hash,
@@ -137,7 +137,7 @@ export class TemporalRowsWriter {
     };
     this.held.set(wellFormed, made);
     this.remember(key, made);
-    this.touch(made);
+    this.markChanged(made);
     this.enterAll(made);
   }
 
@@ -145,14 +145,14 @@ export class TemporalRowsWriter {
   change(key: string, patch: object): void {
     const { layout } = this;
     const { position } = this.place;
-    const held = this.opened(key);
+    const held = this.requireOpenRow(key);
     const { values } = held;
     const { columns, encoded } = this.differing;
     let count = 0;
     for (const name in patch) {
       const i = layout.columnIndex.get(name);
       if (i === undefined) throw new TypeError(`${layout.name} has no column ${name}`);
-      const value = (layout.forms[i] as ColumnForm).encode((patch as Record<string, unknown>)[name]);
+      const value = (layout.forms[i] as ColumnCodec).encode((patch as Record<string, unknown>)[name]);
       if (value === values[i]) continue;
       columns[count] = i;
       encoded[count++] = value;
@@ -163,7 +163,7 @@ export class TemporalRowsWriter {
     const moving: List[] = [];
     const left: number[] = [];
     for (const list of this.lists) {
-      if (!concerns(list, columns, count)) continue;
+      if (!usesChangedColumn(list, columns, count)) continue;
       moving.push(list);
       left.push(list.number(values));
     }
@@ -171,10 +171,10 @@ export class TemporalRowsWriter {
       const i = columns[n] as number;
       const value = (values[i] = encoded[n] as SqlValue);
       if (!held.row) continue;
-      const form = layout.forms[i] as ColumnForm;
+      const form = layout.forms[i] as ColumnCodec;
       held.row[form.name] = value === null ? null : form.decode(value);
     }
-    this.touch(held);
+    this.markChanged(held);
     if (this.text?.concerns(columns, count)) {
       this.text.end(held.id, position);
       this.text.begin(held.id, values, position);
@@ -190,9 +190,9 @@ export class TemporalRowsWriter {
 
   close(key: string): void {
     const { position } = this.place;
-    const held = this.opened(key);
+    const held = this.requireOpenRow(key);
     held.to = position;
-    this.touch(held);
+    this.markChanged(held);
     this.text?.end(held.id, position);
     for (const list of this.lists) {
       const number = list.number(held.values);
@@ -211,7 +211,7 @@ export class TemporalRowsWriter {
     const held = this.find(key);
     const i = this.layout.columnIndex.get(column);
     if (i === undefined) throw new TypeError(`${this.layout.name} has no column ${column}`);
-    return held?.to === null ? (this.layout.forms[i] as ColumnForm).decode(held.values[i] as SqlValue) : undefined;
+    return held?.to === null ? (this.layout.forms[i] as ColumnCodec).decode(held.values[i] as SqlValue) : undefined;
   }
 
   /** Writes all pending changes to the file. */
@@ -253,7 +253,7 @@ export class TemporalRowsWriter {
     this.lists = [
       ...lists.map((list) => this.list(list.at, list.columns, this.values.numbersOf(list))),
       ...ordered.map(({ at, column }) =>
-        this.list(at, [column], (values) => (values[column] === null ? NONE : secondOf(values[column] as number))),
+        this.list(at, [column], (values) => (values[column] === null ? NONE : toTreeSecond(values[column] as number))),
       ),
     ];
   }
@@ -263,7 +263,7 @@ export class TemporalRowsWriter {
     return { columns, number, nodes, tree: new HistoryTree(nodes) };
   }
 
-  private find(key: string): HeldRow | undefined {
+  private find(key: string): CachedRow | undefined {
     if (key === this.lastKey) return this.last;
     if (typeof key !== 'string') throw new TypeError(`${this.layout.name}: a key is text, not ${typeof key}`);
     const wellFormed = key.toWellFormed();
@@ -272,14 +272,14 @@ export class TemporalRowsWriter {
     return held;
   }
 
-  private remember(key: string | undefined, held: HeldRow | undefined): void {
+  private remember(key: string | undefined, held: CachedRow | undefined): void {
     this.lastKey = key;
     this.last = held;
   }
 
-  private read(key: string): HeldRow | undefined {
+  private read(key: string): CachedRow | undefined {
     if (this.index?.isEmpty) return undefined;
-    const row = this.stored(key, hash53(key));
+    const row = this.readStoredRow(key, hash53(key));
     if (!row) return undefined;
     const [id, , hash, from, to, ...values] = row as [number, string, number, number, number | null, ...SqlValue[]];
     const found = { id, key, hash, from, to, values, row: undefined, stored: true, changed: false };
@@ -287,7 +287,7 @@ export class TemporalRowsWriter {
     return found;
   }
 
-  private stored(key: string, hash: number): SqlValue[] | undefined {
+  private readStoredRow(key: string, hash: number): SqlValue[] | undefined {
     if (!this.index) return this.byHash.get(hash, key) as unknown as SqlValue[] | undefined;
     let row: SqlValue[] | undefined;
     this.index.find(hash, (id) => {
@@ -299,24 +299,24 @@ export class TemporalRowsWriter {
     return row;
   }
 
-  private opened(key: string): HeldRow {
+  private requireOpenRow(key: string): CachedRow {
     const held = this.find(key);
     if (held?.to !== null) throw new Error(`${this.layout.name} ${key} is not open`);
     return held;
   }
 
   /** Saves the row's outgoing version to the past table, unless it began at this same position. */
-  private keepVersion(held: HeldRow, to: number): void {
+  private keepVersion(held: CachedRow, to: number): void {
     if (held.from < to) this.past.add([held.id, held.from, to], held.values);
   }
 
-  private touch(held: HeldRow): void {
+  private markChanged(held: CachedRow): void {
     if (held.changed) return;
     held.changed = true;
     if (!this.index) this.changed.push(held);
   }
 
-  private write(held: HeldRow): void {
+  private write(held: CachedRow): void {
     if (!held.changed) return;
     held.changed = false;
     if (held.stored) this.update.run(held.from, held.to, ...held.values, held.id);
@@ -324,7 +324,7 @@ export class TemporalRowsWriter {
     held.stored = true;
   }
 
-  private enterAll(held: HeldRow): void {
+  private enterAll(held: CachedRow): void {
     this.text?.begin(held.id, held.values, this.place.position);
     for (const list of this.lists) {
       const number = list.number(held.values);

@@ -1,8 +1,8 @@
 // Full-text search: finds the ids of the rows that contained certain words at a position.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import { RecentlyUsed } from '../recently-used.ts';
-import { quoted, type TextLayout } from './layout.ts';
-import { matchOf } from './tokens.ts';
+import { quoteIdentifier, type TextLayout } from './layout.ts';
+import { buildMatchQuery } from './tokens.ts';
 
 const REMEMBERED_BYTES = 16 * 1024 * 1024;
 /** A cache entry's approximate overhead, in addition to its key and ids. */
@@ -15,8 +15,8 @@ export class TextReader {
 
   constructor(db: DatabaseSync, { at }: TextLayout) {
     this.all = db.prepare(
-      `SELECT json_group_array(v._id) AS ids FROM ${quoted(at)} CROSS JOIN ${quoted(`${at}~versions`)} v ON v.doc = ${quoted(at)}.rowid ` +
-        `WHERE ${quoted(at)} MATCH ? AND v._from <= ? AND (v._to IS NULL OR v._to > ?)`,
+      `SELECT json_group_array(v._id) AS ids FROM ${quoteIdentifier(at)} CROSS JOIN ${quoteIdentifier(`${at}~versions`)} v ON v.doc = ${quoteIdentifier(at)}.rowid ` +
+        `WHERE ${quoteIdentifier(at)} MATCH ? AND v._from <= ? AND (v._to IS NULL OR v._to > ?)`,
     );
   }
 
@@ -28,13 +28,13 @@ export class TextReader {
     low: number,
     high: number,
   ): Uint32Array {
-    const match = matchOf(text, names);
-    const ids = match === undefined ? new Uint32Array() : this.matching(match, position);
+    const match = buildMatchQuery(text, names);
+    const ids = match === undefined ? new Uint32Array() : this.findMatches(match, position);
     return ids.subarray(countBelow(ids, low), countBelow(ids, high + 1));
   }
 
   /** Results as of a position never change, so they are safe to cache. */
-  private matching(match: string, position: number): Uint32Array {
+  private findMatches(match: string, position: number): Uint32Array {
     const key = `${position} ${match}`;
     const known = this.remembered.get(key);
     if (known) return known.ids;

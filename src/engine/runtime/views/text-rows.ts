@@ -3,8 +3,8 @@
 // Words are normalised before indexing, so the tokenizer only has to split them.
 import type { DatabaseSync, StatementSync } from 'node:sqlite';
 import type { SqlValue } from './columns.ts';
-import { quoted, type TextLayout } from './layout.ts';
-import { tokensOf } from './tokens.ts';
+import { quoteIdentifier, type TextLayout } from './layout.ts';
+import { toIndexTokens } from './tokens.ts';
 
 export class TextRowsWriter {
   private readonly columns: readonly number[];
@@ -18,8 +18,8 @@ export class TextRowsWriter {
   constructor(db: DatabaseSync, { columns, code, at }: TextLayout) {
     this.columns = columns;
     this.code = code;
-    const versions = quoted(`${at}~versions`);
-    this.index = db.prepare(`INSERT INTO ${quoted(at)} (rowid, words) VALUES (?, ?)`);
+    const versions = quoteIdentifier(`${at}~versions`);
+    this.index = db.prepare(`INSERT INTO ${quoteIdentifier(at)} (rowid, words) VALUES (?, ?)`);
     this.open = db.prepare(`INSERT INTO ${versions} (doc, _id, _from, _to) VALUES (?, ?, ?, NULL)`);
     this.close = db.prepare(`UPDATE ${versions} SET _to = ? WHERE _id = ? AND _to IS NULL`);
     this.greatest = db.prepare(`SELECT max(doc) AS doc FROM ${versions}`);
@@ -36,7 +36,7 @@ export class TextRowsWriter {
     const text = this.columns.map((i) => values[i] ?? '').join(', ');
     const code = this.code === undefined ? undefined : String(values[this.code]);
     const doc = ++this.last;
-    this.index.run(doc, tokensOf(text, code));
+    this.index.run(doc, toIndexTokens(text, code));
     this.open.run(doc, id, position);
   }
 

@@ -1,6 +1,6 @@
 // Builds the full-text index's tokens and queries, so that it matches by the same rules as every other search.
 // FTS5 matches only prefixes, so a word's suffixes are indexed too, marked with a character that no word contains.
-import { hasWord, isFoundInside, readingsOf, searchable, termsOf } from '#engine/kernel/search';
+import { hasWord, matchesInsideWords, parseSearchQuery, searchable, searchTermsOf } from '#engine/kernel/search';
 import { hash53 } from './columns.ts';
 
 const ENDING = '·';
@@ -8,13 +8,13 @@ const CODE = '§';
 
 const codeToken = (code: string): string => CODE + hash53(code).toString(36);
 
-export function tokensOf(text: string, code: string | undefined): string {
+export function toIndexTokens(text: string, code: string | undefined): string {
   const tokens = new Set(code === undefined ? [] : [codeToken(code)]);
-  for (const term of termsOf(text)) {
+  for (const term of searchTermsOf(text)) {
     tokens.add(term);
     for (let at = 1; at < term.length - 2; at++) {
       const ending = term.slice(at);
-      if (isFoundInside(ending)) tokens.add(ENDING + ending);
+      if (matchesInsideWords(ending)) tokens.add(ENDING + ending);
     }
   }
   return [...tokens].join(' ');
@@ -24,14 +24,14 @@ export function tokensOf(text: string, code: string | undefined): string {
  * Builds the FTS5 query, or returns undefined if no word was typed. Words are quoted, so that user input is never read
  * as syntax.
  */
-export function matchOf(typed: string, names: ReadonlyMap<string, string> = new Map()): string | undefined {
+export function buildMatchQuery(typed: string, names: ReadonlyMap<string, string> = new Map()): string | undefined {
   const codes = [...names].map(([code, name]) => ({ code, name: searchable(name) }));
   const anyFor = (word: string): string =>
     [
       `"${word}" *`,
-      ...(isFoundInside(word) ? [`"${ENDING}${word}" *`] : []),
+      ...(matchesInsideWords(word) ? [`"${ENDING}${word}" *`] : []),
       ...codes.filter(({ name }) => hasWord(name, word)).map(({ code }) => `"${codeToken(code)}"`),
     ].join(' OR ');
-  const readings = readingsOf(typed).map((words) => words.map((word) => `(${anyFor(word)})`).join(' AND '));
+  const readings = parseSearchQuery(typed).map((words) => words.map((word) => `(${anyFor(word)})`).join(' AND '));
   return readings.length === 0 ? undefined : readings.join(' OR ');
 }

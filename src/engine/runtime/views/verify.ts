@@ -9,11 +9,11 @@ import { startBuild } from './build-thread.ts';
 import type { SqlValue } from './columns.ts';
 import { LAST_ID, membersAt } from './history-query.ts';
 import { FOREVER } from './history-tree.ts';
-import { FACTS_PER_EVENT, layoutOf, quoted, type TableLayout } from './layout.ts';
+import { FACTS_PER_EVENT, layoutOf, quoteIdentifier, type TableLayout } from './layout.ts';
 import type { OfflineParts } from './offline.ts';
 import { viewNamed, viewsOf } from './registry.ts';
 import { RowsDamaged } from './rows-damaged.ts';
-import { treeOf } from './temporal-reader.ts';
+import { openHistorySource } from './temporal-reader.ts';
 import { ViewDirectory } from './view-directory.ts';
 import { isDamage, openViewFile, ViewFileUnusable } from './view-file.ts';
 
@@ -56,7 +56,7 @@ export async function verifyViews(
   const opened: Opened[] = [];
   try {
     const found = chosen.map((view) => {
-      const one = openedFile(parts.directory, view, log);
+      const one = openForVerification(parts.directory, view, log);
       if ('db' in one) opened.push(one);
       return one;
     });
@@ -78,7 +78,7 @@ export async function verifyViews(
       const nothing = { view: name, version, position: one.position, rows: 0 };
       if (path === undefined) return { ...nothing, problem: `it cannot be built: ${failed.get(name)}` };
       try {
-        return compared(one, path, log);
+        return compareWithBuild(one, path, log);
       } catch (error) {
         if (isDamage(error) || error instanceof RowsDamaged)
           return { ...nothing, problem: `${one.path} is damaged: ${error.message}` };
@@ -92,7 +92,7 @@ export async function verifyViews(
   }
 }
 
-function openedFile(directory: string, view: View, log: LogReader): Opened | VerifiedView {
+function openForVerification(directory: string, view: View, log: LogReader): Opened | VerifiedView {
   const nothing = { view: view.name, version: view.version, position: 0, rows: 0 };
   const file = ViewDirectory.filesIn(directory, view.name).find(({ version }) => version === view.version);
   if (!file) return { ...nothing, problem: 'there is no file of this version yet' };
@@ -105,7 +105,7 @@ function openedFile(directory: string, view: View, log: LogReader): Opened | Ver
   }
 }
 
-function compared({ view, path, db: kept, position }: Opened, built: string, log: LogReader): VerifiedView {
+function compareWithBuild({ view, path, db: kept, position }: Opened, built: string, log: LogReader): VerifiedView {
   const fresh = openViewFile(built, view, log, 'read').db;
   let rows = 0;
   let lastValue = 0;
@@ -122,24 +122,38 @@ function compared({ view, path, db: kept, position }: Opened, built: string, log
     };
     if (soundness !== 'ok') return verdict(`${path} is damaged: ${soundness}`);
     for (const table of layoutOf(view)) {
-      const different = difference(rowsOf(kept, table, position), rowsOf(fresh, table, position), () => (rows += 1));
+      const different = findFirstDifference(
+        readAllRows(kept, table, position),
+        readAllRows(fresh, table, position),
+        () => (rows += 1),
+      );
       if (different) return verdict(`${table.name}: ${different}`);
       for (const { at } of table.kind === 'facts' ? [] : [...table.lists, ...table.ordered]) {
         const isOfValues = table.lists.some((list) => list.at === at);
-        const listed = difference(membersOf(kept, at, position), membersOf(fresh, at, position), ([list]) => {
-          if (isOfValues) lastValue = Math.max(lastValue, list as number);
-        });
+        const listed = findFirstDifference(
+          readTreeMembers(kept, at, position),
+          readTreeMembers(fresh, at, position),
+          ([list]) => {
+            if (isOfValues) lastValue = Math.max(lastValue, list as number);
+          },
+        );
         if (listed) return verdict(`${at}: list and id ${listed}`);
       }
     }
     for (const { text } of layoutOf(view)) {
       if (!text) continue;
-      const dated = difference(wordingsOf(kept, text.at, position), wordingsOf(fresh, text.at, position));
+      const dated = findFirstDifference(
+        readTextVersions(kept, text.at, position),
+        readTextVersions(fresh, text.at, position),
+      );
       if (dated) return verdict(`${text.at}: document, id, from and to ${dated}`);
-      const words = difference(wordsIn(kept, text.at, position), wordsIn(fresh, text.at, position));
+      const words = findFirstDifference(
+        readIndexedWords(kept, text.at, position),
+        readIndexedWords(fresh, text.at, position),
+      );
       if (words) return verdict(`${text.at}: word and document ${words}`);
     }
-    const different = difference(valuesOf(kept, lastValue), valuesOf(fresh, lastValue));
+    const different = findFirstDifference(readListValues(kept, lastValue), readListValues(fresh, lastValue));
     return verdict(different && `values of lists: ${different}`);
   } finally {
     fresh.close();
@@ -147,7 +161,7 @@ function compared({ view, path, db: kept, position }: Opened, built: string, log
 }
 
 /** Describes the first difference between two sequences of rows. */
-function difference(
+function findFirstDifference(
   a: Iterator<Cells, void>,
   b: Iterator<Cells, void>,
   onSame: (cells: Cells) => void = () => {},
@@ -156,7 +170,7 @@ function difference(
     const [one, other] = [a.next(), b.next()];
     if (one.done && other.done) return undefined;
     if (one.done || other.done || !isSame(one.value, other.value))
-      return `${told(one.value)} in the file, ${told(other.value)} by the log`;
+      return `${formatRow(one.value)} in the file, ${formatRow(other.value)} by the log`;
     onSame(one.value);
   }
 }
@@ -165,19 +179,22 @@ type Cells = readonly SqlValue[];
 
 const isSame = (a: Cells, b: Cells): boolean => a.length === b.length && a.every((cell, i) => cell === b[i]);
 
-const told = (row: Cells | void): string => {
+const formatRow = (row: Cells | void): string => {
   const text = row === undefined ? 'no row' : JSON.stringify(row);
   return text.length > 300 ? `${text.slice(0, 300)}…` : text;
 };
 
-const rowsOf = (db: DatabaseSync, table: TableLayout, position: number): Generator<Cells, void> =>
-  table.kind === 'facts' ? factsOf(db, table, position) : versionsOf(db, table, position);
+const readAllRows = (db: DatabaseSync, table: TableLayout, position: number): Generator<Cells, void> =>
+  table.kind === 'facts' ? readFacts(db, table, position) : readRowVersions(db, table, position);
 
-function* factsOf(db: DatabaseSync, { name, forms, lists }: TableLayout, position: number): Generator<Cells, void> {
+function* readFacts(db: DatabaseSync, { name, forms, lists }: TableLayout, position: number): Generator<Cells, void> {
   const cells = ['_id', ...forms.map((form) => form.name), ...lists.slice(1).map(({ at }) => at)]
-    .map(quoted)
+    .map(quoteIdentifier)
     .join(', ');
-  const page = arrays(db, `SELECT ${cells} FROM ${quoted(name)} WHERE _id > ? AND _id < ? ORDER BY _id LIMIT ${PAGE}`);
+  const page = prepareArrayQuery(
+    db,
+    `SELECT ${cells} FROM ${quoteIdentifier(name)} WHERE _id > ? AND _id < ? ORDER BY _id LIMIT ${PAGE}`,
+  );
   const end = (position + 1) * FACTS_PER_EVENT;
   for (let after = -1; ;) {
     const found = page(after, end);
@@ -188,8 +205,8 @@ function* factsOf(db: DatabaseSync, { name, forms, lists }: TableLayout, positio
 }
 
 /** Every list and id in a tree at the position. */
-function* membersOf(db: DatabaseSync, tree: string, position: number): Generator<Cells, void> {
-  const source = treeOf(db, tree);
+function* readTreeMembers(db: DatabaseSync, tree: string, position: number): Generator<Cells, void> {
+  const source = openHistorySource(db, tree);
   const high = { list: FOREVER, id: LAST_ID };
   for (let low = { list: 0, id: 0 }; ;) {
     const members = membersAt(source, { position, low, high }, PAGE);
@@ -201,10 +218,10 @@ function* membersOf(db: DatabaseSync, tree: string, position: number): Generator
 }
 
 /** Each full-text document, with its row and the positions between which it was current. */
-function* wordingsOf(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
-  const page = arrays(
+function* readTextVersions(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
+  const page = prepareArrayQuery(
     db,
-    `SELECT doc, _id, _from, _to FROM ${quoted(`${at}~versions`)} WHERE doc > ? AND _from <= ? ORDER BY doc LIMIT ${PAGE}`,
+    `SELECT doc, _id, _from, _to FROM ${quoteIdentifier(`${at}~versions`)} WHERE doc > ? AND _from <= ? ORDER BY doc LIMIT ${PAGE}`,
   );
   for (let after = 0; ;) {
     const found = page(after, position);
@@ -216,12 +233,12 @@ function* wordingsOf(db: DatabaseSync, at: string, position: number): Generator<
 }
 
 /** Every word in the index with each document that contains it, in order. */
-function* wordsIn(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
-  const name = quoted(`${at}~words`);
-  db.exec(`CREATE VIRTUAL TABLE IF NOT EXISTS temp.${name} USING fts5vocab (main, ${quoted(at)}, instance)`);
+function* readIndexedWords(db: DatabaseSync, at: string, position: number): Generator<Cells, void> {
+  const name = quoteIdentifier(`${at}~words`);
+  db.exec(`CREATE VIRTUAL TABLE IF NOT EXISTS temp.${name} USING fts5vocab (main, ${quoteIdentifier(at)}, instance)`);
   // fts5vocab returns words and their documents in order, and can start at a given word.
   const page = db.prepare(
-    `SELECT term, doc, _from FROM temp.${name} JOIN ${quoted(`${at}~versions`)} USING (doc) WHERE term >= ? AND (term > ? OR doc > ?) LIMIT ${PAGE}`,
+    `SELECT term, doc, _from FROM temp.${name} JOIN ${quoteIdentifier(`${at}~versions`)} USING (doc) WHERE term >= ? AND (term > ? OR doc > ?) LIMIT ${PAGE}`,
   );
   page.setReturnArrays(true);
   for (let [word, doc] = ['', 0]; ;) {
@@ -234,8 +251,8 @@ function* wordsIn(db: DatabaseSync, at: string, position: number): Generator<Cel
 }
 
 /** The numbered filter values of the lists. */
-function* valuesOf(db: DatabaseSync, last: number): Generator<Cells, void> {
-  const page = arrays(db, `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`);
+function* readListValues(db: DatabaseSync, last: number): Generator<Cells, void> {
+  const page = prepareArrayQuery(db, `SELECT n, value FROM "~values" WHERE n > ? AND n <= ? ORDER BY n LIMIT ${PAGE}`);
   for (let after = 0; after < last;) {
     const found = page(after, last);
     yield* found;
@@ -245,15 +262,15 @@ function* valuesOf(db: DatabaseSync, last: number): Generator<Cells, void> {
 }
 
 /** Every row version up to the position, as `[id, key, from, to, …]`, in id order. */
-function* versionsOf(db: DatabaseSync, { name, forms }: TableLayout, position: number): Generator<Cells, void> {
-  const columns = forms.map((form) => `, ${quoted(form.name)}`).join('');
-  const latest = arrays(
+function* readRowVersions(db: DatabaseSync, { name, forms }: TableLayout, position: number): Generator<Cells, void> {
+  const columns = forms.map((form) => `, ${quoteIdentifier(form.name)}`).join('');
+  const latest = prepareArrayQuery(
     db,
-    `SELECT _id, _key, _from, _to${columns} FROM ${quoted(name)} WHERE _id > ? ORDER BY _id LIMIT ${PAGE}`,
+    `SELECT _id, _key, _from, _to${columns} FROM ${quoteIdentifier(name)} WHERE _id > ? ORDER BY _id LIMIT ${PAGE}`,
   );
-  const past = arrays(
+  const past = prepareArrayQuery(
     db,
-    `SELECT _id, NULL, _from, _to${columns} FROM ${quoted(`${name}~past`)} WHERE _id BETWEEN ? AND ? ORDER BY _id, _from`,
+    `SELECT _id, NULL, _from, _to${columns} FROM ${quoteIdentifier(`${name}~past`)} WHERE _id BETWEEN ? AND ? ORDER BY _id, _from`,
   );
   for (let after = -1; ;) {
     // Read both tables in one transaction, so that a version being moved to the past table is seen exactly once.
@@ -265,15 +282,15 @@ function* versionsOf(db: DatabaseSync, { name, forms }: TableLayout, position: n
     let at = 0;
     for (const row of page) {
       for (; at < earlier.length && earlier[at]?.[0] === row[0]; at++)
-        yield* asOf(earlier[at] as Cells, row[1] as string, position);
-      yield* asOf(row, row[1] as string, position);
+        yield* clipToPosition(earlier[at] as Cells, row[1] as string, position);
+      yield* clipToPosition(row, row[1] as string, position);
     }
     if (page.length < PAGE) return;
     after = last as number;
   }
 }
 
-function* asOf(
+function* clipToPosition(
   [id = null, , from = null, to = null, ...cells]: Cells,
   key: string,
   position: number,
@@ -282,7 +299,7 @@ function* asOf(
     yield [id, key, from, to !== null && (to as number) > position ? null : to, ...cells];
 }
 
-function arrays(db: DatabaseSync, sql: string): (...of: number[]) => SqlValue[][] {
+function prepareArrayQuery(db: DatabaseSync, sql: string): (...of: number[]) => SqlValue[][] {
   const statement = db.prepare(sql);
   statement.setReturnArrays(true);
   return (...of) => statement.all(...of) as unknown as SqlValue[][];

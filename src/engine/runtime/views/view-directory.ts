@@ -83,12 +83,12 @@ export const buildingPath = (path: string): string => `${path}.building`;
 
 /** Durably renames a finished build to its final name. No connection may have it open. */
 export function putInPlace(path: string): void {
-  sync(buildingPath(path));
+  syncToDisk(buildingPath(path));
   renameSync(buildingPath(path), path);
-  sync(join(path, '..'));
+  syncToDisk(join(path, '..'));
 }
 
-function sync(path: string): void {
+function syncToDisk(path: string): void {
   const descriptor = openSync(path, 'r');
   try {
     fsyncSync(descriptor);

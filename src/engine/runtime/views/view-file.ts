@@ -2,8 +2,8 @@
 import { DatabaseSync } from 'node:sqlite';
 import type { Checkpoint, LogReader } from '#event-log';
 import type { View } from '../view.ts';
-import { definitionOf, tablesText, type TableLayout } from './layout.ts';
-import { readable, RowsDamaged } from './rows-damaged.ts';
+import { buildSchemaSql, serialiseTables, type TableLayout } from './layout.ts';
+import { detectingRowDamage, RowsDamaged } from './rows-damaged.ts';
 import { isSqliteError, ViewWriter } from './view-writer.ts';
 
 /** 'BIOV' */
@@ -33,20 +33,25 @@ const READING = ['cache_size = -1024', 'busy_timeout = 10000'];
 
 const CHECKPOINT = 'INSERT OR REPLACE INTO "~checkpoint" VALUES (1, ?, ?)';
 
-function configured(db: DatabaseSync, pragmas: readonly string[]): DatabaseSync {
+function applyPragmas(db: DatabaseSync, pragmas: readonly string[]): DatabaseSync {
   for (const pragma of pragmas) db.exec(`PRAGMA ${pragma}`);
   return db;
 }
 
 /** Creates an empty view file and leaves its transaction open. The caller adds rows and indexes, and commits. */
-function begin(path: string, view: View, layout: readonly TableLayout[], pragmas: readonly string[]): DatabaseSync {
-  const db = configured(new DatabaseSync(path), pragmas);
+function createViewFile(
+  path: string,
+  view: View,
+  layout: readonly TableLayout[],
+  pragmas: readonly string[],
+): DatabaseSync {
+  const db = applyPragmas(new DatabaseSync(path), pragmas);
   try {
     db.exec(`PRAGMA application_id = ${APPLICATION}; PRAGMA user_version = ${FORMAT}`);
     db.exec('BEGIN');
     db.exec('CREATE TABLE "~view" (name TEXT NOT NULL, version INTEGER NOT NULL, tables TEXT NOT NULL) STRICT');
-    db.prepare('INSERT INTO "~view" VALUES (?, ?, ?)').run(view.name, view.version, tablesText(view));
-    for (const sql of definitionOf(view, layout).tables) db.exec(sql);
+    db.prepare('INSERT INTO "~view" VALUES (?, ?, ?)').run(view.name, view.version, serialiseTables(view));
+    for (const sql of buildSchemaSql(view, layout).tables) db.exec(sql);
   } catch (error) {
     db.close();
     throw error;
@@ -64,14 +69,14 @@ export class ViewFileBuild {
   constructor(path: string, view: View, layout: readonly TableLayout[]) {
     this.view = view;
     this.layout = layout;
-    this.db = begin(path, view, layout, BUILDING);
+    this.db = createViewFile(path, view, layout, BUILDING);
     this.writer = new ViewWriter(view, layout, this.db, false);
   }
 
   /** Writes the remaining rows, the indexes and the checkpoint, and closes the file without syncing it. */
   finish({ position, chain }: Checkpoint): void {
     this.writer.flush();
-    for (const sql of definitionOf(this.view, this.layout).indexes) this.db.exec(sql);
+    for (const sql of buildSchemaSql(this.view, this.layout).indexes) this.db.exec(sql);
     this.db.prepare(CHECKPOINT).run(position, chain);
     this.db.exec('COMMIT');
     this.db.exec('PRAGMA locking_mode = NORMAL');
@@ -101,15 +106,15 @@ export function openViewFile(
     const { user_version: format } = db.prepare('PRAGMA user_version').get() as { user_version: number };
     if (application !== APPLICATION || format !== FORMAT)
       throw new ViewFileUnusable(path, 'is no view file of this format');
-    configured(db, mode === 'read' ? READING : LIVE);
+    applyPragmas(db, mode === 'read' ? READING : LIVE);
     const own = db.prepare('SELECT name, version, tables FROM "~view"').get() as
       | { name: string; version: number; tables: string }
       | undefined;
     if (!own) throw new ViewFileUnusable(path, 'does not say of which view it is');
     if (own.name !== view.name) throw new ViewFileUnusable(path, `holds the view ${own.name}`);
-    if (mode === 'write' && (own.version !== view.version || own.tables !== tablesText(view)))
+    if (mode === 'write' && (own.version !== view.version || own.tables !== serialiseTables(view)))
       throw new ViewFileUnusable(path, 'holds another definition of the view');
-    if (mode === 'read' && !readable(() => coversTables(own.tables, view)))
+    if (mode === 'read' && !detectingRowDamage(() => coversTables(own.tables, view)))
       throw new ViewFileUnusable(path, 'lacks tables or columns of the view');
     const checkpoint = readCheckpoint(path, db);
     if (log.chainAt(checkpoint.position) !== checkpoint.chain)
@@ -175,9 +180,9 @@ export class LiveViewFile {
 
   /** Creates an empty file, to be projected live from the first event. */
   static create(path: string, view: View, layout: readonly TableLayout[], genesis: Checkpoint): LiveViewFile {
-    const db = begin(path, view, layout, LIVE);
+    const db = createViewFile(path, view, layout, LIVE);
     try {
-      for (const sql of definitionOf(view, layout).indexes) db.exec(sql);
+      for (const sql of buildSchemaSql(view, layout).indexes) db.exec(sql);
       const file = new LiveViewFile(path, view, layout, db);
       file.inTransaction = true;
       file.commit(genesis);

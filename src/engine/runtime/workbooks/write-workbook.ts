@@ -18,7 +18,7 @@ export interface Worksheet {
   readonly rows: readonly (readonly (string | number | Date | null)[])[];
 }
 
-async function inThread(sheet: Worksheet): Promise<Buffer> {
+async function writeInWorker(sheet: Worksheet): Promise<Buffer> {
   const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
   const worker = new Worker(new URL(`./workbook-worker.${extension}`, import.meta.url), { workerData: sheet });
   try {
@@ -32,7 +32,7 @@ async function inThread(sheet: Worksheet): Promise<Buffer> {
 let previous: Promise<unknown> = Promise.resolve();
 
 export function writeWorkbook(sheet: Worksheet): Promise<Buffer> {
-  const written = previous.then(() => inThread(sheet));
+  const written = previous.then(() => writeInWorker(sheet));
   // The next workbook waits for this one, but must not fail if this one does.
   previous = Promise.allSettled([written]).then(() => undefined);
   return written;

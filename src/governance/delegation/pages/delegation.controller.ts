@@ -1,9 +1,9 @@
 // The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
-import { delegationsOf, delegationsView, proposalFor, proposalIn, protocolStatus } from '#governance';
+import { delegationsOf, delegationsView, findVisibleProposal, proposalIn, protocolStatusView } from '#governance';
 import { GiveDelegation, RevokeDelegation } from '../../commands/index.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { areManyMembers, membersNamed } from '#web/kit/members.ts';
+import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
@@ -20,11 +20,11 @@ export class DelegationPages {
   @Page('')
   async own(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, refused } = visit;
-    const [tables, governance] = [await visit.read(delegationsView), await visit.read(protocolStatus)];
-    const titleOf = (id: string): string | undefined => proposalFor(governance, viewer, id)?.title;
+    const [tables, governance] = [await visit.read(delegationsView), await visit.read(protocolStatusView)];
+    const titleOf = (id: string): string | undefined => findVisibleProposal(governance, viewer, id)?.title;
     const asked = query['proposal'] ?? proposalIn(refused?.typed.get('scope') ?? '');
     const areMany = viewer.member && areManyMembers(visit);
-    const members = viewer.member && (!areMany || query['member']) ? await membersNamed(visit, query['member']) : [];
+    const members = viewer.member && (!areMany || query['member']) ? await searchMembers(visit, query['member']) : [];
     const seen = {
       visit,
       titleOf,

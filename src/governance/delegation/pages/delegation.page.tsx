@@ -1,10 +1,10 @@
 import type { DelegationShown } from '#governance';
-import { Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { scopeInWords } from '#web/kit/scope.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface DelegationSeen {
+export interface DelegationPageProps {
   readonly visit: Visit;
   readonly rows: readonly DelegationShown[];
   readonly titleOf: (proposal: string) => string | undefined;
@@ -15,10 +15,10 @@ export interface DelegationSeen {
   readonly areMany: boolean;
 }
 
-const aboutOf = ({ visit, titleOf }: Pick<DelegationSeen, 'visit' | 'titleOf'>, scope: string): string =>
+const describeScope = ({ visit, titleOf }: Pick<DelegationPageProps, 'visit' | 'titleOf'>, scope: string): string =>
   scopeInWords(visit, scope, titleOf);
 
-function Given(seen: DelegationSeen) {
+function DelegationList(seen: DelegationPageProps) {
   const { visit, rows } = seen;
   const {
     words: {
@@ -31,10 +31,10 @@ function Given(seen: DelegationSeen) {
       {rows.map(({ to, scope }) => (
         <li>
           <b>{visit.name(to)}</b>
-          <span>{aboutOf(seen, scope)}</span>
+          <span>{describeScope(seen, scope)}</span>
           {!isPast && (
             <PostForm action={`/delegations/${scope}/revocation`}>
-              <button class="btn line" aria-label={words.takeBackFrom(visit.name(to), aboutOf(seen, scope))}>
+              <button class="btn line" aria-label={words.takeBackFrom(visit.name(to), describeScope(seen, scope))}>
                 {words.takeBack}
               </button>
             </PostForm>
@@ -45,7 +45,7 @@ function Given(seen: DelegationSeen) {
   );
 }
 
-function Give(seen: DelegationSeen) {
+function DelegationForm(seen: DelegationPageProps) {
   const { visit, proposal, members, areMany } = seen;
   const {
     words: {
@@ -88,7 +88,7 @@ function Give(seen: DelegationSeen) {
             visit={visit}
             name="scope"
             label={words.about}
-            options={scopes.map((scope) => [scope, aboutOf(seen, scope)] as const)}
+            options={scopes.map((scope) => [scope, describeScope(seen, scope)] as const)}
           />
           <div class="acts">
             <button class="btn">{words.act}</button>
@@ -100,7 +100,7 @@ function Give(seen: DelegationSeen) {
   );
 }
 
-export function DelegationPage(seen: DelegationSeen) {
+export function DelegationPage(seen: DelegationPageProps) {
   const { visit, rows, proposal, titleOf } = seen;
   const {
     words: {
@@ -125,9 +125,13 @@ export function DelegationPage(seen: DelegationSeen) {
       <h1>
         {words.headline[0]} <b>{words.headline[1]}</b>
       </h1>
-      <Mend visit={visit} labels={{ to: words.to, scope: words.about }} />
-      {rows.length > 0 ? <Given {...seen} /> : <p class="big">{viewer.member ? words.nobody : words.membersOnly}</p>}
-      {viewer.member && !isPast && (isOff ? <p>{words.off}</p> : <Give {...seen} />)}
+      <ErrorSummary visit={visit} labels={{ to: words.to, scope: words.about }} />
+      {rows.length > 0 ? (
+        <DelegationList {...seen} />
+      ) : (
+        <p class="big">{viewer.member ? words.nobody : words.membersOnly}</p>
+      )}
+      {viewer.member && !isPast && (isOff ? <p>{words.off}</p> : <DelegationForm {...seen} />)}
     </>
   );
 }

@@ -1,7 +1,14 @@
 // Serves an amendment's page. The proposal's proposer can accept or reject the amendment, and its author can withdraw
 // it.
 import { Controller } from '@nestjs/common';
-import { amendmentsView, amendmentShown, proposalFor, protocolStatus, revisionFor, textsView } from '#governance';
+import {
+  amendmentsView,
+  findAmendment,
+  findVisibleProposal,
+  protocolStatusView,
+  revisionFor,
+  textsView,
+} from '#governance';
 import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../../commands/index.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Secrets, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -10,7 +17,8 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { AmendmentPage } from './amendment.page.tsx';
 
-const pageOf = ({ proposal, amendment }: AcceptAmendment): string => `/proposals/${proposal}/amendments/${amendment}`;
+const amendmentPagePath = ({ proposal, amendment }: AcceptAmendment): string =>
+  `/proposals/${proposal}/amendments/${amendment}`;
 
 @Controller('proposals/:proposal/amendments/:amendment')
 export class AmendmentPages {
@@ -27,12 +35,12 @@ export class AmendmentPages {
       params: { proposal = '', amendment: id = '' },
     } = visit;
     const [tables, amendments, texts] = await Promise.all([
-      visit.read(protocolStatus),
+      visit.read(protocolStatusView),
       visit.read(amendmentsView),
       visit.read(textsView),
     ]);
-    const row = proposalFor(tables, viewer, proposal);
-    const amendment = amendmentShown(amendments, tables, this.secrets, { proposal, amendment: id });
+    const row = findVisibleProposal(tables, viewer, proposal);
+    const amendment = findAmendment(amendments, tables, this.secrets, { proposal, amendment: id });
     const before = amendment && revisionFor(texts, viewer, proposal, amendment.against);
     if (!row || !amendment || !before) notFound('amendment', id);
     return this.pages.show(visit, {
@@ -52,12 +60,12 @@ export class AmendmentPages {
   @Form('rejection', 'one')
   @ForLinkedPersons()
   reject(@Command(RejectAmendment) command: RejectAmendment, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, amendmentPagePath(command));
   }
 
   @Form('withdrawal', 'one')
   @ForLinkedPersons()
   withdraw(@Command(WithdrawAmendment) command: WithdrawAmendment, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.forms.carryOut(command, acting, pageOf(command));
+    return this.forms.carryOut(command, acting, amendmentPagePath(command));
   }
 }

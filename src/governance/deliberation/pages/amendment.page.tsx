@@ -1,21 +1,21 @@
 // Shows amendments to a proposal: what each would change, and the proposer's response.
 import { isDeepStrictEqual } from 'node:util';
 import {
-  waysOf,
+  singleMeasuresOf,
   type AmendmentShown,
   type GovernanceTables,
   type Measure,
-  type PossibleWithProposal,
+  type AllowedProposalActions,
   type ProposalRow,
   type RevisionRow,
 } from '#governance';
-import { Difference } from '#web/kit/difference.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { TextDiff } from '#web/kit/difference.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { saysOf } from '../../proposals/pages/effect.ts';
+import { describeMeasureEffects } from '../../proposals/pages/effect.ts';
 
-function fateOf(
+function describeAmendmentState(
   {
     words: {
       decisions: { amendments: words },
@@ -40,17 +40,17 @@ function fateOf(
   }
 }
 
-interface ListSeen {
+interface AmendmentListProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
   readonly amendments: readonly AmendmentShown[];
-  readonly possible: PossibleWithProposal;
+  readonly possible: AllowedProposalActions;
   /** The cursor for the next page. */
   readonly next?: string | undefined;
 }
 
 /** The list of amendments on a proposal's page, with their authors and states. */
-export function Amendments({ visit, row, amendments, possible, next }: ListSeen) {
+export function Amendments({ visit, row, amendments, possible, next }: AmendmentListProps) {
   const {
     words: {
       decisions: { amendments: words },
@@ -70,7 +70,7 @@ export function Amendments({ visit, row, amendments, possible, next }: ListSeen)
           {amendments.map((one) => (
             <li>
               <a href={visit.to(`${at}/${one.key}`)}>{words.by(visit.name(one.author), say.day(one.proposedAt))}</a>
-              <span>{fateOf(visit, one, visit.name(row.proposer))}</span>
+              <span>{describeAmendmentState(visit, one, visit.name(row.proposer))}</span>
               {one.state === 'open' && row.proposer === viewer.person && !isPast && (
                 <span class="wait">{words.yours}</span>
               )}
@@ -94,7 +94,7 @@ export function Amendments({ visit, row, amendments, possible, next }: ListSeen)
   );
 }
 
-export interface AmendmentSeen {
+export interface AmendmentPageProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
   readonly tables: GovernanceTables;
@@ -104,44 +104,44 @@ export interface AmendmentSeen {
 }
 
 /** The settings that determine how a proposal is voted on. */
-function votingOf({ topic, privacy, requires, measure }: AmendmentShown | RevisionRow) {
+function votingSettingsOf({ topic, privacy, requires, measure }: AmendmentShown | RevisionRow) {
   const does = measure as Measure;
   return [topic, privacy, requires, does.kind === 'choose-one' && [does.method, does.tie]];
 }
 
-const reasonsIn = (measure: unknown): string =>
-  waysOf(measure as Measure)
+const barrierReasonsOf = (measure: unknown): string =>
+  singleMeasuresOf(measure as Measure)
     .flatMap((way) => (way.kind === 'raise-barrier' ? way.reasons : []))
     .join('\n');
 
-function Changes({ visit, tables, amendment, before }: AmendmentSeen) {
+function Changes({ visit, tables, amendment, before }: AmendmentPageProps) {
   const {
     words: {
       decisions: { amendments: words, proposing },
     },
   } = visit;
-  const does = (measure: unknown): string => saysOf(visit, measure as Measure, tables).join('\n');
+  const does = (measure: unknown): string => describeMeasureEffects(visit, measure as Measure, tables).join('\n');
   const ballot = (privacy: string | null): string =>
     Object.entries(words.privacy).find(([kind]) => kind === privacy)?.[1] ?? '';
   const parts = [
     [proposing.title, before.title, amendment.title],
     [proposing.why, before.prose, amendment.prose],
     [words.does, does(before.measure), does(amendment.measure)],
-    [proposing.measures.reasons.label, reasonsIn(before.measure), reasonsIn(amendment.measure)],
+    [proposing.measures.reasons.label, barrierReasonsOf(before.measure), barrierReasonsOf(amendment.measure)],
     [words.topic, before.topic ?? '', amendment.topic ?? ''],
     [visit.words.charter.rules.privacy, ballot(before.privacy), ballot(amendment.privacy)],
   ] as const;
   const shown = parts.filter(([, from, to]) => from !== to);
-  const isMore = !isDeepStrictEqual(votingOf(before), votingOf(amendment));
+  const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(amendment));
   return (
     <section class="amended">
       <h2>{words.changes}</h2>
       {shown.map(([label, from, to]) => (
         <>
           <h3 class="soft">{label}</h3>
-          <Written class="big">
-            <Difference visit={visit} from={from} to={to} />
-          </Written>
+          <UserText class="big">
+            <TextDiff visit={visit} from={from} to={to} />
+          </UserText>
         </>
       ))}
       {isMore && <p>{words.more}</p>}
@@ -152,7 +152,7 @@ function Changes({ visit, tables, amendment, before }: AmendmentSeen) {
   );
 }
 
-function Answer({ visit, row, amendment }: AmendmentSeen) {
+function AmendmentActions({ visit, row, amendment }: AmendmentPageProps) {
   const {
     words: {
       decisions: { amendments: words },
@@ -192,7 +192,7 @@ function Answer({ visit, row, amendment }: AmendmentSeen) {
   );
 }
 
-export function AmendmentPage(seen: AmendmentSeen) {
+export function AmendmentPage(seen: AmendmentPageProps) {
   const { visit, row, amendment } = seen;
   const {
     words: {
@@ -211,12 +211,12 @@ export function AmendmentPage(seen: AmendmentSeen) {
         {first} <b>{rest}</b>
       </h1>
       {(amendment.state !== 'open' || viewer.person !== row.proposer) && (
-        <p class="big">{fateOf(visit, amendment, visit.name(row.proposer))}</p>
+        <p class="big">{describeAmendmentState(visit, amendment, visit.name(row.proposer))}</p>
       )}
-      <Mend visit={visit} labels={{ reason: words.reason }} />
+      <ErrorSummary visit={visit} labels={{ reason: words.reason }} />
       <div class="two asks">
         <div class="aside">
-          <Answer {...seen} />
+          <AmendmentActions {...seen} />
         </div>
         <div>
           <Changes {...seen} />

@@ -1,38 +1,38 @@
 // Editing, withdrawing, hiding and restoring a comment.
 import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../../commands/index.ts';
-import { commentOn, commentsView, HIDDEN, type CommentState } from '#governance';
+import { findCommentWithHistory, commentsView, HIDDEN_COMMENT_STATES, type CommentState } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
 /**
  * Loads the comment named in the URL. Hidden text is left out: only the comment's own page shows it, because that page
  * records who reads it.
  */
-async function theComment(visit: Visit) {
-  const { title, href, row } = await theProposal(visit);
+async function loadComment(visit: Visit) {
+  const { title, href, row } = await loadProposalSubject(visit);
   const id = visit.params['comment'] ?? '';
   const tables = await visit.read(commentsView);
   const read = { asked: tables, now: tables, viewer: visit.viewer, secrets: visit };
-  const { state, text } = commentOn(read, row.key, id, { limit: 1 }) ?? notFound('comment', id);
-  const shown = state === 'withdrawn' || HIDDEN.includes(state as CommentState) ? null : text;
+  const { state, text } = findCommentWithHistory(read, row.key, id, { limit: 1 }) ?? notFound('comment', id);
+  const shown = state === 'withdrawn' || HIDDEN_COMMENT_STATES.includes(state as CommentState) ? null : text;
   return { title, href: `${href}#c-${id}`, text: shown };
 }
 
-async function theCommentQuoted(visit: Visit) {
-  const comment = await theComment(visit);
-  return { ...comment, details: comment.text !== null && <Written class="quote">“{comment.text}”</Written> };
+async function loadCommentWithQuote(visit: Visit) {
+  const comment = await loadComment(visit);
+  return { ...comment, details: comment.text !== null && <UserText class="quote">“{comment.text}”</UserText> };
 }
 
-const COMMENT = 'proposals/:proposal/comments/:comment';
+const COMMENT_PATH = 'proposals/:proposal/comments/:comment';
 
-const appealDecision = (decision: 'restore' | 'uphold') =>
+const appealDecisionForm = (decision: 'restore' | 'uphold') =>
   commandForm(DecideAppeal, {
-    path: `${COMMENT}/appeal-decision/${decision}`,
+    path: `${COMMENT_PATH}/appeal-decision/${decision}`,
     section: 'decisions',
-    subject: theComment,
+    subject: loadComment,
     hidden: () => ({ restore: decision === 'restore' }),
     text: (words) => words.decisions.moderation[decision],
     sample: () => ({ reason: '-' }),
@@ -40,33 +40,33 @@ const appealDecision = (decision: 'restore' | 'uphold') =>
 
 export const commentForms = [
   commandForm(EditComment, {
-    path: `${COMMENT}/edit`,
+    path: `${COMMENT_PATH}/edit`,
     section: 'decisions',
-    subject: theComment,
+    subject: loadComment,
     text: (words) => words.decisions.moderation.edit,
     saved: ({ text }) => ({ text: text ?? '' }),
     sample: () => ({ text: '-' }),
   }),
   commandForm(WithdrawComment, {
-    path: `${COMMENT}/withdrawal`,
+    path: `${COMMENT_PATH}/withdrawal`,
     section: 'decisions',
-    subject: theCommentQuoted,
+    subject: loadCommentWithQuote,
     text: (words) => words.decisions.moderation.withdraw,
   }),
   commandForm(HideComment, {
-    path: `${COMMENT}/hiding`,
+    path: `${COMMENT_PATH}/hiding`,
     section: 'decisions',
-    subject: theCommentQuoted,
+    subject: loadCommentWithQuote,
     text: (words) => words.decisions.moderation.hide,
     sample: () => ({ reason: '-' }),
   }),
   commandForm(AppealHiding, {
-    path: `${COMMENT}/appeal`,
+    path: `${COMMENT_PATH}/appeal`,
     section: 'decisions',
-    subject: theComment,
+    subject: loadComment,
     text: (words) => words.decisions.moderation.appeal,
     sample: () => ({ statement: '-' }),
   }),
-  appealDecision('restore'),
-  appealDecision('uphold'),
+  appealDecisionForm('restore'),
+  appealDecisionForm('uphold'),
 ];

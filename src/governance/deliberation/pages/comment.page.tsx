@@ -1,12 +1,12 @@
 // A comment's page: its text, how stewards have moderated it, and what the reader can do.
 import {
-  HIDDEN,
+  HIDDEN_COMMENT_STATES,
   type CommentPage as CommentWithHistory,
   type CommentShown,
   type CommentState,
   type ProposalRow,
 } from '#governance';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isAboutReader } from '../../proposals/pages/state.ts';
 
@@ -17,7 +17,7 @@ interface Props<C = CommentShown> {
 }
 
 const pathOf = ({ proposal, key }: CommentShown): string => `/proposals/${proposal}/comments/${key}`;
-const isHidden = ({ state }: CommentShown): boolean => HIDDEN.includes(state as CommentState);
+const isHidden = ({ state }: CommentShown): boolean => HIDDEN_COMMENT_STATES.includes(state as CommentState);
 
 const LINKS = [
   ['edit', '/edit'],
@@ -27,10 +27,10 @@ const LINKS = [
   ['decide', ''],
 ] as const;
 
-type Possible = Partial<Record<(typeof LINKS)[number][0], boolean>>;
+type CommentActions = Partial<Record<(typeof LINKS)[number][0], boolean>>;
 
 /** Chooses which action links to offer the reader. The decider still checks each command. */
-function possibleWith({ visit, row, one }: Props): Possible {
+function availableCommentActions({ visit, row, one }: Props): CommentActions {
   const { viewer, isPast } = visit;
   if (isPast || viewer.person === undefined || one.state === 'withdrawn') return {};
   const isOwn = one.author === viewer.person;
@@ -45,7 +45,7 @@ function possibleWith({ visit, row, one }: Props): Possible {
   };
 }
 
-function Links({ possible, visit, one }: Props & { readonly possible: Possible }) {
+function CommentActionLinks({ possible, visit, one }: Props & { readonly possible: CommentActions }) {
   const links = LINKS.filter(([act]) => possible[act]);
   return links.length === 0 ? null : (
     <p class="comment-links">
@@ -56,12 +56,12 @@ function Links({ possible, visit, one }: Props & { readonly possible: Possible }
   );
 }
 
-function Text({ visit, one }: Props) {
+function CommentText({ visit, one }: Props) {
   const { withdrawn, hidden, moderation } = visit.words.decisions;
   const { text, hiddenBy, reason, state } = one;
   return (
     <>
-      {text !== null && <Written>{text}</Written>}
+      {text !== null && <UserText>{text}</UserText>}
       {state === 'withdrawn' && <p class="soft">{withdrawn}</p>}
       {isHidden(one) && (
         <p class="soft">
@@ -75,7 +75,7 @@ function Text({ visit, one }: Props) {
 }
 
 /** A comment as it appears in a list. */
-export function Said(props: Props) {
+export function CommentListItem(props: Props) {
   const { visit, one } = props;
   return (
     <>
@@ -84,8 +84,8 @@ export function Said(props: Props) {
         <a href={visit.to(pathOf(one))}>{visit.say.dayAndTime(one.madeAt)}</a>
         {one.editedAt !== null && `, ${visit.words.decisions.moderation.edited}`}
       </span>
-      <Text {...props} />
-      <Links {...props} possible={possibleWith(props)} />
+      <CommentText {...props} />
+      <CommentActionLinks {...props} possible={availableCommentActions(props)} />
     </>
   );
 }
@@ -95,11 +95,11 @@ function Appeal(props: Props) {
   const { moderation } = visit.words.decisions;
   const { state, appeal, decidedBy, decisionReason } = one;
   if (state !== 'appealed' && state !== 'upheld' && state !== 'restored') return null;
-  const mayDecide = possibleWith(props).decide;
+  const mayDecide = availableCommentActions(props).decide;
   return (
     <section class={mayDecide ? 'yours' : undefined}>
       <h2>{moderation.statement}</h2>
-      {appeal !== null && <Written>“{appeal}”</Written>}
+      {appeal !== null && <UserText>“{appeal}”</UserText>}
       <p>
         {state === 'appealed'
           ? moderation.appealed
@@ -133,8 +133,8 @@ export function CommentPage(props: Props<CommentWithHistory>) {
       </h1>
       <section>
         <p class="soft">{visit.say.dayAndTime(one.editedAt ?? one.madeAt)}</p>
-        <Text {...props} />
-        <Links {...props} possible={{ ...possibleWith(props), decide: false }} />
+        <CommentText {...props} />
+        <CommentActionLinks {...props} possible={{ ...availableCommentActions(props), decide: false }} />
       </section>
       <Appeal {...props} />
       {earlier.length > 0 && (
@@ -144,7 +144,7 @@ export function CommentPage(props: Props<CommentWithHistory>) {
             {earlier.map(({ text, writtenAt }) => (
               <li>
                 <span>{visit.say.dayAndTime(writtenAt)}</span>
-                <Written>{text}</Written>
+                <UserText>{text}</UserText>
               </li>
             ))}
           </ol>

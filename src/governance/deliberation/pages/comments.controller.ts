@@ -1,13 +1,19 @@
 // Serves a comment's page, and loads comments for that page and for the proposal's page.
 import { Controller, Injectable } from '@nestjs/common';
 import { Disclosures } from '#community/services';
-import { authorsInConfidence, commentOn, commentsOn, commentsView, type CommentsRead } from '#governance';
+import {
+  authorsOfRestrictedText,
+  findCommentWithHistory,
+  listComments,
+  commentsView,
+  type CommentsRead,
+} from '#governance';
 import { notFound, Views, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CommentPage } from './comment.page.tsx';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 
 const pageAfter = (after: string | undefined) => ({ limit: 100, ...(after === undefined ? {} : { after }) });
 
@@ -24,15 +30,15 @@ export class CommentReader {
 
   async all(visit: Visit, proposal: string) {
     const read = await this.read(visit);
-    const page = commentsOn(read, proposal, pageAfter(visit.query['comments']));
-    await this.disclosures.record(visit.viewer, 'comment', authorsInConfidence(read, page.rows));
+    const page = listComments(read, proposal, pageAfter(visit.query['comments']));
+    await this.disclosures.record(visit.viewer, 'comment', authorsOfRestrictedText(read, page.rows));
     return page;
   }
 
   async one(visit: Visit, proposal: string, id: string) {
     const read = await this.read(visit);
-    const one = commentOn(read, proposal, id, pageAfter(visit.query['after'])) ?? notFound('comment', id);
-    await this.disclosures.record(visit.viewer, 'comment', authorsInConfidence(read, [one]));
+    const one = findCommentWithHistory(read, proposal, id, pageAfter(visit.query['after'])) ?? notFound('comment', id);
+    await this.disclosures.record(visit.viewer, 'comment', authorsOfRestrictedText(read, [one]));
     return one;
   }
 
@@ -52,7 +58,7 @@ export class CommentPages {
 
   @Page(':comment')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const { row } = await theProposal(visit);
+    const { row } = await loadProposalSubject(visit);
     const one = await this.comments.one(visit, row.key, visit.params['comment'] ?? '');
     return this.pages.show(visit, {
       title: visit.words.decisions.moderation.title(visit.name(one.author)),

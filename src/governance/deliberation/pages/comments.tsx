@@ -1,15 +1,15 @@
 // The comments on a proposal, with replies nested under the comment they answer.
 import type { CommentShown } from '#governance';
 import { Field, PostForm } from '#web/kit/form.tsx';
-import { Said } from './comment.page.tsx';
+import { CommentListItem } from './comment.page.tsx';
 import type { ProposalProps } from '../../proposals/pages/proposal.ts';
 
-interface CommentSeen extends CommentShown {
+interface CommentThread extends CommentShown {
   readonly answers: readonly CommentShown[];
 }
 
 /** Threads are one level deep: replies to replies are listed, in order, under the thread's first comment. */
-function threaded(rows: readonly CommentShown[]): CommentSeen[] {
+function groupIntoThreads(rows: readonly CommentShown[]): CommentThread[] {
   const firstOf = new Map<string, string>();
   for (const { key, replyTo } of rows) firstOf.set(key, replyTo === null ? key : (firstOf.get(replyTo) ?? key));
   return rows
@@ -33,14 +33,14 @@ export function Comments({ visit, seen: { row, comments, moreComments, possible 
       <h2>{decisions.comments}</h2>
       {comments.length === 0 && <p class="soft">{decisions.noComments}</p>}
       <ol class="talk">
-        {threaded(comments).map((one) => (
+        {groupIntoThreads(comments).map((one) => (
           <li id={`c-${one.key}`}>
-            <Said visit={visit} row={row} one={one} />
+            <CommentListItem visit={visit} row={row} one={one} />
             {one.answers.length > 0 && (
               <ol class="talk">
                 {one.answers.map((answer) => (
                   <li id={`c-${answer.key}`}>
-                    <Said visit={visit} row={row} one={answer} />
+                    <CommentListItem visit={visit} row={row} one={answer} />
                   </li>
                 ))}
               </ol>

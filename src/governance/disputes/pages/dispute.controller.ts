@@ -1,18 +1,18 @@
 // Serves a dispute's page, including the form on which arbiters rule.
 import { Controller } from '@nestjs/common';
 import { GiveOpinion } from '../../commands/index.ts';
-import { BALLOTS_KEY, disputeShown, disputesView, protocolStatus, recount, type Recount } from '#governance';
+import { BALLOTS_KEY, findDispute, disputesView, protocolStatusView, recountInquiry, type Recount } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, notFound, Secrets, SeeOther, Views, type Html } from '#http';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { DisputePage } from './dispute.page.tsx';
-import { ownClaim, pathOf, stageOf } from './dispute.ts';
+import { findOwnDisputeClaim, disputePathOf, disputeStageOf } from './dispute.ts';
 
-const CLAIMS_ON_A_PAGE = 20;
+const CLAIMS_PER_PAGE = 20;
 
 @Controller('proposals/:proposal/disputes')
 export class DisputePages {
@@ -27,35 +27,35 @@ export class DisputePages {
 
   @Page('')
   async list(@Visiting() visit: Visit): Promise<SeeOther> {
-    return new SeeOther(`${visit.to((await theProposal(visit)).href)}#disputes`);
+    return new SeeOther(`${visit.to((await loadProposalSubject(visit)).href)}#disputes`);
   }
 
   @Page(':dispute')
   async dispute(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const { row: vote, href } = await theProposal(visit);
+    const { row: vote, href } = await loadProposalSubject(visit);
     const id = visit.params['dispute'] ?? '';
     const tables = await visit.read(disputesView);
-    const dispute = disputeShown(tables, this.secrets, vote.key, id);
+    const dispute = findDispute(tables, this.secrets, vote.key, id);
     // A reader who is browsing the past may go back to before the dispute was opened.
     if (!dispute) return visit.isPast ? new SeeOther(visit.to(href)) : notFound('dispute', id);
     const opened = tables.opening.get(id)?.since;
-    if (opened === undefined) return new SeeOther(visit.to(pathOf(dispute)));
+    if (opened === undefined) return new SeeOther(visit.to(disputePathOf(dispute)));
 
     // The proposal may have been voted on again since, so the count is read as of the dispute's opening.
-    const then = await this.views.read(protocolStatus, { asOf: opened, waitFor: opened });
+    const then = await this.views.read(protocolStatusView, { asOf: opened, waitFor: opened });
     const after = visit.query['after'];
     const seen = {
       visit,
       vote,
       dispute,
-      stage: stageOf(dispute, vote),
+      stage: disputeStageOf(dispute, vote),
       opened,
       disputed: then.tables.proposal.get(vote.key) ?? vote,
       recount: await this.recountAt(visit, vote.key, opened),
-      history: await this.histories.of(visit, { about: vote.key }),
-      own: ownClaim(visit, tables, vote.key, dispute.round),
-      joined: tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_ON_A_PAGE, ...(after && { after }) }),
+      history: await this.histories.load(visit, { about: vote.key }),
+      own: findOwnDisputeClaim(visit, tables, vote.key, dispute.round),
+      joined: tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) }),
     };
     return this.pages.show(visit, {
       title: visit.words.disputes.about(vote.title),
@@ -74,6 +74,6 @@ export class DisputePages {
   private async recountAt({ viewer }: Visit, proposal: string, asOf: number): Promise<Recount | undefined> {
     if (!viewer.member || viewer.person === undefined) return undefined;
     const asked = { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) };
-    return this.inquiries.answer(recount, asked, { by: viewer.person, asOf });
+    return this.inquiries.answer(recountInquiry, asked, { by: viewer.person, asOf });
   }
 }

@@ -2,7 +2,7 @@
 import { CorrectDispute, OpenDispute } from '../../commands/index.ts';
 import {
   disputesView,
-  leastAffected,
+  fewestBallotsToChangeOutcome,
   REMEDIES,
   type Certificate,
   type DisputeRow,
@@ -11,22 +11,22 @@ import {
 } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
-import { disputesAbout, pathOf } from './dispute.ts';
+import { disputesAbout, disputePathOf } from './dispute.ts';
 import { WhoWouldRule } from './on-proposal.page.tsx';
 
 /** The remedies that can still be requested. A vote is recounted only once. */
 const remediesLeft = (disputes: readonly DisputeRow[]): readonly Remedy[] =>
   disputes.some(({ remedy, state }) => remedy === 'recount' && state === 'upheld') ? ['annul'] : REMEDIES;
 
-async function theVote(visit: Visit) {
-  const subject = await theProposal(visit);
+async function loadDisputedVote(visit: Visit) {
+  const subject = await loadProposalSubject(visit);
   const { row } = subject;
   const { disputes: words } = visit.words;
   const disputes = disputesAbout(await visit.read(disputesView), row.key).filter(({ round }) => round === row.round);
   const joined = visit.viewer.member ? disputes.find(({ key }) => key === visit.query['join']) : undefined;
-  const least = row.certificate === null ? undefined : leastAffected(row.certificate as Certificate);
+  const least = row.certificate === null ? undefined : fewestBallotsToChangeOutcome(row.certificate as Certificate);
   const details = (
     <>
       {joined ? <p>{words.joining(visit.name(joined.by))}</p> : <WhoWouldRule visit={visit} vote={row} />}
@@ -39,7 +39,7 @@ async function theVote(visit: Visit) {
 export const disputeForm = commandForm(OpenDispute, {
   path: 'proposals/:proposal/dispute',
   section: 'decisions',
-  subject: theVote,
+  subject: loadDisputedVote,
   text: (words) => words.disputes.open,
   pickers: {
     remedy: ({ words }, _, { remedies }) =>
@@ -62,19 +62,19 @@ export const disputeForm = commandForm(OpenDispute, {
   next: ({ proposal }, { id }) => `/proposals/${proposal}/disputes/${id}`,
 });
 
-async function theClaim(visit: Visit) {
-  const { title, row } = await theProposal(visit);
+async function loadDisputeClaim(visit: Visit) {
+  const { title, row } = await loadProposalSubject(visit);
   const id = visit.params['dispute'] ?? '';
   const claim = (await visit.read(disputesView)).dispute.get(id);
   if (claim?.proposal !== row.key || !(visit.viewer.member || claim.by === visit.viewer.person))
     return notFound('dispute', id);
-  return { title, href: pathOf(claim), claim };
+  return { title, href: disputePathOf(claim), claim };
 }
 
 export const correctionForm = commandForm(CorrectDispute, {
   path: 'proposals/:proposal/disputes/:dispute/correction',
   section: 'decisions',
-  subject: theClaim,
+  subject: loadDisputeClaim,
   text: ({ disputes: { correct, open } }) => ({
     ...correct,
     fields: { reasons: open.fields.reasons, affected: open.fields.affected },

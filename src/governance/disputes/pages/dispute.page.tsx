@@ -1,7 +1,7 @@
 // A dispute's page: the complaint, the disputed count, the arbiters and their ruling.
 import {
   FINDINGS,
-  leastAffected,
+  fewestBallotsToChangeOutcome,
   type Certificate,
   type DisputeRow,
   type DisputeShown,
@@ -14,20 +14,20 @@ import {
 } from '#governance';
 import type { Page } from '#runtime';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
-import { Figures } from '../../voting/pages/count.page.tsx';
+import { CountTable } from '../../voting/pages/count.page.tsx';
 import { disputableUntil } from '../../proposals/pages/state.ts';
-import { Field, Mend, PostForm, Radios } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
-import type { Told } from '#history/record/pages/histories.ts';
+import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import type { HistoryLines } from '#history/record/pages/histories.ts';
 import { History } from '#history/record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
-import { pathOf, remedyOf, type Stage } from './dispute.ts';
+import { disputePathOf, remedyOutcomeOf, type DisputeStage } from './dispute.ts';
 
-interface Seen {
+interface DisputePageProps {
   readonly visit: Visit;
   readonly vote: ProposalRow;
   readonly dispute: DisputeShown;
-  readonly stage: Stage;
+  readonly stage: DisputeStage;
   /** The log position at which the dispute was opened. `disputed` is the proposal as of that position. */
   readonly opened: number;
   readonly disputed: ProposalRow;
@@ -35,26 +35,26 @@ interface Seen {
   /** The reader's claim on the same vote, which may belong to another dispute. */
   readonly own: DisputeRow | undefined;
   readonly joined: Page<DisputeRow>;
-  readonly history: Told;
+  readonly history: HistoryLines;
 }
 
 const panelOf = ({ lot }: DisputeShown) => lot as Panel | null;
 const opinionsOf = ({ opinions }: DisputeShown) => opinions as readonly Opinion[];
-const isBeingHeard = ({ visit, stage, dispute }: Seen): boolean =>
+const isBeingHeard = ({ visit, stage, dispute }: DisputePageProps): boolean =>
   !visit.isPast && stage === 'open' && visit.now < dispute.until;
-const isDrawn = ({ visit: { viewer }, dispute }: Seen): boolean =>
+const isReaderOnPanel = ({ visit: { viewer }, dispute }: DisputePageProps): boolean =>
   panelOf(dispute)?.arbiters.some((one) => one === viewer.person) ?? false;
 
-function mayRule(seen: Seen): boolean {
+function mayRule(seen: DisputePageProps): boolean {
   const office = panelOf(seen.dispute)?.office ?? 'arbiter';
-  return isBeingHeard(seen) && isDrawn(seen) && seen.visit.viewer.roles.includes(office);
+  return isBeingHeard(seen) && isReaderOnPanel(seen) && seen.visit.viewer.roles.includes(office);
 }
 
-function Standing({ visit, vote, dispute, disputed, stage }: Seen) {
+function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePageProps) {
   const { disputes: words } = visit.words;
   const next =
     stage === 'upheld'
-      ? words.remedied[remedyOf(dispute, disputed.certificate as Certificate)]
+      ? words.remedied[remedyOutcomeOf(dispute, disputed.certificate as Certificate)]
       : words.stage[stage].next;
   return (
     <>
@@ -75,30 +75,30 @@ function Standing({ visit, vote, dispute, disputed, stage }: Seen) {
   );
 }
 
-type Said = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
+type ClaimSummary = Pick<DisputeShown, 'by' | 'openedAt' | 'affected' | 'reasons'>;
 
-function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: Said }) {
+function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimSummary }) {
   const { words, say } = visit;
   return (
     <div class="dispute-voice">
       <p>
         <b>{visit.nameFirst(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
       </p>
-      <Written>{claim.reasons ?? words.disputes.erased}</Written>
+      <UserText>{claim.reasons ?? words.disputes.erased}</UserText>
       <p class="soft">{words.disputes.affected(claim.affected, say.number(claim.affected))}</p>
     </div>
   );
 }
 
-function Complaint(seen: Seen) {
+function Complaint(seen: DisputePageProps) {
   const { visit, vote, dispute, joined, own } = seen;
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
-  const mine = own && pathOf(own) === pathOf(dispute) ? own : undefined;
+  const mine = own && disputePathOf(own) === disputePathOf(dispute) ? own : undefined;
   if (!member && !mine) return null;
-  const opened = (claim: DisputeRow): Said => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
+  const opened = (claim: DisputeRow): ClaimSummary => ({ ...claim, reasons: visit.open(claim.reasons) ?? null });
   const claims = member ? [dispute, ...joined.rows.map(opened)] : mine ? [opened(mine)] : [];
-  const mayJoin = isBeingHeard(seen) && !own && !isDrawn(seen) && disputableUntil(visit, vote) !== null;
+  const mayJoin = isBeingHeard(seen) && !own && !isReaderOnPanel(seen) && disputableUntil(visit, vote) !== null;
   return (
     <section>
       <h2>{words.complaint}</h2>
@@ -111,7 +111,9 @@ function Complaint(seen: Seen) {
       ))}
       <p class="foot">
         {member && joined.next !== undefined && (
-          <a href={visit.to(`${pathOf(dispute)}?after=${encodeURIComponent(joined.next)}`)}>{words.moreClaims}</a>
+          <a href={visit.to(`${disputePathOf(dispute)}?after=${encodeURIComponent(joined.next)}`)}>
+            {words.moreClaims}
+          </a>
         )}
         {mine && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
           <a class="btn line" href={`/proposals/${vote.key}/disputes/${mine.key}/correction`}>
@@ -125,7 +127,7 @@ function Complaint(seen: Seen) {
         )}
         {member && (
           <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>
-            {isBeingHeard(seen) && !mine && !isDrawn(seen) ? words.reply : words.replies}
+            {isBeingHeard(seen) && !mine && !isReaderOnPanel(seen) ? words.reply : words.replies}
           </a>
         )}
       </p>
@@ -133,10 +135,10 @@ function Complaint(seen: Seen) {
   );
 }
 
-function Count({ visit, vote, dispute, disputed, recount, opened }: Seen) {
+function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: DisputePageProps) {
   const { disputes: words, decisions } = visit.words;
   const certificate = disputed.certificate as Certificate;
-  const least = leastAffected(certificate);
+  const least = fewestBallotsToChangeOutcome(certificate);
   const isLatest = vote.round === dispute.round;
   const steps = `/proposals/${vote.key}/recount`;
   return (
@@ -147,7 +149,7 @@ function Count({ visit, vote, dispute, disputed, recount, opened }: Seen) {
         {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[certificate.outcome]}{' '}
         {least !== undefined && words.margin(least, visit.say.number(least))}
       </p>
-      <Figures visit={visit} row={disputed} certificate={certificate} recount={recount} />
+      <CountTable visit={visit} row={disputed} certificate={certificate} recount={recount} />
       {recount && (
         <p>
           <b>{recount.agrees ? words.agrees : words.differs}</b>
@@ -160,7 +162,7 @@ function Count({ visit, vote, dispute, disputed, recount, opened }: Seen) {
   );
 }
 
-function Arbiters({ visit, dispute, stage }: Seen) {
+function Arbiters({ visit, dispute, stage }: DisputePageProps) {
   const { disputes: words } = visit.words;
   const panel = panelOf(dispute);
   if (panel?.arbiters.length === 0) return null;
@@ -176,7 +178,7 @@ function Arbiters({ visit, dispute, stage }: Seen) {
             <p>
               <b>{visit.nameFirst(arbiter)}</b> {opinion ? words.finds[opinion.finding] : silent}
             </p>
-            {opinion && <Written>{opinion.reasons}</Written>}
+            {opinion && <UserText>{opinion.reasons}</UserText>}
             {opinion && <p class="soft">{visit.say.dayAndTime(opinion.at)}</p>}
           </div>
         );
@@ -185,7 +187,7 @@ function Arbiters({ visit, dispute, stage }: Seen) {
   );
 }
 
-function OpinionForm({ visit, dispute }: Seen) {
+function OpinionForm({ visit, dispute }: DisputePageProps) {
   const { opinion: words } = visit.words.disputes;
   const given = opinionsOf(dispute).find(({ arbiter }) => arbiter === visit.viewer.person);
   const isOutdated = given && dispute.joinedAt !== null && given.at < dispute.joinedAt;
@@ -193,7 +195,7 @@ function OpinionForm({ visit, dispute }: Seen) {
     <section id="opinion">
       <h2>{given ? words.change : words.title}</h2>
       {isOutdated && <p class="wait">{words.joinedSince}</p>}
-      <PostForm action={`${pathOf(dispute)}/opinions`}>
+      <PostForm action={`${disputePathOf(dispute)}/opinions`}>
         <Radios
           visit={visit}
           name="finding"
@@ -223,7 +225,7 @@ function OpinionForm({ visit, dispute }: Seen) {
   );
 }
 
-export function DisputePage(seen: Seen) {
+export function DisputePage(seen: DisputePageProps) {
   const { visit, vote } = seen;
   const { disputes: words } = visit.words;
   const { member } = visit.viewer;
@@ -232,9 +234,9 @@ export function DisputePage(seen: Seen) {
       <p class="when">
         <a href={visit.to(`/proposals/${vote.key}`)}>{vote.title}</a>
       </p>
-      <Standing {...seen} />
+      <DisputeStatus {...seen} />
       {!member && <p class="soft">{words.membersOnly}</p>}
-      <Mend visit={visit} labels={{ finding: words.opinion.finding, reasons: words.opinion.reasons }} />
+      <ErrorSummary visit={visit} labels={{ finding: words.opinion.finding, reasons: words.opinion.reasons }} />
       {mayRule(seen) && (
         <p class="wait">
           <a href="#opinion">{words.opinion.drawn}</a>
@@ -243,7 +245,7 @@ export function DisputePage(seen: Seen) {
       <div class="two">
         <div>
           <Complaint {...seen} />
-          <Count {...seen} />
+          <DisputedCount {...seen} />
         </div>
         <div>
           {member && <Arbiters {...seen} />}

@@ -1,10 +1,10 @@
 // Look-ups for the dispute pages: the reader's claim, a dispute's stage, and who could rule on it. Pure.
 import {
   BENCHES,
-  concerns,
-  doneBy,
+  measureConcerns,
+  effectOfResult,
   partiesConcernedBy,
-  type Aftermath,
+  type EnactmentDelays,
   type Bench,
   type Certificate,
   type DisputeRow,
@@ -21,7 +21,7 @@ import type { Words } from '#web/words';
 type Claim = Pick<DisputeRow, 'key' | 'proposal' | 'heardIn'>;
 
 /** A claim that joined a dispute is shown on that dispute's page. */
-export const pathOf = ({ proposal, key, heardIn }: Claim): string =>
+export const disputePathOf = ({ proposal, key, heardIn }: Claim): string =>
   `/proposals/${proposal}/disputes/${heardIn ?? key}`;
 
 /** A proposal's disputes, oldest first. Claims that joined an existing dispute are left out. */
@@ -29,7 +29,7 @@ export const disputesAbout = ({ opening, dispute }: DisputeTables, proposal: str
   [...opening.scan({ proposal })].flatMap(({ key }) => dispute.get(key) ?? []);
 
 /** Finds the reader's claim. Each person has at most one claim per vote. */
-export function ownClaim(
+export function findOwnDisputeClaim(
   { viewer: { person } }: Visit,
   { dispute }: DisputeTables,
   proposal: string,
@@ -39,35 +39,35 @@ export function ownClaim(
   return [...dispute.scan({ proposal, by: person })].find((one) => one.round === round);
 }
 
-export type Stage = keyof Words['disputes']['stage'];
+export type DisputeStage = keyof Words['disputes']['stage'];
 
-export function stageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote: ProposalRow): Stage {
+export function disputeStageOf({ state, round, lot }: Omit<DisputeRow, 'reasons'>, vote: ProposalRow): DisputeStage {
   if (state === 'upheld' || state === 'rejected') return state;
   if (state === 'lapsed') return (lot as Panel | null)?.arbiters.length === 0 ? 'unheard' : 'lapsed';
   return vote.state === 'annulled' || vote.round !== round ? 'overtaken' : 'open';
 }
 
 /** Why a decided vote cannot be disputed. Returns undefined if it still can be, or if there is no result to dispute. */
-export function whyClosed(visit: Visit, vote: ProposalRow): 'noTime' | 'notClose' | 'over' | undefined {
+export function whyCannotDispute(visit: Visit, vote: ProposalRow): 'noTime' | 'notClose' | 'over' | undefined {
   if (vote.certificate === null || vote.state === 'annulled' || disputableUntil(visit, vote) !== null) return undefined;
-  if (!(vote.aftermath as Aftermath | null)?.disputes) return 'noTime';
+  if (!(vote.aftermath as EnactmentDelays | null)?.disputes) return 'noTime';
   return vote.contestableUntil === null ? 'notClose' : 'over';
 }
 
 /** The outcome of an upheld dispute's remedy. */
-export function remedyOf(
+export function remedyOutcomeOf(
   { remedy, recount }: Pick<DisputeRow, 'remedy' | 'recount'>,
   certificate: Certificate,
 ): keyof Words['disputes']['remedied'] {
   if (remedy === 'annul') return 'annulled';
   if (recount === null) return 'recounting';
   const { agrees, recounted } = recount as RecountOnRecord;
-  if (doneBy(recounted) !== doneBy(certificate)) return 'overturned';
+  if (effectOfResult(recounted) !== effectOfResult(certificate)) return 'overturned';
   return agrees ? 'confirmed' : 'sameOutcome';
 }
 
 /** Who could be drawn to rule if the reader disputed the vote now. Returns undefined if nobody is eligible. */
-export function benchFor(
+export function findEligibleArbiters(
   { people, viewer, now }: Visit,
   vote: ProposalRow,
 ): { readonly office: Bench; readonly candidates: readonly string[] } | undefined {
@@ -76,7 +76,7 @@ export function benchFor(
     [...people.representative.scan({ party })].flatMap(({ person, until }) => (until > now ? person : [])),
   );
   const isImpartial = (person: string): boolean =>
-    person !== viewer.person && person !== vote.proposer && !concerns(measure, person, representatives);
+    person !== viewer.person && person !== vote.proposer && !measureConcerns(measure, person, representatives);
   return BENCHES.map((office) => ({
     office,
     candidates: [...people.role.scan({ role: office })].flatMap(({ person, resting }) =>

@@ -1,8 +1,15 @@
 // The disputes section of a proposal's page: existing disputes, who would rule on a new one, and a link to open it.
-import { disputesView, isOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
+import { disputesView, isVotingOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
 import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
 import type { Visit } from '#web/visit.ts';
-import { benchFor, disputesAbout, ownClaim, pathOf, stageOf, whyClosed } from './dispute.ts';
+import {
+  findEligibleArbiters,
+  disputesAbout,
+  findOwnDisputeClaim,
+  disputePathOf,
+  disputeStageOf,
+  whyCannotDispute,
+} from './dispute.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -12,7 +19,7 @@ interface Props {
 /** Each person can dispute a vote only once, so tell them beforehand who would hear the dispute. */
 export function WhoWouldRule({ visit, vote }: Props) {
   const { bench: words } = visit.words.disputes;
-  const bench = benchFor(visit, vote);
+  const bench = findEligibleArbiters(visit, vote);
   if (!bench)
     return (
       <>
@@ -34,14 +41,14 @@ export function WhoWouldRule({ visit, vote }: Props) {
   );
 }
 
-function Offer({ visit, vote }: Props) {
+function OpenDisputeOffer({ visit, vote }: Props) {
   const { words, viewer } = visit;
   if (!viewer.member && !isAboutReader(visit, vote) && viewer.person !== vote.proposer)
     return <p>{words.disputes.whoCan}</p>;
   return (
     <>
       <WhoWouldRule visit={visit} vote={vote} />
-      {benchFor(visit, vote) && (
+      {findEligibleArbiters(visit, vote) && (
         <div class="acts">
           <a class="btn" href={`/proposals/${vote.key}/dispute`}>
             {words.disputes.open.title}
@@ -52,28 +59,28 @@ function Offer({ visit, vote }: Props) {
   );
 }
 
-function Listed({ visit, vote, dispute }: Props & { readonly dispute: DisputeRow }) {
+function DisputeListItem({ visit, vote, dispute }: Props & { readonly dispute: DisputeRow }) {
   const { disputes: words } = visit.words;
   return (
     <li>
-      <a href={visit.to(pathOf(dispute))}>
+      <a href={visit.to(disputePathOf(dispute))}>
         {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}
       </a>
       <span>
-        {visit.name(dispute.by)}, {visit.say.day(dispute.openedAt)} · {words.stage[stageOf(dispute, vote)].name}
+        {visit.name(dispute.by)}, {visit.say.day(dispute.openedAt)} · {words.stage[disputeStageOf(dispute, vote)].name}
       </span>
     </li>
   );
 }
 
-export async function disputesOnProposal(visit: Visit, vote: ProposalRow) {
-  if (vote.round === 0 || (vote.round === 1 && isOpen(vote))) return null;
+export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
+  if (vote.round === 0 || (vote.round === 1 && isVotingOpen(vote))) return null;
   const { disputes: words } = visit.words;
   const tables = await visit.read(disputesView);
-  const own = ownClaim(visit, tables, vote.key, vote.round);
+  const own = findOwnDisputeClaim(visit, tables, vote.key, vote.round);
   const listed = visit.viewer.member ? disputesAbout(tables, vote.key) : [];
   const isOffered = !visit.isPast && !own && disputableUntil(visit, vote) !== null;
-  const closed = own ? undefined : whyClosed(visit, vote);
+  const closed = own ? undefined : whyCannotDispute(visit, vote);
   if (listed.length === 0 && !own && !isOffered && !closed) return null;
   return (
     <section id="disputes">
@@ -81,18 +88,18 @@ export async function disputesOnProposal(visit: Visit, vote: ProposalRow) {
       {listed.length > 0 && (
         <ul class="news">
           {listed.map((dispute) => (
-            <Listed visit={visit} vote={vote} dispute={dispute} />
+            <DisputeListItem visit={visit} vote={vote} dispute={dispute} />
           ))}
         </ul>
       )}
       {own && (
         <div class="acts">
-          <a class="btn line" href={visit.to(pathOf(own))}>
+          <a class="btn line" href={visit.to(disputePathOf(own))}>
             {words.yours}
           </a>
         </div>
       )}
-      {isOffered && <Offer visit={visit} vote={vote} />}
+      {isOffered && <OpenDisputeOffer visit={visit} vote={vote} />}
       {closed && (
         <p>
           {words.closed[closed]} <a href={`${visit.to('/charter')}#contest`}>{words.closed.rule}</a>

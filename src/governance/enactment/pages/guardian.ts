@@ -6,7 +6,7 @@ export const actsAsGuardian = ({ viewer, isPast }: Visit): boolean => !isPast &&
 export const mayPropose = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.member;
 
 /** The URL of the proposal form, with the kind and subject preselected. */
-export const proposing = (chosen: Readonly<Record<string, string>>): string =>
+export const newProposalPath = (chosen: Readonly<Record<string, string>>): string =>
   `/proposals/new?${new URLSearchParams(chosen).toString()}`;
 
 /** The initial values of a barrier form. */
@@ -21,8 +21,8 @@ export function draftAsQuery({ materials = [], parties = [], title = '' }: Barri
   return Object.fromEntries(Object.entries(fields).filter(([, text]) => text !== ''));
 }
 
-export const orderingBarrier = (draft: BarrierDraft): string =>
+export const orderBarrierPath = (draft: BarrierDraft): string =>
   `/barriers/new?${new URLSearchParams(draftAsQuery(draft)).toString()}`;
 
 /** Parses a comma-separated query value, as in `materials=glass,copper`. */
-export const listIn = (text = ''): string[] => [...new Set(text.split(',').filter(Boolean))];
+export const parseQueryList = (text = ''): string[] => [...new Set(text.split(',').filter(Boolean))];

@@ -1,6 +1,6 @@
 // The section of a proposal's page that lists its vetoes and links guardians to the veto form.
 import type { ProposalRow, VetoShown } from '#governance';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { Visit } from '#web/visit.ts';
 
 export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: ProposalRow }) {
@@ -24,7 +24,7 @@ export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: Pr
           <p>
             <b>{guardians.veto.fields.ground.options[ground]}</b>
           </p>
-          <Written>{reasons}</Written>
+          <UserText>{reasons}</UserText>
           <p class="soft">{guardians.vetoedBy(visit.name(guardian), visit.when(at))}</p>
         </>
       ))}

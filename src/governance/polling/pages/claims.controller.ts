@@ -3,11 +3,11 @@ import { Controller } from '@nestjs/common';
 import { communityRejections, type Somebody } from '#community';
 import {
   claimStateIn,
-  mayFindOn,
+  mayRuleOnClaim,
   pollingView,
-  presentVote,
-  proposalFor,
-  protocolStatus,
+  currentVoteKey,
+  findVisibleProposal,
+  protocolStatusView,
   type FindingShown,
 } from '#governance';
 import { FindOnClaim } from '../../commands/index.ts';
@@ -19,7 +19,7 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { ClaimsPage } from './claims.page.tsx';
 
-const MOST = 200;
+const MAX_CLAIMS = 200;
 
 @Controller('proposals/:proposal/claims')
 export class ClaimPages {
@@ -34,10 +34,10 @@ export class ClaimPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, params, open, words } = visit;
     if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
-    const [votes, polling] = [await visit.read(protocolStatus), await visit.read(pollingView)];
+    const [votes, polling] = [await visit.read(protocolStatusView), await visit.read(pollingView)];
     const id = params['proposal'] ?? '';
-    const row = proposalFor(votes, viewer, id) ?? notFound('proposal', id);
-    const { rows } = polling.claim.list({ where: { vote: presentVote(row) }, limit: MOST });
+    const row = findVisibleProposal(votes, viewer, id) ?? notFound('proposal', id);
+    const { rows } = polling.claim.list({ where: { vote: currentVoteKey(row) }, limit: MAX_CLAIMS });
     // Claims are confidential, so record who reads them, as the API does.
     await this.disclosures.record(
       viewer,
@@ -48,7 +48,7 @@ export class ClaimPages {
       voter: claim.voter,
       castAt: claim.castAt,
       state: claimStateIn(row, claim),
-      mayFind: mayFindOn(votes, row, claim, viewer as Somebody),
+      mayFind: mayRuleOnClaim(votes, row, claim, viewer as Somebody),
       grounds: open(claim.grounds),
       findings: (claim.findings as readonly FindingShown[]).map(({ steward, finding, reason }) => ({
         steward,

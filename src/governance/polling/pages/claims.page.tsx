@@ -1,11 +1,11 @@
 // Lists the people who voted without being on the roll, with their reasons why they belong on it.
 import type { ClaimState, ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export interface ClaimSeen {
+export interface ClaimOnPage {
   readonly voter: string;
   readonly castAt: Instant;
   readonly state: ClaimState;
@@ -22,7 +22,7 @@ function Claim({
 }: {
   readonly visit: Visit;
   readonly proposal: string;
-  readonly claim: ClaimSeen;
+  readonly claim: ClaimOnPage;
 }) {
   const {
     words: {
@@ -34,12 +34,12 @@ function Claim({
     params,
   } = visit;
   const { voter, castAt, state, grounds, findings, mayFind } = claim;
-  const isAsked = mayFind && !isPast;
-  const isReturned = refused !== undefined && params['voter'] === voter;
+  const showsForm = mayFind && !isPast;
+  const wasRefused = refused !== undefined && params['voter'] === voter;
   return (
-    <section class={isAsked ? 'yours' : undefined}>
+    <section class={showsForm ? 'yours' : undefined}>
       <h2>{visit.name(voter)}</h2>
-      <Written>{grounds === undefined ? words.lost : people.said(grounds)}</Written>
+      <UserText>{grounds === undefined ? words.lost : people.said(grounds)}</UserText>
       <p class="soft">
         {words.voted(visit.when(castAt))}. {words.state[state]}
       </p>
@@ -50,8 +50,8 @@ function Claim({
           ))}
         </ul>
       )}
-      {isReturned && <Mend visit={visit} labels={{ reason: words.why }} />}
-      {isAsked && (
+      {wasRefused && <ErrorSummary visit={visit} labels={{ reason: words.why }} />}
+      {showsForm && (
         <PostForm action={`/proposals/${proposal}/claims/${voter}/findings`}>
           <Field visit={visit} name="reason" label={words.why} hint={words.whyHint} rows={2} required />
           <div class="acts">
@@ -75,7 +75,7 @@ export function ClaimsPage({
 }: {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  readonly claims: readonly ClaimSeen[];
+  readonly claims: readonly ClaimOnPage[];
 }) {
   const { claims: words } = visit.words.standing;
   const [who, what] = words.headline(claims.length);

@@ -1,5 +1,5 @@
 // The search box above a list of people.
-import { searchIn } from '#web/kit/find.tsx';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -11,9 +11,9 @@ interface Props {
   readonly most: number;
 }
 
-export function FindForm({ visit, label, found, most }: Props) {
+export function PeopleSearchForm({ visit, label, found, most }: Props) {
   const words = visit.words.polling.search;
-  const search = searchIn(visit);
+  const search = searchQueryOf(visit);
   return (
     <>
       <form action={visit.path} role="search" class="lookup">

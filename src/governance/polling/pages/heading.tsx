@@ -2,7 +2,7 @@
 import type { Subject } from '#web/command-form/form.page.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export const Heading = ({
+export const SubpageHeading = ({
   visit,
   of,
   title,

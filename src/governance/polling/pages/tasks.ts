@@ -1,7 +1,7 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
-import { pollingView, presentVote, protocolStatus, VOTING_STATES } from '#governance';
+import { pollingView, currentVoteKey, protocolStatusView, VOTING_STATES } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
-import { tasksFrom } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { stationsOf, stationsPath } from './papers/station.ts';
 import { objectionsPath } from './roll/open-roll.ts';
@@ -10,10 +10,10 @@ import { releaseKeyPath } from '../../privacy/pages/keys.ts';
 /** One task for each station where the reader has voters to mark or papers to count. */
 async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]> {
   const words = visit.words.polling.tasks;
-  const [{ proposal }, { station }] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
+  const [{ proposal }, { station }] = await Promise.all([visit.read(protocolStatusView), visit.read(pollingView)]);
   const tasks: Task[] = [];
   for (const row of [...VOTING_STATES, 'canvass'].flatMap((state) => [...proposal.scan({ state })])) {
-    if (station.count({ vote: presentVote(row) }) === 0) continue;
+    if (station.count({ vote: currentVoteKey(row) }) === 0) continue;
     for (const { code, name, href, isMine, marked, papers } of await stationsOf(visit, row)) {
       if (!isMine) continue;
       const task = { href, urgency: 'normal', title: words.station(name, row.title) } as const;
@@ -28,7 +28,7 @@ async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]
 
 export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task[]> {
   const { waits } = visit.words.today;
-  const from = tasksFrom(visit, waiting);
+  const from = taskListMapper(visit, waiting);
   return [
     ...from('keys', 'high', ({ proposal, title, until }) => ({
       href: releaseKeyPath(proposal),

@@ -2,9 +2,9 @@
 // browser.
 import type { ComponentChildren } from 'preact';
 import type { Subject } from '#web/command-form/form.page.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Heading } from '../../polling/pages/heading.tsx';
+import { SubpageHeading } from '../../polling/pages/heading.tsx';
 
 interface Props {
   readonly visit: Visit;
@@ -18,7 +18,7 @@ const KeyPage = ({
   children,
 }: Props & { readonly title: string; readonly children: ComponentChildren }) => (
   <div class="slim procedure">
-    <Heading visit={visit} of={of} title={title} />
+    <SubpageHeading visit={visit} of={of} title={title} />
     {children}
   </div>
 );
@@ -37,7 +37,7 @@ export function MakeKeyPage({ visit, of, hasKey }: Props & { readonly hasKey: bo
       <p>
         {make.how} {hasKey && make.replaces}
       </p>
-      <Mend visit={visit} labels={{ key: make.save }} />
+      <ErrorSummary visit={visit} labels={{ key: make.save }} />
       <NeedsScript visit={visit} />
       <PostForm action={visit.path} data-make-key hidden>
         <input type="hidden" name="key" />
@@ -72,7 +72,7 @@ export function ReleaseKeyPage({ visit, of, publicKey }: Props & { readonly publ
   return (
     <KeyPage visit={visit} of={of} title={release.title}>
       <p>{release.how}</p>
-      <Mend visit={visit} labels={{ privateKey: release.file }} />
+      <ErrorSummary visit={visit} labels={{ privateKey: release.file }} />
       <NeedsScript visit={visit} />
       <PostForm action={visit.path} data-release-key={publicKey} hidden>
         <input type="hidden" name="privateKey" />

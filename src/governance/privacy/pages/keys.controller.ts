@@ -1,15 +1,15 @@
 // Pages on which trustees offer and release their keys.
 import { Controller } from '@nestjs/common';
 import { BringTrusteeKey, ReleaseTrusteeKey } from '../../commands/index.ts';
-import { membersOnly, trusteeRejections } from '#governance';
+import { assertMembersOnly, trusteeRejections } from '#governance';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MakeKeyPage, ReleaseKeyPage } from './key.page.tsx';
-import { keysOffered, trusteesIn } from './keys.ts';
+import { keysOffered, loadVoteTrustees } from './keys.ts';
 
 @Controller('proposals/:proposal/trustee-keys')
 export class TrusteePages {
@@ -20,8 +20,8 @@ export class TrusteePages {
 
   @Page('')
   async make(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    membersOnly(visit.viewer);
-    const of = await theProposal(visit);
+    assertMembersOnly(visit.viewer);
+    const of = await loadProposalSubject(visit);
     if (!visit.refused && (visit.isPast || of.row.state !== 'deliberation')) return new SeeOther(visit.to(of.href));
     const hasKey = (await keysOffered(visit, of.row)).some(({ trustee }) => trustee === visit.viewer.person);
     return this.pages.show(visit, {
@@ -41,8 +41,8 @@ export class TrusteePages {
   @Page('release')
   async choose(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const of = await theProposal(visit);
-    const own = (await trusteesIn(visit, of.row)).find(({ trustee }) => trustee === visit.viewer.person);
+    const of = await loadProposalSubject(visit);
+    const own = (await loadVoteTrustees(visit, of.row)).find(({ trustee }) => trustee === visit.viewer.person);
     if (!own) throw trusteeRejections.NotTheTrustee();
     // The form is not shown until the vote closes, so that nobody releases a key early by mistake.
     const isAwaited = !visit.isPast && of.row.state === 'unsealing' && !own.hasReleased;

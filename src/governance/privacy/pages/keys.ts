@@ -1,9 +1,9 @@
 // The keys that members have offered for a sealed vote.
 import {
-  presentVote,
+  currentVoteKey,
   privacyOf,
   type Measure,
-  SERVICE,
+  SERVICE_TRUSTEE,
   trusteesView,
   type ProposalRow,
   type Sealing,
@@ -21,20 +21,20 @@ export const willBeSealed = ({ community }: Visit, { privacy, title, prose, meas
  */
 export async function keysOffered(visit: Visit, row: ProposalRow): Promise<Trustee[]> {
   const { trusteeKey } = await visit.read(trusteesView);
-  const newest = new Map([...trusteeKey.scan({ vote: presentVote(row) })].map(({ trustee, key }) => [trustee, key]));
+  const newest = new Map([...trusteeKey.scan({ vote: currentVoteKey(row) })].map(({ trustee, key }) => [trustee, key]));
   return [...newest]
     .filter(([trustee]) => visit.people.member.get(trustee)?.status === 'member')
     .map(([trustee, key]) => ({ trustee, key }));
 }
 
 /** The trustees whose keys can open a sealed vote that has been called. Empty if the service opens it alone. */
-export async function trusteesIn(
+export async function loadVoteTrustees(
   visit: Visit,
   row: ProposalRow,
 ): Promise<(Trustee & { readonly hasReleased: boolean })[]> {
   const { trusteeKey } = await visit.read(trusteesView);
   return ((row.sealing as Sealing | null)?.trustees ?? [])
-    .filter(({ trustee }) => trustee !== SERVICE)
+    .filter(({ trustee }) => trustee !== SERVICE_TRUSTEE)
     .map((one) => ({ ...one, hasReleased: Boolean(trusteeKey.get(one.key)?.releasedAt) }));
 }
 

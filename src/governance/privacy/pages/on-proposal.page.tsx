@@ -3,9 +3,9 @@ import { USUAL_PRIVACY } from '#community';
 import type { ProposalRow, Sealing } from '#governance';
 import { maySee } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { keysOffered, makeKeyPath, releaseKeyPath, trusteesIn, willBeSealed } from './keys.ts';
+import { keysOffered, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
 
-async function offers(visit: Visit, row: ProposalRow) {
+async function renderKeyOffers(visit: Visit, row: ProposalRow) {
   const { viewer, community, say } = visit;
   if (!community || !maySee(viewer, ['community']) || !willBeSealed(visit, row)) return null;
   const words = visit.words.polling.trustees;
@@ -30,12 +30,12 @@ async function offers(visit: Visit, row: ProposalRow) {
   );
 }
 
-export async function trusteesOn(visit: Visit, row: ProposalRow) {
-  if (row.state === 'deliberation') return offers(visit, row);
+export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
+  if (row.state === 'deliberation') return renderKeyOffers(visit, row);
   if (row.sealing === null) return null;
   const { viewer, say } = visit;
   const words = visit.words.polling.trustees;
-  const trustees = await trusteesIn(visit, row);
+  const trustees = await loadVoteTrustees(visit, row);
   if (trustees.length === 0) return null;
   const until = row.state === 'unsealing' ? row.unsealingUntil : null;
   const own = trustees.find(({ trustee }) => trustee === viewer.person);

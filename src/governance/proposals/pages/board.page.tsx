@@ -1,57 +1,58 @@
 import type { Outcome } from '#community';
 import {
-  countsCertified,
-  isOpen,
-  proposalCount,
+  certifiedCountsOf,
+  isVotingOpen,
+  countProposals,
   type Certificate,
   type GovernanceTables,
   type ProposalRow,
   type SessionRow,
 } from '#governance';
 import type { Page } from '#runtime';
-import { Find } from '#web/kit/find.tsx';
+import { SearchForm } from '#web/kit/find.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Board, Group, Listed } from './board.ts';
-import { disputeOf, openingOf, stateOf } from './state.ts';
+import type { Board, Group, BoardEntry } from './board.ts';
+import { describeDisputeStatus, describeVoteOpening, describeProposalState } from './state.ts';
 
 /**
  * Summarises a proposal's status in one line. With `tables`, the line also says whether what the proposal enacted is
  * still in force.
  */
-export function lineOf(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
+export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: GovernanceTables): string {
   const { decisions } = visit.words;
   const { say } = visit;
   const { state, closesAt, outcome, certificate } = row;
-  const named = `${stateOf(visit, row, tables)}.`;
-  if (isOpen(row) && closesAt !== null)
-    return `${state === 'voting' ? '' : `${named} `}${decisions.until(visit.deadline(closesAt))}`;
-  if (state === 'frozen') return openingOf(visit, row);
-  if (certificate === null) return `${named} ${decisions.by(visit.name(row.proposer))}, ${say.day(row.draftedAt)}.`;
-  const counts = countsCertified(certificate as Certificate);
+  const stateSentence = `${describeProposalState(visit, row, tables)}.`;
+  if (isVotingOpen(row) && closesAt !== null)
+    return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until(visit.deadline(closesAt))}`;
+  if (state === 'frozen') return describeVoteOpening(visit, row);
+  if (certificate === null)
+    return `${stateSentence} ${decisions.by(visit.name(row.proposer))}, ${say.day(row.draftedAt)}.`;
+  const counts = certifiedCountsOf(certificate as Certificate);
   return [
-    named,
+    stateSentence,
     state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
     'yes' in counts &&
       `${decisions.counted(say.number(counts.yes), say.number(counts.no), say.number(counts.abstain))}.`,
-    disputeOf(visit, row),
+    describeDisputeStatus(visit, row),
   ]
     .filter(Boolean)
     .join(' ');
 }
 
-interface Reading {
+interface BoardContext {
   readonly visit: Visit;
   readonly tables: GovernanceTables;
 }
 
-function Rows({ visit, tables, rows }: Reading & { readonly rows: readonly Listed[] }) {
+function ProposalList({ visit, tables, rows }: BoardContext & { readonly rows: readonly BoardEntry[] }) {
   return (
     <ul class="news">
       {rows.map(({ row, isAwaited }) => (
         <li>
           <a href={visit.to(`/proposals/${row.key}`)}>{row.title}</a>
-          <span>{lineOf(visit, row, tables)}</span>
+          <span>{describeProposalStatus(visit, row, tables)}</span>
           {isAwaited && <span class="wait">{visit.words.decisions.yourVoteMissing}</span>}
         </li>
       ))}
@@ -59,7 +60,7 @@ function Rows({ visit, tables, rows }: Reading & { readonly rows: readonly Liste
   );
 }
 
-function Found({ visit, tables, found: { rows, next } }: Reading & { readonly found: Page<ProposalRow> }) {
+function SearchResults({ visit, tables, found: { rows, next } }: BoardContext & { readonly found: Page<ProposalRow> }) {
   const {
     words: { decisions },
     query,
@@ -72,7 +73,9 @@ function Found({ visit, tables, found: { rows, next } }: Reading & { readonly fo
   return (
     <>
       <h2>{search === '' ? decisions.all : decisions.found(rows.length, search)}</h2>
-      {rows.length > 0 && <Rows visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />}
+      {rows.length > 0 && (
+        <ProposalList visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />
+      )}
       {more !== undefined && (
         <p class="foot">
           <a href={visit.to(more)}>{decisions.more}</a>
@@ -82,22 +85,31 @@ function Found({ visit, tables, found: { rows, next } }: Reading & { readonly fo
   );
 }
 
-const ORDER: readonly Group[] = ['open', 'called', 'toAdmit', 'talked', 'drafts', 'counting', 'waiting', 'decided'];
+const GROUP_ORDER: readonly Group[] = [
+  'open',
+  'called',
+  'toAdmit',
+  'talked',
+  'drafts',
+  'counting',
+  'waiting',
+  'decided',
+];
 
-interface Shown extends Reading {
+interface BoardPageProps extends BoardContext {
   readonly board: Board;
   readonly found: Page<ProposalRow> | undefined;
   /** The session in progress, or else the next one. */
   readonly session: SessionRow | undefined;
 }
 
-export function BoardPage({ visit, tables, board, found, session }: Shown) {
+export function BoardPage({ visit, tables, board, found, session }: BoardPageProps) {
   const {
     words: { decisions, sessions },
   } = visit;
   const canPropose = visit.viewer.member && !visit.isPast;
   const [first = '', ...rest] = decisions.headline(board.open.length, board.talked.length);
-  const isEmpty = proposalCount(tables, visit.viewer, {}) === 0;
+  const isEmpty = countProposals(tables, visit.viewer, {}) === 0;
   return (
     <>
       <h1>
@@ -117,7 +129,7 @@ export function BoardPage({ visit, tables, board, found, session }: Shown) {
         <a href={visit.to('/sessions')}>{sessions.title}</a>
         {canPropose && <a href="/delegations">{decisions.delegating.title}</a>}
       </p>
-      {!isEmpty && <Find visit={visit} label={decisions.search} />}
+      {!isEmpty && <SearchForm visit={visit} label={decisions.search} />}
       {session && (
         <p class="lead">
           <a href={visit.to(`/sessions/${session.key}`)}>
@@ -127,14 +139,14 @@ export function BoardPage({ visit, tables, board, found, session }: Shown) {
       )}
       <div class="board">
         {found ? (
-          <Found visit={visit} tables={tables} found={found} />
+          <SearchResults visit={visit} tables={tables} found={found} />
         ) : (
-          ORDER.map(
+          GROUP_ORDER.map(
             (group) =>
               board[group].length > 0 && (
                 <>
                   <h2>{decisions[group]}</h2>
-                  <Rows visit={visit} tables={tables} rows={board[group]} />
+                  <ProposalList visit={visit} tables={tables} rows={board[group]} />
                 </>
               ),
           )

@@ -1,13 +1,13 @@
 // Builds the proposals board, which groups proposals by what people can do with them now. Pure.
 import { admissionsOf } from '#community';
 import { maySee } from '#kernel';
-import { matching } from '#engine/kernel/search';
+import { matchesSearch } from '#engine/kernel/search';
 import type { Page } from '#runtime';
-import { awaitsBallot, proposalsFor, type GovernanceTables, type ProposalRow, type ProposalState } from '#governance';
-import { searchIn } from '#web/kit/find.tsx';
+import { awaitsBallot, listProposals, type GovernanceTables, type ProposalRow, type ProposalState } from '#governance';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
 
-export interface Listed {
+export interface BoardEntry {
   readonly row: ProposalRow;
   /** True if the vote is open and still waits for the reader's ballot. */
   readonly isAwaited: boolean;
@@ -15,7 +15,7 @@ export interface Listed {
 
 export type Group = 'open' | 'called' | 'talked' | 'toAdmit' | 'drafts' | 'counting' | 'waiting' | 'decided';
 
-const GROUPS: Readonly<Record<Group, readonly ProposalState[]>> = {
+const STATES_BY_GROUP: Readonly<Record<Group, readonly ProposalState[]>> = {
   open: ['voting', 'override-voting'],
   called: ['frozen'],
   drafts: ['draft'],
@@ -25,31 +25,31 @@ const GROUPS: Readonly<Record<Group, readonly ProposalState[]>> = {
   waiting: ['contestable', 'timelocked', 'vetoed', 'passed'],
   decided: ['enacted', 'failed', 'enactment-failed', 'veto-upheld', 'annulled'],
 };
-const MOST = 20;
-const FEW = 8;
+const MAX_PER_GROUP = 20;
+const MAX_DECIDED = 8;
 
-export type Board = Readonly<Record<Group, readonly Listed[]>>;
+export type Board = Readonly<Record<Group, readonly BoardEntry[]>>;
 
-export function boardOf({ viewer, people }: Visit, tables: GovernanceTables): Board {
-  const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
+export function buildProposalBoard({ viewer, people }: Visit, tables: GovernanceTables): Board {
+  const visibilityFilter = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   const admissions = viewer.person === undefined ? [] : admissionsOf(people, viewer.person);
   const isAwaited = (row: ProposalRow): boolean =>
     viewer.person !== undefined && awaitsBallot(tables, row, viewer.person, admissions);
-  const group = (of: Group): readonly Listed[] => {
-    const most = of === 'decided' ? FEW : MOST;
+  const group = (of: Group): readonly BoardEntry[] => {
+    const most = of === 'decided' ? MAX_DECIDED : MAX_PER_GROUP;
     const newest = { order: 'newest', limit: most } as const;
-    const rows = GROUPS[of].flatMap((state) => {
-      if (of !== 'drafts') return tables.proposal.list({ where: { ...shown, state }, ...newest }).rows;
+    const rows = STATES_BY_GROUP[of].flatMap((state) => {
+      if (of !== 'drafts') return tables.proposal.list({ where: { ...visibilityFilter, state }, ...newest }).rows;
       return viewer.member
         ? tables.proposal.find({ where: { proposer: viewer.person ?? '', state }, ...newest }).rows
         : [];
     });
     const listed = rows.map((row) => ({ row, isAwaited: of === 'open' && isAwaited(row) }));
-    const soonest =
+    const sorted =
       of === 'open'
         ? listed.toSorted((a, b) => ((a.row.closesAt ?? '') < (b.row.closesAt ?? '') ? -1 : 1))
         : listed.toSorted((a, b) => b.row.since - a.row.since);
-    return soonest.slice(0, most);
+    return sorted.slice(0, most);
   };
   return {
     open: group('open'),
@@ -63,28 +63,30 @@ export function boardOf({ viewer, people }: Visit, tables: GovernanceTables): Bo
   };
 }
 
-const A_PAGE = 30;
-const ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
+const PAGE_SIZE = 30;
+const KINDS_ABOUT_PEOPLE = ['grant-role', 'recall-role', 'expel-member'];
 
 /** The search index holds no personal names, so this searches the displayed titles of recent proposals about people. */
-function foundByName({ viewer }: Visit, { proposal }: GovernanceTables, search: string): ProposalRow[] {
+function searchByPersonName({ viewer }: Visit, { proposal }: GovernanceTables, search: string): ProposalRow[] {
   if (!maySee(viewer, ['community'])) return [];
-  const fits = matching(search);
+  const fits = matchesSearch(search);
   const { rows } = proposal.list({ order: 'newest', limit: 500 });
-  return rows.filter(({ kind, title }) => ABOUT_PEOPLE.includes(kind) && fits(title));
+  return rows.filter(({ kind, title }) => KINDS_ABOUT_PEOPLE.includes(kind) && fits(title));
 }
 
 /** Returns the page of proposals that the query string asks for, or undefined if the board should be shown instead. */
-export function foundOn(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
+export function searchProposals(visit: Visit, tables: GovernanceTables): Page<ProposalRow> | undefined {
   const { after, all } = visit.query;
-  const search = searchIn(visit);
+  const search = searchQueryOf(visit);
   if (!search && !after && !all) return undefined;
-  const page = proposalsFor(tables, visit.viewer, {
+  const page = listProposals(tables, visit.viewer, {
     ...(search && { search }),
     ...(after && { after }),
-    limit: A_PAGE,
+    limit: PAGE_SIZE,
   });
   if (!search || after) return page;
-  const named = foundByName(visit, tables, search).filter(({ key }) => !page.rows.some((row) => row.key === key));
+  const named = searchByPersonName(visit, tables, search).filter(
+    ({ key }) => !page.rows.some((row) => row.key === key),
+  );
   return { ...page, rows: [...named, ...page.rows] };
 }

@@ -1,7 +1,7 @@
 // The section of a proposal's page that shows what it would change, or has changed.
 import type { RuleChange } from '#community/charter/pages/changes.ts';
-import { hasNew, Marked } from '#web/kit/marked.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { hasNewText, HighlightedText } from '#web/kit/marked.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
 import type { ProposalProps } from './proposal.ts';
@@ -13,7 +13,7 @@ function Options({ visit, options }: { readonly visit: Visit; readonly options: 
         <li>
           {isChosen && <span class="wait">{visit.words.decisions.chosen}</span>}
           <b>{title}</b>
-          {prose !== undefined && <Written>{prose}</Written>}
+          {prose !== undefined && <UserText>{prose}</UserText>}
           {says.map((text) => (
             <span>{text}</span>
           ))}
@@ -30,7 +30,7 @@ interface RulesProps {
   readonly isAhead: boolean;
 }
 
-function Rules({ visit, rules, isAhead }: RulesProps) {
+function RuleChangeList({ visit, rules, isAhead }: RulesProps) {
   const { decisions } = visit.words;
   return (
     <ul class="news">
@@ -48,7 +48,7 @@ function Rules({ visit, rules, isAhead }: RulesProps) {
   );
 }
 
-export function WouldChange({ visit, seen: { row, effect, stage } }: ProposalProps) {
+export function ProposalEffect({ visit, seen: { row, effect, stage } }: ProposalProps) {
   const { decisions } = visit.words;
   const { sentences, rules, options, inForce, requires } = effect;
   const isProtocol = row.kind === 'adopt-protocol';
@@ -57,12 +57,14 @@ export function WouldChange({ visit, seen: { row, effect, stage } }: ProposalPro
       <h2>{stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}</h2>
       {sentences.map((text) => (
         <p class="big">
-          <Marked text={text} />
+          <HighlightedText text={text} />
         </p>
       ))}
-      {inForce !== undefined && sentences.some(hasNew) && <p class="soft">{decisions.markedNew(inForce)}</p>}
+      {inForce !== undefined && sentences.some(hasNewText) && <p class="soft">{decisions.markedNew(inForce)}</p>}
       {options.length > 0 && <Options visit={visit} options={options} />}
-      {rules.length > 0 && <Rules visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />}
+      {rules.length > 0 && (
+        <RuleChangeList visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />
+      )}
       {requires.map(({ id, title }) => (
         <p>
           {decisions.proposing.voting.dependsOn}{' '}

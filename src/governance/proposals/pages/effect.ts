@@ -2,18 +2,18 @@
 import type { Clause } from '#community';
 import {
   isElection,
-  proposalFor,
-  retitled,
+  findVisibleProposal,
+  regenerateTitles,
   type GovernanceTables,
   type Measure,
   type Option,
   type ProposalRow,
 } from '#governance';
-import { rulesInWords, type RuleChange } from '#community/charter/pages/changes.ts';
+import { describeRuleChanges, type RuleChange } from '#community/charter/pages/changes.ts';
 import { materialInWords, measureInWords } from '#web/kit/clause.ts';
-import { ruleNamed } from '#web/kit/rules.ts';
+import { findRuleLink } from '#web/kit/rules.ts';
 import type { Visit } from '#web/visit.ts';
-import { isStatement, stageOf } from './state.ts';
+import { isStatement, proposalStageOf } from './state.ts';
 
 export interface OptionShown {
   readonly title: string;
@@ -33,54 +33,64 @@ export interface Effect {
   readonly requires: ReturnType<typeof requirementsOf>;
 }
 
-const titlesIn = (tables: GovernanceTables | undefined) => (id: string) => tables && ruleNamed(tables, id)?.title;
+const ruleTitleLookup = (tables: GovernanceTables | undefined) => (id: string) =>
+  tables && findRuleLink(tables, id)?.title;
 
 /**
  * Describes each effect of a measure in one sentence. With `tables`, protocols and barriers are named by their titles.
  */
-export function saysOf(visit: Visit, measure: Measure, tables?: GovernanceTables): readonly string[] {
+export function describeMeasureEffects(visit: Visit, measure: Measure, tables?: GovernanceTables): readonly string[] {
   if (isElection(measure))
     return measure.options.map((option) => {
-      const { title, prose, says } = optionShown(visit, option, tables);
+      const { title, prose, says } = describeOption(visit, option, tables);
       return `${title}: ${[prose ?? [], says].flat().join(' ')}`;
     });
   return [
-    ...measureInWords(visit, measure, undefined, titlesIn(tables)),
-    ...rulesInWords(visit, measure).map(({ rule, becomes }) => `${rule}: ${becomes}`),
+    ...measureInWords(visit, measure, undefined, ruleTitleLookup(tables)),
+    ...describeRuleChanges(visit, measure).map(({ rule, becomes }) => `${rule}: ${becomes}`),
   ];
 }
 
 /** Returns the prose, or undefined if the proposer wrote none. In that case the stored prose is a copy of the title. */
-export function ownProse(visit: Visit, { title, prose, measure }: Pick<ProposalRow, 'title' | 'prose' | 'measure'>) {
-  const asTitle = retitled({ title: prose, measure }, (person) => visit.nameOf(person), visit.say.language).title;
+export function writtenProseOf(
+  visit: Visit,
+  { title, prose, measure }: Pick<ProposalRow, 'title' | 'prose' | 'measure'>,
+) {
+  const asTitle = regenerateTitles(
+    { title: prose, measure },
+    (person) => visit.nameOf(person),
+    visit.say.language,
+  ).title;
   return asTitle === title ? undefined : prose;
 }
 
-function optionShown(visit: Visit, option: Option, tables?: GovernanceTables) {
+function describeOption(visit: Visit, option: Option, tables?: GovernanceTables) {
   const { title, measure } = option;
-  const says = isStatement(measure) ? [visit.words.decisions.nothingElse] : saysOf(visit, measure, tables);
-  return { title, prose: ownProse(visit, option), says: says.filter((one) => one !== `${title}.`) };
+  const says = isStatement(measure)
+    ? [visit.words.decisions.nothingElse]
+    : describeMeasureEffects(visit, measure, tables);
+  return { title, prose: writtenProseOf(visit, option), says: says.filter((one) => one !== `${title}.`) };
 }
 
-export function effectOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): Effect {
+export function describeProposalEffect(visit: Visit, tables: GovernanceTables, row: ProposalRow): Effect {
   const measure = row.measure as Measure;
   const requires = requirementsOf(visit, tables, row);
   if (isElection(measure)) {
     const options = measure.options.map((one) => ({
-      ...optionShown(visit, one, tables),
+      ...describeOption(visit, one, tables),
       isChosen: one.option === row.elected,
     }));
     return { sentences: [], rules: [], options, inForce: undefined, requires };
   }
-  const isAhead = ['undecided', 'waiting'].includes(stageOf(tables, row));
+  const isAhead = ['undecided', 'waiting'].includes(proposalStageOf(tables, row));
   const compared = measure.kind === 'adopt-protocol' && isAhead ? tables.protocol.get(measure.protocol) : undefined;
   const before = compared && { clauses: compared.clauses as readonly Clause[] };
   return {
     sentences: [
       ...(isStatement(measure) ? [visit.words.decisions.nothingElse] : []),
-      ...measureInWords(visit, measure, before, titlesIn(tables)),
+      ...measureInWords(visit, measure, before, ruleTitleLookup(tables)),
     ],
-    rules: rulesInWords(visit, measure),
+    rules: describeRuleChanges(visit, measure),
     options: [],
     inForce: compared?.title,
     requires,
@@ -89,15 +99,16 @@ export function effectOf(visit: Visit, tables: GovernanceTables, row: ProposalRo
 
 /** The proposals that this one depends on. The title is undefined for any that the reader may not see. */
 const requirementsOf = ({ viewer }: Visit, tables: GovernanceTables, { requires }: ProposalRow) =>
-  (requires as readonly string[]).map((id) => ({ id, title: proposalFor(tables, viewer, id)?.title }));
+  (requires as readonly string[]).map((id) => ({ id, title: findVisibleProposal(tables, viewer, id)?.title }));
 
 /**
  * A headline such as "nobody from outside gets our glass". Only an undecided proposal that does nothing else gets one.
  */
-export function headlineOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
+export function proposalHeadlineOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): string | undefined {
   const measure = row.measure as Measure;
   const [clause, ...more] = measure.kind === 'adopt-protocol' ? measure.clauses : [];
-  if (stageOf(tables, row) !== 'undecided' || clause?.kind !== 'untouchable' || more.length > 0) return undefined;
+  if (proposalStageOf(tables, row) !== 'undecided' || clause?.kind !== 'untouchable' || more.length > 0)
+    return undefined;
   const { parties, materials, exceptions, quotas = [], mandates = [] } = clause;
   if (parties !== 'all-external' || materials === 'all' || [exceptions, quotas, mandates].flat().length > 0)
     return undefined;

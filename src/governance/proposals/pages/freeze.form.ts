@@ -2,7 +2,7 @@
 import { IsBoolean, IsInt, IsISO8601, IsObject, IsUUID, Matches, Max, Min, ValidateIf } from 'class-validator';
 import { FreezeProposal } from '../../commands/index.ts';
 import { Optional } from '#validation';
-import { typedMoment } from '#web/kit/earlier.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export class FilledFreeze {
@@ -31,12 +31,12 @@ export class FilledFreeze {
   readonly trustees?: Readonly<Record<string, string>>;
 }
 
-export function freezeOf(visit: Visit, filled: FilledFreeze): FreezeProposal {
+export function toFreezeProposal(visit: Visit, filled: FilledFreeze): FreezeProposal {
   const { proposal, textRevision, lastDay, sealed, trustees = {} } = filled;
   return Object.assign(new FreezeProposal(), {
     proposal,
     textRevision,
-    ...(lastDay ? { closesAt: typedMoment(visit, lastDay) } : {}),
+    ...(lastDay ? { closesAt: parseTypedTime(visit, lastDay) } : {}),
     ...(sealed ? { trusteeKeys: Object.keys(trustees) } : {}),
   });
 }

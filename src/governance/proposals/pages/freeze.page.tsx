@@ -1,7 +1,7 @@
 // The form on a proposal's page that calls the vote and shows when voting would open and close.
 import { USUAL_PRIVACY, type Rules } from '#community';
 import { after } from '#kernel';
-import { lasting } from '#web/kit/clause.ts';
+import { formatDuration } from '#web/kit/clause.ts';
 import { Field, FieldGroup, PostForm } from '#web/kit/form.tsx';
 import type { ProposalProps } from './proposal.ts';
 import { isAboutReader } from './state.ts';
@@ -9,7 +9,7 @@ import { isAboutReader } from './state.ts';
 /** Two trustees are needed to open the ballots, and the third is a spare. */
 const FEWEST_TRUSTEES = 3;
 
-function Trustees({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { readonly rules: Rules }) {
+function TrusteeChoice({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { readonly rules: Rules }) {
   const { calling } = visit.words.decisions;
   const required = row.kind === 'change-rules' ? 0 : (rules.privacy ?? USUAL_PRIVACY).trustees;
   const least = Math.max(FEWEST_TRUSTEES, required + 1);
@@ -29,7 +29,7 @@ function Trustees({ visit, seen: { row, keys = [] }, rules }: ProposalProps & { 
   );
 }
 
-export function Freeze({ visit, seen }: ProposalProps) {
+export function CallVoteForm({ visit, seen }: ProposalProps) {
   const { row, possible, amendments, keys } = seen;
   const { viewer, say, now, community } = visit;
   const { decisions } = visit.words;
@@ -46,7 +46,7 @@ export function Freeze({ visit, seen }: ProposalProps) {
       <p>
         {opens === now
           ? calling.opensNow(visit.deadline(closes))
-          : calling.opensLater(lasting(visit, rules.reading), visit.when(opens), visit.deadline(closes))}{' '}
+          : calling.opensLater(formatDuration(visit, rules.reading), visit.when(opens), visit.deadline(closes))}{' '}
         {calling.final}
       </p>
       {amendments.some(({ state }) => state === 'open') && (
@@ -54,7 +54,7 @@ export function Freeze({ visit, seen }: ProposalProps) {
           <a href="#amendments">{decisions.unanswered}</a>
         </p>
       )}
-      {keys && <Trustees visit={visit} seen={seen} rules={rules} />}
+      {keys && <TrusteeChoice visit={visit} seen={seen} rules={rules} />}
       {mayChoose && (
         <details open={Boolean(visit.refused?.typed.get('lastDay'))}>
           <summary>{calling.longer}</summary>

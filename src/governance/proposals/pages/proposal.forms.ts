@@ -9,45 +9,45 @@ import {
 } from '../../commands/index.ts';
 import { instantOf, msOf } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal, theProtocol } from './subjects.ts';
+import { loadProposalSubject, loadProtocolSubject } from './subjects.ts';
 
 export const proposalForms = [
   commandForm(FindInadmissible, {
     path: 'proposals/:proposal/inadmissibility',
     section: 'decisions',
-    subject: theProposal,
-    hidden: ({ row }: Awaited<ReturnType<typeof theProposal>>) => ({ textRevision: row.textRevision }),
+    subject: loadProposalSubject,
+    hidden: ({ row }: Awaited<ReturnType<typeof loadProposalSubject>>) => ({ textRevision: row.textRevision }),
     text: (words) => words.decisions.forms.decline,
     sample: () => ({ reason: '-' }),
   }),
   commandForm(WithdrawSponsorship, {
     path: 'proposals/:proposal/sponsorship/withdrawal',
     section: 'decisions',
-    subject: theProposal,
+    subject: loadProposalSubject,
     text: (words) => words.decisions.forms.unsponsor,
   }),
   commandForm(WithdrawProposal, {
     path: 'proposals/:proposal/withdrawal',
     section: 'decisions',
-    subject: theProposal,
+    subject: loadProposalSubject,
     text: (words) => words.decisions.forms.withdraw,
   }),
   commandForm(TakeOverProposal, {
     path: 'proposals/:proposal/takeover',
     section: 'decisions',
-    subject: theProposal,
+    subject: loadProposalSubject,
     text: (words) => words.decisions.forms.takeOver,
   }),
   commandForm(WithdrawBallot, {
     path: 'proposals/:proposal/ballot/withdrawal',
     section: 'decisions',
-    subject: theProposal,
+    subject: loadProposalSubject,
     text: (words) => words.decisions.forms.unvote,
   }),
   commandForm(RenewProtocol, {
     path: 'protocols/:protocol/renewal',
     section: 'decisions',
-    subject: theProtocol,
+    subject: loadProtocolSubject,
     text: (words) => words.decisions.forms.renew,
     // Suggest an extension as long as the protocol's current term.
     initial: ({ row: { enactedAt, until } }) =>

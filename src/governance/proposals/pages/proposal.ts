@@ -2,44 +2,44 @@
 import type { ComponentChildren } from 'preact';
 import { quorumOf, type DecisionRule, type Outcome } from '#community';
 import {
-  isBetweenOptions,
+  isElectionVote,
   outlookFor,
-  presentVote,
+  currentVoteKey,
   type AmendmentShown,
   type Certificate,
   type ChooseOne,
   type CommentShown,
   type ElectionCounts,
   type GovernanceTables,
-  type PossibleWithProposal,
+  type AllowedProposalActions,
   type ProposalRow,
-  type SoFar,
+  type InterimTally,
   type VoteOutlook,
 } from '#governance';
-import type { RollShown } from '#web/kit/roll.tsx';
+import type { RollTally } from '#web/kit/roll.tsx';
 import type { Step } from '#web/kit/steps.tsx';
-import { turningPoint } from '#web/kit/turning.ts';
+import { describeTurningPoint } from '#web/kit/turning.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Effect } from './effect.ts';
-import type { Stage } from './state.ts';
+import type { ProposalStage } from './state.ts';
 
-export interface Standing {
-  readonly count: RollShown | undefined;
+export interface VoteStanding {
+  readonly count: RollTally | undefined;
   /** The result, or the outlook while the vote is open, in a sentence or two. */
   readonly sentences: readonly string[];
 }
 
-export interface ProposalSeen {
+export interface ProposalPageData {
   readonly row: ProposalRow;
   readonly headline: string | undefined;
-  readonly stage: Stage;
+  readonly stage: ProposalStage;
   /** A short label for the proposal's state. `explanation` gives the reason for that state. */
   readonly state: string;
   readonly explanation: string;
   readonly effect: Effect;
-  readonly standing: Standing | undefined;
+  readonly standing: VoteStanding | undefined;
   readonly steps: readonly Step[];
-  readonly possible: PossibleWithProposal;
+  readonly possible: AllowedProposalActions;
   /** The members who sponsor the text while it waits to be admitted. */
   readonly sponsors: readonly string[];
   /** The trustees' public keys. Set only if the reader can call the vote and its ballots will be sealed. */
@@ -56,16 +56,16 @@ export interface ProposalSeen {
 
 export interface ProposalProps {
   readonly visit: Visit;
-  readonly seen: ProposalSeen;
+  readonly seen: ProposalPageData;
 }
 
-const quorumIn = ({ rule, rollSize }: ProposalRow): number =>
+const quorumOfProposal = ({ rule, rollSize }: ProposalRow): number =>
   rule === null ? 0 : quorumOf(rule as DecisionRule, rollSize ?? 0);
 
-const OPEN = ['voting', 'override-voting'];
+const VOTING_STATES = ['voting', 'override-voting'];
 
 /** Says which option won and why, and how the others did. */
-function electionInWords(
+function describeElectionResult(
   { words: { decisions }, say }: Visit,
   row: ProposalRow,
   { election, ballots }: ElectionCounts,
@@ -93,12 +93,12 @@ function electionInWords(
  * Describes a closed vote's result, or as much of an open vote's running count as the reader may see.
  * `counted` is the running count, including delegated votes.
  */
-export function standingOf(
+export function describeVoteStanding(
   visit: Visit,
   tables: GovernanceTables,
   row: ProposalRow,
-  counted?: SoFar,
-): Standing | undefined {
+  counted?: InterimTally,
+): VoteStanding | undefined {
   const {
     words: { decisions, disputes },
     say,
@@ -109,7 +109,7 @@ export function standingOf(
   if (certificate && 'yes' in certificate) {
     const { yes, no, abstain } = certificate;
     return {
-      count: { yes, no, abstain, roll: row.rollSize ?? 0, quorum: quorumIn(row) },
+      count: { yes, no, abstain, roll: row.rollSize ?? 0, quorum: quorumOfProposal(row) },
       sentences: voided ?? [decisions.outcome[row.outcome as Outcome]],
     };
   }
@@ -119,12 +119,12 @@ export function standingOf(
       sentences:
         voided ??
         ('election' in certificate
-          ? electionInWords(visit, row, certificate)
+          ? describeElectionResult(visit, row, certificate)
           : [decisions.outcome[row.outcome as Outcome]]),
     };
-  if (!OPEN.includes(row.state) || !(viewer.member || viewer.roles.includes('auditor'))) return undefined;
-  const tally = tables.tally.get(presentVote(row));
-  if (row.privacy !== 'open' || isBetweenOptions(row))
+  if (!VOTING_STATES.includes(row.state) || !(viewer.member || viewer.roles.includes('auditor'))) return undefined;
+  const tally = tables.tally.get(currentVoteKey(row));
+  if (row.privacy !== 'open' || isElectionVote(row))
     return { count: undefined, sentences: [decisions.sealedSoFar(say.number(tally?.marked ?? 0))] };
   // There are too many delegations to resolve for a running count, so show only the number of ballots cast.
   if (!counted && tally && row.delegation !== null)
@@ -132,8 +132,8 @@ export function standingOf(
   const outlook = counted && (outlookFor(tables, row, {}, counted) as VoteOutlook | undefined);
   return (
     outlook && {
-      count: { ...counted, roll: outlook.roll, quorum: quorumIn(row) },
-      sentences: [turningPoint(visit, outlook)],
+      count: { ...counted, roll: outlook.roll, quorum: quorumOfProposal(row) },
+      sentences: [describeTurningPoint(visit, outlook)],
     }
   );
 }

@@ -3,56 +3,56 @@ import { Controller } from '@nestjs/common';
 import { admissionsOf, type Privacy } from '#community';
 import { maySee } from '#kernel';
 import {
-  amendmentsOf,
+  listAmendments,
   amendmentsView,
-  ballotEntry,
+  findBallotPosition,
   delegationsView,
-  isOpen,
-  movesOf,
-  ownBallot,
-  possibleWithProposal,
+  isVotingOpen,
+  readProposalTimeline,
+  ownBallotOf,
+  proposalActionsFor,
   privacyOf,
-  proposalFor,
-  protocolStatus,
-  sessionsAhead,
+  findVisibleProposal,
+  protocolStatusView,
+  upcomingSessions,
   sessionsView,
   SPONSORABLE,
   sponsorsView,
   type GovernanceTables,
   type Measure,
   type ProposalPage as Found,
-  type SoFar,
+  type InterimTally,
 } from '#governance';
 import { AdmitProposal, MakeComment, SubmitProposal } from '../../commands/index.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, Secrets, SeeOther, type Html } from '#http';
-import { statementOf } from '#personal/my-page';
-import { disputesOnProposal } from '../../disputes/pages/on-proposal.page.tsx';
+import { buildReceiptStatement } from '#personal/my-page';
+import { renderProposalDisputes } from '../../disputes/pages/on-proposal.page.tsx';
 import type { Mark } from '#web/frame/core.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { pollingOn } from '../../polling/pages/on-proposal.page.tsx';
+import { renderPollingSections } from '../../polling/pages/on-proposal.page.tsx';
 import { awaitsInspection } from '../../polling/pages/roll/open-roll.ts';
 import { keysOffered } from '../../privacy/pages/keys.ts';
-import { earlyCloseOn } from '../../sessions/pages/early-close.page.tsx';
-import { decidingOn } from '../../sessions/pages/on-proposal.page.tsx';
+import { renderEarlyClose } from '../../sessions/pages/early-close.page.tsx';
+import { renderWaysToDecide } from '../../sessions/pages/on-proposal.page.tsx';
 import { Histories } from '#history/record/pages/histories.ts';
-import { placeOfHold } from '#defence/response/pages/hold-words.ts';
+import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import { Lookups } from '#web/today/lookups.ts';
 import type { Visit } from '#web/visit.ts';
-import { ballotOf, FilledBallot } from '../../voting/pages/ballot.form.ts';
-import { boardOf, foundOn } from './board.ts';
+import { toCastBallot, FilledBallot } from '../../voting/pages/ballot.form.ts';
+import { buildProposalBoard, searchProposals } from './board.ts';
 import { BoardPage } from './board.page.tsx';
 import { CommentReader } from '../../deliberation/pages/comments.controller.ts';
-import { effectOf, headlineOf } from './effect.ts';
-import { FilledFreeze, freezeOf } from './freeze.form.ts';
-import { standingOf } from './proposal.ts';
+import { describeProposalEffect, proposalHeadlineOf } from './effect.ts';
+import { FilledFreeze, toFreezeProposal } from './freeze.form.ts';
+import { describeVoteStanding } from './proposal.ts';
 import { ProposalPage } from './proposal.page.tsx';
 import { ReceiptPage } from '../../voting/pages/receipt.page.tsx';
-import { explanationOf, stageOf, stateOf } from './state.ts';
+import { explainProposalStatus, proposalStageOf, describeProposalState } from './state.ts';
 import { stepsAhead, stepsSoFar } from './timeline.ts';
 
-const idIn = ({ params }: Visit): string => params['proposal'] ?? '';
+const proposalIdOf = ({ params }: Visit): string => params['proposal'] ?? '';
 
 function willBeSealed({ community }: Visit, { title, prose, measure, privacy }: Found): boolean {
   const text = { title, prose, measure: measure as Measure, ...(privacy !== null && { privacy: privacy as Privacy }) };
@@ -73,27 +73,27 @@ export class ProposalPages {
 
   @Page('')
   async board(@Visiting() visit: Visit): Promise<Html> {
-    const tables = await visit.read(protocolStatus);
+    const tables = await visit.read(protocolStatusView);
     return this.pages.show(visit, {
       title: visit.words.decisions.title,
       section: 'decisions',
-      marks: this.marksOf(tables),
+      marks: this.protocolMarksOf(tables),
       main: BoardPage({
         visit,
-        board: boardOf(visit, tables),
+        board: buildProposalBoard(visit, tables),
         tables,
-        found: foundOn(visit, tables),
-        session: sessionsAhead(await visit.read(sessionsView))[0],
+        found: searchProposals(visit, tables),
+        session: upcomingSessions(await visit.read(sessionsView))[0],
       }),
     });
   }
 
   @Page(':proposal')
   async proposal(@Visiting() visit: Visit): Promise<Html> {
-    const tables = await visit.read(protocolStatus);
-    const row = this.found(visit, tables);
+    const tables = await visit.read(protocolStatusView);
+    const row = this.requireProposal(visit, tables);
     const { person } = visit.viewer;
-    const possible = possibleWithProposal(
+    const possible = proposalActionsFor(
       tables,
       visit.viewer,
       row,
@@ -101,22 +101,25 @@ export class ProposalPages {
       visit.now,
     );
     const { rows, next } = await this.comments.all(visit, row.key);
-    const moves = movesOf(this.log, row.key, visit.position);
+    const moves = readProposalTimeline(this.log, row.key, visit.position);
     const after = visit.query['amendments'];
-    const amendments = amendmentsOf(await visit.read(amendmentsView), tables, this.secrets, row.key, {
+    const amendments = listAmendments(await visit.read(amendmentsView), tables, this.secrets, row.key, {
       limit: 20,
       ...(after === undefined ? {} : { after }),
     });
-    const effect = effectOf(visit, tables, row);
+    const effect = describeProposalEffect(visit, tables, row);
     const seen = {
       row,
       possible,
-      headline: headlineOf(visit, tables, row),
-      stage: stageOf(tables, row),
-      state: stateOf(visit, row, tables),
-      explanation: explanationOf(visit, row, moves),
-      effect: { ...effect, sentences: [...effect.sentences, ...(await placeOfHold(visit, row.measure as Measure))] },
-      standing: standingOf(visit, tables, row, await this.counted(visit, tables, row)),
+      headline: proposalHeadlineOf(visit, tables, row),
+      stage: proposalStageOf(tables, row),
+      state: describeProposalState(visit, row, tables),
+      explanation: explainProposalStatus(visit, row, moves),
+      effect: {
+        ...effect,
+        sentences: [...effect.sentences, ...(await describeHoldLocation(visit, row.measure as Measure))],
+      },
+      standing: describeVoteStanding(visit, tables, row, await this.runningCountOf(visit, tables, row)),
       steps: [...stepsSoFar(visit, row, moves), ...stepsAhead(visit, row)],
       keys: possible.freeze && willBeSealed(visit, row) ? await keysOffered(visit, row) : undefined,
       comments: rows,
@@ -126,9 +129,9 @@ export class ProposalPages {
       sponsors: await this.sponsorsOf(visit, row),
       awaitsInspection: await awaitsInspection(visit, row),
       procedures: [
-        await disputesOnProposal(visit, row),
-        await decidingOn(visit, row, possible),
-        await pollingOn(visit, row, possible),
+        await renderProposalDisputes(visit, row),
+        await renderWaysToDecide(visit, row, possible),
+        await renderPollingSections(visit, row, possible),
       ],
     };
     return this.pages.show(visit, {
@@ -136,7 +139,7 @@ export class ProposalPages {
       section: 'decisions',
       alone: possible.vote,
       ...(row.privacy === 'sealed' ? { scripts: ['ballot'] } : {}),
-      marks: this.momentsOf(visit, row),
+      marks: this.proposalMarksOf(visit, row),
       replay: await this.histories.replay(visit, row.key),
       main: ProposalPage({ visit, seen }),
     });
@@ -144,17 +147,19 @@ export class ProposalPages {
 
   @Page(':proposal/receipt')
   async receipt(@Visiting() visit: Visit): Promise<Html> {
-    const tables = await visit.read(protocolStatus);
-    const row = this.found(visit, tables);
+    const tables = await visit.read(protocolStatusView);
+    const row = this.requireProposal(visit, tables);
     const { person } = visit.viewer;
     const ballot =
-      person === undefined ? undefined : ownBallot(tables, row, person, admissionsOf(visit.people, person));
+      person === undefined ? undefined : ownBallotOf(tables, row, person, admissionsOf(visit.people, person));
     const entry =
-      person !== undefined && ballot?.castAt ? ballotEntry(this.log, row.key, person, visit.position) : undefined;
+      person !== undefined && ballot?.castAt
+        ? findBallotPosition(this.log, row.key, person, visit.position)
+        : undefined;
     const statement =
       entry === undefined || person === undefined
         ? undefined
-        : statementOf(this.log, visit.community?.community ?? '', entry, person);
+        : buildReceiptStatement(this.log, visit.community?.community ?? '', entry, person);
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.title,
       section: 'decisions',
@@ -165,7 +170,7 @@ export class ProposalPages {
         ballot,
         statement,
         steps: stepsAhead(visit, row),
-        earlyClose: await earlyCloseOn(visit, row),
+        earlyClose: await renderEarlyClose(visit, row),
       }),
     });
   }
@@ -173,7 +178,7 @@ export class ProposalPages {
   @Form(':proposal/ballot', 'proposal')
   @ForLinkedPersons()
   vote(@Command(FilledBallot) filled: FilledBallot, @Acting() acting: Acting): Promise<SeeOther> {
-    const command = ballotOf(filled);
+    const command = toCastBallot(filled);
     return this.forms.choose(command, acting, `/proposals/${command.proposal}/receipt`);
   }
 
@@ -202,15 +207,15 @@ export class ProposalPages {
     @Visiting() visit: Visit,
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
-    return this.forms.carryOut(freezeOf(visit, filled), acting, `/proposals/${filled.proposal}`);
+    return this.forms.carryOut(toFreezeProposal(visit, filled), acting, `/proposals/${filled.proposal}`);
   }
 
   /**
    * The running count, including delegated votes. Only for members, and only if the vote is in progress and its ballots
    * are neither sealed nor secret.
    */
-  private async counted(visit: Visit, tables: GovernanceTables, row: Found): Promise<SoFar | undefined> {
-    if (!isOpen(row) || row.privacy !== 'open' || !maySee(visit.viewer, ['community'])) return undefined;
+  private async runningCountOf(visit: Visit, tables: GovernanceTables, row: Found): Promise<InterimTally | undefined> {
+    if (!isVotingOpen(row) || row.privacy !== 'open' || !maySee(visit.viewer, ['community'])) return undefined;
     return (await this.lookups.countsOf([row], tables, await visit.read(delegationsView), visit.people))(row);
   }
 
@@ -224,19 +229,19 @@ export class ProposalPages {
   }
 
   /** @throws NotFound if the proposal does not exist or the reader may not see it */
-  private found(visit: Visit, tables: GovernanceTables): Found {
-    return proposalFor(tables, visit.viewer, idIn(visit)) ?? notFound('proposal', idIn(visit));
+  private requireProposal(visit: Visit, tables: GovernanceTables): Found {
+    return findVisibleProposal(tables, visit.viewer, proposalIdOf(visit)) ?? notFound('proposal', proposalIdOf(visit));
   }
 
   /** Timeline marks for the moments when the newest protocols came into force. */
-  private marksOf({ protocol }: GovernanceTables): Mark[] {
+  private protocolMarksOf({ protocol }: GovernanceTables): Mark[] {
     return protocol
       .list({ order: 'newest', limit: 8 })
       .rows.map(({ since, title, enactedAt }) => ({ at: since, title, time: enactedAt }));
   }
 
   /** Timeline marks for when the proposal was drafted and when its vote opened and closed. */
-  private momentsOf(
+  private proposalMarksOf(
     {
       words: {
         decisions: { marks },

@@ -15,12 +15,12 @@ interface Props {
   readonly refusals: RecentRefusals | undefined;
 }
 
-const LISTED = 5;
+const MAX_REFUSALS_LISTED = 5;
 
 const isEnforced = ({ clauses }: ProtocolRow): boolean => (clauses as readonly Clause[]).length > 0;
 
 /** For example: `In force since 14 April, until 1 May. One clause is suspended.` */
-export function statusOf({ words: { decisions }, say }: Visit, row: ProtocolRow): string {
+export function describeProtocolStatus({ words: { decisions }, say }: Visit, row: ProtocolRow): string {
   const { protocols } = decisions;
   const since = protocols[isEnforced(row) ? 'since' : 'adopted'](say.day(row.enactedAt));
   const suspended = (row.suspended as readonly SuspendedClause[]).length;
@@ -31,7 +31,7 @@ export function statusOf({ words: { decisions }, say }: Visit, row: ProtocolRow)
   ].join(' ');
 }
 
-function refusedBy({ visit, row, refusals }: Props): { count: string; rows: readonly Refusal[] } | undefined {
+function summariseRefusals({ visit, row, refusals }: Props): { count: string; rows: readonly Refusal[] } | undefined {
   if (!refusals || !isEnforced(row)) return undefined;
   const { protocols } = visit.words.decisions;
   const rows = refusals.rows.filter((one) => one.protocols.includes(row.key));
@@ -42,11 +42,11 @@ function refusedBy({ visit, row, refusals }: Props): { count: string; rows: read
 /** Two short paragraphs for below the protocol's title: its status and its latest refusal. */
 export function ProtocolStatus(props: Props) {
   const { visit, row } = props;
-  const refused = refusedBy(props);
+  const refused = summariseRefusals(props);
   const last = refused?.rows[0];
   return (
     <>
-      <p class="soft">{statusOf(visit, row)}</p>
+      <p class="soft">{describeProtocolStatus(visit, row)}</p>
       {refused && (
         <p class="soft">
           {refused.count}{' '}
@@ -57,9 +57,9 @@ export function ProtocolStatus(props: Props) {
   );
 }
 
-export function RefusedLately(props: Props) {
+export function RecentRefusalsSection(props: Props) {
   const { visit } = props;
-  const refused = refusedBy(props);
+  const refused = summariseRefusals(props);
   if (!refused) return null;
   return (
     <section>
@@ -67,7 +67,7 @@ export function RefusedLately(props: Props) {
       <p>{refused.count}</p>
       {refused.rows.length > 0 && (
         <ul class="news">
-          {refused.rows.slice(0, LISTED).map(({ at, href, inWords }) => (
+          {refused.rows.slice(0, MAX_REFUSALS_LISTED).map(({ at, href, inWords }) => (
             <li>
               <a href={visit.to(href)}>{inWords()}</a>
               <span>{visit.when(at)}</span>

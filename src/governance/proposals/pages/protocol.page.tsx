@@ -6,15 +6,15 @@ import { Origin } from '#chronicle/adoption/pages/origin.tsx';
 import { Suspensions } from '../../suspensions/pages/suspensions.page.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Roll } from '#web/kit/roll.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { Standing } from './proposal.ts';
-import { RefusedLately, statusOf, type ProtocolRow } from './protocol-status.page.tsx';
+import type { VoteStanding } from './proposal.ts';
+import { RecentRefusalsSection, describeProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
 import type { RecentRefusals } from './recent-refusals.ts';
 import { VoterLinks } from '../../voting/pages/voters.page.tsx';
 
-export interface ProtocolSeen {
+export interface ProtocolPageData {
   /** undefined if the protocol is no longer in force. */
   readonly row: ProtocolRow | undefined;
   /** The latest version of the protocol's text. */
@@ -23,20 +23,20 @@ export interface ProtocolSeen {
   readonly origin: ProtocolOrigin | undefined;
   /** The proposal that enacted the protocol, if the reader may see it. */
   readonly vote: ProposalRow | undefined;
-  readonly standing: Standing | undefined;
+  readonly standing: VoteStanding | undefined;
   readonly refusals: RecentRefusals | undefined;
 }
 
 interface Props {
   readonly visit: Visit;
-  readonly seen: ProtocolSeen;
+  readonly seen: ProtocolPageData;
 }
 
 /** For example: `Repealed on 3 May`. */
-export const endOf = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
+export const describeProtocolEnd = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
   endedAt === null ? '' : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended'](say.day(endedAt));
 
-function Says({ visit, seen: { row, text } }: Props) {
+function ProtocolClauses({ visit, seen: { row, text } }: Props) {
   const { protocols, effect, changing, forms, nothingElse } = visit.words.decisions;
   const clauses = text.clauses as readonly Clause[];
   const suspended = (row?.suspended ?? []) as readonly SuspendedClause[];
@@ -74,7 +74,7 @@ function Says({ visit, seen: { row, text } }: Props) {
   );
 }
 
-function Earlier({ visit, seen: { earlier } }: Props) {
+function EarlierVersions({ visit, seen: { earlier } }: Props) {
   const { say } = visit;
   if (earlier.length === 0) return null;
   return (
@@ -95,7 +95,7 @@ function Earlier({ visit, seen: { earlier } }: Props) {
   );
 }
 
-function Vote({ visit, seen: { vote, standing } }: Props) {
+function EnactingVote({ visit, seen: { vote, standing } }: Props) {
   if (!vote) return null;
   const { protocols, count } = visit.words.decisions;
   return (
@@ -120,7 +120,7 @@ export function ProtocolPage(props: Props) {
   const { protocols } = visit.words.decisions;
   return (
     <>
-      <p class="when">{row ? statusOf(visit, row) : endOf(visit, text)}</p>
+      <p class="when">{row ? describeProtocolStatus(visit, row) : describeProtocolEnd(visit, text)}</p>
       <h1>
         <b>{text.title}</b>
       </h1>
@@ -130,18 +130,18 @@ export function ProtocolPage(props: Props) {
           {text.endedBy !== null && <a href={visit.to(`/proposals/${text.endedBy}`)}>{protocols.repeal}</a>}
         </p>
       )}
-      <Written class="quote">“{text.prose}”</Written>
+      <UserText class="quote">“{text.prose}”</UserText>
       {row && <QuoteThis visit={visit} kind="protocol" subject={text.protocol} />}
       <Origin visit={visit} origin={seen.origin} />
       <div class="two">
         <div>
-          <Says {...props} />
-          {row && <RefusedLately visit={visit} row={row} refusals={refusals} />}
+          <ProtocolClauses {...props} />
+          {row && <RecentRefusalsSection visit={visit} row={row} refusals={refusals} />}
           {row && <Suspensions visit={visit} row={row} />}
-          <Earlier {...props} />
+          <EarlierVersions {...props} />
         </div>
         <div>
-          <Vote {...props} />
+          <EnactingVote {...props} />
         </div>
       </div>
     </>

@@ -1,19 +1,19 @@
 // Serves the list of protocols and each protocol's page.
 import { Controller } from '@nestjs/common';
-import { latestText, originOf } from '#chronicle/adoption';
-import { proposalFor, protocolHistory, protocolStatus, textsView } from '#governance';
+import { latestProtocolText, findProtocolOrigin } from '#chronicle/adoption';
+import { findVisibleProposal, protocolHistory, protocolStatusView, textsView } from '#governance';
 import { notFound, type Html } from '#http';
 import { aboutProtocol } from '#history/record';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { standingOf } from './proposal.ts';
+import { describeVoteStanding } from './proposal.ts';
 import { ProtocolPage } from './protocol.page.tsx';
 import { ProtocolsPage } from './protocols.page.tsx';
 import { recentRefusals } from './recent-refusals.ts';
 
-const MOST = 500;
+const MAX_PROTOCOLS = 500;
 
 @Controller('protocols')
 export class ProtocolPages {
@@ -24,11 +24,11 @@ export class ProtocolPages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const [tables, texts] = await Promise.all([visit.read(protocolStatus), visit.read(textsView)]);
-    const { rows } = tables.protocol.list({ limit: MOST });
+    const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
+    const { rows } = tables.protocol.list({ limit: MAX_PROTOCOLS });
     const former = texts.protocolTexts
-      .list({ order: 'newest', limit: MOST })
-      .rows.flatMap(({ key, inForce }) => (inForce ? [] : (latestText(texts, key) ?? [])));
+      .list({ order: 'newest', limit: MAX_PROTOCOLS })
+      .rows.flatMap(({ key, inForce }) => (inForce ? [] : (latestProtocolText(texts, key) ?? [])));
     const resolutions = tables.resolution.list({ order: 'newest', limit: 20 }).rows;
     return this.pages.show(visit, {
       title: visit.words.decisions.protocols.title,
@@ -41,17 +41,17 @@ export class ProtocolPages {
   @Page(':protocol')
   async one(@Visiting() visit: Visit): Promise<Html> {
     const code = visit.params['protocol'] ?? '';
-    const [tables, texts] = await Promise.all([visit.read(protocolStatus), visit.read(textsView)]);
-    const text = latestText(texts, code) ?? notFound('protocol', code);
+    const [tables, texts] = await Promise.all([visit.read(protocolStatusView), visit.read(textsView)]);
+    const text = latestProtocolText(texts, code) ?? notFound('protocol', code);
     const history = protocolHistory(texts, code, { limit: 100 }).rows;
-    const vote = proposalFor(tables, visit.viewer, text.proposal);
+    const vote = findVisibleProposal(tables, visit.viewer, text.proposal);
     const seen = {
       row: tables.protocol.get(code),
       text,
       earlier: history.filter(({ key }) => key !== text.key),
-      origin: originOf(texts, code),
+      origin: findProtocolOrigin(texts, code),
       vote,
-      standing: vote && standingOf(visit, tables, vote),
+      standing: vote && describeVoteStanding(visit, tables, vote),
       refusals: await recentRefusals(visit),
     };
     return this.pages.show(visit, {

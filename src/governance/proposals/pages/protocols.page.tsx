@@ -3,10 +3,10 @@ import type { Clause } from '#community';
 import type { GovernanceTables, ProtocolTextRow } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { ProtocolStatus, type ProtocolRow } from './protocol-status.page.tsx';
-import { endOf } from './protocol.page.tsx';
+import { describeProtocolEnd } from './protocol.page.tsx';
 import type { RecentRefusals } from './recent-refusals.ts';
 
 type ResolutionRow = NonNullable<ReturnType<GovernanceTables['resolution']['get']>>;
@@ -44,7 +44,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
             <h2>
               <a href={visit.to(`/protocols/${row.key}`)}>{row.title}</a>
             </h2>
-            {(row.clauses as readonly Clause[]).length === 0 && <Written class="big">{row.prose}</Written>}
+            {(row.clauses as readonly Clause[]).length === 0 && <UserText class="big">{row.prose}</UserText>}
             {(row.clauses as readonly Clause[]).map((clause) => (
               <p class="big">{clauseInWords(visit, clause)}</p>
             ))}
@@ -76,7 +76,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
             {former.map((text) => (
               <li>
                 <a href={visit.to(`/protocols/${text.protocol}`)}>{text.title}</a>
-                <span>{endOf(visit, text)}</span>
+                <span>{describeProtocolEnd(visit, text)}</span>
               </li>
             ))}
           </ul>

@@ -1,12 +1,12 @@
 // Loads the transfers that protocols refused recently: outsiders' requests and the community's own offers.
-import { materialCustody, type DecidingClause } from '#custody';
-import { defenceLog, type DefenceTables } from '#defence/defence-log';
+import { materialCustodyView, type DecidingClause } from '#custody';
+import { defenceLogView, type DefenceTables } from '#defence/defence-log';
 import { after, maySee, type Instant, type Unit } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
 export const RECENT_DAYS = 30;
 /** The maximum number of requests, and of offers, to read. This keeps Today fast during a flood of refusals. */
-const MOST = 100;
+const MAX_ROWS_PER_KIND = 100;
 
 export interface Refusal {
   readonly at: Instant;
@@ -27,7 +27,7 @@ export interface RecentRefusals {
 
 /** The latest refusals of any age, newest first. The result is the same for every member. */
 export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
-  const newest = { order: 'newest', limit: MOST } as const;
+  const newest = { order: 'newest', limit: MAX_ROWS_PER_KIND } as const;
   const requests = attempt.list(newest).rows.map((row) => ({ ...row, href: `/refused-requests/${row.key}` }));
   const offers = deniedOffer
     .list(newest)
@@ -35,7 +35,7 @@ export function latestRefusals({ attempt, deniedOffer }: DefenceTables) {
   return {
     rows: [...requests, ...offers].toSorted((a, b) => b.since - a.since),
     /** The oldest row of each list that reached the limit. */
-    cuts: [requests[MOST - 1], offers[MOST - 1]].filter((row) => row !== undefined),
+    cuts: [requests[MAX_ROWS_PER_KIND - 1], offers[MAX_ROWS_PER_KIND - 1]].filter((row) => row !== undefined),
   };
 }
 
@@ -44,7 +44,7 @@ export type LatestRefusals = ReturnType<typeof latestRefusals>;
 /** Returns undefined if the reader may not see the defence log. */
 export async function recentRefusals(visit: Visit, latest = latestRefusals): Promise<RecentRefusals | undefined> {
   if (!maySee(visit.viewer, ['community'])) return undefined;
-  const [defence, custody] = await Promise.all([visit.read(defenceLog), visit.read(materialCustody)]);
+  const [defence, custody] = await Promise.all([visit.read(defenceLogView), visit.read(materialCustodyView)]);
   const { rows, cuts } = latest(defence);
   const since = after(visit.now, { days: -RECENT_DAYS });
   const isRecent = ({ at }: { readonly at: Instant }): boolean => at > since;

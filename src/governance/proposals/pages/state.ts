@@ -2,10 +2,10 @@
 // after the protocol is repealed. Pure.
 import type { Outcome } from '#community';
 import {
-  decidedIn,
-  isAbout,
-  isClose,
-  type Aftermath,
+  decidedTextOf,
+  isAboutViewer,
+  isCloseResult,
+  type EnactmentDelays,
   type Certificate,
   type GovernanceTables,
   type Measure,
@@ -18,13 +18,13 @@ import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 
-type Fate = keyof Words['decisions']['fate'];
+type StatusSinceEnactment = keyof Words['decisions']['fate'];
 
 /** `over` means it was once in force. `dropped` means it never will be. */
-export type Stage = 'undecided' | 'waiting' | 'done' | 'over' | 'dropped';
+export type ProposalStage = 'undecided' | 'waiting' | 'done' | 'over' | 'dropped';
 
-const WAITING: readonly ProposalState[] = ['passed', 'contestable', 'timelocked'];
-const DROPPED: readonly ProposalState[] = [
+const WAITING_STATES: readonly ProposalState[] = ['passed', 'contestable', 'timelocked'];
+const DROPPED_STATES: readonly ProposalState[] = [
   'failed',
   'enactment-failed',
   'veto-upheld',
@@ -37,19 +37,22 @@ const DROPPED: readonly ProposalState[] = [
 
 /** Whether the proposal is about the reader or a party that the reader represents. */
 export const isAboutReader = ({ viewer: { person, parties } }: Visit, row: ProposalRow): boolean =>
-  person !== undefined && isAbout(row, { person, parties });
+  person !== undefined && isAboutViewer(row, { person, parties });
 
 /** Whether the measure is only a statement, with nothing for the service to enforce. */
 export const isStatement = (measure: Measure): boolean =>
   measure.kind === 'resolution' || (measure.kind === 'adopt-protocol' && measure.clauses.length === 0);
 
 /** The measure that a proposal enacted. In a vote between options, this is the winning option's measure. */
-export const enactedBy = ({ title, prose, measure, elected }: ProposalRow): Measure =>
-  decidedIn({ title, prose, measure: measure as Measure }, elected ?? undefined).measure;
+export const enactedMeasureOf = ({ title, prose, measure, elected }: ProposalRow): Measure =>
+  decidedTextOf({ title, prose, measure: measure as Measure }, elected ?? undefined).measure;
 
-function fateOf({ protocol, milestone }: GovernanceTables, row: ProposalRow): Fate | undefined {
+function statusSinceEnactment(
+  { protocol, milestone }: GovernanceTables,
+  row: ProposalRow,
+): StatusSinceEnactment | undefined {
   if (row.state !== 'enacted') return undefined;
-  const measure = enactedBy(row);
+  const measure = enactedMeasureOf(row);
   if (measure.kind === 'resolution') return 'adopted';
   if (measure.kind !== 'adopt-protocol') return undefined;
   const present = protocol.get(measure.protocol);
@@ -59,12 +62,12 @@ function fateOf({ protocol, milestone }: GovernanceTables, row: ProposalRow): Fa
   return last?.what === 'protocol-ended' ? 'ended' : 'repealed';
 }
 
-export function stageOf(tables: GovernanceTables, row: ProposalRow): Stage {
+export function proposalStageOf(tables: GovernanceTables, row: ProposalRow): ProposalStage {
   const state = row.state as ProposalState;
-  if (WAITING.includes(state)) return 'waiting';
-  if (DROPPED.includes(state)) return 'dropped';
+  if (WAITING_STATES.includes(state)) return 'waiting';
+  if (DROPPED_STATES.includes(state)) return 'dropped';
   if (state !== 'enacted') return 'undecided';
-  const fate = fateOf(tables, row);
+  const fate = statusSinceEnactment(tables, row);
   return fate === 'replaced' || fate === 'repealed' || fate === 'ended' ? 'over' : 'done';
 }
 
@@ -72,22 +75,26 @@ export function stageOf(tables: GovernanceTables, row: ProposalRow): Stage {
  * A short label for the proposal's state. Without `tables`, it does not say whether an enacted proposal is still in
  * force.
  */
-export function stateOf({ words: { decisions } }: Visit, row: ProposalRow, tables?: GovernanceTables): string {
-  const fate = tables && fateOf(tables, row);
+export function describeProposalState(
+  { words: { decisions } }: Visit,
+  row: ProposalRow,
+  tables?: GovernanceTables,
+): string {
+  const fate = tables && statusSinceEnactment(tables, row);
   return fate ? decisions.fate[fate] : decisions.state[row.state as ProposalState];
 }
 
 /** Whether the proposal has to wait longer than usual because the result was close. */
-function waitsAsClose({ aftermath, certificate, corrections }: ProposalRow): boolean {
-  if (!(aftermath as Aftermath | null)?.close) return false;
-  return isClose(certificate as Certificate, (corrections as RollCorrections | null) ?? undefined);
+function isDelayedByCloseResult({ aftermath, certificate, corrections }: ProposalRow): boolean {
+  if (!(aftermath as EnactmentDelays | null)?.close) return false;
+  return isCloseResult(certificate as Certificate, (corrections as RollCorrections | null) ?? undefined);
 }
 
 /** Says when a vote that has been called will open. */
-export const openingOf = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
+export const describeVoteOpening = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
   opensAt === null ? '' : visit.words.decisions.why[meeting === null ? 'opens' : 'hands'](visit.when(opensAt));
 
-function causeOf(visit: Visit, row: ProposalRow, moves: readonly Move[]): string | undefined {
+function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): string | undefined {
   const { why, outcome } = visit.words.decisions;
   switch (row.state as ProposalState) {
     case 'draft':
@@ -97,11 +104,11 @@ function causeOf(visit: Visit, row: ProposalRow, moves: readonly Move[]): string
       return why.declined(visit.nameFirst(by), reason);
     }
     case 'frozen':
-      return openingOf(visit, row);
+      return describeVoteOpening(visit, row);
     case 'failed':
       return outcome[row.outcome as Outcome];
     case 'contestable':
-      return waitsAsClose(row) ? why.close : why.contest;
+      return isDelayedByCloseResult(row) ? why.close : why.contest;
     case 'timelocked':
       return row.timelockedUntil === null ? undefined : why.timelock(visit.deadline(row.timelockedUntil));
     case 'passed':
@@ -135,12 +142,12 @@ export function disputableUntil(
   { now }: Visit,
   { state, aftermath, contestableUntil: until }: ProposalRow,
 ): Instant | null {
-  const isAllowed = state !== 'annulled' && (aftermath as Aftermath | null)?.disputes !== undefined;
+  const isAllowed = state !== 'annulled' && (aftermath as EnactmentDelays | null)?.disputes !== undefined;
   return isAllowed && until !== null && until > now ? until : null;
 }
 
 /** Says that the vote is being disputed or can still be disputed. undefined if neither is true. */
-export function disputeOf(visit: Visit, row: ProposalRow): string | undefined {
+export function describeDisputeStatus(visit: Visit, row: ProposalRow): string | undefined {
   const { why } = visit.words.decisions;
   if (row.disputes && row.state !== 'annulled') return why.disputed;
   const until = disputableUntil(visit, row);
@@ -148,5 +155,5 @@ export function disputeOf(visit: Visit, row: ProposalRow): string | undefined {
 }
 
 /** Explains why the proposal is in its state. Empty if the state needs no explanation. */
-export const explanationOf = (visit: Visit, row: ProposalRow, moves: readonly Move[]): string =>
-  [causeOf(visit, row, moves), disputeOf(visit, row)].filter(Boolean).join(' ');
+export const explainProposalStatus = (visit: Visit, row: ProposalRow, moves: readonly Move[]): string =>
+  [explainState(visit, row, moves), describeDisputeStatus(visit, row)].filter(Boolean).join(' ');

@@ -1,11 +1,11 @@
 // The tasks that proposals and votes put on the reader's to-do list.
 import type { Task, Waiting } from '#personal/my-page';
-import { tasksFrom } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
   const { waits } = visit.words.today;
-  const from = tasksFrom(visit, waiting);
+  const from = taskListMapper(visit, waiting);
   return [
     ...from('ballots', 'high', ({ proposal, title, closesAt }) => ({
       href: `/proposals/${proposal}`,

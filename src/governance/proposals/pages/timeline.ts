@@ -1,12 +1,19 @@
 // A proposal's timeline: what has happened to it, and what comes next. Pure.
-import { earliestEnactment, isOpen, type Aftermath, type Measure, type Move, type ProposalRow } from '#governance';
+import {
+  earliestEnactment,
+  isVotingOpen,
+  type EnactmentDelays,
+  type Measure,
+  type Move,
+  type ProposalRow,
+} from '#governance';
 import { maySee, SYSTEM_ACTOR, type Instant } from '#kernel';
-import { lasting } from '#web/kit/clause.ts';
+import { formatDuration } from '#web/kit/clause.ts';
 import type { Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
-import { disputableUntil, enactedBy, isStatement } from './state.ts';
+import { disputableUntil, enactedMeasureOf, isStatement } from './state.ts';
 
-function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): string | undefined {
+function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }: Move): string | undefined {
   const { step } = visit.words.decisions;
   const name = visit.nameFirst(by);
   if (type === 'ProposalDrafted') return step.proposed(name);
@@ -18,7 +25,7 @@ function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): st
   // The row stores only the latest vote's roll size, so earlier votes are described without one.
   if (type === 'VotingOpened' && row.rollSize !== null && row.frozenTime !== null && at >= row.frozenTime)
     return step.opened(visit.say.number(row.rollSize));
-  if (type === 'ProposalEnacted' && isStatement(enactedBy(row))) return step.adopted;
+  if (type === 'ProposalEnacted' && isStatement(enactedMeasureOf(row))) return step.adopted;
   if (type === 'VotingClosed' && row.meeting !== null) return step.handsCounted;
   return step.past[type as keyof typeof step.past];
 }
@@ -27,7 +34,7 @@ function moveInWords(visit: Visit, row: ProposalRow, { type, by, at }: Move): st
 export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[]): Step[] {
   const steps = new Map<string, Step>();
   for (const move of moves) {
-    const text = moveInWords(visit, row, move);
+    const text = describeTimelineEvent(visit, row, move);
     if (text === undefined) continue;
     const minute = move.at.slice(0, 'yyyy-mm-ddThh:mm'.length);
     const before = steps.get(minute);
@@ -36,16 +43,16 @@ export function stepsSoFar(visit: Visit, row: ProposalRow, moves: readonly Move[
   return [...steps.values()];
 }
 
-type Coming = readonly [at: Instant | null, text: string];
+type UpcomingStep = readonly [at: Instant | null, text: string];
 
 /** The steps for when the vote closes and when its result would take effect. */
-function closing(visit: Visit, row: ProposalRow, closesAt: Instant): Coming[] {
+function closingStepsOf(visit: Visit, row: ProposalRow, closesAt: Instant): UpcomingStep[] {
   const { step } = visit.words.decisions;
   // The usual waiting periods do not apply to emergency votes, votes to override a veto, or statements.
   if (row.emergency !== null || row.vetoedCertificate !== null || isStatement(row.measure as Measure))
     return [[closesAt, step.closes]];
-  const { close, ...usual } = (row.aftermath ?? {}) as Aftermath;
-  const ifClose = close ? ` ${step.ifClose(lasting(visit, close))}` : '';
+  const { close, ...usual } = (row.aftermath ?? {}) as EnactmentDelays;
+  const ifClose = close ? ` ${step.ifClose(formatDuration(visit, close))}` : '';
   const earliest = earliestEnactment(closesAt, usual);
   return earliest > closesAt
     ? [
@@ -58,11 +65,11 @@ function closing(visit: Visit, row: ProposalRow, closesAt: Instant): Coming[] {
 export function stepsAhead(visit: Visit, row: ProposalRow): Step[] {
   const { step } = visit.words.decisions;
   const { state, opensAt, closesAt } = row;
-  const during = (when: string, at: Instant | null, text: string): Coming => [state === when ? at : null, text];
-  const coming: Coming[] = [
+  const during = (when: string, at: Instant | null, text: string): UpcomingStep => [state === when ? at : null, text];
+  const coming: UpcomingStep[] = [
     during('frozen', opensAt, row.meeting === null ? step.opens : step.hands),
-    ...((state === 'frozen' || isOpen(row)) && row.meeting === null && closesAt !== null
-      ? [[row.swingFrom, step.swing] as const, ...closing(visit, row, closesAt)]
+    ...((state === 'frozen' || isVotingOpen(row)) && row.meeting === null && closesAt !== null
+      ? [[row.swingFrom, step.swing] as const, ...closingStepsOf(visit, row, closesAt)]
       : []),
     during('canvass', row.canvassUntil, step.canvass),
     during('unsealing', row.unsealingUntil, step.unsealing),

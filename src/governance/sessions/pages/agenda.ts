@@ -2,11 +2,11 @@
 import { admissionsOf } from '#community';
 import {
   awaitsBallot,
-  awaitsHands,
-  isOpen,
+  awaitsShowOfHands,
+  isVotingOpen,
   mandatesView,
   noteKey,
-  proposalFor,
+  findVisibleProposal,
   wasDecidedAt,
   type AgendaItem,
   type GovernanceTables,
@@ -14,11 +14,16 @@ import {
   type SessionRow,
   type SessionTables,
 } from '#governance';
-import { lineOf } from '../../proposals/pages/board.page.tsx';
+import { describeProposalStatus } from '../../proposals/pages/board.page.tsx';
 import type { Visit } from '#web/visit.ts';
-import { handsCouldDecide, handsSeen, isInTime, type HandsSeen } from '../../show-of-hands/pages/hands.ts';
+import {
+  handsCouldDecide,
+  loadShowOfHands,
+  hasEnoughNoticeForHands,
+  type ShowOfHandsOnPage,
+} from '../../show-of-hands/pages/hands.ts';
 
-export interface ItemSeen {
+export interface AgendaItemOnPage {
   /** Starts at 1. */
   readonly number: number;
   /** The text of an item that is for discussion only. */
@@ -43,21 +48,22 @@ export interface ItemSeen {
   /** True if the proposal passed at the emergency session and no ordinary vote has ratified it yet. */
   readonly isUnratified?: boolean;
   /** Set while the proposal waits for this session's show of hands. */
-  readonly hands?: HandsSeen;
+  readonly hands?: ShowOfHandsOnPage;
   /**
    * Whether there is still time to call a show of hands. undefined if a show of hands could not decide the proposal.
    */
   readonly handsCallable?: boolean;
 }
 
-async function standingAt(
+async function proposalStatusAtSession(
   visit: Visit,
   row: SessionRow,
   proposal: ProposalRow,
   called: number,
   governance: GovernanceTables,
-): Promise<Partial<ItemSeen>> {
-  if (awaitsHands(proposal)) return proposal.meeting === row.key ? { hands: await handsSeen(visit, proposal) } : {};
+): Promise<Partial<AgendaItemOnPage>> {
+  if (awaitsShowOfHands(proposal))
+    return proposal.meeting === row.key ? { hands: await loadShowOfHands(visit, proposal) } : {};
   if (row.kind === 'emergency' && proposal.state === 'enacted')
     return { isUnratified: (await visit.read(mandatesView)).decision.get(proposal.key)?.ratified === false };
   if (proposal.state !== 'deliberation') return {};
@@ -66,31 +72,31 @@ async function standingAt(
     return { wasRejected, isUnput: !wasRejected, hasChanged: !wasRejected && proposal.textRevision !== called };
   }
   const isAhead = row.state === 'convened' || row.state === 'open';
-  return isAhead && handsCouldDecide(visit, proposal) ? { handsCallable: isInTime(visit, row) } : {};
+  return isAhead && handsCouldDecide(visit, proposal) ? { handsCallable: hasEnoughNoticeForHands(visit, row) } : {};
 }
 
-export function itemsOf(
+export function loadAgendaItems(
   visit: Visit,
   row: SessionRow,
   sessions: SessionTables,
   governance: GovernanceTables,
-): Promise<ItemSeen[]> {
+): Promise<AgendaItemOnPage[]> {
   const { viewer, people } = visit;
   const { person } = viewer;
-  const items = (row.agenda as readonly AgendaItem[]).map(async (item, index): Promise<ItemSeen> => {
+  const items = (row.agenda as readonly AgendaItem[]).map(async (item, index): Promise<AgendaItemOnPage> => {
     const common = { number: index + 1, note: sessions.note.get(noteKey(row.key, item))?.note };
     if ('words' in item) return { ...common, words: item.words };
-    const proposal = proposalFor(governance, viewer, item.proposal);
+    const proposal = findVisibleProposal(governance, viewer, item.proposal);
     if (!proposal) return common;
     return {
       ...common,
       proposal,
-      line: lineOf(visit, proposal, governance),
+      line: describeProposalStatus(visit, proposal, governance),
       isAwaited:
         person !== undefined &&
-        isOpen(proposal) &&
+        isVotingOpen(proposal) &&
         awaitsBallot(governance, proposal, person, admissionsOf(people, person)),
-      ...(await standingAt(visit, row, proposal, item.textRevision, governance)),
+      ...(await proposalStatusAtSession(visit, row, proposal, item.textRevision, governance)),
     };
   });
   return Promise.all(items);

@@ -2,7 +2,7 @@
 import { Controller } from '@nestjs/common';
 import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
 import { MarkAbsent, MarkPresent } from '../../commands/index.ts';
-import { possibleWithSession, presentIn, protocolStatus, sessionsView } from '#governance';
+import { sessionActionsFor, attendeesAt, protocolStatusView, sessionsView } from '#governance';
 import {
   Acting,
   Command,
@@ -15,7 +15,7 @@ import {
 } from '#http';
 import { derivedId } from '#kernel';
 import { Optional } from '#validation';
-import { membersNamed } from '#web/kit/members.ts';
+import { searchMembers } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
@@ -49,7 +49,7 @@ class FilledAttendance {
   readonly before?: Ticked;
 }
 
-function changesIn({ session, present = {}, before = {} }: FilledAttendance): (MarkPresent | MarkAbsent)[] {
+function toAttendanceCommands({ session, present = {}, before = {} }: FilledAttendance): (MarkPresent | MarkAbsent)[] {
   const only = (these: Ticked, others: Ticked): string[] => Object.keys(these).filter((id) => these[id] && !others[id]);
   return [
     ...only(present, before).map((person) => Object.assign(new MarkPresent(), { session, person })),
@@ -70,17 +70,17 @@ export class AttendancePages {
     const { viewer, community, params, query, now } = visit;
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const id = params['session'] ?? '';
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
     const row = sessions.session.get(id) ?? notFound('session', id);
     const { rules } = community ?? notFound('community', 'self');
     const isPossible =
-      !visit.isPast && possibleWithSession({ sessions, governance, rules }, viewer, row, [], now).attendance;
-    const members = isPossible ? await membersNamed(visit, query['search']) : [];
+      !visit.isPast && sessionActionsFor({ sessions, governance, rules }, viewer, row, [], now).attendance;
+    const members = isPossible ? await searchMembers(visit, query['search']) : [];
     const seen = {
       row,
       isPossible,
       members,
-      present: presentIn(governance, id, visit.position),
+      present: attendeesAt(governance, id, visit.position),
     };
     return this.pages.show(visit, {
       title: visit.words.sessions.attendance.title,
@@ -94,9 +94,9 @@ export class AttendancePages {
   @ForLinkedPersons()
   async save(@Command(FilledAttendance) filled: FilledAttendance, @Acting() acting: Acting): Promise<SeeOther> {
     let done: Acknowledgement | undefined;
-    for (const change of changesIn(filled))
+    for (const change of toAttendanceCommands(filled))
       done = await this.commands.run(change, { ...acting, commandId: derivedId(acting.commandId, change.person) });
-    if (done) await this.visits.shown(done);
+    if (done) await this.visits.waitForViews(done);
     return new SeeOther(`/sessions/${filled.session}`);
   }
 }

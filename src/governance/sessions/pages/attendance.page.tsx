@@ -1,6 +1,6 @@
 // The list of members on which a steward ticks off who is present.
 import type { SessionRow } from '#governance';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { areManyMembers, type Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -14,7 +14,7 @@ interface Props {
   };
 }
 
-function Ticks({ visit, seen: { row, members, present } }: Props) {
+function AttendanceForm({ visit, seen: { row, members, present } }: Props) {
   const { attendance } = visit.words.sessions;
   const isTicked = (id: string): boolean =>
     present.has(id) || visit.refused?.typed.has(`present.${id}:boolean`) === true;
@@ -49,7 +49,7 @@ export function AttendancePage({ visit, seen }: Props) {
       <h1>
         <b>{sessions.attendance.title}</b>
       </h1>
-      <Mend visit={visit} labels={{ present: sessions.attendance.legend }} />
+      <ErrorSummary visit={visit} labels={{ present: sessions.attendance.legend }} />
       {seen.isPossible && areManyMembers(visit) && (
         <form action={visit.path} role="search">
           <Field visit={visit} name="search" type="search" label={form.search} value={visit.query['search']} />
@@ -58,7 +58,11 @@ export function AttendancePage({ visit, seen }: Props) {
           </div>
         </form>
       )}
-      {seen.isPossible ? <Ticks visit={visit} seen={seen} /> : <p class="big">{sessions.attendance.notYours}</p>}
+      {seen.isPossible ? (
+        <AttendanceForm visit={visit} seen={seen} />
+      ) : (
+        <p class="big">{sessions.attendance.notYours}</p>
+      )}
     </div>
   );
 }

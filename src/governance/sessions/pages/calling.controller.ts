@@ -2,12 +2,12 @@
 import { Controller } from '@nestjs/common';
 import { maySee } from '#kernel';
 import {
-  callableBy,
-  emergencyIn,
+  sessionKindsCallableBy,
+  emergencyRuleOf,
   isForEmergency,
-  keptAway,
-  possibleWithSession,
-  protocolStatus,
+  emergencyObstaclesFor,
+  sessionActionsFor,
+  protocolStatusView,
   sessionsView,
   type AgendaItem,
   type GovernanceTables,
@@ -21,8 +21,8 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { agendaOf, FilledAgenda, FilledSession, sessionOf } from './calling.form.ts';
-import { CallingPage, RevisingPage } from './calling.page.tsx';
+import { toReviseAgenda, FilledAgenda, FilledSession, toConveneSession } from './calling.form.ts';
+import { CallSessionPage, ReviseAgendaPage } from './calling.page.tsx';
 
 /** The states of proposals that can go on an agenda, because they are still undecided. */
 const UNDECIDED: readonly ProposalState[] = [
@@ -33,13 +33,13 @@ const UNDECIDED: readonly ProposalState[] = [
   'voting',
   'override-voting',
 ];
-const MOST = 40;
+const MAX_PROPOSALS_OFFERED = 40;
 
-function undecided({ proposal }: GovernanceTables, { viewer }: Visit): ProposalRow[] {
+function listUndecidedProposals({ proposal }: GovernanceTables, { viewer }: Visit): ProposalRow[] {
   const shown = maySee(viewer, ['community']) ? {} : { shown: 'public' };
   return UNDECIDED.flatMap(
-    (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MOST }).rows,
-  ).slice(0, MOST);
+    (state) => proposal.list({ where: { ...shown, state }, order: 'newest', limit: MAX_PROPOSALS_OFFERED }).rows,
+  ).slice(0, MAX_PROPOSALS_OFFERED);
 }
 
 @Controller('sessions')
@@ -58,11 +58,11 @@ export class CallingPages {
       words: { sessions },
     } = visit;
     const { rules } = community ?? notFound('community', 'self');
-    const kinds = callableBy(viewer, rules);
+    const kinds = sessionKindsCallableBy(viewer, rules);
     const asked = visit.refused?.typed.get('kind') ?? visit.query['kind'];
     const kind: SessionKind = (asked ?? kinds[0]) === 'emergency' ? 'emergency' : 'ordinary';
-    const limits = emergencyIn({ rules });
-    const all = undecided(await visit.read(protocolStatus), visit);
+    const limits = emergencyRuleOf({ rules });
+    const all = listUndecidedProposals(await visit.read(protocolStatusView), visit);
     const calling = {
       kind,
       kinds,
@@ -71,13 +71,16 @@ export class CallingPages {
         kind === 'ordinary'
           ? all
           : all.filter(({ state, measure }) => state === 'deliberation' && isForEmergency(measure as Measure)),
-      away: kind === 'ordinary' || !limits ? {} : keptAway(await visit.read(sessionsView), viewer.person ?? '', limits),
+      away:
+        kind === 'ordinary' || !limits
+          ? {}
+          : emergencyObstaclesFor(await visit.read(sessionsView), viewer.person ?? '', limits),
     };
     return this.pages.show(visit, {
       title: sessions.call,
       section: 'decisions',
       alone: true,
-      main: CallingPage({ visit, calling }),
+      main: CallSessionPage({ visit, calling }),
     });
   }
 
@@ -89,7 +92,7 @@ export class CallingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     return this.forms.carryOut(
-      sessionOf(filled, visit.say.timeZone, this.clock.now()),
+      toConveneSession(filled, visit.say.timeZone, this.clock.now()),
       acting,
       ({ id }) => `/sessions/${id as string}`,
     );
@@ -103,21 +106,21 @@ export class CallingPages {
       params: { session = '' },
     } = visit;
     const { rules } = community ?? notFound('community', 'self');
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
     const row = sessions.session.get(session) ?? notFound('session', session);
     const listed = (row.agenda as readonly AgendaItem[]).flatMap((item) =>
       'proposal' in item ? (governance.proposal.get(item.proposal) ?? []) : [],
     );
     const proposals = [
       ...listed,
-      ...undecided(governance, visit).filter(({ key }) => !listed.some((one) => one.key === key)),
+      ...listUndecidedProposals(governance, visit).filter(({ key }) => !listed.some((one) => one.key === key)),
     ];
-    const isPossible = possibleWithSession({ sessions, governance, rules }, viewer, row, [], visit.now).revise;
+    const isPossible = sessionActionsFor({ sessions, governance, rules }, viewer, row, [], visit.now).revise;
     return this.pages.show(visit, {
       title: visit.words.sessions.revise,
       section: 'decisions',
       alone: true,
-      main: RevisingPage({ visit, row, proposals, isPossible }),
+      main: ReviseAgendaPage({ visit, row, proposals, isPossible }),
     });
   }
 
@@ -129,6 +132,6 @@ export class CallingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const saved = (await visit.read(sessionsView)).session.get(filled.session)?.agenda;
-    return this.forms.edit(agendaOf(filled), acting, `/sessions/${filled.session}`, { visit, saved });
+    return this.forms.edit(toReviseAgenda(filled), acting, `/sessions/${filled.session}`, { visit, saved });
   }
 }

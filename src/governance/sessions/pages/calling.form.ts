@@ -4,10 +4,10 @@ import { SESSION_KINDS, type SessionKind } from '#governance';
 import { ConveneSession, ReviseAgenda } from '../../commands/index.ts';
 import { instantOf } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { instantOfLocal } from '#web/speech.ts';
+import { parseLocalTime } from '#web/formats.ts';
 
-const LONGEST = 500;
-const MOST = 100;
+const MAX_ITEM_LENGTH = 500;
+const MAX_ITEMS = 100;
 
 const linesOf = (text: string): string[] =>
   text
@@ -15,8 +15,10 @@ const linesOf = (text: string): string[] =>
     .map((line) => line.trim())
     .filter((line) => line !== '');
 
-const areItems = (text: unknown): boolean =>
-  typeof text === 'string' && linesOf(text).length <= MOST && linesOf(text).every((line) => line.length <= LONGEST);
+const isValidItemList = (text: unknown): boolean =>
+  typeof text === 'string' &&
+  linesOf(text).length <= MAX_ITEMS &&
+  linesOf(text).every((line) => line.length <= MAX_ITEM_LENGTH);
 
 class FilledItems {
   /** The ticked proposals, keyed by ProposalId. */
@@ -29,8 +31,8 @@ class FilledItems {
   @ValidateBy({
     name: 'agendaItems',
     validator: {
-      validate: areItems,
-      defaultMessage: () => `$property has at most ${MOST} lines of ${LONGEST} characters`,
+      validate: isValidItemList,
+      defaultMessage: () => `$property has at most ${MAX_ITEMS} lines of ${MAX_ITEM_LENGTH} characters`,
     },
   })
   readonly items?: string;
@@ -62,28 +64,28 @@ export class FilledSession extends FilledItems {
   readonly reasons?: string;
 }
 
-const agendaIn = ({ proposals = {}, items = '' }: FilledItems) => ({
+const parseAgenda = ({ proposals = {}, items = '' }: FilledItems) => ({
   proposals: Object.keys(proposals).filter((id) => proposals[id]),
   items: linesOf(items).map((words) => ({ words })),
 });
 
 /** A start time up to an hour ago means "now", because filling in the form takes time. */
-const JUST_NOW = 3_600_000;
+const START_GRACE_MS = 3_600_000;
 
 /** A start time that has only just passed means at once. `now` is in ms. */
-export function sessionOf(filled: FilledSession, timeZone: string, now: number): ConveneSession {
+export function toConveneSession(filled: FilledSession, timeZone: string, now: number): ConveneSession {
   const { kind, title, place, reasons, beginsAt } = filled;
-  const at = beginsAt === undefined ? undefined : instantOfLocal(beginsAt, timeZone);
-  const isNow = at === undefined || (at <= now && at > now - JUST_NOW);
+  const at = beginsAt === undefined ? undefined : parseLocalTime(beginsAt, timeZone);
+  const isNow = at === undefined || (at <= now && at > now - START_GRACE_MS);
   return Object.assign(new ConveneSession(), {
     kind,
     title,
     place,
     ...(reasons === undefined ? {} : { reasons }),
     ...(isNow ? {} : { beginsAt: instantOf(at) }),
-    ...agendaIn(filled),
+    ...parseAgenda(filled),
   });
 }
 
-export const agendaOf = (filled: FilledAgenda): ReviseAgenda =>
-  Object.assign(new ReviseAgenda(), { session: filled.session, ...agendaIn(filled) });
+export const toReviseAgenda = (filled: FilledAgenda): ReviseAgenda =>
+  Object.assign(new ReviseAgenda(), { session: filled.session, ...parseAgenda(filled) });

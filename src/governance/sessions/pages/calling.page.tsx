@@ -1,13 +1,13 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { EmergencyRule } from '#community';
-import type { AgendaItem, KeptAway, ProposalRow, SessionKind, SessionRow } from '#governance';
-import { lasting } from '#web/kit/clause.ts';
-import { Editing } from '#web/kit/editing.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { placeOf } from '#web/kit/locales.ts';
+import type { AgendaItem, EmergencyObstacles, ProposalRow, SessionKind, SessionRow } from '#governance';
+import { formatDuration } from '#web/kit/clause.ts';
+import { EditGuard } from '#web/kit/editing.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { cityOfTimeZone } from '#web/kit/locales.ts';
 import type { Visit } from '#web/visit.ts';
 
-export interface Calling {
+export interface CallSessionData {
   readonly kind: SessionKind;
   /** The kinds of session that the reader may call. */
   readonly kinds: readonly SessionKind[];
@@ -15,17 +15,17 @@ export interface Calling {
   readonly proposals: readonly ProposalRow[];
   /** undefined if the charter does not allow emergency sessions. */
   readonly limits: EmergencyRule | undefined;
-  readonly away: KeptAway;
+  readonly away: EmergencyObstacles;
 }
 
 const MINUTE = 60_000;
 
-function Agenda({
+function AgendaFields({
   visit,
   proposals,
   kind,
   before = [],
-}: Pick<Calling, 'kind' | 'proposals'> & { readonly visit: Visit; readonly before?: readonly AgendaItem[] }) {
+}: Pick<CallSessionData, 'kind' | 'proposals'> & { readonly visit: Visit; readonly before?: readonly AgendaItem[] }) {
   const {
     words: {
       sessions: { calling: words },
@@ -70,17 +70,23 @@ function Agenda({
   );
 }
 
-function Rules({ visit, calling: { kind, limits } }: { readonly visit: Visit; readonly calling: Calling }) {
+function SessionRules({
+  visit,
+  calling: { kind, limits },
+}: {
+  readonly visit: Visit;
+  readonly calling: CallSessionData;
+}) {
   const { calling: words } = visit.words.sessions;
   if (kind === 'ordinary') return <p class="soft">{words.ordinary}</p>;
   if (!limits) return null;
   const { notice, presence, voting, effect, every } = limits;
   const { emergency } = words;
   const rules = [
-    emergency.notice(lasting(visit, notice)),
-    emergency.voters(`${presence.n}/${presence.d}`, lasting(visit, voting)),
-    emergency.effect(lasting(visit, effect)),
-    emergency.every(lasting(visit, every)),
+    emergency.notice(formatDuration(visit, notice)),
+    emergency.voters(`${presence.n}/${presence.d}`, formatDuration(visit, voting)),
+    emergency.effect(formatDuration(visit, effect)),
+    emergency.every(formatDuration(visit, every)),
     emergency.fixed,
   ];
   return (
@@ -95,20 +101,28 @@ function Rules({ visit, calling: { kind, limits } }: { readonly visit: Visit; re
   );
 }
 
-function When({ visit, calling: { kind, limits, away } }: { readonly visit: Visit; readonly calling: Calling }) {
+function StartTimeField({
+  visit,
+  calling: { kind, limits, away },
+}: {
+  readonly visit: Visit;
+  readonly calling: CallSessionData;
+}) {
   const {
     words: {
       sessions: { calling: words },
     },
     say,
   } = visit;
-  const place = placeOf(say.timeZone);
+  const place = cityOfTimeZone(say.timeZone);
   const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
   // No minimum time, because somebody who calls a session for right now may submit the form a few minutes later.
   if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint(place)} required />;
   const { until } = away;
   if (until === undefined || until <= visit.now)
-    return <Field {...common} hint={words.soonest(place, lasting(visit, limits.notice))} min={say.local(say.now)} />;
+    return (
+      <Field {...common} hint={words.soonest(place, formatDuration(visit, limits.notice))} min={say.local(say.now)} />
+    );
   // The field has no seconds, so round up to the next minute.
   const earliest = say.local(Math.ceil(Date.parse(until) / MINUTE) * MINUTE);
   return (
@@ -122,19 +136,19 @@ function When({ visit, calling: { kind, limits, away } }: { readonly visit: Visi
   );
 }
 
-function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling: Calling }) {
+function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
   const { calling: words } = visit.words.sessions;
   const { kind, proposals } = calling;
   return (
     <PostForm action="/sessions" class="proposing">
       <input type="hidden" name="kind" value={kind} />
       <Field visit={visit} name="title" label={words.title} required autocomplete="off" />
-      <When visit={visit} calling={calling} />
+      <StartTimeField visit={visit} calling={calling} />
       <Field visit={visit} name="place" label={words.place} hint={words.placeHint} required />
       {kind === 'emergency' && <Field visit={visit} name="reasons" label={words.reasons} rows={2} />}
-      <Agenda visit={visit} kind={kind} proposals={proposals} />
+      <AgendaFields visit={visit} kind={kind} proposals={proposals} />
       <div class="lead">
-        <Rules visit={visit} calling={calling} />
+        <SessionRules visit={visit} calling={calling} />
       </div>
       <div class="acts">
         <button class="btn">{words.act[kind]}</button>
@@ -144,7 +158,7 @@ function CallForm({ visit, calling }: { readonly visit: Visit; readonly calling:
 }
 
 /** Explains why the reader cannot call this session, or returns undefined if they can. */
-function whyNot(
+function whyCannotCallSession(
   {
     words: {
       sessions: { calling: words },
@@ -152,7 +166,7 @@ function whyNot(
     },
     say,
   }: Visit,
-  { kind, kinds, proposals, limits, away }: Calling,
+  { kind, kinds, proposals, limits, away }: CallSessionData,
 ): string | undefined {
   if (!kinds.includes(kind))
     return kind === 'ordinary'
@@ -167,11 +181,11 @@ function whyNot(
   return away.by === undefined ? (proposals.length === 0 ? words.noneUrgent : undefined) : words.another;
 }
 
-export function CallingPage({ visit, calling }: { readonly visit: Visit; readonly calling: Calling }) {
+export function CallSessionPage({ visit, calling }: { readonly visit: Visit; readonly calling: CallSessionData }) {
   const { sessions } = visit.words;
   const { calling: words } = sessions;
   const { kind, kinds } = calling;
-  const why = whyNot(visit, calling);
+  const why = whyCannotCallSession(visit, calling);
   return (
     <>
       <a class="back" href="/sessions">
@@ -190,7 +204,7 @@ export function CallingPage({ visit, calling }: { readonly visit: Visit; readonl
           <a href="/sessions/new?kind=ordinary">{words.toOrdinary}</a>
         </p>
       )}
-      <Mend
+      <ErrorSummary
         visit={visit}
         labels={{
           title: words.title,
@@ -213,7 +227,7 @@ export function CallingPage({ visit, calling }: { readonly visit: Visit; readonl
               <a href="/proposals">{words.admit}</a>
             </div>
           )}
-          {kind === 'emergency' && <Rules visit={visit} calling={calling} />}
+          {kind === 'emergency' && <SessionRules visit={visit} calling={calling} />}
         </>
       )}
     </>
@@ -221,7 +235,7 @@ export function CallingPage({ visit, calling }: { readonly visit: Visit; readonl
 }
 
 /** In `proposals`, those already on the agenda come first. */
-export function RevisingPage({
+export function ReviseAgendaPage({
   visit,
   row,
   proposals,
@@ -243,19 +257,19 @@ export function RevisingPage({
       <h1>
         {words.revising[0]} <b>{words.revising[1]}</b>
       </h1>
-      <Mend visit={visit} labels={{ items: words.items }} />
+      <ErrorSummary visit={visit} labels={{ items: words.items }} />
       {!isPossible ? (
         <p class="big">{words.fixed}</p>
       ) : (
         <PostForm action={`${at}/agenda`} class="proposing">
-          <Editing visit={visit} saved={agenda}>
+          <EditGuard visit={visit} saved={agenda}>
             <ol>
               {agenda.map((item) => (
                 <li>{'words' in item ? item.words : proposals.find(({ key }) => key === item.proposal)?.title}</li>
               ))}
             </ol>
-          </Editing>
-          <Agenda visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
+          </EditGuard>
+          <AgendaFields visit={visit} kind="ordinary" proposals={proposals} before={agenda} />
           <div class="acts">
             <button class="btn">{words.save}</button>
           </div>

@@ -1,17 +1,17 @@
 // The form that confirms closing a session, and lists what would be left undone.
 import { CloseSession } from '../../commands/index.ts';
-import { protocolStatus, sessionsView } from '#governance';
+import { protocolStatusView, sessionsView } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';
-import { itemsOf } from './agenda.ts';
+import { loadAgendaItems } from './agenda.ts';
 
-async function theSession(visit: Visit) {
+async function loadSessionToClose(visit: Visit) {
   const id = visit.params['session'] ?? '';
   const sessions = await visit.read(sessionsView);
   const row = sessions.session.get(id) ?? notFound('session', id);
   const { close } = visit.words.sessions;
-  const items = await itemsOf(visit, row, sessions, await visit.read(protocolStatus));
+  const items = await loadAgendaItems(visit, row, sessions, await visit.read(protocolStatusView));
   const undone = items.flatMap(({ hands, proposal, words, note, isUnput }) => {
     if (proposal && (hands || isUnput)) return close.undecided(proposal.title);
     return words !== undefined && note === undefined ? close.unnoted(words) : [];
@@ -30,7 +30,7 @@ async function theSession(visit: Visit) {
 export const closingForm = commandForm(CloseSession, {
   path: 'sessions/:session/close',
   section: 'decisions',
-  subject: theSession,
+  subject: loadSessionToClose,
   text: (words) => words.sessions.close.form,
   next: ({ session }) => `/sessions/${session}/minutes`,
 });

@@ -1,23 +1,24 @@
 // Closing a vote early: the button (or the reason to wait), its form, and the task for stewards.
 import { CloseEarly } from '../../commands/index.ts';
-import { closableVotes, earlyCloseOf, protocolStatus, type ProposalRow } from '#governance';
+import { closableVotes, earlyCloseOutlookOf, protocolStatusView, type ProposalRow } from '#governance';
 import type { Task } from '#personal/my-page';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export const earlyCloseForm = commandForm(CloseEarly, {
   path: 'proposals/:proposal/early-close',
   section: 'decisions',
-  subject: theProposal,
+  subject: loadProposalSubject,
   text: (words) => words.sessions.earlyClose.form,
 });
 
-export async function earlyCloseOn(visit: Visit, row: ProposalRow) {
+export async function renderEarlyClose(visit: Visit, row: ProposalRow) {
   const { viewer, say, now } = visit;
   const words = visit.words.sessions.earlyClose;
-  const outlook = viewer.member && !visit.isPast ? earlyCloseOf(await visit.read(protocolStatus), row) : undefined;
+  const outlook =
+    viewer.member && !visit.isPast ? earlyCloseOutlookOf(await visit.read(protocolStatusView), row) : undefined;
   if (!outlook) return null;
   if ('missing' in outlook) return <p class="soft">{words.missing(outlook.missing, say.number(outlook.missing))}</p>;
   if (now < outlook.from) return <p>{words.from(visit.when(outlook.from))}</p>;
@@ -36,7 +37,7 @@ export async function earlyCloseOn(visit: Visit, row: ProposalRow) {
 export async function earlyCloseTasks(visit: Visit): Promise<Task[]> {
   if (!visit.viewer.roles.includes('steward')) return [];
   const words = visit.words.sessions.earlyClose;
-  return closableVotes(await visit.read(protocolStatus), visit.now).map(({ key, title }) => ({
+  return closableVotes(await visit.read(protocolStatusView), visit.now).map(({ key, title }) => ({
     kind: 'earlyCloses',
     urgency: 'normal',
     title: words.task(title),

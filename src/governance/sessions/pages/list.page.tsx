@@ -2,7 +2,7 @@ import type { SessionRow } from '#governance';
 import type { Page } from '#runtime';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { runningSince } from './session.page.tsx';
+import { describeRunningSince } from './session.page.tsx';
 
 export interface SessionsListed {
   /** Open and upcoming sessions, soonest first. */
@@ -14,26 +14,26 @@ export interface SessionsListed {
 }
 
 /** Summarises a session's status in one line. */
-function lineOf(visit: Visit, row: SessionRow): string {
+function describeSessionStatus(visit: Visit, row: SessionRow): string {
   const {
     words: { sessions },
     say,
   } = visit;
   const { state, beginsAt, closedAt, place, calledOffBecause } = row;
-  if (state === 'open') return `${runningSince(visit, row)}. ${place}`;
+  if (state === 'open') return `${describeRunningSince(visit, row)}. ${place}`;
   if (state === 'convened') return `${say.moment(beginsAt)}. ${place}`;
   if (state === 'closed') return `${say.day(closedAt ?? beginsAt)}. ${place}`;
   return `${sessions.state[state as 'called-off' | 'never-opened']}. ${calledOffBecause ?? say.day(beginsAt)}`;
 }
 
-function Rows({ visit, rows }: { readonly visit: Visit; readonly rows: readonly SessionRow[] }) {
+function SessionList({ visit, rows }: { readonly visit: Visit; readonly rows: readonly SessionRow[] }) {
   const { minutes } = visit.words.sessions;
   return (
     <ul class="news">
       {rows.map((row) => (
         <li>
           <a href={visit.to(`/sessions/${row.key}`)}>{row.title}</a>
-          <span>{lineOf(visit, row)}</span>
+          <span>{describeSessionStatus(visit, row)}</span>
           {row.state === 'closed' && (
             <a class="minor" href={visit.to(`/sessions/${row.key}/minutes`)}>
               {minutes.title}
@@ -85,13 +85,13 @@ export function SessionsPage({
         {ahead.length > 0 && (
           <>
             <h2>{sessions.ahead}</h2>
-            <Rows visit={visit} rows={ahead} />
+            <SessionList visit={visit} rows={ahead} />
           </>
         )}
         {over.rows.length > 0 && (
           <>
             <h2>{sessions.over}</h2>
-            <Rows visit={visit} rows={over.rows} />
+            <SessionList visit={visit} rows={over.rows} />
           </>
         )}
         {over.next !== undefined && (

@@ -1,41 +1,41 @@
-import { deedInWords, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
+import { describeMinutedEvent, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
 import { compareNames } from '#web/kit/order.ts';
-import { Written } from '#web/kit/written.tsx';
-import { PrintedSeal, type Seal } from '#history/proofs/pages/seal.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import { PrintedKeyAndCheckpoint, type KeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
 
 /** An item in the minutes: either from the agenda, or decided outside it. */
-export interface Dealt {
+export interface MinutesItem {
   readonly title: string;
   readonly proposal?: string;
   readonly note?: string;
   readonly entries: readonly Entry[];
 }
 
-export interface MinutesSeen {
+export interface MinutesPageData {
   readonly row: SessionRow;
   /** undefined if the session was never opened. */
   readonly minutes: Minutes | undefined;
-  readonly agenda: readonly Dealt[];
-  readonly besides: readonly Dealt[];
+  readonly agenda: readonly MinutesItem[];
+  readonly besides: readonly MinutesItem[];
   readonly address: string;
-  readonly seal: Seal;
+  readonly seal: KeyAndCheckpoint;
 }
 
 interface Props {
   readonly visit: Visit;
-  readonly seen: MinutesSeen;
+  readonly seen: MinutesPageData;
 }
 
 /** Lists the items with their outcomes. */
-function Items({
+function MinutesItems({
   visit,
   dealt,
   day,
 }: {
   readonly visit: Visit;
-  readonly dealt: readonly Dealt[];
+  readonly dealt: readonly MinutesItem[];
   readonly day: string;
 }) {
   const {
@@ -47,12 +47,13 @@ function Items({
   return dealt.map(({ title, proposal, note, entries }) => (
     <li>
       {proposal === undefined ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}
-      {note !== undefined && <Written class="noted">{note}</Written>}
+      {note !== undefined && <UserText class="noted">{note}</UserText>}
       {entries.length > 0 && (
         <ul class="deeds">
           {entries.map(({ position, time, what }) => (
             <li>
-              {say.day(time) === day ? say.time(time) : say.dayAndTime(time)} <b>{deedInWords(say.language, what)}</b>{' '}
+              {say.day(time) === day ? say.time(time) : say.dayAndTime(time)}{' '}
+              <b>{describeMinutedEvent(say.language, what)}</b>{' '}
               {tellersIn(what).length > 0 &&
                 visit.viewer.member &&
                 `${hands.tellers(say.list(tellersIn(what).map((one) => visit.name(one))))} `}
@@ -65,7 +66,7 @@ function Items({
   ));
 }
 
-function Course({
+function SessionTimeAndPlace({
   visit,
   place,
   minutes: { opened, closed },
@@ -105,7 +106,7 @@ function Course({
   );
 }
 
-function Present({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
+function Attendees({ visit, present }: { readonly visit: Visit } & Pick<Minutes, 'present'>) {
   const {
     words: {
       sessions: { minutes },
@@ -153,7 +154,7 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
         <p class="big">{sessions.minutes.none}</p>
       ) : (
         <>
-          <Course visit={visit} place={row.place} minutes={minutes} />
+          <SessionTimeAndPlace visit={visit} place={row.place} minutes={minutes} />
           <div class="two">
             <div>
               <section class="long">
@@ -162,7 +163,7 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
                   <p>{sessions.minutes.nothing}</p>
                 ) : (
                   <ol class="news agenda">
-                    <Items visit={visit} dealt={agenda} day={visit.say.day(minutes.opened.time)} />
+                    <MinutesItems visit={visit} dealt={agenda} day={visit.say.day(minutes.opened.time)} />
                   </ol>
                 )}
               </section>
@@ -170,12 +171,12 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
                 <section class="long">
                   <h2>{sessions.minutes.besides}</h2>
                   <ul class="news">
-                    <Items visit={visit} dealt={besides} day={visit.say.day(minutes.opened.time)} />
+                    <MinutesItems visit={visit} dealt={besides} day={visit.say.day(minutes.opened.time)} />
                   </ul>
                 </section>
               )}
             </div>
-            <Present visit={visit} present={minutes.present} />
+            <Attendees visit={visit} present={minutes.present} />
           </div>
           {minutes.closed && <Signatures visit={visit} />}
           <p class="acts no-print">
@@ -183,7 +184,7 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
           </p>
         </>
       )}
-      <PrintedSeal visit={visit} seal={seal} />
+      <PrintedKeyAndCheckpoint visit={visit} seal={seal} />
       <PaperFoot visit={visit} address={address} />
     </div>
   );

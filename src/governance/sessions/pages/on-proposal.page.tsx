@@ -1,14 +1,18 @@
 // On a proposal's page: closing early, and deciding by a show of hands.
 import type { ComponentChildren } from 'preact';
-import { awaitsHands, type PossibleWithProposal, type ProposalRow } from '#governance';
+import { awaitsShowOfHands, type AllowedProposalActions, type ProposalRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { earlyCloseOn } from './early-close.page.tsx';
-import { handsAwaited, handsOffered } from '../../show-of-hands/pages/hands.page.tsx';
+import { renderEarlyClose } from './early-close.page.tsx';
+import { renderPendingShowOfHands, renderShowOfHandsOffer } from '../../show-of-hands/pages/hands.page.tsx';
 import { handsCouldDecide } from '../../show-of-hands/pages/hands.ts';
 
-export function decidingOn(visit: Visit, row: ProposalRow, possible: PossibleWithProposal): Promise<ComponentChildren> {
+export function renderWaysToDecide(
+  visit: Visit,
+  row: ProposalRow,
+  possible: AllowedProposalActions,
+): Promise<ComponentChildren> {
   const { viewer, isPast } = visit;
-  if (awaitsHands(row)) return handsAwaited(visit, row);
+  if (awaitsShowOfHands(row)) return renderPendingShowOfHands(visit, row);
   const mayCall = possible.freeze && viewer.roles.includes('steward') && !isPast;
-  return mayCall && handsCouldDecide(visit, row) ? handsOffered(visit, row) : earlyCloseOn(visit, row);
+  return mayCall && handsCouldDecide(visit, row) ? renderShowOfHandsOffer(visit, row) : renderEarlyClose(visit, row);
 }

@@ -1,34 +1,34 @@
-import { emergencyIn, type PossibleWithSession, type SessionKind, type SessionRow } from '#governance';
-import { Editing } from '#web/kit/editing.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { emergencyRuleOf, type AllowedSessionActions, type SessionKind, type SessionRow } from '#governance';
+import { EditGuard } from '#web/kit/editing.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import type { ItemSeen } from './agenda.ts';
-import { callPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
+import type { AgendaItemOnPage } from './agenda.ts';
+import { callShowOfHandsPath, HandsProgress } from '../../show-of-hands/pages/hands.page.tsx';
 import { PaperFoot, PaperHead, PrintButton } from './paper.tsx';
 
-export interface SessionSeen {
+export interface SessionPageData {
   readonly row: SessionRow;
   readonly present: number;
-  readonly items: readonly ItemSeen[];
-  readonly possible: PossibleWithSession;
+  readonly items: readonly AgendaItemOnPage[];
+  readonly possible: AllowedSessionActions;
   /** This page's public URL. */
   readonly address: string;
 }
 
 interface Props {
   readonly visit: Visit;
-  readonly seen: SessionSeen;
+  readonly seen: SessionPageData;
 }
 
 /** For example: `Under way since 18:04`. */
-export function runningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
+export function describeRunningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
   const since = openedAt ?? beginsAt;
   return sessions.state.open(say.daysFromNow(since) === 0 ? say.time(since) : say.dayAndTime(since));
 }
 
 /** Says whether the session is under way, and how many people are present. */
-function statusOf(visit: Visit, { row, present }: SessionSeen): string | undefined {
+function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageData): string | undefined {
   const {
     words: { sessions },
     say,
@@ -36,7 +36,7 @@ function statusOf(visit: Visit, { row, present }: SessionSeen): string | undefin
   } = visit;
   const { state, beginsAt, closedAt } = row;
   const shown = say.number(present);
-  if (state === 'open') return `${runningSince(visit, row)}. ${sessions.there(present, shown)}`;
+  if (state === 'open') return `${describeRunningSince(visit, row)}. ${sessions.there(present, shown)}`;
   if (state === 'closed')
     return `${sessions.state.closed(visit.when(closedAt ?? beginsAt))}. ${sessions.wereThere(present, shown)}`;
   if (state === 'convened')
@@ -44,14 +44,14 @@ function statusOf(visit: Visit, { row, present }: SessionSeen): string | undefin
   return `${sessions.state[state as 'called-off' | 'never-opened']}.`;
 }
 
-function Title({ visit, seen }: Props) {
+function SessionHeader({ visit, seen }: Props) {
   const {
     words: { sessions },
     say,
   } = visit;
   const { row, possible } = seen;
   const at = `/sessions/${row.key}`;
-  const status = statusOf(visit, seen);
+  const status = describeStateAndAttendance(visit, seen);
   return (
     <>
       <a class="back" href={visit.to('/sessions')}>
@@ -71,7 +71,7 @@ function Title({ visit, seen }: Props) {
           <b>{status}</b> {row.calledOffBecause}
         </p>
       )}
-      {row.reasons !== null && <Written>{row.reasons}</Written>}
+      {row.reasons !== null && <UserText>{row.reasons}</UserText>}
       <p class="soft">{sessions.calledBy(visit.name(row.convenedBy), say.day(row.convenedAt))}</p>
       <p class="foot no-print">
         {(row.state === 'open' || row.state === 'closed') && (
@@ -92,7 +92,7 @@ function NoteForm({
 }: {
   readonly visit: Visit;
   readonly at: string;
-  readonly item: ItemSeen;
+  readonly item: AgendaItemOnPage;
 }) {
   const { note: words } = visit.words.sessions;
   const typed =
@@ -104,9 +104,9 @@ function NoteForm({
       <summary>{note === undefined ? words.write : words.change}</summary>
       <PostForm action={`${at}/notes`}>
         <input type="hidden" name="item:number" value={number} />
-        <Editing visit={visit} saved={note} cameBack={typed !== undefined}>
-          <Written>{note}</Written>
-        </Editing>
+        <EditGuard visit={visit} saved={note} cameBack={typed !== undefined}>
+          <UserText>{note}</UserText>
+        </EditGuard>
         <label for={id}>{words.label}</label>
         {proposal && <p class="hint">{words.decidesNothing}</p>}
         <textarea class="f" id={id} name="note" rows={3} required>
@@ -119,14 +119,14 @@ function NoteForm({
 }
 
 /** Warns in advance if too few people have checked in, because the vote would then not open. */
-function PutToVote({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
+function PutToVoteForm({ visit, seen: { row, present }, proposal }: Props & { readonly proposal: string }) {
   const {
     community,
     people,
     say,
     words: { sessions },
   } = visit;
-  const { n = 0, d = 1 } = (community && emergencyIn(community))?.presence ?? {};
+  const { n = 0, d = 1 } = (community && emergencyRuleOf(community))?.presence ?? {};
   const needed = Math.max(1, Math.ceil((people.member.count({ status: 'member' }) * n) / d));
   return (
     <PostForm action={`/sessions/${row.key}/votes`}>
@@ -138,11 +138,11 @@ function PutToVote({ visit, seen: { row, present }, proposal }: Props & { readon
 }
 
 /** Says whether this session will decide the proposal by a show of hands or only discuss it. */
-function HandsOnItem({
+function ItemShowOfHandsStatus({
   visit,
   seen: { row, possible },
   item: { proposal, hands, handsCallable },
-}: Props & { readonly item: ItemSeen }) {
+}: Props & { readonly item: AgendaItemOnPage }) {
   const words = visit.words.sessions.hands;
   if (hands) return <HandsProgress visit={visit} seen={hands} />;
   if (!proposal || handsCallable === undefined) return null;
@@ -151,7 +151,7 @@ function HandsOnItem({
     <div class="no-print">
       <p class="soft">{words.notCalled}</p>
       {possible.revise && !visit.isPast && (
-        <a class="btn" href={callPath(proposal.key, row)}>
+        <a class="btn" href={callShowOfHandsPath(proposal.key, row)}>
           {words.call.title}
         </a>
       )}
@@ -159,7 +159,7 @@ function HandsOnItem({
   );
 }
 
-function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
+function Item({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }) {
   const {
     words: { sessions, decisions },
     isPast,
@@ -185,8 +185,8 @@ function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
           {sessions.ratify}
         </a>
       )}
-      <HandsOnItem visit={visit} seen={seen} item={item} />
-      {note !== undefined && <Written class="noted">{note}</Written>}
+      <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
+      {note !== undefined && <UserText class="noted">{note}</UserText>}
       {!isPast && proposal && isAwaited && (
         <p class="no-print">
           <a class="btn" href={`/proposals/${proposal.key}`}>
@@ -195,7 +195,7 @@ function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
         </p>
       )}
       {!isPast && proposal && possible.vote.includes(proposal.key) && (
-        <PutToVote visit={visit} seen={seen} proposal={proposal.key} />
+        <PutToVoteForm visit={visit} seen={seen} proposal={proposal.key} />
       )}
       {!isPast && possible.note && <NoteForm visit={visit} at={at} item={item} />}
     </li>
@@ -203,7 +203,7 @@ function Item({ visit, seen, item }: Props & { readonly item: ItemSeen }) {
 }
 
 /** The actions open to the reader now. */
-function Deeds({ visit, seen: { row, possible } }: Props) {
+function SessionActions({ visit, seen: { row, possible } }: Props) {
   const { sessions } = visit.words;
   const at = `/sessions/${row.key}`;
   const { checkIn, callOff } = sessions;
@@ -269,17 +269,17 @@ export function SessionPage({ visit, seen }: Props) {
     isPast,
   } = visit;
   const { items, possible, address } = seen;
-  const hasDeeds =
+  const hasActions =
     !isPast && (possible.checkIn || possible.checkOut || possible.open || possible.attendance || possible.callOff);
   return (
     <div class="paper">
       <PaperHead visit={visit} what={sessions.agenda} />
-      <Title visit={visit} seen={seen} />
-      <Mend visit={visit} labels={{ note: sessions.note.label, reason: sessions.callOff.reason }} />
-      <div class={hasDeeds ? 'two asks' : 'lead'}>
-        {hasDeeds && (
+      <SessionHeader visit={visit} seen={seen} />
+      <ErrorSummary visit={visit} labels={{ note: sessions.note.label, reason: sessions.callOff.reason }} />
+      <div class={hasActions ? 'two asks' : 'lead'}>
+        {hasActions && (
           <div class="aside">
-            <Deeds visit={visit} seen={seen} />
+            <SessionActions visit={visit} seen={seen} />
           </div>
         )}
         <section>

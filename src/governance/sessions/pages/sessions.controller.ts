@@ -1,19 +1,19 @@
 // Serves the list of sessions, each session's agenda and minutes, and their forms.
 import { Controller } from '@nestjs/common';
-import { admissionsOf, rolesShown } from '#community';
+import { admissionsOf, listRoleHolders } from '#community';
 import {
-  callableBy,
-  minutes,
+  sessionKindsCallableBy,
+  minutesInquiry,
   noteKey,
-  possibleWithSession,
-  proposalFor,
-  protocolStatus,
-  sessionsAhead,
-  sessionsOver,
+  sessionActionsFor,
+  findVisibleProposal,
+  protocolStatusView,
+  upcomingSessions,
+  pastSessions,
   sessionsView,
   type AgendaItem,
   type GovernanceTables,
-  type Handled,
+  type MinutedProposal,
   type Minutes,
   type SessionRow,
   type SessionTables,
@@ -36,17 +36,17 @@ import { Proofs } from '#history/proofs/services';
 import type { Mark } from '#web/frame/core.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { reachedAt } from '#community/people/pages/reach.ts';
-import { sealOf } from '#history/proofs/pages/seal.tsx';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
+import { loadKeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { itemsOf } from './agenda.ts';
+import { loadAgendaItems } from './agenda.ts';
 import { SessionsPage } from './list.page.tsx';
-import { MinutesPage, type Dealt } from './minutes.page.tsx';
+import { MinutesPage, type MinutesItem } from './minutes.page.tsx';
 import { SessionPage } from './session.page.tsx';
 
 /** How many stewards to name as people who can call a session, when none is planned. */
-const FEW = 5;
+const MAX_STEWARDS_NAMED = 5;
 
 @Controller('sessions')
 export class SessionPages {
@@ -63,14 +63,15 @@ export class SessionPages {
   async list(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, people, community, query, say } = visit;
     const tables = await visit.read(sessionsView);
-    const stewards = rolesShown(people, viewer, visit.open, { role: 'steward', limit: FEW }).rows.flatMap(
-      ({ name }) => name ?? [],
-    );
+    const stewards = listRoleHolders(people, viewer, visit.open, {
+      role: 'steward',
+      limit: MAX_STEWARDS_NAMED,
+    }).rows.flatMap(({ name }) => name ?? []);
     const listed = {
-      ahead: query['after'] === undefined ? sessionsAhead(tables) : [],
-      over: sessionsOver(tables, query['after']),
+      ahead: query['after'] === undefined ? upcomingSessions(tables) : [],
+      over: pastSessions(tables, query['after']),
       callers: say.list(stewards),
-      canCall: community !== undefined && callableBy(viewer, community.rules).length > 0,
+      canCall: community !== undefined && sessionKindsCallableBy(viewer, community.rules).length > 0,
     };
     return this.pages.show(visit, {
       title: visit.words.sessions.title,
@@ -82,22 +83,22 @@ export class SessionPages {
   @Page(':session')
   async session(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, community, now } = visit;
-    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatus)];
-    const row = this.found(visit, sessions);
+    const [sessions, governance] = [await visit.read(sessionsView), await visit.read(protocolStatusView)];
+    const row = this.requireSession(visit, sessions);
     const { rules } = community ?? notFound('community', 'self');
     const admissions = viewer.person === undefined ? [] : admissionsOf(visit.people, viewer.person);
     const seen = {
       row,
       present: sessions.attendance.get(row.key)?.present ?? 0,
-      items: await itemsOf(visit, row, sessions, governance),
-      address: this.addressOf(visit, row.key),
-      possible: possibleWithSession({ sessions, governance, rules }, viewer, row, admissions, now),
+      items: await loadAgendaItems(visit, row, sessions, governance),
+      address: this.publicUrlOf(visit, row.key),
+      possible: sessionActionsFor({ sessions, governance, rules }, viewer, row, admissions, now),
     };
     return this.pages.show(visit, {
       title: row.title,
       section: 'decisions',
       scripts: ['print'],
-      marks: this.momentsOf(visit, row),
+      marks: this.timelineMarksOf(visit, row),
       main: SessionPage({ visit, seen }),
     });
   }
@@ -110,20 +111,22 @@ export class SessionPages {
 
   @Page(':session/minutes')
   async minutes(@Visiting() visit: Visit): Promise<Html> {
-    const row = this.found(visit, await visit.read(sessionsView));
+    const row = this.requireSession(visit, await visit.read(sessionsView));
     const found = await this.inquiries.answer(
-      minutes,
+      minutesInquiry,
       { session: row.key },
       { by: visit.viewer.person ?? NOBODY, asOf: visit.position },
     );
-    const dealt = found ? dealtWith(visit, found, await visit.read(protocolStatus)) : { agenda: [], besides: [] };
-    const seal = await sealOf(this.proofs, visit, reachedAt(visit.origin, this.site));
-    const seen = { row, minutes: found, ...dealt, seal, address: this.addressOf(visit, `${row.key}/minutes`) };
+    const dealt = found
+      ? groupMinutesByAgenda(visit, found, await visit.read(protocolStatusView))
+      : { agenda: [], besides: [] };
+    const seal = await loadKeyAndCheckpoint(this.proofs, visit, shareableOriginOf(visit.origin, this.site));
+    const seen = { row, minutes: found, ...dealt, seal, address: this.publicUrlOf(visit, `${row.key}/minutes`) };
     return this.pages.show(visit, {
       title: `${visit.words.sessions.minutes.title}: ${row.title}`,
       section: 'decisions',
       scripts: ['print'],
-      marks: this.momentsOf(visit, row),
+      marks: this.timelineMarksOf(visit, row),
       main: MinutesPage({ visit, seen }),
     });
   }
@@ -131,19 +134,19 @@ export class SessionPages {
   @Form(':session/presence', 'session')
   @ForLinkedPersons()
   checkIn(@Command(CheckIn) command: CheckIn, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.done(command, acting);
+    return this.runAndReturnToSession(command, acting);
   }
 
   @Form(':session/departure', 'session')
   @ForLinkedPersons()
   checkOut(@Command(CheckOut) command: CheckOut, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.done(command, acting);
+    return this.runAndReturnToSession(command, acting);
   }
 
   @Form(':session/opening', 'session')
   @ForLinkedPersons()
   open(@Command(OpenSession) command: OpenSession, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.done(command, acting);
+    return this.runAndReturnToSession(command, acting);
   }
 
   @Form(':session/notes', 'session')
@@ -162,28 +165,28 @@ export class SessionPages {
   @Form(':session/votes', 'session')
   @ForLinkedPersons()
   vote(@Command(PutToVote) command: PutToVote, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.done(command, acting);
+    return this.runAndReturnToSession(command, acting);
   }
 
   @Form(':session/cancellation', 'session')
   @ForLinkedPersons()
   callOff(@Command(CallOffSession) command: CallOffSession, @Acting() acting: Acting): Promise<SeeOther> {
-    return this.done(command, acting);
+    return this.runAndReturnToSession(command, acting);
   }
 
-  private done(command: { readonly session: string }, acting: Acting, where = ''): Promise<SeeOther> {
+  private runAndReturnToSession(command: { readonly session: string }, acting: Acting, where = ''): Promise<SeeOther> {
     return this.forms.carryOut(command, acting, `/sessions/${command.session}${where}`);
   }
 
-  private found({ params: { session = '' } }: Visit, tables: SessionTables): SessionRow {
+  private requireSession({ params: { session = '' } }: Visit, tables: SessionTables): SessionRow {
     return tables.session.get(session) ?? notFound('session', session);
   }
 
-  private addressOf({ origin }: Visit, of: string): string {
-    return `${reachedAt(origin, this.site)}/sessions/${of}`;
+  private publicUrlOf({ origin }: Visit, of: string): string {
+    return `${shareableOriginOf(origin, this.site)}/sessions/${of}`;
   }
 
-  private momentsOf(
+  private timelineMarksOf(
     {
       words: {
         sessions: { marks },
@@ -198,16 +201,16 @@ export class SessionPages {
 }
 
 /** Splits the minutes into the agenda's items and the decisions made outside the agenda. */
-function dealtWith(
+function groupMinutesByAgenda(
   { viewer, words: { sessions } }: Visit,
   { agenda, notes, handled }: Minutes,
   governance: GovernanceTables,
-): { readonly agenda: readonly Dealt[]; readonly besides: readonly Handled[] } {
-  const listed = agenda.map((item): Dealt => {
+): { readonly agenda: readonly MinutesItem[]; readonly besides: readonly MinutedProposal[] } {
+  const listed = agenda.map((item): MinutesItem => {
     const note = notes.find((one) => contentHash(one.item) === contentHash(item))?.note;
     const common = note === undefined ? {} : { note };
     if ('words' in item) return { ...common, title: item.words, entries: [] };
-    const title = proposalFor(governance, viewer, item.proposal)?.title;
+    const title = findVisibleProposal(governance, viewer, item.proposal)?.title;
     if (title === undefined) return { ...common, title: sessions.unseen, entries: [] };
     return {
       ...common,

@@ -1,22 +1,22 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
 import { CallShowOfHands, CountHands, NameTellers } from '../../commands/index.ts';
-import { pollingView, sessionsAhead, sessionsView, tellersOf } from '#governance';
+import { pollingView, upcomingSessions, sessionsView, tellersOf } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal } from '../../proposals/pages/subjects.ts';
-import { membersNamed, namedLike } from '#web/kit/members.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
+import { searchMembers, filterByName } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
-import { barredFor, isInTime, isOnAgenda, votersPresent } from './hands.ts';
+import { ineligibleTellersFor, hasEnoughNoticeForHands, isOnAgenda, votersPresent } from './hands.ts';
 
-async function withSessions(visit: Visit) {
-  const subject = await theProposal(visit);
-  const listing = sessionsAhead(await visit.read(sessionsView)).filter((one) => isOnAgenda(one, subject.row.key));
-  return { ...subject, listing, inTime: listing.filter((one) => isInTime(visit, one)) };
+async function loadProposalWithSessions(visit: Visit) {
+  const subject = await loadProposalSubject(visit);
+  const listing = upcomingSessions(await visit.read(sessionsView)).filter((one) => isOnAgenda(one, subject.row.key));
+  return { ...subject, listing, inTime: listing.filter((one) => hasEnoughNoticeForHands(visit, one)) };
 }
 
 const callForm = commandForm(CallShowOfHands, {
   path: 'proposals/:proposal/show-of-hands',
   section: 'decisions',
-  subject: withSessions,
+  subject: loadProposalWithSessions,
   hidden: ({ row }) => ({ textRevision: row.textRevision }),
   text: (words) => words.sessions.hands.call,
   pickers: {
@@ -27,9 +27,9 @@ const callForm = commandForm(CallShowOfHands, {
   sample: ({ inTime, listing }) => ({ session: (inTime[0] ?? listing[0])?.key ?? '' }),
 });
 
-async function withTellers(visit: Visit) {
-  const subject = await theProposal(visit);
-  const barred = barredFor(visit, subject.row, visit.viewer.person ?? '');
+async function loadProposalWithTellers(visit: Visit) {
+  const subject = await loadProposalSubject(visit);
+  const barred = ineligibleTellersFor(visit, subject.row, visit.viewer.person ?? '');
   const { proposed, tellers } = tellersOf(await visit.read(pollingView), subject.row);
   return { ...subject, barred, named: (proposed?.officers ?? tellers).filter((one) => !barred.has(one)) };
 }
@@ -37,19 +37,19 @@ async function withTellers(visit: Visit) {
 const tellersForm = commandForm(NameTellers, {
   path: 'proposals/:proposal/tellers',
   section: 'decisions',
-  subject: withTellers,
+  subject: loadProposalWithTellers,
   text: (words) => words.sessions.hands.name,
   pickers: {
     tellers: async (visit, search, { barred }) =>
-      (await membersNamed(visit, search)).filter(({ id }) => !barred.has(id)),
+      (await searchMembers(visit, search)).filter(({ id }) => !barred.has(id)),
   },
   saved: ({ named }) => ({ tellers: named }),
   sample: () => ({ tellers: [] }),
 });
 
 /** Tellers arrive from the session's page, so the form returns them there. */
-async function withVoters(visit: Visit) {
-  const subject = await theProposal(visit);
+async function loadProposalWithVoters(visit: Visit) {
+  const subject = await loadProposalSubject(visit);
   const { row } = subject;
   return {
     ...subject,
@@ -61,10 +61,10 @@ async function withVoters(visit: Visit) {
 const countForm = commandForm(CountHands, {
   path: 'proposals/:proposal/hands',
   section: 'decisions',
-  subject: withVoters,
+  subject: loadProposalWithVoters,
   text: (words) => words.sessions.hands.count,
   pickers: {
-    present: (_, search, { voters }) => namedLike(voters, search),
+    present: (_, search, { voters }) => filterByName(voters, search),
   },
   initial: ({ voters }) => ({ present: voters.map(({ id }) => id) }),
   sample: ({ voters }) => ({ present: voters.map(({ id }) => id), yes: 0, no: 0, abstain: 1 }),

@@ -1,12 +1,18 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { quorumOf, type DecisionRule } from '#community';
-import { earliestMeeting, sessionsAhead, sessionsView, type ProposalRow, type SessionRow } from '#governance';
+import { earliestMeeting, upcomingSessions, sessionsView, type ProposalRow, type SessionRow } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { handsSeen, isInTime, isOnAgenda, tasksIn, type HandsSeen } from './hands.ts';
+import {
+  loadShowOfHands,
+  hasEnoughNoticeForHands,
+  isOnAgenda,
+  tasksForShowOfHands,
+  type ShowOfHandsOnPage,
+} from './hands.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly seen: HandsSeen;
+  readonly seen: ShowOfHandsOnPage;
 }
 
 const namesOf = (visit: Visit, people: readonly string[], type?: 'disjunction'): string =>
@@ -15,7 +21,7 @@ const namesOf = (visit: Visit, people: readonly string[], type?: 'disjunction'):
     type,
   );
 
-function TellersNamed({ visit, seen: { row, tellers, proposed, namers, mayName } }: Props) {
+function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName } }: Props) {
   const { hands } = visit.words.sessions;
   const form = `/proposals/${row.key}/tellers`;
   const isWaiting = tellers.length === 0 || proposed !== undefined;
@@ -45,7 +51,7 @@ function TellersNamed({ visit, seen: { row, tellers, proposed, namers, mayName }
   );
 }
 
-function Counts({ visit, seen: { row, session, tellers, entered, mayCount } }: Props) {
+function TellerCountsStatus({ visit, seen: { row, session, tellers, entered, mayCount } }: Props) {
   const { hands } = visit.words.sessions;
   if (tellers.length === 0) return null;
   if (session.state !== 'open') return <p>{hands.notOpen}</p>;
@@ -82,20 +88,20 @@ export function HandsProgress({ visit, seen }: Props) {
       )}
       {viewer.member && (
         <div class="no-print">
-          <TellersNamed visit={visit} seen={seen} />
-          <Counts visit={visit} seen={seen} />
+          <TellersStatus visit={visit} seen={seen} />
+          <TellerCountsStatus visit={visit} seen={seen} />
         </div>
       )}
     </>
   );
 }
 
-export async function handsAwaited(visit: Visit, row: ProposalRow) {
+export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
   const { hands } = visit.words.sessions;
-  const seen = await handsSeen(visit, row);
+  const seen = await loadShowOfHands(visit, row);
   const { key, title, beginsAt, place } = seen.session;
   return (
-    <section class={tasksIn(visit, seen).length > 0 ? 'yours hands' : 'hands'}>
+    <section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'}>
       <h2>{hands.title}</h2>
       <p>
         <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.when(beginsAt)}, {place}
@@ -106,19 +112,21 @@ export async function handsAwaited(visit: Visit, row: ProposalRow) {
   );
 }
 
-export const callPath = (proposal: string, { key }: SessionRow): string =>
+export const callShowOfHandsPath = (proposal: string, { key }: SessionRow): string =>
   `/proposals/${proposal}/show-of-hands?session=${key}`;
 
 /** Offers a steward the next step towards deciding a proposal at a session. */
-export async function handsOffered(visit: Visit, { key: proposal }: ProposalRow) {
+export async function renderShowOfHandsOffer(visit: Visit, { key: proposal }: ProposalRow) {
   const { community, now, words } = visit;
   const { hands } = words.sessions;
   if (!community) return null;
-  const ahead = sessionsAhead(await visit.read(sessionsView)).filter((session) => isInTime(visit, session));
+  const ahead = upcomingSessions(await visit.read(sessionsView)).filter((session) =>
+    hasEnoughNoticeForHands(visit, session),
+  );
   const listing = ahead.find((session) => isOnAgenda(session, proposal));
   const [next] = ahead;
   const [href, act] = listing
-    ? [callPath(proposal, listing), hands.call.title]
+    ? [callShowOfHandsPath(proposal, listing), hands.call.title]
     : next
       ? [`/sessions/${next.key}/agenda/revision?proposal=${proposal}`, hands.toAgenda]
       : [`/sessions/new?kind=ordinary&proposal=${proposal}`, words.sessions.call];

@@ -2,14 +2,14 @@
 import { admissionsOf } from '#community';
 import {
   earliestMeeting,
-  isOnItsRoll,
-  isOpenToHands,
+  isOnProposalRoll,
+  canCallShowOfHands,
   personsConcernedBy,
   pollingView,
-  presentIn,
-  protocolStatus,
+  attendeesAt,
+  protocolStatusView,
   sessionsView,
-  showsOfHandsAhead,
+  upcomingShowsOfHands,
   tellersOf,
   type AgendaItem,
   type Measure,
@@ -26,14 +26,14 @@ export const isOnAgenda = ({ agenda }: SessionRow, proposal: string): boolean =>
   (agenda as readonly AgendaItem[]).some((item) => 'proposal' in item && item.proposal === proposal);
 
 /** Whether members would have enough notice of a show of hands at this session. */
-export const isInTime = ({ community, now }: Visit, { kind, state, beginsAt }: SessionRow): boolean =>
+export const hasEnoughNoticeForHands = ({ community, now }: Visit, { kind, state, beginsAt }: SessionRow): boolean =>
   community !== undefined &&
   kind === 'ordinary' &&
   state === 'convened' &&
   beginsAt >= earliestMeeting(community.rules, now);
 
 /** The people whom this steward cannot name as tellers. */
-export const barredFor = (
+export const ineligibleTellersFor = (
   { people }: Visit,
   { proposer, measure }: ProposalRow,
   steward: string,
@@ -49,11 +49,12 @@ export const barredFor = (
  * The stewards who have at least two eligible members to name as tellers. In a community of three, only the proposer
  * does.
  */
-function namersOf(visit: Visit, row: ProposalRow): string[] {
+function stewardsAbleToNameTellers(visit: Visit, row: ProposalRow): string[] {
   const { member, role } = visit.people;
   const members = member.count({ status: 'member' });
   const choiceOf = (steward: string): number =>
-    members - [...barredFor(visit, row, steward)].filter((one) => member.get(one)?.status === 'member').length;
+    members -
+    [...ineligibleTellersFor(visit, row, steward)].filter((one) => member.get(one)?.status === 'member').length;
   return [...role.scan({ role: 'steward' })].flatMap(({ person, resting }) =>
     !resting && choiceOf(person) >= 2 ? person : [],
   );
@@ -61,9 +62,11 @@ function namersOf(visit: Visit, row: ProposalRow): string[] {
 
 /** Whether a show of hands could decide a proposal, and two tellers could be found for it. */
 export const handsCouldDecide = (visit: Visit, row: ProposalRow): boolean =>
-  visit.community !== undefined && isOpenToHands(row, visit.community.rules) && namersOf(visit, row).length > 0;
+  visit.community !== undefined &&
+  canCallShowOfHands(row, visit.community.rules) &&
+  stewardsAbleToNameTellers(visit, row).length > 0;
 
-export interface HandsSeen extends Tellers {
+export interface ShowOfHandsOnPage extends Tellers {
   readonly row: ProposalRow;
   readonly session: SessionRow;
   /** The stewards who can name tellers or, if some are proposed, agree to them. */
@@ -73,12 +76,12 @@ export interface HandsSeen extends Tellers {
 }
 
 /** Call this only for a proposal that is waiting for its show of hands. */
-export async function handsSeen(visit: Visit, row: ProposalRow): Promise<HandsSeen> {
+export async function loadShowOfHands(visit: Visit, row: ProposalRow): Promise<ShowOfHandsOnPage> {
   const session = (await visit.read(sessionsView)).session.get(row.meeting as string) as SessionRow;
   const named = tellersOf(await visit.read(pollingView), row);
   const { tellers, proposed } = named;
   const reader = visit.isPast ? '' : (visit.viewer.person ?? '');
-  const all = namersOf(visit, row);
+  const all = stewardsAbleToNameTellers(visit, row);
   return {
     ...named,
     row,
@@ -91,13 +94,13 @@ export async function handsSeen(visit: Visit, row: ProposalRow): Promise<HandsSe
 
 /** The people on the roll who are recorded as present. */
 export async function votersPresent(visit: Visit, row: ProposalRow): Promise<Named[]> {
-  return [...presentIn(await visit.read(protocolStatus), row.meeting ?? '', visit.position)]
-    .filter((person) => isOnItsRoll(row, person, admissionsOf(visit.people, person)))
+  return [...attendeesAt(await visit.read(protocolStatusView), row.meeting ?? '', visit.position)]
+    .filter((person) => isOnProposalRoll(row, person, admissionsOf(visit.people, person)))
     .map((id) => ({ id, name: visit.name(id) }))
     .toSorted((a, b) => compareNames(a.name, b.name));
 }
 
-export function tasksIn({ viewer: { person = '' }, words }: Visit, seen: HandsSeen): Task[] {
+export function tasksForShowOfHands({ viewer: { person = '' }, words }: Visit, seen: ShowOfHandsOnPage): Task[] {
   const { row, session, tellers, proposed, entered, namers, mayCount } = seen;
   const { hands } = words.sessions;
   const at = `/proposals/${row.key}`;
@@ -126,6 +129,8 @@ export function tasksIn({ viewer: { person = '' }, words }: Visit, seen: HandsSe
 }
 
 export async function handsTasks(visit: Visit): Promise<Task[]> {
-  const rows = showsOfHandsAhead(await visit.read(protocolStatus));
-  return (await Promise.all(rows.map((row) => handsSeen(visit, row)))).flatMap((seen) => tasksIn(visit, seen));
+  const rows = upcomingShowsOfHands(await visit.read(protocolStatusView));
+  return (await Promise.all(rows.map((row) => loadShowOfHands(visit, row)))).flatMap((seen) =>
+    tasksForShowOfHands(visit, seen),
+  );
 }

@@ -3,12 +3,12 @@ import type { Clause } from '#community';
 import { SuspendClause } from '../../commands/index.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProtocol } from '../../proposals/pages/subjects.ts';
+import { loadProtocolSubject } from '../../proposals/pages/subjects.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
-async function theClause(visit: Visit) {
-  const { title, href, row } = await theProtocol(visit);
+async function loadClauseSubject(visit: Visit) {
+  const { title, href, row } = await loadProtocolSubject(visit);
   const { clause = '' } = visit.params;
   const faulty = (row.clauses as readonly Clause[]).find(({ id }) => id === clause) ?? notFound('clause', clause);
   return { title, href, details: <p class="big">{clauseInWords(visit, faulty)}</p> };
@@ -17,7 +17,7 @@ async function theClause(visit: Visit) {
 export const suspensionForm = commandForm(SuspendClause, {
   path: 'protocols/:protocol/clauses/:clause/suspension',
   section: 'decisions',
-  subject: theClause,
+  subject: loadClauseSubject,
   text: (words) => words.guardians.suspend,
   sample: () => ({ ground: 'endangers-people' }) as const,
 });

@@ -3,7 +3,7 @@ import type { Clause } from '#community';
 import type { SuspendedClause } from '#governance';
 import { clauseInWords } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import { actsAsGuardian, mayPropose, proposing } from '../../enactment/pages/guardian.ts';
+import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -11,7 +11,7 @@ interface Props {
   readonly row: { readonly key: string; readonly clauses: unknown; readonly suspended: unknown };
 }
 
-function Suspended({
+function ClauseSuspensionNotice({
   visit,
   row,
   clause,
@@ -28,7 +28,10 @@ function Suspended({
       </p>
       {mayPropose(visit) && (
         <div class="acts">
-          <a class="btn line" href={proposing({ kind: 'ratify-suspension', protocol: row.key, clause: clause.id })}>
+          <a
+            class="btn line"
+            href={newProposalPath({ kind: 'ratify-suspension', protocol: row.key, clause: clause.id })}
+          >
             {suspensions.extend}
           </a>
         </div>
@@ -48,7 +51,7 @@ export function Suspensions({ visit, row }: Props) {
     <>
       {clauses.map(
         ({ clause, suspension }) =>
-          suspension && <Suspended visit={visit} row={row} clause={clause} suspension={suspension} />,
+          suspension && <ClauseSuspensionNotice visit={visit} row={row} clause={clause} suspension={suspension} />,
       )}
       {binding.length > 0 && mayPropose(visit) && (
         <section class="fold">

@@ -2,7 +2,7 @@
 import { ArrayMaxSize, IsArray, IsIn, IsObject, IsUUID, Matches, MaxLength, ValidateIf } from 'class-validator';
 import { CastBallot } from '../../commands/index.ts';
 import { Optional } from '#validation';
-import { choiceIn } from './choice.ts';
+import { encodeChoice } from './choice.ts';
 
 export class FilledBallot {
   @IsUUID()
@@ -28,5 +28,5 @@ export class FilledBallot {
   readonly rank?: Readonly<Record<string, string>>;
 }
 
-export const ballotOf = (filled: FilledBallot): CastBallot =>
-  Object.assign(new CastBallot(), { proposal: filled.proposal, choice: choiceIn(filled) });
+export const toCastBallot = (filled: FilledBallot): CastBallot =>
+  Object.assign(new CastBallot(), { proposal: filled.proposal, choice: encodeChoice(filled) });

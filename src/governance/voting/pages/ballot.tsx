@@ -1,11 +1,11 @@
 // The ballot form. It fits one screen, preselects nothing and has one button. It asks for no confirmation, because
 // voters can change their ballot.
 import {
-  isBetweenOptions,
-  isOpen,
-  presentVote,
+  isElectionVote,
+  isVotingOpen,
+  currentVoteKey,
   type ChooseOne,
-  type PossibleWithProposal,
+  type AllowedProposalActions,
   type ProposalRow,
   type Sealing,
 } from '#governance';
@@ -13,7 +13,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const CHOICES = ['yes', 'no', 'abstain'] as const;
-const LOOK = {
+const CHOICE_FILLS = {
   yes: { class: 'f-verdigris' },
   no: { fill: 'url(#p-no)' },
   abstain: { fill: 'url(#p-abstain)' },
@@ -24,17 +24,17 @@ const STATUS_QUO = 'status-quo';
 interface Props {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  readonly possible: PossibleWithProposal;
+  readonly possible: AllowedProposalActions;
 }
 
-function YesOrNo({ visit, chosen }: { readonly visit: Visit; readonly chosen: string | null | undefined }) {
+function YesNoFields({ visit, chosen }: { readonly visit: Visit; readonly chosen: string | null | undefined }) {
   const { decisions } = visit.words;
   return (
     <>
       {CHOICES.map((choice) => (
         <label class="c">
           <svg aria-hidden="true">
-            <rect width="100%" height="100%" {...LOOK[choice]} />
+            <rect width="100%" height="100%" {...CHOICE_FILLS[choice]} />
           </svg>
           <span>{decisions.choice[choice]}</span>
           <input type="radio" name="choice" value={choice} required checked={choice === chosen} />
@@ -45,7 +45,7 @@ function YesOrNo({ visit, chosen }: { readonly visit: Visit; readonly chosen: st
 }
 
 /** Voters tick as many options as they like. Ticking none is a valid answer. */
-function Approval({
+function ApprovalFields({
   visit,
   options,
   chosen,
@@ -70,7 +70,7 @@ function Approval({
 }
 
 /** Voters rank the options, starting at 1. Options may share a rank. */
-function Ranked({
+function RankingFields({
   visit,
   options,
   chosen,
@@ -118,27 +118,31 @@ export function BallotFields({
   readonly row: ProposalRow;
   readonly chosen: string | null | undefined;
 }) {
-  if (!isBetweenOptions(row)) return <YesOrNo visit={visit} chosen={chosen} />;
+  if (!isElectionVote(row)) return <YesNoFields visit={visit} chosen={chosen} />;
   const { method, options } = row.measure as ChooseOne;
   return method === 'approval' ? (
-    <Approval visit={visit} options={options} chosen={chosen} />
+    <ApprovalFields visit={visit} options={options} chosen={chosen} />
   ) : (
-    <Ranked visit={visit} options={options} chosen={chosen} />
+    <RankingFields visit={visit} options={options} chosen={chosen} />
   );
 }
 
 /** The JSON that the browser needs to encrypt a sealed ballot, so that nobody can read it before the vote closes. */
-function sealingOf({ viewer }: Visit, row: ProposalRow): string | undefined {
+function sealingParametersOf({ viewer }: Visit, row: ProposalRow): string | undefined {
   if (row.privacy !== 'sealed' || row.sealing === null) return undefined;
   const { length, threshold, trustees } = row.sealing as Sealing;
   return JSON.stringify({
     sealing: { length, threshold, trustees: trustees.map(({ key }) => ({ key })) },
-    whose: { vote: presentVote(row), voter: viewer.person },
+    whose: { vote: currentVoteKey(row), voter: viewer.person },
   });
 }
 
-function whyNone({ words: { decisions } }: Visit, row: ProposalRow, { ballot }: PossibleWithProposal): string {
-  return ballot && isOpen(row) ? decisions.whyNot[ballot.standing] : '';
+function explainWhyCannotVote(
+  { words: { decisions } }: Visit,
+  row: ProposalRow,
+  { ballot }: AllowedProposalActions,
+): string {
+  return ballot && isVotingOpen(row) ? decisions.whyNot[ballot.standing] : '';
 }
 
 export function Ballot({ visit, row, possible }: Props) {
@@ -147,7 +151,7 @@ export function Ballot({ visit, row, possible }: Props) {
     refused,
   } = visit;
   const { vote, ballot } = possible;
-  if (isOpen(row) && visit.viewer.person === undefined)
+  if (isVotingOpen(row) && visit.viewer.person === undefined)
     return (
       <section>
         <p>{decisions.whyNot['no-member']}</p>
@@ -159,7 +163,7 @@ export function Ballot({ visit, row, possible }: Props) {
       </section>
     );
   if (!vote) {
-    const why = whyNone(visit, row, possible);
+    const why = explainWhyCannotVote(visit, row, possible);
     return why === '' ? null : (
       <section>
         <p>{why}</p>
@@ -167,17 +171,17 @@ export function Ballot({ visit, row, possible }: Props) {
     );
   }
   const privacy = (row.privacy ?? 'open') as keyof typeof decisions.seen;
-  const has = ballot !== undefined && ballot.castAt !== null;
-  const sealing = sealingOf(visit, row);
+  const hasVoted = ballot !== undefined && ballot.castAt !== null;
+  const sealing = sealingParametersOf(visit, row);
   return (
     <PostForm
       action={`/proposals/${row.key}/ballot`}
-      class={has ? 'ballot has' : 'ballot yours'}
+      class={hasVoted ? 'ballot has' : 'ballot yours'}
       id="ballot"
       data-sealing={sealing}
     >
       <fieldset>
-        <legend>{has ? decisions.change : decisions.yourVote}</legend>
+        <legend>{hasVoted ? decisions.change : decisions.yourVote}</legend>
         <BallotFields visit={visit} row={row} chosen={refused?.typed.get('choice') ?? ballot?.choice} />
       </fieldset>
       {sealing !== undefined && (
@@ -196,12 +200,12 @@ export function Ballot({ visit, row, possible }: Props) {
         {decisions.cast}
       </button>
       <p>{decisions.seen[privacy](row.closesAt === null ? '' : visit.deadline(row.closesAt))}</p>
-      {has && (
+      {hasVoted && (
         <p>
           <a href={`/proposals/${row.key}/ballot/withdrawal`}>{decisions.forms.unvote.title}</a>
         </p>
       )}
-      {!has && row.delegation !== null && (
+      {!hasVoted && row.delegation !== null && (
         <p>
           <a href={`/delegations?proposal=${row.key}`}>{decisions.delegating.link}</a>
         </p>

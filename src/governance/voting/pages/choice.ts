@@ -13,7 +13,7 @@ export interface BallotFields {
 
 const ABSTAIN = 'abstain';
 
-function ranking(places: Readonly<Record<string, string>>): string {
+function encodeRanking(places: Readonly<Record<string, string>>): string {
   const groups = new Map<number, string[]>();
   for (const [option, place] of Object.entries(places))
     if (place !== '') groups.set(Number(place), [...(groups.get(Number(place)) ?? []), option]);
@@ -26,8 +26,8 @@ function ranking(places: Readonly<Record<string, string>>): string {
 }
 
 /** Returns '' if nothing was chosen. */
-export function choiceIn({ choice, method, approved = [], rank = {} }: BallotFields): string {
+export function encodeChoice({ choice, method, approved = [], rank = {} }: BallotFields): string {
   if (choice !== undefined && choice !== '') return choice;
   if (method === 'approval') return approved.join(',') || 'none';
-  return method === 'ranked' ? ranking(rank) : '';
+  return method === 'ranked' ? encodeRanking(rank) : '';
 }

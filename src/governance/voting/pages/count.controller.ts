@@ -1,13 +1,13 @@
 // The page for checking a closed vote. Everybody can read how it was counted, and members also get a recount from the
 // log.
 import { Controller } from '@nestjs/common';
-import { BALLOTS_KEY, proposalFor, protocolStatus, recount, type Certificate } from '#governance';
+import { BALLOTS_KEY, findVisibleProposal, protocolStatusView, recountInquiry, type Certificate } from '#governance';
 import { Inquiries, notFound, Secrets, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CountPage } from './count.page.tsx';
-import { standingOf } from '../../proposals/pages/proposal.ts';
+import { describeVoteStanding } from '../../proposals/pages/proposal.ts';
 
 @Controller('proposals/:proposal/recount')
 export class CountPages {
@@ -24,18 +24,24 @@ export class CountPages {
       position,
       params: { proposal = '' },
     } = visit;
-    const tables = await visit.read(protocolStatus);
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const tables = await visit.read(protocolStatusView);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const certificate = (row.certificate as Certificate | null) ?? undefined;
     const counted =
       certificate && viewer.member && viewer.person !== undefined
         ? await this.inquiries.answer(
-            recount,
+            recountInquiry,
             { proposal, under: {}, key: this.secrets.key(BALLOTS_KEY) },
             { by: viewer.person, asOf: position },
           )
         : undefined;
-    const seen = { visit, row, certificate, recount: counted, standing: certificate && standingOf(visit, tables, row) };
+    const seen = {
+      visit,
+      row,
+      certificate,
+      recount: counted,
+      standing: certificate && describeVoteStanding(visit, tables, row),
+    };
     return this.pages.show(visit, {
       title: visit.words.decisions.count.title,
       section: 'decisions',

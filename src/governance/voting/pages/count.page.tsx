@@ -2,32 +2,39 @@
 import type { Certificate, ProposalRow, Recount } from '#governance';
 import { Roll } from '#web/kit/roll.tsx';
 import type { Visit } from '#web/visit.ts';
-import { countSteps, figures, isCircle, MOST_COMPARED, pairsOf, titlesOf } from './count.ts';
-import type { Standing } from '../../proposals/pages/proposal.ts';
+import {
+  explainCount,
+  countTableRows,
+  hasPreferenceCycle,
+  MAX_OPTIONS_COMPARED,
+  compareOptionPairs,
+  optionTitleLookup,
+} from './count.ts';
+import type { VoteStanding } from '../../proposals/pages/proposal.ts';
 
-export interface CountSeen {
+export interface VoteCountPageProps {
   readonly visit: Visit;
   readonly row: ProposalRow;
   /** undefined until the vote closes. */
   readonly certificate: Certificate | undefined;
   /** undefined for non-members, who see only the announced result. */
   readonly recount: Recount | undefined;
-  readonly standing: Standing | undefined;
+  readonly standing: VoteStanding | undefined;
 }
 
-export function Figures({
+export function CountTable({
   visit,
   row,
   certificate,
   recount,
-}: Omit<CountSeen, 'standing'> & { readonly certificate: Certificate }) {
+}: Omit<VoteCountPageProps, 'standing'> & { readonly certificate: Certificate }) {
   const {
     words: {
       decisions: { count: words },
     },
     say,
   } = visit;
-  const again = recount && new Map(figures(visit, row, recount.recounted));
+  const again = recount && new Map(countTableRows(visit, row, recount.recounted));
   return (
     <div class="wide">
       <table>
@@ -45,7 +52,7 @@ export function Figures({
           </tr>
         </thead>
         <tbody>
-          {figures(visit, row, certificate).map(([what, votes]) => {
+          {countTableRows(visit, row, certificate).map(([what, votes]) => {
             const found = again?.get(what);
             return (
               <tr>
@@ -70,7 +77,7 @@ export function Figures({
 }
 
 /** For a ranked vote, shows for each pair of options how many voters preferred each one. */
-function Pairs({
+function PairwiseResults({
   visit,
   row,
   vote,
@@ -86,14 +93,14 @@ function Pairs({
     },
     say,
   } = visit;
-  const titleOf = titlesOf(visit, row);
-  const pairs = pairsOf(vote.election);
+  const titleOf = optionTitleLookup(visit, row);
+  const pairs = compareOptionPairs(vote.election);
   return (
     <section>
       <h2>{words.pairs}</h2>
       <p class="soft">
         {words.pairsHow}
-        {vote.election.options.length > MOST_COMPARED && ` ${words.firstOnes(say.number(MOST_COMPARED))}`}
+        {vote.election.options.length > MAX_OPTIONS_COMPARED && ` ${words.firstOnes(say.number(MAX_OPTIONS_COMPARED))}`}
       </p>
       <ul class="news pairs">
         {pairs.map(({ ahead, behind, votes, against }) => (
@@ -105,12 +112,12 @@ function Pairs({
           </li>
         ))}
       </ul>
-      {isCircle(vote.election, pairs) && <p>{words.circle}</p>}
+      {hasPreferenceCycle(vote.election, pairs) && <p>{words.circle}</p>}
     </section>
   );
 }
 
-function Checked(seen: CountSeen & { readonly certificate: Certificate }) {
+function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certificate }) {
   const { visit, row, certificate, recount, standing } = seen;
   const { count: words } = visit.words.decisions;
   const vote = recount?.recounted ?? certificate;
@@ -120,7 +127,7 @@ function Checked(seen: CountSeen & { readonly certificate: Certificate }) {
         <section>
           <h2>{words.steps}</h2>
           <ol class="steps">
-            {countSteps(visit, row, certificate, vote).map(({ title, sentences }) => (
+            {explainCount(visit, row, certificate, vote).map(({ title, sentences }) => (
               <li>
                 <b>{title}</b>
                 {sentences.map((text) => (
@@ -130,13 +137,13 @@ function Checked(seen: CountSeen & { readonly certificate: Certificate }) {
             ))}
           </ol>
         </section>
-        <Pairs visit={visit} row={row} vote={vote} />
+        <PairwiseResults visit={visit} row={row} vote={vote} />
       </div>
       <div>
         <section>
           <h2>{words.figures}</h2>
           {standing?.count && <Roll visit={visit} vote={standing.count} />}
-          <Figures {...seen} />
+          <CountTable {...seen} />
           {recount?.leftOut && (
             <p>
               <b>{words.leftOut(recount.leftOut.length)}</b>
@@ -169,7 +176,7 @@ function Checked(seen: CountSeen & { readonly certificate: Certificate }) {
   );
 }
 
-export function CountPage(seen: CountSeen) {
+export function CountPage(seen: VoteCountPageProps) {
   const { visit, row, certificate, recount } = seen;
   const { count: words } = visit.words.decisions;
   const [first, rest] =
@@ -190,7 +197,7 @@ export function CountPage(seen: CountSeen) {
       </h1>
       {certificate && !recount && <p class="soft">{words.membersOnly}</p>}
       {recount && <p class="soft">{words.how}</p>}
-      {certificate && <Checked {...seen} certificate={certificate} />}
+      {certificate && <CountDetails {...seen} certificate={certificate} />}
     </>
   );
 }

@@ -13,21 +13,21 @@ export interface CountStep {
  * The totals that the decision rule is checked against. `decisive` counts towards the quorum and excludes abstentions;
  * `all` includes them.
  */
-interface Weighed {
+interface RuleTotals {
   readonly decisive: number;
   readonly all: number;
   /** undefined in a vote between options, where each option is checked separately. */
   readonly yes: number | undefined;
 }
 
-function weighed(vote: RecountedVote | Certificate): Weighed | undefined {
+function ruleTotalsOf(vote: RecountedVote | Certificate): RuleTotals | undefined {
   if ('unopened' in vote) return undefined;
   if ('election' in vote) return { decisive: vote.ballots, all: vote.ballots + vote.abstain, yes: undefined };
   return { decisive: vote.yes + vote.no, all: vote.yes + vote.no + vote.abstain, yes: vote.yes };
 }
 
 /** Says how many votes were cast, and how many were delegated, on paper, provisional or spoiled. */
-function cast(
+function describeVotesCast(
   {
     words: {
       decisions: { count: words },
@@ -37,7 +37,7 @@ function cast(
   vote: RecountedVote | Certificate,
 ): string[] {
   const { delegation, paper, provisional, spoiled = 0 } = vote;
-  const found = weighed(vote);
+  const found = ruleTotalsOf(vote);
   if (!found) return [words.unopened('unopened' in vote ? say.number(vote.unopened) : '')];
   const n = (of: number): string => say.number(of);
   return [
@@ -51,14 +51,14 @@ function cast(
   ];
 }
 
-function byHands(visit: Visit, { hands }: Certificate): string[] {
+function describeShowOfHands(visit: Visit, { hands }: Certificate): string[] {
   if (!hands) return [];
   const tellers = visit.say.list(hands.tellers.map((one) => visit.name(one)));
   return [visit.words.decisions.count.hands(visit.say.number(hands.present), tellers)];
 }
 
 /** Compares each requirement of the decision rule with the actual figures. */
-function asked(
+function describeRequirements(
   {
     words: {
       decisions: { count: words },
@@ -67,7 +67,7 @@ function asked(
   }: Visit,
   rule: DecisionRule,
   roll: number,
-  { decisive, all, yes }: Weighed,
+  { decisive, all, yes }: RuleTotals,
 ): string[] {
   const n = (of: number): string => say.number(of);
   const least = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
@@ -83,7 +83,7 @@ function asked(
   ];
 }
 
-export function countSteps(
+export function explainCount(
   visit: Visit,
   row: ProposalRow,
   certificate: Certificate,
@@ -95,12 +95,12 @@ export function countSteps(
     },
     say,
   } = visit;
-  const found = weighed(vote);
+  const found = ruleTotalsOf(vote);
   const chosen = 'election' in vote ? vote.election.elected : undefined;
   const result =
     chosen === undefined || !('election' in vote)
       ? outcome[vote.outcome]
-      : elected[vote.election.method](titlesOf(visit, row)(chosen));
+      : elected[vote.election.method](optionTitleLookup(visit, row)(chosen));
   return [
     {
       title: words.roll,
@@ -110,20 +110,22 @@ export function countSteps(
         ...(certificate.closedEarly ? [words.closedEarly] : []),
       ],
     },
-    { title: words.cast, sentences: [...cast(visit, vote), ...byHands(visit, certificate)] },
-    ...(found ? [{ title: words.takes, sentences: asked(visit, certificate.rule, vote.roll, found) }] : []),
+    { title: words.cast, sentences: [...describeVotesCast(visit, vote), ...describeShowOfHands(visit, certificate)] },
+    ...(found
+      ? [{ title: words.takes, sentences: describeRequirements(visit, certificate.rule, vote.roll, found) }]
+      : []),
     { title: words.result, sentences: [result] },
   ];
 }
 
 /** Returns a function that gives an option's title for its code. Unknown codes get the title of the status quo. */
-export function titlesOf({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
+export function optionTitleLookup({ words: { decisions } }: Visit, { measure }: ProposalRow): (code: string) => string {
   const titles = new Map((measure as ChooseOne).options.map(({ option, title }) => [option, title]));
   return (code) => titles.get(code) ?? decisions.statusQuo;
 }
 
 /** The rows of the table of results. An approval vote has a row for each option. */
-export function figures(
+export function countTableRows(
   visit: Visit,
   row: ProposalRow,
   vote: RecountedVote | Certificate,
@@ -136,7 +138,7 @@ export function figures(
   if ('unopened' in vote) return [all];
   if (!('election' in vote)) return [[roll.yes, vote.yes], [roll.no, vote.no], [roll.abstain, vote.abstain], all];
   const { election, ballots, abstain } = vote;
-  const titleOf = titlesOf(visit, row);
+  const titleOf = optionTitleLookup(visit, row);
   const approvals =
     election.method === 'approval'
       ? election.approvals.map((votes, i) => [titleOf(election.options[i] as string), votes] as const)
@@ -153,12 +155,12 @@ export interface Pair {
 }
 
 /** Only this many top-ranked options are compared head to head on the page. */
-export const MOST_COMPARED = 8;
+export const MAX_OPTIONS_COMPARED = 8;
 
 /** Lists the head-to-head comparisons in order of the result, starting with the winner against each other option. */
-export function pairsOf(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
+export function compareOptionPairs(election: Extract<Election, { readonly method: 'ranked' }>): readonly Pair[] {
   const { order, options, pairwise } = election;
-  const placed = order.flat().slice(0, MOST_COMPARED);
+  const placed = order.flat().slice(0, MAX_OPTIONS_COMPARED);
   const votes = (a: string, b: string): number => pairwise[options.indexOf(a)]?.[options.indexOf(b)] ?? 0;
   return placed.flatMap((a, i) =>
     placed.slice(i + 1).map((b) => {
@@ -172,7 +174,7 @@ export function pairsOf(election: Extract<Election, { readonly method: 'ranked' 
  * True if the winner lost a head-to-head comparison. The preferences then form a cycle, and the strongest ones decide
  * the result.
  */
-export const isCircle = (
+export const hasPreferenceCycle = (
   { order: [first = []] }: Pick<Extract<Election, { readonly method: 'ranked' }>, 'order'>,
   pairs: readonly Pair[],
 ): boolean =>

@@ -1,7 +1,7 @@
 // The page shown after voting. It confirms the ballot, offers a receipt that does not reveal the choice, and lists the
 // next steps.
 import type { ComponentChildren } from 'preact';
-import { isBetweenOptions, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
+import { isElectionVote, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
 import { Steps, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -17,9 +17,9 @@ interface Props {
 }
 
 /** Shortens a hash to `4f2a 91c0 7be3 d518`, which is enough to compare two by eye. */
-const proofOf = (hash: string): string => (hash.slice(0, 16).match(/.{4}/g) ?? []).join(' ');
+const formatShortHash = (hash: string): string => (hash.slice(0, 16).match(/.{4}/g) ?? []).join(' ');
 
-const Layers = () => (
+const ReceiptStripes = () => (
   <svg aria-hidden="true">
     <rect width="100%" height="8" class="f-lichen" />
     {(
@@ -37,7 +37,7 @@ const Layers = () => (
   </svg>
 );
 
-function Slip({
+function ReceiptSlip({
   visit,
   row,
   statement: { time, position, hash },
@@ -50,7 +50,7 @@ function Slip({
   } = visit;
   return (
     <div class="slip">
-      <Layers />
+      <ReceiptStripes />
       <div>
         <h2>{receipt.ballotOn(row.title)}</h2>
         <dl>
@@ -59,7 +59,7 @@ function Slip({
           <dt>{receipt.entry}</dt>
           <dd>{receipt.entryOf(say.number(position))}</dd>
           <dt>{receipt.proof}</dt>
-          <dd>{proofOf(hash)}</dd>
+          <dd>{formatShortHash(hash)}</dd>
         </dl>
       </div>
     </div>
@@ -67,12 +67,12 @@ function Slip({
 }
 
 /** Repeats the voter's choice if ballots are open. Otherwise says that the ballot is secret. */
-function said({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
+function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRow, { choice }: OwnBallot): string {
   const { receipt } = decisions;
   if (choice === null || row.privacy !== 'open') return receipt.secret;
   if (choice in decisions.choice)
     return receipt.youSaid(decisions.choice[choice as keyof typeof decisions.choice].toLowerCase());
-  if (!isBetweenOptions(row)) return '';
+  if (!isElectionVote(row)) return '';
   const { method, options } = row.measure as ChooseOne;
   if (method === 'approval') {
     const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
@@ -112,9 +112,9 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
       <h1>
         <b>{receipt.title}</b>
       </h1>
-      <p class="big">{said(visit, row, ballot)}</p>
+      <p class="big">{describeOwnChoice(visit, row, ballot)}</p>
       {earlyClose}
-      <Slip visit={visit} row={row} statement={statement} />
+      <ReceiptSlip visit={visit} row={row} statement={statement} />
       <p>
         <a class="btn" href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>
           {receipt.save}

@@ -1,14 +1,14 @@
 // The page where anybody can check a receipt.
 import { Controller } from '@nestjs/common';
 import { Command, LogReader, Public, type Html } from '#http';
-import { checkedReceipt, type CheckedReceipt } from '#personal/my-page';
-import { receiptIn } from '#history/proofs';
+import { checkReceiptAgainstLog, type CheckedReceipt } from '#personal/my-page';
+import { parseReceipt } from '#history/proofs';
 import { Proofs } from '#history/proofs/services';
 import { IsText } from '#validation';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { CheckingPage } from './receipts.page.tsx';
+import { ReceiptCheckPage } from './receipts.page.tsx';
 
 /** The receipt's text, either pasted or read from a file by the browser. */
 class ShownReceipt {
@@ -26,24 +26,24 @@ export class ReceiptPages {
 
   @Page('')
   ask(@Visiting() visit: Visit): Promise<Html> {
-    return Promise.resolve(this.shown(visit));
+    return Promise.resolve(this.render(visit));
   }
 
   /** Changes nothing, so a receipt can be checked any number of times. */
   @Form('', 'ask')
   @Public()
   check(@Command(ShownReceipt) { receipt: text }: ShownReceipt, @Visiting() visit: Visit): Html {
-    const receipt = receiptIn(text);
+    const receipt = parseReceipt(text);
     const key = visit.community ? this.proofs.key() : undefined;
-    return this.shown(visit, receipt ? checkedReceipt(receipt, this.log, key) : 'unreadable', text);
+    return this.render(visit, receipt ? checkReceiptAgainstLog(receipt, this.log, key) : 'unreadable', text);
   }
 
-  private shown(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Html {
+  private render(visit: Visit, checked?: CheckedReceipt | 'unreadable', text = ''): Html {
     return this.pages.show(visit, {
       title: visit.words.decisions.receipt.check.title,
       section: 'decisions',
       scripts: ['receipt'],
-      main: CheckingPage({ visit, checked, text }),
+      main: ReceiptCheckPage({ visit, checked, text }),
     });
   }
 }

@@ -1,6 +1,6 @@
 // Shows whether a receipt is genuine: who signed it, and whether the log still matches it.
 import type { CheckedReceipt } from '#personal/my-page';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -11,13 +11,17 @@ interface Props {
 }
 
 /** Chooses the headline that sums up the checks. */
-function verdict({ signature, isFromHere, isInLog }: CheckedReceipt): 'holds' | 'isChanged' | 'notOurs' | 'unsure' {
+function receiptVerdictOf({
+  signature,
+  isFromHere,
+  isInLog,
+}: CheckedReceipt): 'holds' | 'isChanged' | 'notOurs' | 'unsure' {
   if (signature === 'not-valid' || !isFromHere) return 'notOurs';
   if (signature === 'ours') return isInLog ? 'holds' : 'isChanged';
   return isInLog ? 'unsure' : 'notOurs';
 }
 
-function Checks({ visit, checked }: { readonly visit: Visit; readonly checked: CheckedReceipt }) {
+function ReceiptChecks({ visit, checked }: { readonly visit: Visit; readonly checked: CheckedReceipt }) {
   const {
     words: {
       decisions: {
@@ -54,18 +58,22 @@ function Checks({ visit, checked }: { readonly visit: Visit; readonly checked: C
   );
 }
 
-export function CheckingPage({ visit, checked, text }: Props) {
+export function ReceiptCheckPage({ visit, checked, text }: Props) {
   const { check: words } = visit.words.decisions.receipt;
   const [first, rest] =
-    checked === undefined ? words.headline : checked === 'unreadable' ? words.unreadable : words[verdict(checked)];
+    checked === undefined
+      ? words.headline
+      : checked === 'unreadable'
+        ? words.unreadable
+        : words[receiptVerdictOf(checked)];
   return (
     <>
       <h1>
         {first} <b>{rest}</b>
       </h1>
-      <Mend visit={visit} labels={{ receipt: words.paste }} />
+      <ErrorSummary visit={visit} labels={{ receipt: words.paste }} />
       {checked === 'unreadable' && <p class="big">{words.tryAgain}</p>}
-      {checked !== undefined && checked !== 'unreadable' && <Checks visit={visit} checked={checked} />}
+      {checked !== undefined && checked !== 'unreadable' && <ReceiptChecks visit={visit} checked={checked} />}
       <PostForm action="/receipts" class="proposing">
         <Field
           visit={visit}

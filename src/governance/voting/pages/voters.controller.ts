@@ -1,14 +1,14 @@
 // Serves the pages where members see a vote's roll and ballots.
 import { Controller } from '@nestjs/common';
 import { communityView } from '#community';
-import { membersOnly, protocolStatus, type ProposalRow } from '#governance';
+import { assertMembersOnly, protocolStatusView, type ProposalRow } from '#governance';
 import { SeeOther, Views, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { theProposal } from '../../proposals/pages/subjects.ts';
+import { loadProposalSubject } from '../../proposals/pages/subjects.ts';
 import { VotersPage, type VoterList } from './voters.page.tsx';
-import { ballotsOf, hasOpenBallots, rollOf, type Voters } from './voters.ts';
+import { loadBallotsPage, hasReadableBallots, loadRollPage, type Voters } from './voters.ts';
 
 @Controller('proposals/:proposal')
 export class VoterPages {
@@ -20,20 +20,25 @@ export class VoterPages {
   @Page('roll')
   async roll(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    membersOnly(visit.viewer);
-    const { row, href } = await theProposal(visit);
+    assertMembersOnly(visit.viewer);
+    const { row, href } = await loadProposalSubject(visit);
     if (row.frozenAt === null) return new SeeOther(visit.to(href));
     const then = await this.views.read(communityView, { asOf: row.frozenAt, waitFor: row.frozenAt });
-    return this.show(visit, row, 'roll', await rollOf(visit, await visit.read(protocolStatus), row, then.tables));
+    return this.show(
+      visit,
+      row,
+      'roll',
+      await loadRollPage(visit, await visit.read(protocolStatusView), row, then.tables),
+    );
   }
 
   @Page('ballots')
   async ballots(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    membersOnly(visit.viewer);
-    const { row, href } = await theProposal(visit);
-    if (!hasOpenBallots(row)) return new SeeOther(visit.to(`${href}/roll`));
-    return this.show(visit, row, 'ballots', await ballotsOf(visit, await visit.read(protocolStatus), row));
+    assertMembersOnly(visit.viewer);
+    const { row, href } = await loadProposalSubject(visit);
+    if (!hasReadableBallots(row)) return new SeeOther(visit.to(`${href}/roll`));
+    return this.show(visit, row, 'ballots', await loadBallotsPage(visit, await visit.read(protocolStatusView), row));
   }
 
   private show(visit: Visit, row: ProposalRow, list: VoterList, voters: Voters): Html {

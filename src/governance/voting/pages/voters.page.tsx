@@ -1,9 +1,9 @@
 // Lists either a vote's roll or its ballots.
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
-import { Find } from '#web/kit/find.tsx';
+import { SearchForm } from '#web/kit/find.tsx';
 import type { Visit } from '#web/visit.ts';
-import { hasOpenBallots, type Voters } from './voters.ts';
+import { hasReadableBallots, type Voters } from './voters.ts';
 
 export type VoterList = 'roll' | 'ballots';
 
@@ -15,7 +15,7 @@ interface Props {
 /** Links to the vote's roll and list of ballots, where they exist and the reader may see them. */
 export function VoterLinks({ visit, row, but }: Props & { readonly but?: VoterList }) {
   if (row.frozenAt === null || !maySee(visit.viewer, ['community'])) return null;
-  const lists: VoterList[] = hasOpenBallots(row) ? ['roll', 'ballots'] : ['roll'];
+  const lists: VoterList[] = hasReadableBallots(row) ? ['roll', 'ballots'] : ['roll'];
   return (
     <>
       {lists
@@ -47,7 +47,7 @@ export function VotersPage({
         <b>{words[list]}</b>
       </h1>
       <p class="soft">{list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}</p>
-      {(more || search || after) && <Find visit={visit} label={words.search} />}
+      {(more || search || after) && <SearchForm visit={visit} label={words.search} />}
       {rows.length === 0 ? (
         <p class="big">{search ? words.nobody : words.noBallots}</p>
       ) : (

@@ -3,17 +3,17 @@ import { admissionsOf, type CommunityTables } from '#community';
 import {
   ballotOf,
   hasVotedOnPaper,
-  isBetweenOptions,
-  isOnItsRoll,
-  presentVote,
-  wasPresent,
+  isElectionVote,
+  isOnProposalRoll,
+  currentVoteKey,
+  meetsPresenceRule,
   type ChooseOne,
   type GovernanceTables,
   type ProposalRow,
 } from '#governance';
 import { notFound } from '#http';
-import { inTurns } from '#runtime';
-import { pageOfPeople, peopleOn } from '#web/kit/members.ts';
+import { runInSteps } from '#runtime';
+import { pageOfPeople, collectPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Voter {
@@ -29,46 +29,46 @@ export interface Voters {
   readonly next: string | undefined;
 }
 
-const VOTERS_A_PAGE = 100;
+const VOTERS_PER_PAGE = 100;
 /** Up to this many ballots, scanning them all is faster than looking up each person's ballot. */
-const FEW_BALLOTS = 10_000;
+const MAX_BALLOTS_TO_SCAN = 10_000;
 
 /** Whether members can see how each person voted. Sealed ballots become readable once counted; secret ones never do. */
-export const hasOpenBallots = ({ privacy, state, frozenAt, certificate, meeting }: ProposalRow): boolean =>
+export const hasReadableBallots = ({ privacy, state, frozenAt, certificate, meeting }: ProposalRow): boolean =>
   frozenAt !== null &&
   meeting === null &&
   state !== 'frozen' &&
   (privacy === 'open' || (privacy === 'sealed' && certificate !== null));
 
-async function pageOf(
+async function loadVotersPage(
   visit: Visit,
   keep: (person: string) => boolean,
   noteOn: (person: string) => string | undefined,
 ): Promise<Voters> {
   const { search, after } = visit.query;
   if (after && !visit.people.member.get(after)) notFound('member', after);
-  const { rows, next } = await pageOfPeople(visit, { search, after: after || undefined, limit: VOTERS_A_PAGE, keep });
+  const { rows, next } = await pageOfPeople(visit, { search, after: after || undefined, limit: VOTERS_PER_PAGE, keep });
   return { rows: rows.map((person) => ({ person, name: visit.nameFirst(person), note: noteOn(person) })), next };
 }
 
 /** @param then the community when the vote was called. People who have left since then are still on the roll. */
-export function rollOf(
+export function loadRollPage(
   visit: Visit,
   tables: GovernanceTables,
   row: ProposalRow,
   then: CommunityTables,
 ): Promise<Voters> {
   const { voters } = visit.words.decisions;
-  return pageOf(
+  return loadVotersPage(
     visit,
-    (person) => isOnItsRoll(row, person, admissionsOf(then, person)) && wasPresent(tables, row, person),
+    (person) => isOnProposalRoll(row, person, admissionsOf(then, person)) && meetsPresenceRule(tables, row, person),
     (person) => (hasVotedOnPaper(tables, row, person) ? voters.onPaper : ballotOf(tables, row, person) && voters.voted),
   );
 }
 
 function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, choice: string | null): string {
   if (choice === null) return decisions.voters.unreadable;
-  if (Object.hasOwn(decisions.choice, choice) || !isBetweenOptions(row))
+  if (Object.hasOwn(decisions.choice, choice) || !isElectionVote(row))
     return decisions.choice[choice as keyof typeof decisions.choice];
   const { method, options } = row.measure as ChooseOne;
   const titles = (codes: readonly string[]): string =>
@@ -80,12 +80,12 @@ function choiceInWords({ words: { decisions }, say }: Visit, row: ProposalRow, c
     .join(' ');
 }
 
-export async function ballotsOf(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {
-  const cast = { vote: presentVote(row) };
+export async function loadBallotsPage(visit: Visit, tables: GovernanceTables, row: ProposalRow): Promise<Voters> {
+  const cast = { vote: currentVoteKey(row) };
   const few =
-    tables.ballot.count(cast) <= FEW_BALLOTS &&
-    (await inTurns(peopleOn(tables.ballot.scan(cast), ({ voter }) => voter)));
-  return pageOf(
+    tables.ballot.count(cast) <= MAX_BALLOTS_TO_SCAN &&
+    (await runInSteps(collectPeople(tables.ballot.scan(cast), ({ voter }) => voter)));
+  return loadVotersPage(
     visit,
     (person) => (few ? few.has(person) : ballotOf(tables, row, person) !== undefined),
     (person) => choiceInWords(visit, row, ballotOf(tables, row, person)?.choice ?? null),

@@ -5,29 +5,29 @@ import type { CaseEvent } from '../../cases/index.ts';
 import {
   caseFileEntries,
   FILE_KINDS,
-  sealedFile,
+  signCaseFile,
   type Cover,
   type Findings,
   type Selection,
   type Subject,
 } from '../index.ts';
 import { timingOf } from '#custody/ledger';
-import { proposalFor, retitled, type Measure, type ProposalRow } from '#governance';
+import { findVisibleProposal, regenerateTitles, type Measure, type ProposalRow } from '#governance';
 import { Html, Inquiries, LogReader, notFound, timeOfPosition } from '#http';
 import { instantOf, isUuid, type Recorded } from '#kernel';
 import { Proofs } from '../../proofs/services/index.ts';
-import { saysOf } from '#governance/proposals/pages/effect.ts';
+import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
 import { isStatement } from '#governance/proposals/pages/state.ts';
-import { tellerFor } from '../../record/pages/sentences.ts';
-import { shortId, Things } from '../../record/pages/things.ts';
+import { createEventDescriber } from '../../record/pages/sentences.ts';
+import { shortId, RecordNames } from '../../record/pages/record-names.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
 import { CaseFile, withoutEndTags } from './file.page.tsx';
-import { reportOf } from './report.ts';
+import { buildCaseFileReport } from './report.ts';
 
 type Opened = Extract<CaseEvent, { type: 'CaseOpened' }>['data'];
 
-function subjectOf({ params: { kind: asked, id } }: Visit, things: Things): Subject | undefined {
+function subjectFromPath({ params: { kind: asked, id } }: Visit, things: RecordNames): Subject | undefined {
   const kind = FILE_KINDS.find((one) => one === asked);
   if (kind === undefined || !isUuid(id)) return undefined;
   if (kind === 'vote') return things.proposal(id) && { kind, id };
@@ -36,7 +36,12 @@ function subjectOf({ params: { kind: asked, id } }: Visit, things: Things): Subj
   return lot === undefined ? undefined : { kind, id, lot };
 }
 
-function titleOf({ words }: Visit, things: Things, { kind, id }: Subject, { findings, entries }: Selection): string {
+function titleOf(
+  { words }: Visit,
+  things: RecordNames,
+  { kind, id }: Subject,
+  { findings, entries }: Selection,
+): string {
   const { titles } = words.caseFiles;
   if (kind === 'vote') return titles.vote(things.proposal(id)?.text ?? shortId(id));
   const { handover, refusal } = findings;
@@ -51,7 +56,7 @@ function titleOf({ words }: Visit, things: Things, { kind, id }: Subject, { find
   return opened ? titles.case(matter()) : matter();
 }
 
-function namesIn({ lot, handover, refusal }: Findings, things: Things): Cover['names'] {
+function collectNames({ lot, handover, refusal }: Findings, things: RecordNames): Cover['names'] {
   const named = (ids: readonly (string | undefined)[], name: (id: string) => string) =>
     ids.filter((id) => id !== undefined).map((id) => [id, name(id)] as const);
   const parties = [lot?.held?.owner, lot?.held?.custodian, handover?.from, handover?.to, refusal?.party];
@@ -61,10 +66,10 @@ function namesIn({ lot, handover, refusal }: Findings, things: Things): Cover['n
   ]);
 }
 
-function effectOf(visit: Visit, things: Things, row: ProposalRow): readonly string[] {
-  const measure = retitled(row, shortId, visit.say.language).measure as Measure;
+function describeProposalEffect(visit: Visit, things: RecordNames, row: ProposalRow): readonly string[] {
+  const measure = regenerateTitles(row, shortId, visit.say.language).measure as Measure;
   if (isStatement(measure)) return [visit.words.decisions.nothingElse];
-  return saysOf(
+  return describeMeasureEffects(
     visit.naming((id) => things.name(id)),
     measure,
     things.governance,
@@ -83,9 +88,9 @@ export class CaseFilePages {
   @Page('case-files/:kind/:id')
   async download(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, position, say } = visit;
-    const things = await Things.of(visit, true);
+    const things = await RecordNames.of(visit, true);
     const missing = () => notFound('case file', visit.path);
-    const subject = subjectOf(visit, things) ?? missing();
+    const subject = subjectFromPath(visit, things) ?? missing();
     const asking = { by: viewer.person ?? 'case-files', asOf: position };
     const selection = (await this.inquiries.answer(caseFileEntries, { subject, viewer }, asking)) ?? missing();
     const { entries, hidden, stated, findings } = selection;
@@ -95,18 +100,18 @@ export class CaseFilePages {
       position,
       at: visit.now,
       timeZone: say.timeZone,
-      names: namesIn(findings, things),
+      names: collectNames(findings, things),
       hidden,
       stated,
     };
-    const report = reportOf({ ...cover, shown: entries.length, findings }, say.language);
-    const vote = subject.kind === 'vote' ? proposalFor(things.governance, viewer, subject.id) : undefined;
-    const proposal = { question: vote?.prose, effect: vote ? effectOf(visit, things, vote) : [] };
-    const tell = await tellerFor(visit, { anonymous: true });
+    const report = buildCaseFileReport({ ...cover, shown: entries.length, findings }, say.language);
+    const vote = subject.kind === 'vote' ? findVisibleProposal(things.governance, viewer, subject.id) : undefined;
+    const proposal = { question: vote?.prose, effect: vote ? describeProposalEffect(visit, things, vote) : [] };
+    const tell = await createEventDescriber(visit, { anonymous: true });
     const timing = (event: Recorded) => timingOf(event, (at) => instantOf(timeOfPosition(this.log)(at)));
     const page = withoutEndTags(renderToString(CaseFile({ visit, tell, timing, selection, report, ...proposal })));
     const excerpt = await this.proofs.excerpt(entries.map((entry) => entry.position));
-    const file = sealedFile(page, { ...cover, ...excerpt }, (text) => this.proofs.note(text));
+    const file = signCaseFile(page, { ...cover, ...excerpt }, (text) => this.proofs.note(text));
     return new Html(file, 200, `case-file-${subject.kind}-${shortId(subject.id)}.html`);
   }
 }

@@ -3,12 +3,12 @@
 import type { Selection } from '../index.ts';
 import type { Timing } from '#custody/ledger';
 import type { Instant, Recorded } from '#kernel';
-import { repeatedIn } from '../../record/pages/repeats.ts';
-import type { Teller } from '../../record/pages/sentences.ts';
-import { shortId } from '../../record/pages/things.ts';
+import { findRepeatedBookings } from '../../record/pages/repeats.ts';
+import type { DescribeEvent } from '../../record/pages/sentences.ts';
+import { shortId } from '../../record/pages/record-names.ts';
 import type { Visit } from '#web/visit.ts';
-import { peopleIn } from './people.ts';
-import { Outcome, Proven } from './proven.tsx';
+import { peopleInvolved } from './people.ts';
+import { Outcome, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
 const POLICY = "default-src 'none'; style-src 'unsafe-inline'";
@@ -41,13 +41,13 @@ const QUOTED: Readonly<Record<string, string>> = {
   OfferAccepted: 'reason',
 };
 
-interface Telling {
+interface EntryProps {
   readonly visit: Visit;
-  readonly tell: Teller;
+  readonly tell: DescribeEvent;
   readonly timing: (event: Recorded) => Timing | undefined;
 }
 
-function Entry({ visit: { say, words }, tell, timing, event }: Telling & { readonly event: Recorded }) {
+function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { readonly event: Recorded }) {
   const sentence = tell(event)
     .map((part) => (typeof part === 'string' ? part : part.text))
     .join('');
@@ -77,7 +77,7 @@ function Entry({ visit: { say, words }, tell, timing, event }: Telling & { reado
   );
 }
 
-function Entries({ entries, ...telling }: Telling & { readonly entries: readonly Recorded[] }) {
+function Entries({ entries, ...telling }: EntryProps & { readonly entries: readonly Recorded[] }) {
   return (
     <table>
       {[...Map.groupBy(entries, ({ time }) => telling.visit.say.full(time))].map(([day, ofDay]) => (
@@ -98,7 +98,7 @@ function Entries({ entries, ...telling }: Telling & { readonly entries: readonly
 
 function People({ visit, entries }: { readonly visit: Visit; readonly entries: readonly Recorded[] }) {
   const { file: words } = visit.words.caseFiles;
-  const people = peopleIn(entries);
+  const people = peopleInvolved(entries);
   if (people.length === 0) return null;
   return (
     <section>
@@ -115,7 +115,7 @@ function People({ visit, entries }: { readonly visit: Visit; readonly entries: r
   );
 }
 
-interface Props extends Telling {
+interface Props extends EntryProps {
   readonly selection: Selection;
   readonly report: Report;
   /** The text of a proposal. */
@@ -135,7 +135,7 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
   const { file: words, headings } = visit.words.caseFiles;
   const community = visit.community?.name ?? '';
   const inStory = new Set(selection.story);
-  const repeated = repeatedIn(selection.entries);
+  const repeated = findRepeatedBookings(selection.entries);
   const { story = [], support = [] } = Object.groupBy(selection.entries, ({ position }) =>
     inStory.has(position) && !repeated.has(position) ? 'story' : 'support',
   );
@@ -175,7 +175,7 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
           <p class="soft">{words.howToRead(visit.say.timeZone)}</p>
           <Entries {...telling} entries={story} />
         </section>
-        <Proven visit={visit} report={report} checked={headings.checkable} />
+        <ProofLists visit={visit} report={report} checked={headings.checkable} />
         <section>
           <h2>{words.howToCheck}</h2>
           <p>{words.getKey(community)}</p>

@@ -27,7 +27,7 @@ const PARTS: Readonly<Record<string, readonly [part: Part, property: string]>> =
   OfferDenied: ['refused', 'actor'],
 };
 
-function partsIn({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
+function partsPlayedIn({ type, actor, data }: Recorded): (readonly [person: string, part: Part])[] {
   const said: Readonly<Record<string, unknown>> = { ...(data as object), actor };
   if (type === 'OfferAccepted' && said['entered']) return [[actor, 'recorded']];
   if (type === 'CorrectionMade' && said['proposedBy'] !== actor) return [[actor, 'confirmed']];
@@ -41,8 +41,8 @@ function partsIn({ type, actor, data }: Recorded): (readonly [person: string, pa
 }
 
 /** Each person with their parts, in order of first appearance. */
-export const peopleIn = (entries: readonly Recorded[]): (readonly [person: string, parts: readonly Part[]])[] =>
-  [...Map.groupBy(entries.flatMap(partsIn), ([person]) => person)].map(([person, had]) => [
+export const peopleInvolved = (entries: readonly Recorded[]): (readonly [person: string, parts: readonly Part[]])[] =>
+  [...Map.groupBy(entries.flatMap(partsPlayedIn), ([person]) => person)].map(([person, had]) => [
     person,
     [...new Set(had.map(([, part]) => part))],
   ]);

@@ -21,7 +21,7 @@ export function Outcome({ visit, report }: Props) {
  * Lists what is proven, what the service only asserts, and what the file does not show. The first heading is a prop,
  * since a file cannot claim to have been checked.
  */
-export function Proven({ visit, report, checked }: Props & { readonly checked: string }) {
+export function ProofLists({ visit, report, checked }: Props & { readonly checked: string }) {
   const { word, notShown } = visit.words.caseFiles.headings;
   const lists = [
     [checked, report.checked],

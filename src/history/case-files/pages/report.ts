@@ -3,7 +3,7 @@
 import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
 import type { NoticeLanguage } from '#community';
 import type { Quantity } from '#kernel';
-import { Speech } from '#web/speech.ts';
+import { Formats } from '#web/formats.ts';
 import { WORDS, type Words } from '#web/words';
 
 export interface Report {
@@ -24,14 +24,14 @@ const ALL_DIGITS = 15;
 class Reporter {
   private readonly all: Words;
   private readonly words: Words['caseFiles'];
-  private readonly say: Speech;
+  private readonly say: Formats;
   private readonly summary: Summary;
 
   constructor(summary: Summary, language: NoticeLanguage) {
     this.summary = summary;
     this.all = WORDS[language];
     this.words = this.all.caseFiles;
-    this.say = new Speech(language, summary.timeZone, 0);
+    this.say = new Formats(language, summary.timeZone, 0);
   }
 
   report(): Report {
@@ -97,7 +97,7 @@ class Reporter {
     const sentence =
       quantity.amount === '0'
         ? outcome.emptyLot(this.name(owner), this.name(custodian))
-        : outcome.lot(this.what(quantity, material), this.name(owner), this.name(custodian));
+        : outcome.lot(this.describeMaterial(quantity, material), this.name(owner), this.name(custodian));
     return { outcome: [sentence], checked: [checked.lot] };
   }
 
@@ -105,7 +105,7 @@ class Reporter {
     const { material, from, to, offered, state, arrived, firstRecorded, refused, answer, isOfferChecked } = found;
     const { outcome, checked, word } = this.words;
     const sentences = [
-      outcome.offered(this.name(from), this.name(to), this.what(offered, material)),
+      outcome.offered(this.name(from), this.name(to), this.describeMaterial(offered, material)),
       outcome.states[state],
       arrived &&
         (firstRecorded
@@ -124,7 +124,7 @@ class Reporter {
   private refusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
     const { outcome, checked, word } = this.words;
     return {
-      outcome: [outcome.refusal(this.name(party), this.what(quantity, material)), ...grounds],
+      outcome: [outcome.refusal(this.name(party), this.describeMaterial(quantity, material)), ...grounds],
       checked: [isChecked && checked.refusal],
       word: [!isChecked && word.refusal],
     };
@@ -156,10 +156,10 @@ class Reporter {
     return this.all.units[unit](this.say.decimal(amount, ALL_DIGITS), amount !== '1');
   }
 
-  private what(quantity: Quantity, material: string): string {
+  private describeMaterial(quantity: Quantity, material: string): string {
     return this.all.materials.of(this.amount(quantity), this.summary.names[material] ?? material);
   }
 }
 
-export const reportOf = (summary: Summary, language: NoticeLanguage): Report =>
+export const buildCaseFileReport = (summary: Summary, language: NoticeLanguage): Report =>
   new Reporter(summary, language).report();

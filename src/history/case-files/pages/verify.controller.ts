@@ -1,16 +1,16 @@
 // The page where anybody can verify a case file, even one from another community. The upload is not stored.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { caseFileCheck, caseFileRejections, LARGEST_FILE, refusingNonsense } from '../index.ts';
-import { bytesOf, type UploadLimit } from '#community/sheets';
+import { caseFileCheck, caseFileRejections, LARGEST_FILE, rejectIfUnreadable } from '../index.ts';
+import { readUploadBytes, type UploadLimit } from '#community/sheets';
 import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
-import { keyText } from '../../proofs/index.ts';
+import { formatPublicKey } from '../../proofs/index.ts';
 import { Proofs } from '../../proofs/services/index.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';
-import { reportOf } from './report.ts';
-import { Verified, VerifyForm } from './verify.page.tsx';
+import { buildCaseFileReport } from './report.ts';
+import { VerifiedPage, VerifyForm } from './verify.page.tsx';
 
 const CHECKS_AN_HOUR = 60;
 
@@ -43,16 +43,16 @@ export class VerifyPages {
     @Req() request: FastifyRequest,
   ): Promise<Html> {
     this.limits.take('case-file-check', request, CHECKS_AN_HOUR);
-    const file = sent ? (await bytesOf(sent.content, UPLOAD)).toString('base64') : '';
+    const file = sent ? (await readUploadBytes(sent.content, UPLOAD)).toString('base64') : '';
     const ownKey = this.ownKey(visit);
     const key = visit.sent('key')?.replaceAll(/\s/g, '') || (ownKey ?? '');
     const summary = await this.inquiries.answer(caseFileCheck, { file, key }, { by: 'verify', asOf: visit.position });
-    const report = refusingNonsense(() => reportOf(summary, visit.say.language));
-    const main = Verified({ visit, report, otherKey: key === ownKey ? undefined : key });
+    const report = rejectIfUnreadable(() => buildCaseFileReport(summary, visit.say.language));
+    const main = VerifiedPage({ visit, report, otherKey: key === ownKey ? undefined : key });
     return this.pages.show(visit, { title: visit.words.caseFiles.verify.title, main, refreshesItself: true });
   }
 
   private ownKey({ community }: Visit): string | undefined {
-    return community && keyText(this.proofs.key());
+    return community && formatPublicKey(this.proofs.key());
   }
 }

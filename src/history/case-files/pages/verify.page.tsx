@@ -1,9 +1,9 @@
 // The form and the result page for verifying a case file in the browser.
 import { LARGEST_FILE } from '../index.ts';
 import { FileField } from '#web/kit/file.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Outcome, Proven } from './proven.tsx';
+import { Outcome, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
 
 /** `ownKey` is undefined until the community is founded. */
@@ -15,7 +15,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
       <h1>
         <b>{words.title}</b>
       </h1>
-      <Mend visit={visit} labels={{ file: words.file }} />
+      <ErrorSummary visit={visit} labels={{ file: words.file }} />
       <p>{words.purpose}</p>
       <PostForm class="verify" action="/verify" enctype="multipart/form-data">
         <Field
@@ -62,7 +62,7 @@ interface VerifiedProps {
   readonly otherKey: string | undefined;
 }
 
-export function Verified({ visit, report, otherKey }: VerifiedProps) {
+export function VerifiedPage({ visit, report, otherKey }: VerifiedProps) {
   const { verify: words, headings } = visit.words.caseFiles;
   return (
     <>
@@ -76,7 +76,7 @@ export function Verified({ visit, report, otherKey }: VerifiedProps) {
       <p class="big">{report.title}</p>
       <p class="verify soft">{report.asOf}</p>
       <Outcome visit={visit} report={report} />
-      <Proven visit={visit} report={report} checked={headings.checked} />
+      <ProofLists visit={visit} report={report} checked={headings.checked} />
       <p class="no-print">
         <a class="btn line" href="/verify">
           {words.another}

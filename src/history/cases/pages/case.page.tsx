@@ -1,30 +1,31 @@
 // The page of one case: the outcome and each side's statements, with the subject's history alongside.
-import { answerDue, awaitedIn, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
+import { answerDeadline, awaitedParties, judgesOf, type CaseRow, type StatementRow } from '../index.ts';
 import { FINDINGS } from '#governance';
 import { msOf } from '#kernel';
 import { CaseFileLink } from '../../case-files/pages/link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
-import { Field, Mend, PostForm, Radios } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
-import type { Told } from '../../record/pages/histories.ts';
+import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import type { HistoryLines } from '../../record/pages/histories.ts';
 import { History } from '../../record/pages/history.tsx';
 import type { Visit } from '#web/visit.ts';
-import { StatementFields, Uninvited } from './parts.tsx';
+import { StatementFields, UnrepresentedParties } from './parts.tsx';
 import type { Remedy } from './remedy.ts';
-import { subjectShown, type SubjectTables } from './subject.ts';
+import { describeSubject, type SubjectTables } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly tables: SubjectTables;
   readonly row: CaseRow;
   readonly statements: readonly StatementRow[];
-  readonly history: Told;
+  readonly history: HistoryLines;
   readonly remedy: Remedy | undefined;
   readonly mayJudge: boolean;
   readonly maySpeak: boolean;
 }
 
-const unheardIn = ({ parties, heard }: CaseRow): readonly string[] => parties.filter((party) => !heard.includes(party));
+const unheardParties = ({ parties, heard }: CaseRow): readonly string[] =>
+  parties.filter((party) => !heard.includes(party));
 
 function Opinions({ visit, row }: Props) {
   const { opinion } = visit.words.cases;
@@ -34,7 +35,7 @@ function Opinions({ visit, row }: Props) {
         <article class="said">
           <h3>{opinion.gave[finding](visit.nameOf(judge) ?? opinion.unnamed(index + 1))}</h3>
           <p class="soft">{visit.say.dayAndTime(at)}</p>
-          <Written>{reasons}</Written>
+          <UserText>{reasons}</UserText>
         </article>
       ))}
     </>
@@ -80,7 +81,7 @@ function Statements({ visit, tables, row, statements }: Props) {
         <article class={one.party === row.party ? 'said complains' : 'said'}>
           <h3>{author(one)}</h3>
           <p class="soft">{visit.say.dayAndTime(one.at)}</p>
-          {one.statement === null ? <p class="soft">{words.erased}</p> : <Written>{one.statement}</Written>}
+          {one.statement === null ? <p class="soft">{words.erased}</p> : <UserText>{one.statement}</UserText>}
           {one.evidence.length > 0 && (
             <EvidenceList
               visit={visit}
@@ -90,10 +91,10 @@ function Statements({ visit, tables, row, statements }: Props) {
           )}
         </article>
       ))}
-      {unheardIn(row).map((party) => (
+      {unheardParties(row).map((party) => (
         <p class="soft">{(row.state === 'open' ? words.awaited : words.none)(visit.nameFirst(party))}</p>
       ))}
-      {row.state === 'open' && <Uninvited visit={visit} parties={row.parties} />}
+      {row.state === 'open' && <UnrepresentedParties visit={visit} parties={row.parties} />}
     </section>
   );
 }
@@ -102,11 +103,11 @@ function Statements({ visit, tables, row, statements }: Props) {
  * Whether the form was submitted and rejected. It is then shown even if the case has closed, so that the typed text is
  * not lost.
  */
-const cameBack = ({ refused }: Visit, field: string): boolean => refused?.typed.has(field) ?? false;
+const wasFormRejected = ({ refused }: Visit, field: string): boolean => refused?.typed.has(field) ?? false;
 
 function StatementForm({ visit, row, statements, maySpeak }: Props) {
   const { statement: words } = visit.words.cases;
-  if (!maySpeak && !cameBack(visit, 'statement')) return null;
+  if (!maySpeak && !wasFormRejected(visit, 'statement')) return null;
   const hasSpoken = statements.some(({ by }) => by === visit.viewer.person);
   return (
     <section>
@@ -123,9 +124,9 @@ function StatementForm({ visit, row, statements, maySpeak }: Props) {
 
 function OpinionForm({ visit, row, mayJudge }: Props) {
   const { opinion: words } = visit.words.cases;
-  if (!mayJudge && !cameBack(visit, 'reasons')) return null;
+  if (!mayJudge && !wasFormRejected(visit, 'reasons')) return null;
   const earlier = row.opinions.find(({ judge }) => judge === visit.viewer.person);
-  const unheard = unheardIn(row).map((party) => visit.name(party));
+  const unheard = unheardParties(row).map((party) => visit.name(party));
   return (
     <div class="yours deed">
       <h2>{earlier ? words.change : words.title}</h2>
@@ -161,9 +162,9 @@ function OpinionForm({ visit, row, mayJudge }: Props) {
   );
 }
 
-function Waiting({ visit, row }: Props) {
-  const answerBy = answerDue(msOf(row.openedAt), row.until);
-  const awaited = awaitedIn(row, answerBy, visit.now).map((party) => visit.name(party));
+function AwaitedAnswers({ visit, row }: Props) {
+  const answerBy = answerDeadline(msOf(row.openedAt), row.until);
+  const awaited = awaitedParties(row, answerBy, visit.now).map((party) => visit.name(party));
   if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
   return <p class="wait">{visit.words.cases.bench.waits(visit.say.list(awaited), visit.deadline(answerBy))}</p>;
 }
@@ -205,7 +206,7 @@ function Bench(props: Props) {
 export function CasePage(props: Props) {
   const { visit, tables, row, history } = props;
   const { cases: words } = visit.words;
-  const { title, href } = subjectShown(visit, tables, row);
+  const { title, href } = describeSubject(visit, tables, row);
   return (
     <div class="cases">
       <p class="when">
@@ -218,7 +219,7 @@ export function CasePage(props: Props) {
         {words.broughtBy(visit.name(row.party), visit.say.day(row.openedAt))}{' '}
         {href && <a href={visit.to(href)}>{words.see[row.about]}</a>}
       </p>
-      <Mend
+      <ErrorSummary
         visit={visit}
         labels={{
           statement: words.statement.label,
@@ -231,7 +232,7 @@ export function CasePage(props: Props) {
         <div>
           <Outcome {...props} />
           <Statements {...props} />
-          <Waiting {...props} />
+          <AwaitedAnswers {...props} />
           <StatementForm {...props} />
           <OpinionForm {...props} />
         </div>

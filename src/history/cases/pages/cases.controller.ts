@@ -1,31 +1,31 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
 import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../commands/index.ts';
-import { caseById, casesView, casesWhere, statementsIn, type CaseRow } from '../index.ts';
+import { caseById, casesView, listCases, caseStatements, type CaseRow } from '../index.ts';
 import { CaseOutlooks } from '../services/index.ts';
-import { membersOnly } from '#governance';
+import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined, isUuid, type Rejection } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { Histories, type Told } from '../../record/pages/histories.ts';
+import { Histories, type HistoryLines } from '../../record/pages/histories.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CasePage } from './case.page.tsx';
 import { ListPage } from './list.page.tsx';
-import { disputedVotes, handoversOf, ROWS } from './list.ts';
+import { disputedVotes, recentHandovers, ROWS } from './list.ts';
 import { OpeningPage } from './opening.page.tsx';
 import { remedyOf } from './remedy.ts';
-import { readSubjects, subjectShown } from './subject.ts';
+import { readSubjectTables, describeSubject } from './subject.ts';
 
 /** How many of the lot's entries from before the handover are shown. */
-const BEFORE_A_HANDOVER = 10;
+const ENTRIES_BEFORE_HANDOVER = 10;
 
 /** Placeholder input for the dry runs that find out what the reader may do. */
 const SAMPLE = { statement: '?', reasons: '?', finding: 'upheld' } as const;
 
-async function theCase(visit: Visit): Promise<CaseRow> {
+async function requireCase(visit: Visit): Promise<CaseRow> {
   const id = visit.params['case'] ?? '';
   return caseById(await visit.read(casesView), visit.viewer, id) ?? notFound('case', id);
 }
@@ -43,14 +43,14 @@ export class CasePages {
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
     const { viewer, query, words } = visit;
-    if (!viewer.linked) membersOnly(viewer);
-    const tables = await readSubjects(visit);
+    if (!viewer.linked) assertMembersOnly(viewer);
+    const tables = await readSubjectTables(visit);
     const main = ListPage({
       visit,
       tables,
-      cases: casesWhere(await visit.read(casesView), viewer, {}, { after: query['cursor'] || undefined, limit: ROWS }),
+      cases: listCases(await visit.read(casesView), viewer, {}, { after: query['cursor'] || undefined, limit: ROWS }),
       votes: await disputedVotes(visit),
-      handovers: handoversOf(visit, tables.custody),
+      handovers: recentHandovers(visit, tables.custody),
     });
     return this.pages.show(visit, { title: words.cases.title, main });
   }
@@ -61,14 +61,14 @@ export class CasePages {
     if (viewer.person === undefined) return new SeeOther(visit.signInPath);
     const idOf = (name: string) => [refused?.typed.get(name), query[name]].find(isUuid);
     const named = { lot: idOf('lot'), transfer: idOf('transfer'), refusal: idOf('refusal') };
-    const outlook = this.outlooks.of(named, viewer.person, people, now);
+    const outlook = this.outlooks.preview(named, viewer.person, people, now);
     if (!outlook || visit.isPast) return new SeeOther(visit.to('/cases'));
     const { matter } = outlook;
     if (!viewer.member && !matter.parties.some((party) => [viewer.person, ...viewer.parties].includes(party)))
-      membersOnly(viewer);
+      assertMembersOnly(viewer);
     const sample = { ...defined(named), statement: SAMPLE.statement };
     const obstacle = refused ? undefined : await this.obstacleTo(visit, Object.assign(new OpenCase(), sample));
-    const subject = subjectShown(visit, await readSubjects(visit), matter);
+    const subject = describeSubject(visit, await readSubjectTables(visit), matter);
     return this.pages.show(visit, {
       title: words.cases.opening.title,
       section: 'materials',
@@ -86,7 +86,7 @@ export class CasePages {
   @Page(':case')
   async one(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const [row, tables] = [await theCase(visit), await readSubjects(visit)];
+    const [row, tables] = [await requireCase(visit), await readSubjectTables(visit)];
     const may = async (command: object, values: object): Promise<boolean> =>
       row.state === 'open' &&
       !visit.isPast &&
@@ -96,13 +96,13 @@ export class CasePages {
       visit,
       tables,
       row,
-      statements: statementsIn(await visit.read(casesView), row, visit.open),
+      statements: caseStatements(await visit.read(casesView), row, visit.open),
       history: await this.historyOf(visit, row),
       remedy: row.state === 'upheld' ? await remedyOf(visit, tables, row) : undefined,
       mayJudge: await may(new GiveCaseOpinion(), opinion),
       maySpeak: await may(new AddCaseStatement(), { statement }),
     });
-    return this.pages.show(visit, { title: subjectShown(visit, tables, row).title, section: 'materials', main });
+    return this.pages.show(visit, { title: describeSubject(visit, tables, row).title, section: 'materials', main });
   }
 
   @Form(':case/statements', 'one')
@@ -118,11 +118,15 @@ export class CasePages {
   }
 
   /** The subject's history. For a handover it includes the lot's earlier entries, such as how it was weighed. */
-  private async historyOf(visit: Visit, { about, subject, lot }: CaseRow): Promise<Told> {
-    const own = await this.histories.of(visit, { about: subject });
+  private async historyOf(visit: Visit, { about, subject, lot }: CaseRow): Promise<HistoryLines> {
+    const own = await this.histories.load(visit, { about: subject });
     const first = own.lines.at(-1);
     if (about !== 'handover' || lot === null || !first || own.before !== undefined) return own;
-    const earlier = await this.histories.of(visit, { about: lot, upTo: first.position - 1, limit: BEFORE_A_HANDOVER });
+    const earlier = await this.histories.load(visit, {
+      about: lot,
+      upTo: first.position - 1,
+      limit: ENTRIES_BEFORE_HANDOVER,
+    });
     return { about: lot, lines: [...own.lines, ...earlier.lines], before: earlier.before };
   }
 
@@ -135,8 +139,8 @@ export const withdrawalForm = commandForm(WithdrawCase, {
   path: 'cases/:case/withdrawal',
   section: 'materials',
   async subject(visit) {
-    const row = await theCase(visit);
-    return { title: subjectShown(visit, await readSubjects(visit), row).title, href: `/cases/${row.key}` };
+    const row = await requireCase(visit);
+    return { title: describeSubject(visit, await readSubjectTables(visit), row).title, href: `/cases/${row.key}` };
   },
   text: (words) => words.cases.withdraw,
 });

@@ -5,7 +5,7 @@ import type { Instant } from '#kernel';
 import type { Page } from '#runtime';
 import type { Visit } from '#web/visit.ts';
 import { CaseItems } from './parts.tsx';
-import { subjectShown, type SubjectTables } from './subject.ts';
+import { describeSubject, type SubjectTables } from './subject.ts';
 
 export interface DisputedVote {
   readonly href: string;
@@ -23,7 +23,7 @@ interface Props {
   readonly handovers: readonly TransferRow[];
 }
 
-function Older({
+function OlderLink({
   visit,
   name,
   next,
@@ -55,7 +55,7 @@ function Votes({ visit, votes }: Props) {
           </li>
         ))}
       </ul>
-      <Older visit={visit} name="votes" next={votes.next} />
+      <OlderLink visit={visit} name="votes" next={votes.next} />
     </section>
   );
 }
@@ -71,7 +71,7 @@ function Handovers({ visit, tables, handovers }: Props) {
         {handovers.map(({ key, material, settledAt, offeredAt }) => (
           <li>
             <a href={visit.to(`/transfers/${key}/arrival`)}>
-              {subjectShown(visit, tables, { about: 'handover', subject: key, material }).title}
+              {describeSubject(visit, tables, { about: 'handover', subject: key, material }).title}
             </a>
             <span>{visit.say.dayAndTime(settledAt ?? offeredAt)}</span>
           </li>
@@ -97,7 +97,7 @@ export function ListPage(props: Props) {
             <ul class="news">
               <CaseItems visit={visit} tables={tables} rows={cases.rows} />
             </ul>
-            <Older visit={visit} name="cursor" next={cases.next} />
+            <OlderLink visit={visit} name="cursor" next={cases.next} />
           </section>
           {visit.viewer.member && <Votes {...props} />}
         </div>

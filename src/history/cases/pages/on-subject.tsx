@@ -1,12 +1,12 @@
 // The section on a lot's, handover's or refusal's page that lists its cases and links to opening one.
 import type { VNode } from 'preact';
-import { casesView, casesWhere, oursInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
-import { transfers, type TransferRow } from '#custody';
+import { casesView, listCases, isOurPartyInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
+import { listTransfers, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { CustodyPages } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
-import { CaseItems, Uninvited } from './parts.tsx';
-import { openingPath, readSubjects } from './subject.ts';
+import { CaseItems, UnrepresentedParties } from './parts.tsx';
+import { newCasePath, readSubjectTables } from './subject.ts';
 
 const MOST = 10;
 
@@ -17,16 +17,16 @@ interface Disputable {
   readonly text: string;
 }
 
-const handover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
+const disputableHandover = ({ key, lot, from, owner, to }: TransferRow, text: string): Disputable => ({
   named: { lot, transfer: key },
   entitled: [...new Set([from, owner, to])],
   text,
 });
 
 const casesOn = async (visit: Visit, where: { subject: string } | { lot: string }): Promise<readonly CaseRow[]> =>
-  casesWhere(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
+  listCases(await visit.read(casesView), visit.viewer, where, { limit: MOST }).rows;
 
-async function section(
+async function casesSection(
   visit: Visit,
   rows: readonly CaseRow[],
   things: readonly Disputable[],
@@ -35,40 +35,42 @@ async function section(
   const { cases: words } = visit.words;
   if (isPast && rows.length === 0) return undefined;
   // A ruling does not block a new case about a lot, which may have changed since. The form checks that.
-  const bars = ({ state, about }: CaseRow): boolean =>
+  const blocksNewCase = ({ state, about }: CaseRow): boolean =>
     state === 'open' || (about !== 'lot' && (state === 'upheld' || state === 'rejected'));
   const isFree = ({ named }: Disputable): boolean =>
-    !rows.some((row) => bars(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
+    !rows.some((row) => blocksNewCase(row) && row.subject === (named.refusal ?? named.transfer ?? named.lot));
   const free = isPast ? [] : things.filter(isFree);
-  const mine = free.filter(({ entitled }) => sideOf(viewer, entitled, oursInView(people)) !== undefined);
+  const mine = free.filter(({ entitled }) => sideOf(viewer, entitled, isOurPartyInView(people)) !== undefined);
   return (
     <section class="cases no-print">
       <h2>{rows.length > 0 ? words.title : words.dispute.question}</h2>
       {rows.length > 0 && (
         <ul class="news">
-          <CaseItems visit={visit} tables={await readSubjects(visit)} rows={rows} />
+          <CaseItems visit={visit} tables={await readSubjectTables(visit)} rows={rows} />
         </ul>
       )}
       {mine.length > 0 && (
         <p class="acts">
           {mine.map(({ named, text }) => (
-            <a class="btn line" href={openingPath(named)}>
+            <a class="btn line" href={newCasePath(named)}>
               {text}
             </a>
           ))}
         </p>
       )}
       {mine.length === 0 && free.length > 0 && <p class="soft">{words.dispute.whoCan}</p>}
-      <Uninvited visit={visit} parties={[...new Set(things.flatMap(({ entitled }) => entitled))]} />
+      <UnrepresentedParties visit={visit} parties={[...new Set(things.flatMap(({ entitled }) => entitled))]} />
     </section>
   );
 }
 
 export const casesOnHandover = async (visit: Visit, row: TransferRow) =>
-  section(visit, await casesOn(visit, { subject: row.key }), [handover(row, visit.words.cases.dispute.handover)]);
+  casesSection(visit, await casesOn(visit, { subject: row.key }), [
+    disputableHandover(row, visit.words.cases.dispute.handover),
+  ]);
 
 export const casesOnRefusal = async (visit: Visit, { key, party }: RefusedRequest) =>
-  section(visit, await casesOn(visit, { subject: key }), [
+  casesSection(visit, await casesOn(visit, { subject: key }), [
     { named: { refusal: key }, entitled: [party], text: visit.words.cases.dispute.refusal },
   ]);
 
@@ -79,7 +81,9 @@ export const casesOnLots: CustodyPages = {
   async onLot(visit, { key: lot, owner, custodian }, tables) {
     const { cases: words } = visit.words;
     const rows = await casesOn(visit, { lot });
-    const latest = transfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(({ state }) => state !== 'offered');
+    const latest = listTransfers(tables, visit.viewer, { lot, limit: MOST }).rows.find(
+      ({ state }) => state !== 'offered',
+    );
     const itself = { named: { lot }, entitled: [owner, custodian], text: words.dispute.lot };
     const open = rows.find(({ state }) => state === 'open');
     return {
@@ -88,7 +92,11 @@ export const casesOnLots: CustodyPages = {
           <a href={visit.to(`/cases/${open.key}`)}>{words.openOnLot}</a>
         </p>
       ),
-      section: await section(visit, rows, latest ? [handover(latest, words.dispute.latest), itself] : [itself]),
+      section: await casesSection(
+        visit,
+        rows,
+        latest ? [disputableHandover(latest, words.dispute.latest), itself] : [itself],
+      ),
     };
   },
 };

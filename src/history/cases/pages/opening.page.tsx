@@ -3,15 +3,15 @@ import type { NamedSubject } from '../index.ts';
 import type { CaseOutlook } from '../services/index.ts';
 import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields } from './parts.tsx';
-import type { SubjectShown } from './subject.ts';
+import type { SubjectLink } from './subject.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly named: NamedSubject;
-  readonly subject: SubjectShown;
+  readonly subject: SubjectLink;
   readonly outlook: CaseOutlook;
   /** Why the reader cannot open a case. */
   readonly obstacle: Rejection | undefined;
@@ -50,7 +50,7 @@ export function OpeningPage(props: Props) {
         <b>{words.title}</b>
       </h1>
       {obstacle && <p class="big">{refusalText(visit, obstacle)}</p>}
-      <Mend visit={visit} labels={{ statement: words.complaint, evidence: statement.file }} />
+      <ErrorSummary visit={visit} labels={{ statement: words.complaint, evidence: statement.file }} />
       {pending !== undefined && (
         <p class="acts">
           <a class="btn" href={`/cases/${pending}`}>

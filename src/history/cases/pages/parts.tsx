@@ -1,12 +1,12 @@
 // Pieces that several pages about cases share.
-import { oursInView, speakersOf, type CaseRow } from '../index.ts';
+import { isOurPartyInView, speakersOf, type CaseRow } from '../index.ts';
 import { isActiveParty } from '#community';
 import { Attachment } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
-import { privateBuyers } from '#custody/sales/pages/possible.ts';
-import { termsFrom, USUAL_TERM } from '#community/parties/pages/parties.ts';
+import { privateBuyersPartyId } from '#custody/sales/pages/sale-options.ts';
+import { termEndsFrom, DEFAULT_TERM_INDEX } from '#community/parties/pages/parties.ts';
 import type { Visit } from '#web/visit.ts';
-import { subjectShown, type SubjectTables } from './subject.ts';
+import { describeSubject, type SubjectTables } from './subject.ts';
 
 export function StatementFields({ visit, label }: { readonly visit: Visit; readonly label: string }) {
   const { statement } = visit.words.cases;
@@ -30,7 +30,7 @@ export function CaseItems({ visit, tables, rows }: ListProps) {
     <>
       {rows.map((row) => (
         <li>
-          <a href={visit.to(`/cases/${row.key}`)}>{subjectShown(visit, tables, row).title}</a>
+          <a href={visit.to(`/cases/${row.key}`)}>{describeSubject(visit, tables, row).title}</a>
           <span>
             <b>{words.cases.states[row.state]}.</b>{' '}
             {words.cases.broughtBy(visit.name(row.party), say.day(row.openedAt))}
@@ -45,18 +45,24 @@ export function CaseItems({ visit, tables, rows }: ListProps) {
  * Lists outside parties with no representative, who cannot be heard until a steward invites them. The invitation omits
  * the right to answer offers, which would stop keepers from recording a sale to them in one step.
  */
-export function Uninvited({ visit, parties }: { readonly visit: Visit; readonly parties: readonly string[] }) {
+export function UnrepresentedParties({
+  visit,
+  parties,
+}: {
+  readonly visit: Visit;
+  readonly parties: readonly string[];
+}) {
   const { viewer, people, now, isPast } = visit;
   const { invite } = visit.words.cases;
   const isAbsent = (id: string): boolean => {
     const party = people.party.get(id);
-    return !!party && isActiveParty(party) && !oursInView(people)(id) && speakersOf(id, people, now).length === 0;
+    return !!party && isActiveParty(party) && !isOurPartyInView(people)(id) && speakersOf(id, people, now).length === 0;
   };
   if (isPast || !viewer.member) return null;
   return (
     <>
       {parties.filter(isAbsent).map((party) =>
-        party === privateBuyers(visit) ? (
+        party === privateBuyersPartyId(visit) ? (
           <p class="soft">{invite.shared}</p>
         ) : viewer.roles.includes('steward') ? (
           <PostForm action={`/parties/${party}/invitations`}>
@@ -64,7 +70,7 @@ export function Uninvited({ visit, parties }: { readonly visit: Visit; readonly 
               {invite.absent(visit.name(party))} {invite.gives}
             </p>
             <input type="hidden" name="scope[]" value="requests" />
-            <input type="hidden" name="until" value={termsFrom(now)[USUAL_TERM]} />
+            <input type="hidden" name="until" value={termEndsFrom(now)[DEFAULT_TERM_INDEX]} />
             <div class="acts">
               <button class="btn line">{invite.act(visit.name(party))}</button>
             </div>

@@ -1,14 +1,14 @@
 // Suggests the corrections or proposals that would carry out an upheld complaint, since a ruling changes nothing by
 // itself.
 import type { CaseRow } from '../index.ts';
-import { correctionsView, correctionsWhere, entriesOn } from '#custody/corrections';
+import { correctionsView, findCorrections, listLotEntries } from '#custody/corrections';
 import type { DecidingBarrier, DecidingClause } from '#custody';
-import { protocolStatus } from '#governance';
-import { ruleNamed } from '#web/kit/rules.ts';
-import { entryPath, summaryOf } from '#custody/corrections/pages/corrections.ts';
+import { protocolStatusView } from '#governance';
+import { findRuleLink } from '#web/kit/rules.ts';
+import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';
 import type { Link } from '#custody/lots/pages/custody-pages.ts';
 import type { Visit } from '#web/visit.ts';
-import { refusalIn, type SubjectTables } from './subject.ts';
+import { findRefusal, type SubjectTables } from './subject.ts';
 
 export interface Remedy {
   /** Explains who can take which step. */
@@ -16,34 +16,34 @@ export interface Remedy {
   readonly links: readonly Link[];
 }
 
-async function byChangingRules(visit: Visit, tables: SubjectTables, { subject }: CaseRow): Promise<Remedy> {
+async function ruleChangeRemedy(visit: Visit, tables: SubjectTables, { subject }: CaseRow): Promise<Remedy> {
   const { remedy } = visit.words.cases;
-  const [row, governance] = [refusalIn(visit, tables, subject), await visit.read(protocolStatus)];
+  const [row, governance] = [findRefusal(visit, tables, subject), await visit.read(protocolStatusView)];
   const deciding = new Set([
     ...((row?.clauses ?? []) as readonly DecidingClause[]).map(({ protocol }) => protocol),
     ...((row?.barriers ?? []) as readonly DecidingBarrier[]).map(({ barrier }) => barrier),
   ]);
-  const rules = [...deciding].flatMap((code) => ruleNamed(governance, code) ?? []);
+  const rules = [...deciding].flatMap((code) => findRuleLink(governance, code) ?? []);
   return {
     text: remedy.rules,
     links: rules.map(({ title, to }) => ({ href: to, text: remedy.rule(title), isMain: true })),
   };
 }
 
-async function byCorrecting(visit: Visit, { custody }: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
+async function correctionRemedy(visit: Visit, { custody }: SubjectTables, row: CaseRow, lot: string): Promise<Remedy> {
   const { viewer, words, isPast } = visit;
   const { remedy } = words.cases;
   const tables = await visit.read(correctionsView);
-  const entered = correctionsWhere(tables, viewer, { lot }).rows.filter(
+  const entered = findCorrections(tables, viewer, { lot }).rows.filter(
     ({ proposedAt, state }) => proposedAt >= row.openedAt && state !== 'dropped',
   );
   const links: Link[] = entered.map((one) => ({
     href: `/corrections/${one.key}`,
-    text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summaryOf(visit, custody, one)}`,
+    text: `${one.state === 'made' ? remedy.made : remedy.waiting} ${summariseCorrection(visit, custody, one)}`,
   }));
   if (links.length > 0 || isPast || !viewer.roles.includes('keeper')) return { text: remedy.books, links };
   const transfer = custody.transfer.get(row.subject);
-  const arrival = entriesOn(tables, viewer, lot).rows.find(
+  const arrival = listLotEntries(tables, viewer, lot).rows.find(
     ({ cause, custodian, at }) => cause === 'arrival' && custodian === transfer?.to && at === transfer.settledAt,
   );
   const href = arrival ? entryPath(arrival) : `/lots/${lot}/entries`;
@@ -53,8 +53,8 @@ async function byCorrecting(visit: Visit, { custody }: SubjectTables, row: CaseR
 export async function remedyOf(visit: Visit, tables: SubjectTables, row: CaseRow): Promise<Remedy> {
   const { text, links } =
     row.about === 'refusal' || row.lot === null
-      ? await byChangingRules(visit, tables, row)
-      : await byCorrecting(visit, tables, row, row.lot);
+      ? await ruleChangeRemedy(visit, tables, row)
+      : await correctionRemedy(visit, tables, row, row.lot);
   const propose = { href: '/proposals/new?kind=resolution', text: visit.words.cases.remedy.propose };
   return { text, links: visit.viewer.member && !visit.isPast ? [...links, propose] : links };
 }

@@ -1,31 +1,31 @@
 // Tasks on the Today page for cases: judging one, giving a statement, or reading the outcome.
-import { casesView, casesWhere, judgesOf, oursInView, sideOf, type CaseRow, type CaseTables } from '../index.ts';
-import { transfers } from '#custody';
+import { casesView, listCases, judgesOf, isOurPartyInView, sideOf, type CaseRow, type CaseTables } from '../index.ts';
+import { listTransfers } from '#custody';
 import { after } from '#kernel';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';
-import { readSubjects, subjectShown, type SubjectTables } from './subject.ts';
+import { readSubjectTables, describeSubject, type SubjectTables } from './subject.ts';
 
 const MOST = 50;
 /** How long an outcome stays on Today. */
-export const NEWS = { days: 7 };
+export const OUTCOME_SHOWN_FOR = { days: 7 };
 /**
  * How long a recorded sale stays on Today. A buyer is often invited only weeks later, when the invoice is questioned.
  */
-const SALES = { days: 30 };
+const SALE_SHOWN_FOR = { days: 30 };
 
-function taskIn(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
+function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row: CaseRow): Task | undefined {
   const { viewer, people, now } = visit;
   const { tasks, states } = visit.words.cases;
-  const side = sideOf(viewer, row.parties, oursInView(people));
+  const side = sideOf(viewer, row.parties, isOurPartyInView(people));
   const isJudge = judgesOf(row).includes(viewer.person ?? '');
   const hasActed = viewer.member && row.acted.includes(viewer.person ?? '');
   if (side === undefined && !isJudge && !hasActed) return undefined;
-  const [href, { title }] = [`/cases/${row.key}`, subjectShown(visit, tables, row)];
+  const [href, { title }] = [`/cases/${row.key}`, describeSubject(visit, tables, row)];
   if (row.closedAt !== null) {
     const isOwnDoing =
       row.state === 'withdrawn' ? row.by === viewer.person : row.opinions.at(-1)?.judge === viewer.person;
-    if (isOwnDoing || now >= after(row.closedAt, NEWS)) return undefined;
+    if (isOwnDoing || now >= after(row.closedAt, OUTCOME_SHOWN_FOR)) return undefined;
     return { kind: 'closed-cases', urgency: 'low', href, title: `${title}. ${states[row.state]}.`, action: tasks.read };
   }
   const pressing = { urgency: 'high', href, deadline: row.until } as const;
@@ -54,14 +54,14 @@ function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseR
   const { tasks } = visit.words.cases;
   if (viewer.member) return [];
   return viewer.parties
-    .flatMap((to) => transfers(tables.custody, viewer, { to, state: 'accepted', limit: 1 }).rows)
-    .filter(({ enteredBy, offeredAt }) => enteredBy !== null && now < after(offeredAt, SALES))
+    .flatMap((to) => listTransfers(tables.custody, viewer, { to, state: 'accepted', limit: 1 }).rows)
+    .filter(({ enteredBy, offeredAt }) => enteredBy !== null && now < after(offeredAt, SALE_SHOWN_FOR))
     .filter(({ key }) => !cases.some(({ subject }) => subject === key))
     .map(({ key, material }) => ({
       kind: 'recorded-sales',
       urgency: 'low',
       href: `/transfers/${key}/arrival`,
-      title: tasks.recorded(subjectShown(visit, tables, { about: 'handover', subject: key, material }).title),
+      title: tasks.recorded(describeSubject(visit, tables, { about: 'handover', subject: key, material }).title),
       action: tasks.check,
     }));
 }
@@ -69,10 +69,10 @@ function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseR
 export async function caseTasks(visit: Visit): Promise<Task[]> {
   const { viewer } = visit;
   if (visit.isPast) return [];
-  const [cases, tables] = [await visit.read(casesView), await readSubjects(visit)];
+  const [cases, tables] = [await visit.read(casesView), await readSubjectTables(visit)];
   const rows = [
-    ...casesWhere(cases, viewer, { state: 'open' }, { limit: MOST }).rows,
-    ...casesWhere(cases, viewer, {}, { limit: MOST }).rows.filter(({ state }) => state !== 'open'),
+    ...listCases(cases, viewer, { state: 'open' }, { limit: MOST }).rows,
+    ...listCases(cases, viewer, {}, { limit: MOST }).rows.filter(({ state }) => state !== 'open'),
   ];
-  return [...rows.flatMap((row) => taskIn(visit, tables, cases, row) ?? []), ...salesToCheck(visit, tables, rows)];
+  return [...rows.flatMap((row) => taskForCase(visit, tables, cases, row) ?? []), ...salesToCheck(visit, tables, rows)];
 }

@@ -3,11 +3,11 @@ import { Controller } from '@nestjs/common';
 import { notFound, PublicUrl, type Html } from '#http';
 import { Proofs } from '../services/index.ts';
 import { Pages } from '#web/pages.ts';
-import { reachedAt } from '#community/people/pages/reach.ts';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { KeyPage } from './key.page.tsx';
-import { sealOf } from './seal.tsx';
+import { loadKeyAndCheckpoint } from './key-and-checkpoint.tsx';
 
 @Controller('record')
 export class KeyPages {
@@ -20,7 +20,7 @@ export class KeyPages {
   @Page('key')
   async key(@Visiting() visit: Visit): Promise<Html> {
     if (!visit.community) notFound('community', 'self');
-    const seal = await sealOf(this.proofs, visit, reachedAt(visit.origin, this.site));
+    const seal = await loadKeyAndCheckpoint(this.proofs, visit, shareableOriginOf(visit.origin, this.site));
     return this.pages.show(visit, { title: visit.words.proofs.title, main: KeyPage({ visit, seal }) });
   }
 }

@@ -1,10 +1,10 @@
 // Explains the community's key and checkpoint, and how to use them to detect a rewritten history.
 import type { Visit } from '#web/visit.ts';
-import { Verbatim, type Seal } from './seal.tsx';
+import { Verbatim, type KeyAndCheckpoint } from './key-and-checkpoint.tsx';
 
 const FILE = 'checkpoint.txt';
 
-export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal: Seal }) {
+export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal: KeyAndCheckpoint }) {
   const { position, say } = visit;
   const { proofs: words } = visit.words;
   return (

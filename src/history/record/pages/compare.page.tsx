@@ -1,10 +1,10 @@
 // Compares a proposal, protocol or lot at two points in time, and lists the entries in between.
-import { Difference } from '#web/kit/difference.tsx';
+import { TextDiff } from '#web/kit/difference.tsx';
 import { Select } from '#web/kit/form.tsx';
-import { plain } from '#web/kit/phrase.tsx';
+import { toPlainText } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Fact, Facts } from './facts.ts';
-import { recordPath, type Line, type Told } from './histories.ts';
+import { recordPath, type Line, type HistoryLines } from './histories.ts';
 import { Entries } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
@@ -22,7 +22,7 @@ export interface Comparison {
   readonly lines: readonly Line[];
   readonly earlier: Moment;
   readonly later: Moment;
-  readonly between: Told;
+  readonly between: HistoryLines;
 }
 
 interface Props {
@@ -33,10 +33,12 @@ interface Props {
 /** Facts that are long enough to be shown as a word-by-word diff. */
 const TEXTS: ReadonlySet<Fact> = new Set(['text', 'says']);
 
-function Moments({ visit, seen: { about, lines, earlier, later } }: Props) {
+function MomentPicker({ visit, seen: { about, lines, earlier, later } }: Props) {
   const { say, words } = visit;
   const { compare } = words.record;
-  const labels = new Map(lines.map((line) => [line.position, `${say.dayAndTime(line.time)}: ${plain(line.sentence)}`]));
+  const labels = new Map(
+    lines.map((line) => [line.position, `${say.dayAndTime(line.time)}: ${toPlainText(line.sentence)}`]),
+  );
   if (!labels.has(visit.position))
     labels.set(visit.position, visit.isPast ? say.dayAndTime(visit.now) : words.frame.now);
   for (const { position, time } of [earlier, later])
@@ -56,13 +58,13 @@ function Moments({ visit, seen: { about, lines, earlier, later } }: Props) {
 }
 
 /** Repeats the selected entries in full, because the drop-downs are too narrow for a whole sentence. */
-function Chosen({ visit, seen }: Props) {
+function SelectedEntries({ visit, seen }: Props) {
   const { compare } = visit.words.record;
   return (
     <>
       {(['earlier', 'later'] as const).map((which) => {
         const line = seen.lines.find(({ position }) => position === seen[which].position);
-        return line && <p class="soft">{`${compare[which]}: ${plain(line.sentence)}`}</p>;
+        return line && <p class="soft">{`${compare[which]}: ${toPlainText(line.sentence)}`}</p>;
       })}
     </>
   );
@@ -89,7 +91,7 @@ function Changes({ visit, seen: { earlier, later } }: Props) {
             <th scope="row">{compare.facts[fact]}</th>
             {TEXTS.has(fact) ? (
               <td colSpan={2} class="written">
-                <Difference visit={visit} from={before[fact] ?? ''} to={after[fact] ?? ''} />
+                <TextDiff visit={visit} from={before[fact] ?? ''} to={after[fact] ?? ''} />
               </td>
             ) : (
               <>
@@ -116,8 +118,8 @@ export function ComparePage(props: Props) {
       <h1>
         <b>{subject.name}</b>
       </h1>
-      <Moments {...props} />
-      <Chosen {...props} />
+      <MomentPicker {...props} />
+      <SelectedEntries {...props} />
       <section class="lead">
         <h2>{record.compare.changed}</h2>
         <Changes {...props} />

@@ -1,19 +1,19 @@
 // Describes a proposal, protocol or lot at one point in time, as texts that can be compared.
 import type { Clause } from '#community';
-import { lotById, materialCustody } from '#custody';
+import { lotById, materialCustodyView } from '#custody';
 import {
-  proposalFor,
-  protocolStatus,
+  findVisibleProposal,
+  protocolStatusView,
   textsView,
   type Certificate,
   type Measure,
   type SuspendedClause,
 } from '#governance';
 import { quantityOf } from '#kernel';
-import { codeIn } from '../index.ts';
-import { ownProse, saysOf } from '#governance/proposals/pages/effect.ts';
-import { stateOf } from '#governance/proposals/pages/state.ts';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { parseSubjectCode } from '../index.ts';
+import { writtenProseOf, describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
+import { describeProposalState } from '#governance/proposals/pages/state.ts';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { lotName } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
@@ -26,33 +26,33 @@ export type Facts = Partial<Record<Fact, string | undefined>>;
 /** Returns undefined if the subject did not exist yet, or the reader may not see it at that position. */
 type FactsOf = (visit: Visit, about: string) => Promise<Facts | undefined>;
 
-const momentOr = ({ say }: Visit, at: string | null): string | undefined =>
+const formatOptionalTime = ({ say }: Visit, at: string | null): string | undefined =>
   at === null ? undefined : `${say.full(at)}, ${say.time(at)}`;
 
-const proposal: FactsOf = async (visit, id) => {
-  const tables = await visit.read(protocolStatus);
-  const row = proposalFor(tables, visit.viewer, id);
+const proposalFacts: FactsOf = async (visit, id) => {
+  const tables = await visit.read(protocolStatusView);
+  const row = findVisibleProposal(tables, visit.viewer, id);
   if (!row) return undefined;
   const certificate = row.certificate as Certificate | null;
   const { result } = visit.words.record.compare;
   return {
     title: row.title,
-    state: stateOf(visit, row, tables),
-    text: ownProse(visit, row),
-    says: saysOf(visit, row.measure as Measure, tables).join(' '),
+    state: describeProposalState(visit, row, tables),
+    text: writtenProseOf(visit, row),
+    says: describeMeasureEffects(visit, row.measure as Measure, tables).join(' '),
     roll: row.rollSize?.toString(),
-    closes: momentOr(visit, row.closesAt),
+    closes: formatOptionalTime(visit, row.closesAt),
     result: certificate && 'yes' in certificate ? result(certificate) : undefined,
     disputes: row.disputes ? String(row.disputes) : undefined,
   };
 };
 
-const protocol: FactsOf = async (visit, about) => {
-  const code = codeIn(about, 'protocol') ?? '';
+const protocolFacts: FactsOf = async (visit, about) => {
+  const code = parseSubjectCode(about, 'protocol') ?? '';
   const texts = await visit.read(textsView);
   const [text] = texts.protocolText.list({ where: { protocol: code }, order: 'newest', limit: 1 }).rows;
   if (!text) return undefined;
-  const row = (await visit.read(protocolStatus)).protocol.get(code);
+  const row = (await visit.read(protocolStatusView)).protocol.get(code);
   const suspended = new Set(((row?.suspended ?? []) as readonly SuspendedClause[]).map(({ clause }) => clause));
   const clauses = text.clauses as readonly Clause[];
   const inWords = (some: readonly Clause[]): string => some.map((clause) => clauseInWords(visit, clause)).join(' ');
@@ -63,16 +63,16 @@ const protocol: FactsOf = async (visit, about) => {
     text: text.prose,
     says: inWords(clauses),
     suspended: inWords(clauses.filter(({ id }) => suspended.has(id))),
-    ends: momentOr(visit, row?.until ?? null),
+    ends: formatOptionalTime(visit, row?.until ?? null),
   };
 };
 
-const lot: FactsOf = async (visit, id) => {
-  const row = lotById(await visit.read(materialCustody), visit.viewer, id);
+const lotFacts: FactsOf = async (visit, id) => {
+  const row = lotById(await visit.read(materialCustodyView), visit.viewer, id);
   return (
     row && {
       material: visit.materialName(row.material),
-      amount: exactAmount(visit, quantityOf(row)),
+      amount: formatExactQuantity(visit, quantityOf(row)),
       owner: visit.nameFirst(row.owner),
       custodian: visit.nameFirst(row.custodian),
       location: row.location,
@@ -83,4 +83,8 @@ const lot: FactsOf = async (visit, id) => {
   );
 };
 
-export const FACTS: Readonly<Record<NonNullable<Subject['kind']>, FactsOf>> = { proposal, protocol, lot };
+export const FACTS: Readonly<Record<NonNullable<Subject['kind']>, FactsOf>> = {
+  proposal: proposalFacts,
+  protocol: protocolFacts,
+  lot: lotFacts,
+};

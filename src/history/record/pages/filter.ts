@@ -1,7 +1,7 @@
 // Parses the record page's filter from the query string.
 import { boundsOfDay, isUuid } from '#kernel';
-import { THING } from '../index.ts';
-import { instantOfLocal } from '#web/speech.ts';
+import { SUBJECT_PATTERN } from '../index.ts';
+import { parseLocalTime } from '#web/formats.ts';
 import type { Visit } from '#web/visit.ts';
 
 export type Filter = Readonly<
@@ -11,10 +11,10 @@ export type Filter = Readonly<
 export const isPosition = (text: string): boolean => /^\d{1,15}$/.test(text);
 
 const isDay = (text: string): boolean =>
-  instantOfLocal(`${text}T12:00`, 'UTC') !== undefined && new Date(text).toISOString().startsWith(text);
+  parseLocalTime(`${text}T12:00`, 'UTC') !== undefined && new Date(text).toISOString().startsWith(text);
 
 const CHECKS: Readonly<Record<keyof Filter, (text: string) => boolean>> = {
-  about: (text) => THING.test(text),
+  about: (text) => SUBJECT_PATTERN.test(text),
   by: isUuid,
   from: isDay,
   to: isDay,
@@ -24,7 +24,7 @@ const CHECKS: Readonly<Record<keyof Filter, (text: string) => boolean>> = {
 };
 
 /** Invalid values are left out of the filter, and `fault` then holds the error message. */
-export function filterIn({ query, words }: Visit): { readonly filter: Filter; readonly fault: string | undefined } {
+export function parseFilter({ query, words }: Visit): { readonly filter: Filter; readonly fault: string | undefined } {
   const given = Object.entries(CHECKS).flatMap(([name, isValid]) => {
     const text = query[name];
     return text ? [{ name, text, isValid: isValid(text) }] : [];
@@ -40,7 +40,7 @@ export function filterIn({ query, words }: Visit): { readonly filter: Filter; re
 }
 
 /** The range of log positions that a filter covers. Days are in the community's time zone. */
-export function spanOf({ say, position }: Visit, filter: Filter, positionAt: (ms: number) => number) {
+export function positionRangeOf({ say, position }: Visit, filter: Filter, positionAt: (ms: number) => number) {
   const { from, to, after = 0, before = Infinity } = filter;
   const start = from === undefined ? 0 : positionAt(boundsOfDay(from, say.timeZone).start - 1);
   const end = to === undefined ? position : positionAt(boundsOfDay(to, say.timeZone).end - 1);

@@ -3,14 +3,14 @@ import { Injectable } from '@nestjs/common';
 import { LogReader, timeOfPosition } from '#http';
 import { timingOf, type Timing } from '#custody/ledger';
 import { defined, instantOf, type Recorded } from '#kernel';
-import type { BallotRun, RecordAsked } from '../index.ts';
+import type { BallotRun, RecordQuery } from '../index.ts';
 import { RecordReader } from '../services/index.ts';
 import type { Replay } from '#web/frame/past-bar.tsx';
 import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { repeatedIn } from './repeats.ts';
-import { tellerFor } from './sentences.ts';
-import { Things } from './things.ts';
+import { findRepeatedBookings } from './repeats.ts';
+import { createEventDescriber } from './sentences.ts';
+import { RecordNames } from './record-names.ts';
 
 /** One entry, or several consecutive ballots collapsed into one line. */
 export interface Line {
@@ -24,7 +24,7 @@ export interface Line {
   readonly timing?: Timing | undefined;
 }
 
-export interface Told {
+export interface HistoryLines {
   readonly about: string | undefined;
   /** Newest first. */
   readonly lines: readonly Line[];
@@ -39,7 +39,7 @@ export const recordPath = (query: Readonly<Record<string, string | number | unde
   return given.length === 0 ? '/record' : `/record?${new URLSearchParams(given).toString()}`;
 };
 
-function toldRun(visit: Visit, things: Things, about: string | undefined, run: BallotRun): Sentence {
+function describeBallotRun(visit: Visit, things: RecordNames, about: string | undefined, run: BallotRun): Sentence {
   const { ballots } = visit.words.record;
   const { position, after, proposals, count, isCut } = run;
   const to = visit.to(recordPath({ about, after, before: position + 1, ballots: 'each' }));
@@ -52,7 +52,7 @@ function toldRun(visit: Visit, things: Things, about: string | undefined, run: B
  * actually changed.
  */
 function withoutRepeats(lines: readonly Line[]): Line[] {
-  const repeated = repeatedIn(lines.flatMap(({ event }) => event ?? []).toReversed());
+  const repeated = findRepeatedBookings(lines.flatMap(({ event }) => event ?? []).toReversed());
   const bookedAt = new Map([...repeated].map(([booking, correction]) => [correction, booking]));
   return lines
     .filter(({ position }) => !repeated.has(position))
@@ -67,15 +67,15 @@ export class Histories {
   ) {}
 
   /** The latest entries that the reader may see, by default up to the visit's position. */
-  async of(visit: Visit, given: Partial<RecordAsked>): Promise<Told> {
-    const told = await this.eachEntry(visit, given);
+  async load(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
+    const told = await this.loadLines(visit, given);
     return { ...told, lines: withoutRepeats(told.lines) };
   }
 
-  private async eachEntry(visit: Visit, given: Partial<RecordAsked>): Promise<Told> {
+  private async loadLines(visit: Visit, given: Partial<RecordQuery>): Promise<HistoryLines> {
     const asked = { limit: PAGE, ...given, upTo: Math.min(given.upTo ?? Infinity, visit.position) };
     const { entries, runs, before } = await this.record.page(visit.viewer, asked);
-    const [tell, things] = [await tellerFor(visit), await Things.of(visit)];
+    const [tell, things] = [await createEventDescriber(visit), await RecordNames.of(visit)];
     const timeAt = timeOfPosition(this.log);
     const lines: Line[] = [
       ...entries.map((event) => ({
@@ -88,7 +88,7 @@ export class Histories {
       ...runs.map((run) => ({
         position: run.position,
         time: timeAt(run.position),
-        sentence: toldRun(visit, things, asked.about, run),
+        sentence: describeBallotRun(visit, things, asked.about, run),
       })),
     ];
     return { about: asked.about, lines: lines.toSorted((a, b) => b.position - a.position), before };
@@ -101,7 +101,7 @@ export class Histories {
   async replay(visit: Visit, about: string, since = 0): Promise<Replay> {
     const path = recordPath({ about });
     if (!visit.isPast) return { path };
-    const { lines } = await this.eachEntry(visit, { about, after: Math.max(0, since - 1), limit: 2 });
+    const { lines } = await this.loadLines(visit, { about, after: Math.max(0, since - 1), limit: 2 });
     const previous = lines.find(({ position, event }) => event && position < visit.position)?.position;
     const next = await this.record.next(visit.viewer, about, visit.position);
     return { path, latest: lines[0]?.sentence, previous, next };

@@ -4,7 +4,7 @@ import { instantOf } from '#kernel';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
-import { recordPath, type Line, type Told } from './histories.ts';
+import { recordPath, type Line, type HistoryLines } from './histories.ts';
 
 interface EntriesProps {
   readonly visit: Visit;
@@ -41,7 +41,7 @@ export function Entries({ visit, lines, actions }: EntriesProps) {
 }
 
 /** A section with a subject's latest entries, oldest first. Load them with `Histories.load`. */
-export function History({ visit, history }: { readonly visit: Visit; readonly history: Told }) {
+export function History({ visit, history }: { readonly visit: Visit; readonly history: HistoryLines }) {
   const { record } = visit.words;
   const { about, lines, before } = history;
   return (

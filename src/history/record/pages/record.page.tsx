@@ -3,7 +3,7 @@ import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Filter } from './filter.ts';
-import { recordPath, type Line, type Told } from './histories.ts';
+import { recordPath, type Line, type HistoryLines } from './histories.ts';
 import { Entries } from './history.tsx';
 import type { Subject } from './subjects.ts';
 
@@ -13,25 +13,28 @@ export interface Choice {
   readonly options: readonly Named[];
 }
 
-export interface RecordSeen {
+export interface RecordPageData {
   readonly filter: Filter;
   readonly fault: string | undefined;
   readonly subject: Subject | undefined;
   readonly choices: Partial<Record<'about' | 'by', Choice>>;
   /** Undefined while the filter is invalid or a typed name is still ambiguous. */
-  readonly told: Told | undefined;
+  readonly told: HistoryLines | undefined;
 }
 
 interface Props {
   readonly visit: Visit;
-  readonly seen: RecordSeen;
+  readonly seen: RecordPageData;
 }
 
 /** The query parameter that holds the typed name for each filter. */
 export const SEARCHES = { about: 'thing', by: 'person' } as const;
 
 /** The URL of this page with some filters changed, starting again from the newest entry. */
-function pathWith({ visit, seen: { filter } }: Props, changes: Readonly<Record<string, string | undefined>>): string {
+function pathWithFilters(
+  { visit, seen: { filter } }: Props,
+  changes: Readonly<Record<string, string | undefined>>,
+): string {
   const { about, by, from, to } = filter;
   const typed = { thing: visit.query['thing'] || undefined, person: visit.query['person'] || undefined };
   return visit.to(recordPath({ about, by, from, to, ...typed, ...changes }));
@@ -49,7 +52,7 @@ function Picker(props: Props & { readonly name: keyof typeof SEARCHES; readonly 
       <input type="hidden" name={name} value={seen.filter[name]} />
       <span class="chosen">
         {chosen}
-        <a href={pathWith(props, { [name]: undefined })} aria-label={`${filters.remove}: ${chosen}`}>
+        <a href={pathWithFilters(props, { [name]: undefined })} aria-label={`${filters.remove}: ${chosen}`}>
           {filters.remove}
         </a>
       </span>
@@ -92,7 +95,7 @@ function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
       <ul class="news">
         {choice.options.map(({ id, name: called }) => (
           <li>
-            <a href={pathWith(props, { [name]: id, [SEARCHES[name]]: undefined })}>{called}</a>
+            <a href={pathWithFilters(props, { [name]: id, [SEARCHES[name]]: undefined })}>{called}</a>
           </li>
         ))}
       </ul>
@@ -116,7 +119,7 @@ function Actions({ visit, seen: { subject }, line: { position, event } }: Props 
   );
 }
 
-function Found(props: Props & { readonly told: Told }) {
+function Results(props: Props & { readonly told: HistoryLines }) {
   const { visit, seen, told } = props;
   const { record } = visit.words;
   const { lines, before } = told;
@@ -130,7 +133,7 @@ function Found(props: Props & { readonly told: Told }) {
             {record.older}
           </a>
         )}
-        {seen.filter.before !== undefined && <a href={pathWith(props, {})}>{record.latest}</a>}
+        {seen.filter.before !== undefined && <a href={pathWithFilters(props, {})}>{record.latest}</a>}
       </p>
     </section>
   );
@@ -182,7 +185,7 @@ export function RecordPage(props: Props) {
         <Choices {...props} name="about" />
         <Choices {...props} name="by" />
         <Filters {...props} />
-        {seen.told && <Found {...props} told={seen.told} />}
+        {seen.told && <Results {...props} told={seen.told} />}
       </div>
       <p class="soft">
         <a href="/record/key">{visit.words.proofs.link}</a>

@@ -9,14 +9,14 @@
 // The key `Type property=value` overrides `Type` if the data has that value; `Type property` does so for any value.
 // If several of these keys match, the first one wins.
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Part, Sentence } from '#web/kit/phrase.tsx';
 import { actName } from '#personal/my-page/pages/act-name.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
-import { shortId, Things } from './things.ts';
+import { shortId, RecordNames } from './record-names.ts';
 
-export type Teller = (event: Recorded) => Sentence;
+export type DescribeEvent = (event: Recorded) => Sentence;
 
 type Data = Readonly<Record<string, unknown>>;
 type Templates = Readonly<Record<string, string>>;
@@ -25,10 +25,10 @@ const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{[\w.]+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
 const SLOT = /\{([\w.]+)\}/g;
 /** A fallback label mentions the first of these properties that the event has. */
-const CONCERNED = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
+const SUBJECT_PROPERTIES = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
 const LOTS = ['lot', 'part', 'into'];
 
-export const templatesIn = (words: Words): Templates =>
+export const collectTemplates = (words: Words): Templates =>
   Object.fromEntries(
     Object.values(words).flatMap((part) =>
       'recordSentences' in part ? Object.entries(part.recordSentences as Templates) : [],
@@ -51,14 +51,14 @@ const valueAt = (data: Data, path: string): unknown =>
 const isQuantity = (value: unknown): value is Quantity =>
   typeof value === 'object' && value !== null && 'amount' in value && 'unit' in value;
 
-class Telling {
+class SentenceBuilder {
   private readonly data: Data;
   /** The persons and parties that the sentence has named so far. */
   private readonly named = new Set<string>();
 
   constructor(
     private readonly visit: Visit,
-    private readonly things: Things,
+    private readonly things: RecordNames,
     private readonly event: Recorded,
   ) {
     this.data = { ...(event.data as Data), actor: event.actor };
@@ -67,7 +67,7 @@ class Telling {
   sentence(templates: Templates): Sentence {
     const { actor, type } = this.event;
     const { record, people } = this.visit.words;
-    const [first = '', ...rest] = this.filled(templates) ?? this.label();
+    const [first = '', ...rest] = this.fillTemplate(templates) ?? this.fallbackLabel();
     const isSigned = !isUuid(actor) || this.named.has(actor) || this.things.name(actor) === people.somebody;
     const signed = type === 'CorrectionMade' ? record.confirmedBy : record.enteredBy;
     return [
@@ -78,9 +78,9 @@ class Telling {
   }
 
   /** Fills in the first template whose placeholders the event can all supply. */
-  private filled(templates: Templates): Sentence | undefined {
+  private fillTemplate(templates: Templates): Sentence | undefined {
     for (const template of templatesFor(templates, this.event.type, this.data)) {
-      const parts = template.split(LINK_OR_SLOT).map((piece) => this.part(piece));
+      const parts = template.split(LINK_OR_SLOT).map((piece) => this.renderPiece(piece));
       if (parts.every((part) => part !== undefined)) return parts.filter((part) => part !== '');
       this.named.clear();
     }
@@ -88,14 +88,14 @@ class Telling {
   }
 
   /** The fallback for an event without a template: the actor, the event's name, and its subject. */
-  private label(): Sentence {
+  private fallbackLabel(): Sentence {
     const { words } = this.visit;
     const { type, actor } = this.event;
     const label = (words.record.labels as Templates)[type];
     const act = label === undefined ? actName(words, type) : undefined;
     const called = label ?? act ?? type.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
-    const name = CONCERNED.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
-    const subject = name === 'lot' ? this.namedLot() : name && this.slot(name);
+    const name = SUBJECT_PROPERTIES.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
+    const subject = name === 'lot' ? this.namedLot() : name && this.renderPlaceholder(name);
     const who = act !== undefined && isUuid(actor) ? [this.name(actor), ': '] : [];
     return [...who, called, ...(subject === undefined ? [] : [' (', subject, ')']), '.'];
   }
@@ -106,18 +106,19 @@ class Telling {
   }
 
   /** Renders a piece of a template. Returns undefined if the event lacks a property that it needs. */
-  private part(piece: string): Part | undefined {
+  private renderPiece(piece: string): Part | undefined {
     const [, text, path] = LINK.exec(piece) ?? [];
-    if (text === undefined || path === undefined) return piece.startsWith('{') ? this.slot(piece.slice(1, -1)) : piece;
+    if (text === undefined || path === undefined)
+      return piece.startsWith('{') ? this.renderPlaceholder(piece.slice(1, -1)) : piece;
     return { text, to: path.replace(SLOT, (_, name: string) => encodeURIComponent(String(valueAt(this.data, name)))) };
   }
 
-  private slot(name: string): Part | undefined {
+  private renderPlaceholder(name: string): Part | undefined {
     const { visit, things } = this;
-    if (name === 'what') return this.what();
+    if (name === 'what') return this.describeAmount();
     const value = valueAt(this.data, name);
     if (typeof value === 'number') return visit.say.number(value);
-    if (isQuantity(value)) return exactAmount(visit, value);
+    if (isQuantity(value)) return formatExactQuantity(visit, value);
     if (Array.isArray(value)) return visit.say.list(value.filter(isUuid).map((id) => this.name(id)));
     if (typeof value !== 'string') return undefined;
     if (name === 'proposal') return things.proposal(value) ?? shortId(value);
@@ -135,14 +136,14 @@ class Telling {
   }
 
   /** Formats the amount and material. Handover events do not carry the amount, so it is taken from the transfer. */
-  private what(): string | undefined {
+  private describeAmount(): string | undefined {
     const { material, quantity, change, transfer } = this.data;
     if (typeof material !== 'string') return undefined;
     const row = isUuid(transfer) ? this.things.transferRow(transfer) : undefined;
     const amount = [quantity, change, row && quantityOf(row)].find(isQuantity);
     const stuff = this.things.material(material);
     if (!amount) return stuff;
-    const size = exactAmount(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
+    const size = formatExactQuantity(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
     return this.visit.words.materials.of(size, stuff);
   }
 }
@@ -152,12 +153,12 @@ class Telling {
  * the visit's position.
  * Use `anonymous` for text that leaves the service: people appear as short ids, and links are dropped.
  */
-export async function tellerFor(visit: Visit, { anonymous = false } = {}): Promise<Teller> {
-  const things = await Things.of(visit, anonymous);
-  const templates = templatesIn(visit.words);
+export async function createEventDescriber(visit: Visit, { anonymous = false } = {}): Promise<DescribeEvent> {
+  const things = await RecordNames.of(visit, anonymous);
+  const templates = collectTemplates(visit.words);
   const placed = (part: Part): Part => {
     if (typeof part === 'string' || part.to === undefined) return part;
     return anonymous ? part.text : { ...part, to: visit.to(part.to) };
   };
-  return (event) => new Telling(visit, things, event).sentence(templates).map(placed);
+  return (event) => new SentenceBuilder(visit, things, event).sentence(templates).map(placed);
 }

@@ -1,16 +1,16 @@
 // The subjects that have a history in the record: their names, their pages, and searching for them by name.
-import { anyLot, emptiedByNumber, lotsFound } from '#custody';
-import { defenceLog, refusedRequest, sabotageReport } from '#defence/defence-log';
-import { proposalsFor, protocolHistory, textsView } from '#governance';
+import { findLotUnchecked, findEmptyLotByNumber, searchLots } from '#custody';
+import { defenceLogView, findRefusedRequest, findSabotageReport } from '#defence/defence-log';
+import { listProposals, protocolHistory, textsView } from '#governance';
 import { incidentById, incidentsView } from '#defence/incidents';
 import { isUuid } from '#kernel';
-import { aboutMaterial, aboutProtocol, codeIn } from '../index.ts';
+import { aboutMaterial, aboutProtocol, parseSubjectCode } from '../index.ts';
 import { publishedStory, storiesView } from '#chronicle/stories';
 import { incidentTitle } from '#defence/incidents/pages/subject.ts';
-import { findPeople, namedLike, type Named } from '#web/kit/members.ts';
-import { lotName, what } from '#custody/lots/pages/naming.ts';
+import { findPeople, filterByName, type Named } from '#web/kit/members.ts';
+import { lotName, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
-import { Things } from './things.ts';
+import { RecordNames } from './record-names.ts';
 
 export interface Subject {
   readonly name: string;
@@ -22,7 +22,7 @@ export interface Subject {
   readonly kind?: 'proposal' | 'protocol' | 'lot';
 }
 
-async function protocolSubject(visit: Visit, things: Things, code: string): Promise<Subject | undefined> {
+async function protocolSubject(visit: Visit, things: RecordNames, code: string): Promise<Subject | undefined> {
   const [first] = protocolHistory(await visit.read(textsView), code, { limit: 1 }).rows;
   const name = things.protocol(code)?.text;
   return first && name !== undefined
@@ -34,24 +34,27 @@ async function defenceSubject(visit: Visit, id: string): Promise<Subject | undef
   const { viewer, words } = visit;
   const incident = incidentById(await visit.read(incidentsView), viewer, id);
   if (incident) return { name: incidentTitle(visit, incident), path: `/incidents/${id}` };
-  const defence = await visit.read(defenceLog);
-  const report = sabotageReport(defence, viewer, visit, id, { limit: 1 });
+  const defence = await visit.read(defenceLogView);
+  const report = findSabotageReport(defence, viewer, visit, id, { limit: 1 });
   if (report) return { name: words.defence.sabotageAt(visit.name(report.facility)), path: `/sabotage/${id}` };
-  return refusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` };
+  return (
+    findRefusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` }
+  );
 }
 
 /** Returns undefined if the id is not a known subject, or the reader may not see it. */
-export async function subjectOf(visit: Visit, about: string): Promise<Subject | undefined> {
-  const things = await Things.of(visit);
-  const protocol = codeIn(about, 'protocol');
+export async function findRecordSubject(visit: Visit, about: string): Promise<Subject | undefined> {
+  const things = await RecordNames.of(visit);
+  const protocol = parseSubjectCode(about, 'protocol');
   if (protocol !== undefined) return protocolSubject(visit, things, protocol);
   if (!isUuid(about)) {
-    const material = things.custody.material.get(codeIn(about, 'material') ?? '');
+    const material = things.custody.material.get(parseSubjectCode(about, 'material') ?? '');
     return material && { name: material.name };
   }
   const proposal = things.proposal(about);
   if (proposal) return { name: proposal.text, path: `/proposals/${about}`, kind: 'proposal' };
-  if (anyLot(things.custody, about)) return { name: lotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
+  if (findLotUnchecked(things.custody, about))
+    return { name: lotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
   const transfer = things.transferRow(about);
   if (transfer) return { name: visit.words.record.handover(lotName(visit, transfer.lot)), path: `/transfers/${about}` };
   const story = publishedStory(await visit.read(storiesView), about);
@@ -63,26 +66,29 @@ export async function subjectOf(visit: Visit, about: string): Promise<Subject | 
 /** The maximum number of search results of each kind. */
 const MOST_FOUND = 8;
 
-export const peopleLike = (visit: Visit, search: string): Promise<Named[]> =>
+export const searchPeople = (visit: Visit, search: string): Promise<Named[]> =>
   findPeople(visit, search, undefined, MOST_FOUND * 3);
 
 /** Searches the subjects that the reader may see. Each result has its kind appended to its name. */
-export async function thingsLike(visit: Visit, search: string): Promise<Named[]> {
+export async function searchSubjects(visit: Visit, search: string): Promise<Named[]> {
   const { viewer, people, words } = visit;
-  const things = await Things.of(visit);
+  const things = await RecordNames.of(visit);
   const { governance, custody } = things;
   const asked = { search, limit: MOST_FOUND };
-  const fitting = (all: readonly Named[]): Named[] => namedLike(all, search).slice(0, MOST_FOUND);
-  const lots = [...lotsFound(custody, viewer, asked).rows, emptiedByNumber(custody, viewer, search) ?? []].flat();
+  const fitting = (all: readonly Named[]): Named[] => filterByName(all, search).slice(0, MOST_FOUND);
+  const lots = [...searchLots(custody, viewer, asked).rows, findEmptyLotByNumber(custody, viewer, search) ?? []].flat();
   const protocols = [...(await visit.read(textsView)).protocolTexts.scan()];
   const parties = [...people.party.scan()].filter(({ key }) => viewer.member || viewer.parties.includes(key));
   const found: Readonly<Record<keyof typeof words.record.kinds, readonly Named[]>> = {
-    proposal: proposalsFor(governance, viewer, asked).rows.map(({ key, title }) => ({ id: key, name: title })),
+    proposal: listProposals(governance, viewer, asked).rows.map(({ key, title }) => ({ id: key, name: title })),
     protocol: fitting(protocols.map(({ key }) => ({ id: aboutProtocol(key), name: visit.protocolTitle(key) ?? key }))),
     material: fitting([...custody.material.scan()].map(({ key, name }) => ({ id: aboutMaterial(key), name }))),
     party: fitting(parties.map(({ key, name }) => ({ id: key, name }))),
     person: await findPeople(visit, search, undefined, MOST_FOUND),
-    lot: lots.map((row) => ({ id: row.key, name: `${lotName(visit, row.key)}, ${what(visit, custody, row)}` })),
+    lot: lots.map((row) => ({
+      id: row.key,
+      name: `${lotName(visit, row.key)}, ${describeMaterialAmount(visit, custody, row)}`,
+    })),
   };
   return Object.entries(found).flatMap(([kind, some]) =>
     some.map(({ id, name }) => ({ id, name: `${name} (${words.record.kinds[kind as keyof typeof found]})` })),

@@ -1,17 +1,23 @@
 // Sends alerts. An obligation runner uses it in place of the command executor. It returns as soon as it has claimed a
 // round and sends in the background, so a slow receiver delays neither the other receivers nor the next alarm.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { communityShown, communityView, languageOf } from '#community';
-import { protocolStatus } from '#governance';
+import { readCommunity, communityView, pickNoticeLanguage } from '#community';
+import { protocolStatusView } from '#governance';
 import { derivedId, instantOf, Rejection, SYSTEM_ACTOR, type Clock } from '#kernel';
-import { noticesView, onAlarm, onCallForHelp, onVote, type Addressed } from '../../notices/index.ts';
-import { inTurns, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
+import {
+  noticesView,
+  addressAlarm,
+  addressCallForHelp,
+  addressVote,
+  type AddressedNotice,
+} from '../../notices/index.ts';
+import { runInSteps, type CommandExecutor, type Secrets, type Submission, type Views } from '#runtime';
 import type { RecordDeliveries, TakeAlertRound } from '../alert.commands.ts';
 import { lengthOfRound, staleAt, type AlertOwed, type Delivery, type Outcome } from '../alert.ts';
 import { alertsView } from '../alerts.view.ts';
-import { pushMessage, webhookPayload } from './messages.ts';
-import { PATIENCE } from './posting.ts';
-import { waitingFor, type Receiver } from './receivers.ts';
+import { buildPushMessage, buildWebhookPayload } from './messages.ts';
+import { RESPONSE_TIMEOUT_MS } from './http-post.ts';
+import { findWaitingReceivers, type Receiver } from './receivers.ts';
 import { PUSH_KEY, WebPush } from './web-push.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 import { sendWebhook } from './webhook.ts';
@@ -34,14 +40,14 @@ export interface DispatcherParts {
 const BATCH = 50;
 const PACE = 100;
 /** No send starts in the last `MARGIN` ms of a round, so that every result is recorded before the next round. */
-const MARGIN = PATIENCE + 2_000;
+const MARGIN = RESPONSE_TIMEOUT_MS + 2_000;
 
-interface Errand {
+interface PendingSend {
   readonly to: Receiver;
   readonly send: () => Promise<Outcome>;
 }
 
-const deliveryTo = (to: Receiver, outcome: Outcome): Delivery => ({
+const toDelivery = (to: Receiver, outcome: Outcome): Delivery => ({
   receiver: to.receiver,
   ...('webhook' in to ? { webhook: to.webhook.number } : { person: to.person }),
   ...outcome,
@@ -67,11 +73,11 @@ export class Dispatcher {
    */
   async execute({ command, commandId }: Submission): Promise<{ readonly position: number }> {
     const { owed } = command as TakeAlertRound;
-    const errands = await this.errandsOf(owed);
+    const errands = await this.prepareSends(owed);
     if (owed.round === 1 && errands.length === 0) return { position: 0 };
     // Use an id unique to this run. With the obligation's own id, every replica would believe it had claimed the round.
     const id = derivedId(commandId, this.parts.run);
-    const taken = await this.give('TakeAlertRound', { owed }, id);
+    const taken = await this.runCommand('TakeAlertRound', { owed }, id);
     const sending = this.sendAll(owed, errands, id)
       .catch(this.parts.failed)
       .finally(() => this.rounds.delete(sending));
@@ -90,7 +96,7 @@ export class Dispatcher {
     await this.push.close();
   }
 
-  private async errandsOf(owed: AlertOwed): Promise<readonly Errand[]> {
+  private async prepareSends(owed: AlertOwed): Promise<readonly PendingSend[]> {
     const { views, log, clock, site, webhooks } = this.parts;
     const { position } = log.head();
     const at = { asOf: position, waitFor: position };
@@ -100,11 +106,11 @@ export class Dispatcher {
       views.read(noticesView, at),
     ]);
     const now = instantOf(clock.now());
-    let about: Addressed | undefined;
-    if (owed.kind === 'alarm') about = onAlarm(owed, { community });
-    else if (owed.kind === 'call-for-help') about = onCallForHelp(owed, { community }, now);
-    else about = onVote(owed, { community, governance: (await views.read(protocolStatus, at)).tables }, now);
-    const here = communityShown(community);
+    let about: AddressedNotice | undefined;
+    if (owed.kind === 'alarm') about = addressAlarm(owed, { community });
+    else if (owed.kind === 'call-for-help') about = addressCallForHelp(owed, { community }, now);
+    else about = addressVote(owed, { community, governance: (await views.read(protocolStatusView, at)).tables }, now);
+    const here = readCommunity(community);
     // A call for help also ends when its incident is closed.
     const isOver = [owed.subject, owed.facts?.['cause']].some((id) => id !== undefined && alerts.ended.get(id));
     if (!about || !here || isOver) return [];
@@ -113,7 +119,11 @@ export class Dispatcher {
     const place = { timeZone: here.timeZone, url: site.url };
     const send = async (to: Receiver): Promise<Outcome> => {
       if ('webhook' in to)
-        return sendWebhook(to.webhook, owed.alert, webhookPayload(owed, facts, languageOf(here.language), place));
+        return sendWebhook(
+          to.webhook,
+          owed.alert,
+          buildWebhookPayload(owed, facts, pickNoticeLanguage(here.language), place),
+        );
       if (!to.device) return { cause: 'NoDevice' };
       const { device, person } = to;
       const [endpoint, p256dh, auth] = [device.endpoint, device.p256dh, device.auth].map((sealed) =>
@@ -122,27 +132,27 @@ export class Dispatcher {
       // Decryption fails once the person's key has been destroyed.
       if (!endpoint || !p256dh || !auth) return { cause: 'Gone' };
       const chosen = notices.contact.get(person)?.language ?? null;
-      const language = languageOf(chosen, device.language ?? null, here.language);
-      return this.push.send({ endpoint, p256dh, auth }, pushMessage(owed, facts, language, place, clock.now()));
+      const language = pickNoticeLanguage(chosen, device.language ?? null, here.language);
+      return this.push.send({ endpoint, p256dh, auth }, buildPushMessage(owed, facts, language, place, clock.now()));
     };
-    const receivers = await inTurns(waitingFor(owed, about, alerts, webhooks));
+    const receivers = await runInSteps(findWaitingReceivers(owed, about, alerts, webhooks));
     return receivers.map((to) => ({ to, send: () => send(to) }));
   }
 
   /** Records results as they arrive, so that a page can show them while a slow receiver is still pending. */
-  private async sendAll(owed: AlertOwed, errands: readonly Errand[], id: string): Promise<void> {
+  private async sendAll(owed: AlertOwed, errands: readonly PendingSend[], id: string): Promise<void> {
     const { clock } = this.parts;
     const lastStart = clock.monotonic() + lengthOfRound(owed.round) - MARGIN;
     const answers: Delivery[] = [];
     const underWay = new Set<Promise<void>>();
     let [begun, settled, records] = [0, 0, 0];
-    const begin = (errand: Errand): void => {
+    const begin = (errand: PendingSend): void => {
       const { to } = errand;
-      const sending = this.attempt(owed, errand).then((outcome) => {
+      const sending = this.trySend(owed, errand).then((outcome) => {
         underWay.delete(sending);
         if (outcome.cause !== 'Unavailable') settled += 1;
         const isKnown = to.wasTried && (outcome.cause === 'Unavailable' || outcome.cause === 'Expired');
-        if (!isKnown) answers.push(deliveryTo(to, outcome));
+        if (!isKnown) answers.push(toDelivery(to, outcome));
       });
       underWay.add(sending);
       begun += 1;
@@ -153,17 +163,17 @@ export class Dispatcher {
       await (mayBegin() ? sleep(PACE) : Promise.race([sleep(PACE), Promise.all(underWay)]));
       const body: RecordDeliveries = { owed, deliveries: answers.splice(0), isLast: settled === errands.length };
       if (body.deliveries.length > 0 || body.isLast)
-        await this.give('RecordDeliveries', body, derivedId(id, String((records += 1))));
+        await this.runCommand('RecordDeliveries', body, derivedId(id, String((records += 1))));
       if (body.isLast) return;
     } while (mayBegin() || underWay.size > 0 || answers.length > 0);
   }
 
   /** Never throws: one person's missing key must not stop the alarm from reaching the others. */
-  private async attempt(owed: AlertOwed, { to, send }: Errand): Promise<Outcome> {
+  private async trySend(owed: AlertOwed, { to, send }: PendingSend): Promise<Outcome> {
     if (this.parts.clock.now() >= staleAt(owed)) return { cause: 'Expired' };
     try {
       const outcome = await send();
-      if (outcome.cause === 'Gone' && 'person' in to) await this.drop(to.person, to.receiver);
+      if (outcome.cause === 'Gone' && 'person' in to) await this.dropSubscription(to.person, to.receiver);
       return outcome;
     } catch (error) {
       this.parts.failed(error);
@@ -171,15 +181,15 @@ export class Dispatcher {
     }
   }
 
-  private async drop(person: string, subscription: string): Promise<void> {
+  private async dropSubscription(person: string, subscription: string): Promise<void> {
     try {
-      await this.give('DropSubscription', { person, subscription }, derivedId(subscription, 'gone'));
+      await this.runCommand('DropSubscription', { person, subscription }, derivedId(subscription, 'gone'));
     } catch (error) {
       if (!(error instanceof Rejection && error.name === 'AlertsAlreadyOff')) throw error;
     }
   }
 
-  private give(name: string, body: object, commandId: string): Promise<{ readonly position: number }> {
+  private runCommand(name: string, body: object, commandId: string): Promise<{ readonly position: number }> {
     const { executor } = this.parts;
     return executor.execute({ command: executor.commandNamed(name, body), actor: SYSTEM_ACTOR, commandId });
   }

@@ -2,7 +2,7 @@
 // chat rooms.
 import type { NoticeLanguage } from '#community';
 import { defined, msOf } from '#kernel';
-import { said, type Facts, type Place } from '../../notices/index.ts';
+import { composeNoticeText, type Facts, type SiteInfo } from '../../notices/index.ts';
 import { staleAt, type AlertOwed } from '../alert.ts';
 import type { PushMessage } from './web-push.ts';
 
@@ -14,28 +14,33 @@ const DAY = 86_400_000;
  * Until when the push service keeps a message for an offline phone. Calls for help and vote reminders stay useful until
  * their deadline.
  */
-const keptUntil = (owed: AlertOwed, { at }: Facts, now: number): number =>
+const pushExpiryOf = (owed: AlertOwed, { at }: Facts, now: number): number =>
   owed.kind === 'alarm' || at === undefined ? staleAt(owed) : Math.min(msOf(at), now + DAY);
 
-export function pushMessage(
+export function buildPushMessage(
   owed: AlertOwed,
   facts: Facts,
   language: NoticeLanguage,
-  { timeZone }: Place,
+  { timeZone }: SiteInfo,
   now: number,
 ): PushMessage {
-  const [title, body] = said(owed.kind, facts, language, timeZone);
+  const [title, body] = composeNoticeText(owed.kind, facts, language, timeZone);
   return {
     payload: { title, body, language, path: facts.path, tag: owed.alert, isUrgent: isUrgent(owed) },
     isUrgent: isUrgent(owed),
-    seconds: Math.max(0, Math.ceil((keptUntil(owed, facts, now) - now) / 1000)),
+    seconds: Math.max(0, Math.ceil((pushExpiryOf(owed, facts, now) - now) / 1000)),
   };
 }
 
-export function webhookPayload(owed: AlertOwed, facts: Facts, language: NoticeLanguage, place: Place): object {
+export function buildWebhookPayload(owed: AlertOwed, facts: Facts, language: NoticeLanguage, place: SiteInfo): object {
   const { kind, subject, since } = owed;
   // Use the neutral wording: "You have not voted yet" would be wrong in a shared chat room.
-  const [title, body] = said(kind === 'vote-closes' ? 'vote-opens' : kind, facts, language, place.timeZone);
+  const [title, body] = composeNoticeText(
+    kind === 'vote-closes' ? 'vote-opens' : kind,
+    facts,
+    language,
+    place.timeZone,
+  );
   const url = place.url + facts.path;
   const details =
     kind === 'alarm'

@@ -2,7 +2,7 @@
 // alert.
 import { hash } from 'node:crypto';
 import { msOf } from '#kernel';
-import type { Addressed } from '../../notices/index.ts';
+import type { AddressedNotice } from '../../notices/index.ts';
 import type { AlertOwed, Delivery } from '../alert.ts';
 import { devicesOf } from '../alerts.queries.ts';
 import type { AlertTables, Device } from '../alerts.view.ts';
@@ -20,10 +20,10 @@ export type Receiver = Pick<Delivery, 'receiver'> & {
 /** How many rows to read before yielding to the event loop. */
 const STEP = 200;
 
-/** Lists webhooks first, then people. Run this generator with `inTurns`. */
-export function* waitingFor(
+/** Lists webhooks first, then people. Run this generator with `runInSteps`. */
+export function* findWaitingReceivers(
   { alert, kind, since, round }: AlertOwed,
-  { persons, concerns = () => true }: Addressed,
+  { persons, concerns = () => true }: AddressedNotice,
   tables: AlertTables,
   webhooks: readonly WebhookTarget[],
 ): Generator<undefined, readonly Receiver[]> {

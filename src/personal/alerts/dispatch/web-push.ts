@@ -4,7 +4,7 @@ import type { Agent } from 'node:https';
 import { systemClock } from '#kernel';
 import { isPublicHttps, isRefusedAddress, publicAgent } from '#outbound';
 import type { Outcome } from '../alert.ts';
-import { isSuccess, post } from './posting.ts';
+import { isSuccess, post } from './http-post.ts';
 
 /** Names the service-wide key that is used as the private VAPID key. */
 export const PUSH_KEY = 'push';
@@ -25,7 +25,7 @@ export interface PushMessage {
 }
 
 /** Generates a new pair if no private key is given. */
-export function keyPair(privateKey?: Uint8Array): ECDH {
+export function createPushKeyPair(privateKey?: Uint8Array): ECDH {
   const pair = createECDH('prime256v1');
   if (privateKey) pair.setPrivateKey(privateKey);
   else pair.generateKeys();
@@ -33,13 +33,13 @@ export function keyPair(privateKey?: Uint8Array): ECDH {
 }
 
 /** The public key that browsers subscribe with, in base64url. */
-export const publicPushKey = (key: Uint8Array): string => keyPair(key).getPublicKey('base64url');
+export const publicPushKey = (key: Uint8Array): string => createPushKeyPair(key).getPublicKey('base64url');
 
 /** Every message gets a new key pair and salt. Only tests pass them in, to reproduce the RFC's example. */
-export async function encrypted(
+export async function encryptPushPayload(
   text: string,
   { p256dh, auth }: Omit<PushTarget, 'endpoint'>,
-  privateKey = keyPair(),
+  privateKey = createPushKeyPair(),
   salt?: string,
 ): Promise<Buffer> {
   const { default: ece } = await import('http_ece');
@@ -74,7 +74,7 @@ export class WebPush {
     const [agent, authorization, body] = await Promise.all([
       (this.agent ??= publicAgent()),
       this.authorization(origin),
-      encrypted(JSON.stringify(payload), target),
+      encryptPushPayload(JSON.stringify(payload), target),
     ]);
     const headers = {
       authorization,
@@ -95,14 +95,14 @@ export class WebPush {
     const now = Math.floor(systemClock.now() / 1000);
     if (this.tokens.expiry - now < TOKEN_USE) this.tokens = { expiry: now + 2 * TOKEN_USE, byOrigin: new Map() };
     const { expiry, byOrigin } = this.tokens;
-    const token = byOrigin.get(origin) ?? this.signed(origin, expiry);
+    const token = byOrigin.get(origin) ?? this.signVapidToken(origin, expiry);
     byOrigin.set(origin, token);
     return token;
   }
 
-  private async signed(aud: string, exp: number): Promise<string> {
+  private async signVapidToken(aud: string, exp: number): Promise<string> {
     const { SignJWT } = await import('jose');
-    const point = keyPair(this.key).getPublicKey();
+    const point = createPushKeyPair(this.key).getPublicKey();
     const [x, y, d] = [point.subarray(1, 33), point.subarray(33), this.key].map((bytes) =>
       Buffer.from(bytes).toString('base64url'),
     ) as [string, string, string];

@@ -1,7 +1,7 @@
 // Sends Standard Webhooks. The operator chooses the addresses, so local ones, such as a siren's, are allowed.
 import { systemClock } from '#kernel';
 import type { Outcome } from '../alert.ts';
-import { isSuccess, post } from './posting.ts';
+import { isSuccess, post } from './http-post.ts';
 import type { WebhookTarget } from '../webhook-option/index.ts';
 
 /** Every failure can be retried except 410, which means that the receiver wants no more. */

@@ -2,13 +2,13 @@
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { SwitchPushOff, SwitchPushOn } from '../commands/index.ts';
-import { alertsView, undelivered } from '../index.ts';
+import { alertsView, listUndeliveredAlerts } from '../index.ts';
 import { Acting, Command, edgeRejections, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined, maySee } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { MyPages } from '../../my-page/pages/my-page.controller.ts';
-import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { UndeliveredPage } from './undelivered.page.tsx';
@@ -25,10 +25,13 @@ export class AlertPages {
 
   @Page('alerts')
   async list(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     if (!maySee(visit.viewer, ['community'])) throw edgeRejections.RoleRequired({ roles: ['member', 'auditor'] });
     const { subject, cursor } = visit.query;
-    const page = undelivered(await visit.read(alertsView), { limit: 100, ...defined({ subject, after: cursor }) });
+    const page = listUndeliveredAlerts(await visit.read(alertsView), {
+      limit: 100,
+      ...defined({ subject, after: cursor }),
+    });
     const main = UndeliveredPage({ visit, page, subject });
     return this.pages.show(visit, { title: visit.words.alerts.undelivered.title, section: 'defence', main });
   }

@@ -1,7 +1,7 @@
 // The section of My page that switches alerts on and off. The script shows the parts that fit this browser.
 import { devicesOf, type AlertTables } from '../index.ts';
 import { PostForm } from '#web/kit/form.tsx';
-import type { DeviceSeen } from '../../my-page/pages/mine.ts';
+import type { ListedDevice } from '../../my-page/pages/my-page-data.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface PushFacts {
@@ -26,7 +26,7 @@ export function AlertDevices({
 }: {
   readonly visit: Visit;
   readonly push: PushFacts;
-  readonly browsers: readonly DeviceSeen[];
+  readonly browsers: readonly ListedDevice[];
 }) {
   const { devices: words } = visit.words.alerts;
   const { signedInBy } = visit;

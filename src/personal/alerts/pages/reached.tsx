@@ -1,9 +1,9 @@
 // Shows how many people and webhooks the alerts about an incident or a call have reached. It counts only confirmed
 // deliveries.
-import { reachOf, undelivered, type AlertTables } from '../index.ts';
+import { reachOf, listUndeliveredAlerts, type AlertTables } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
-export function Reached({
+export function AlertReach({
   visit,
   alerts,
   subject,
@@ -14,7 +14,7 @@ export function Reached({
 }) {
   const { reached: words } = visit.words.alerts;
   const { people, webhooks } = reachOf(alerts, subject);
-  const hasFailures = undelivered(alerts, { subject, limit: 1 }).rows.length > 0;
+  const hasFailures = listUndeliveredAlerts(alerts, { subject, limit: 1 }).rows.length > 0;
   const nobody = alerts.ended.get(subject) ? words.nobody : <b>{words.nobodyYet}</b>;
   return (
     <p>

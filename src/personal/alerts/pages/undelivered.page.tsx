@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 
 const PATHS = { alarm: '/incidents', 'call-for-help': '/calls-for-help', 'vote-closes': '/proposals' };
 
-function Missed({ visit, row }: { readonly visit: Visit; readonly row: Undelivered }) {
+function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: Undelivered }) {
   const { undelivered: words } = visit.words.alerts;
   const { person, webhook, cause, status, at } = row;
   return (
@@ -53,7 +53,7 @@ export function UndeliveredPage({
             </h2>
             <ul class="news">
               {missed.map((row) => (
-                <Missed visit={visit} row={row} />
+                <UndeliveredRow visit={visit} row={row} />
               ))}
             </ul>
           </section>

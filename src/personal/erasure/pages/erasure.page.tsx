@@ -1,7 +1,7 @@
 // The erasure page: what is removed, what is kept, the current status and the reader's next step.
 import { isUuid, type Instant, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -12,7 +12,7 @@ interface Props {
   readonly obstacle: Rejection | undefined;
 }
 
-function statusOf({ visit, person, erasure }: Props): string | undefined {
+function describeErasureStatus({ visit, person, erasure }: Props): string | undefined {
   if (!erasure) return undefined;
   const { status } = visit.words.erasure;
   const [by, day] = [visit.nameFirst(erasure.by), visit.say.day(erasure.at)];
@@ -36,7 +36,7 @@ function Points({ title, points }: { readonly title: string; readonly points: re
 }
 
 /** An irreversible step needs a ticked box first, so that a stray tap does nothing. */
-function Step({
+function ErasureStepForm({
   action,
   tick,
   label,
@@ -62,7 +62,7 @@ function Step({
   );
 }
 
-function Request({ visit, person, obstacle }: Props) {
+function RequestSection({ visit, person, obstacle }: Props) {
   const { own, forOther } = visit.words.erasure;
   if (obstacle) return <p class="big">{refusalText(visit, obstacle)}</p>;
   const isOwn = visit.viewer.person === person;
@@ -72,7 +72,7 @@ function Request({ visit, person, obstacle }: Props) {
     <section>
       {leaves && <p>{own.leaving}</p>}
       <p>{how}</p>
-      <Step
+      <ErasureStepForm
         action={`/persons/${person}/erasure-request`}
         tick={leaves ? own.tick : undefined}
         label={leaves ? own.leaveAndAsk : ask}
@@ -81,7 +81,7 @@ function Request({ visit, person, obstacle }: Props) {
   );
 }
 
-function Decide({ visit, person, erasure, obstacle }: Props) {
+function DecisionSection({ visit, person, erasure, obstacle }: Props) {
   const { decide: words } = visit.words.erasure;
   const reader = visit.viewer.person;
   return (
@@ -90,7 +90,11 @@ function Decide({ visit, person, erasure, obstacle }: Props) {
       {!obstacle && (
         <>
           <p>{words.check}</p>
-          <Step action={`/persons/${person}/erasure`} tick={words.tick} label={words.erase(visit.name(person))} />
+          <ErasureStepForm
+            action={`/persons/${person}/erasure`}
+            tick={words.tick}
+            label={words.erase(visit.name(person))}
+          />
         </>
       )}
       <PostForm action={`/persons/${person}/erasure-request/end`}>
@@ -106,7 +110,7 @@ export function ErasurePage(props: Props) {
   const { visit, person, erasure } = props;
   const { erasure: words, frame, joining } = visit.words;
   const isOwn = visit.viewer.person === person;
-  const status = statusOf(props);
+  const status = describeErasureStatus(props);
   const isOpen = erasure?.state !== 'erased';
   const isMember = visit.people.member.get(person) !== undefined;
   const [back, backTo] = isOwn
@@ -122,7 +126,7 @@ export function ErasurePage(props: Props) {
       <h1>
         <b>{isOwn ? words.ownTitle : words.title}</b>
       </h1>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {status !== undefined && <p class="big">{status}</p>}
       {isOwn && (
         <section>
@@ -136,7 +140,9 @@ export function ErasurePage(props: Props) {
       )}
       {isOpen && <Points title={words.goesTitle} points={words.goes} />}
       <Points title={words.staysTitle} points={words.stays} />
-      {isOpen && !visit.isPast && (erasure?.state === 'requested' ? <Decide {...props} /> : <Request {...props} />)}
+      {isOpen &&
+        !visit.isPast &&
+        (erasure?.state === 'requested' ? <DecisionSection {...props} /> : <RequestSection {...props} />)}
     </div>
   );
 }

@@ -5,7 +5,7 @@ import type { FeaturePages } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';
 import { ErasurePages } from './erasure.controller.ts';
 
-async function requestsWaiting(visit: Visit): Promise<Task[]> {
+async function erasureTasks(visit: Visit): Promise<Task[]> {
   const { viewer, words } = visit;
   if (!viewer.roles.includes('steward')) return [];
   const { erasure } = await visit.read(erasuresView);
@@ -20,4 +20,4 @@ async function requestsWaiting(visit: Visit): Promise<Task[]> {
     }));
 }
 
-export const erasurePages: FeaturePages = { routes: [ErasurePages], tasks: requestsWaiting };
+export const erasurePages: FeaturePages = { routes: [ErasurePages], tasks: erasureTasks };

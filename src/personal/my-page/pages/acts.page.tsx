@@ -1,6 +1,6 @@
 // Lists the actions taken in the reader's name, and what each was about.
 import type { ActShown } from '#community';
-import { proposalFor, type GovernanceTables } from '#governance';
+import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import { actName } from './act-name.ts';
 
@@ -20,7 +20,7 @@ function Subject({ visit, status, stream }: Omit<Props, 'acts'> & { readonly str
   const { viewer, people } = visit;
   const id = FIRST_ID.exec(stream)?.[0];
   if (id === undefined || id === viewer.person) return null;
-  const proposal = proposalFor(status, viewer, id);
+  const proposal = findVisibleProposal(status, viewer, id);
   if (proposal) return <a href={visit.to(`/proposals/${id}`)}>{proposal.title}</a>;
   if (people.party.get(id)) return <a href={visit.to(`/parties/${id}`)}>{visit.name(id)}</a>;
   return viewer.member && people.member.get(id) ? <a href={visit.to(`/members/${id}`)}>{visit.name(id)}</a> : null;

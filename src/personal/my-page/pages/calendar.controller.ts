@@ -2,14 +2,14 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
 import { GiveCalendarAddress, RevokeCalendarAddress } from '../commands/index.ts';
-import { CALENDAR_KEY, calendarAddressesView, calendarSecret, ownerOf } from '../index.ts';
+import { CALENDAR_KEY, calendarAddressesView, calendarSecret, findCalendarOwner } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { CalendarPage } from './calendar.page.tsx';
-import { reachedAt } from '#community/people/pages/reach.ts';
-import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
+import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
 
 const PATH = '/my-page/calendar/addresses';
 
@@ -24,13 +24,14 @@ export class CalendarPages {
 
   @Page('')
   async addresses(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     if (visit.isPast) return new SeeOther(visit.to('/my-page'));
     const tables = await visit.read(calendarAddressesView);
     const { rows } = tables.address.list({ where: { person: visit.viewer.person }, order: 'newest' });
     const addresses = rows.map(({ key: address, label }) => {
       const secret = calendarSecret(this.secrets.key(CALENDAR_KEY), address);
-      const url = ownerOf(tables, secret) && `${reachedAt(visit.origin, this.site)}/calendars/${secret}`;
+      const url =
+        findCalendarOwner(tables, secret) && `${shareableOriginOf(visit.origin, this.site)}/calendars/${secret}`;
       return { address, url, label: label === null ? undefined : visit.open(label) };
     });
     const main = CalendarPage({ visit, addresses });

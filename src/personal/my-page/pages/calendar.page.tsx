@@ -1,5 +1,5 @@
 // Lists the reader's calendar links, with a form to create another.
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Address {
@@ -9,7 +9,7 @@ interface Address {
   readonly url: string | undefined;
 }
 
-function Link({ visit, shown: { address, label, url } }: { readonly visit: Visit; readonly shown: Address }) {
+function CalendarLink({ visit, shown: { address, label, url } }: { readonly visit: Visit; readonly shown: Address }) {
   const { calendar: words } = visit.words.membership;
   return (
     <section>
@@ -41,9 +41,9 @@ export function CalendarPage({ visit, addresses }: { readonly visit: Visit; read
         <b>{words.title}</b>
       </h1>
       <p class="big">{words.how}</p>
-      <Mend visit={visit} labels={{ label: words.label }} />
+      <ErrorSummary visit={visit} labels={{ label: words.label }} />
       {addresses.map((shown) => (
-        <Link visit={visit} shown={shown} />
+        <CalendarLink visit={visit} shown={shown} />
       ))}
       {!isFirst && <h2>{words.another}</h2>}
       <PostForm action="/my-page/calendar/addresses">

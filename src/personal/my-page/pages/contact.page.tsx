@@ -1,7 +1,7 @@
 // The reader's email settings: address, language, and which notices to receive.
 import { NOTICE_LANGUAGES } from '#community';
 import type { ContactShown, MyNotices } from '../../notices/index.ts';
-import { Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { nameOfLanguage } from '#web/kit/locales.ts';
 
@@ -30,7 +30,7 @@ interface CodeProps {
 }
 
 /** Offers to send a new code, for when the last one has expired or email was not working at the time. */
-function NewCode({ visit, address }: { readonly visit: Visit; readonly address: string }) {
+function ResendCodeForm({ visit, address }: { readonly visit: Visit; readonly address: string }) {
   const {
     joining: { letters },
   } = visit.words;
@@ -57,7 +57,7 @@ export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsN
     joining: { letters },
   } = visit.words;
   if (visit.isPast) return null;
-  if (needsNewCode && isPosted) return <NewCode visit={visit} address={address} />;
+  if (needsNewCode && isPosted) return <ResendCodeForm visit={visit} address={address} />;
   return (
     <div class="yours inner">
       <h3>{isPosted ? letters.confirm(address) : letters.unconfirmed(address)}</h3>
@@ -89,7 +89,11 @@ interface LettersProps {
 }
 
 /** Lets a steward send a test email and see the mail server's response. */
-function Test({ visit, notices: { address, awaiting }, isPosted }: LettersProps & { readonly isPosted: boolean }) {
+function TestLetterSection({
+  visit,
+  notices: { address, awaiting },
+  isPosted,
+}: LettersProps & { readonly isPosted: boolean }) {
   const { post } = visit.words.joining;
   const to = address ?? awaiting?.address;
   const cause =
@@ -122,7 +126,7 @@ function Test({ visit, notices: { address, awaiting }, isPosted }: LettersProps 
 }
 
 /** The form for the language and for the optional kinds of notice, in related groups. */
-function Choices({ visit, notices: { off, optional, language } }: LettersProps) {
+function NoticePreferencesForm({ visit, notices: { off, optional, language } }: LettersProps) {
   const { letters } = visit.words.joining;
   return (
     <PostForm action="/my-page/notices">
@@ -159,7 +163,7 @@ function Choices({ visit, notices: { off, optional, language } }: LettersProps) 
   );
 }
 
-export function Letters({
+export function LetterSettingsPage({
   visit,
   notices,
   isPosted,
@@ -176,11 +180,11 @@ export function Letters({
       <h1>
         {letterTo} <b>{whom}</b>
       </h1>
-      <Mend visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
+      <ErrorSummary visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
       <div class="two">
         <section>
           <h2>{letters.which}</h2>
-          {visit.isPast ? <p>{letters.notThen}</p> : <Choices visit={visit} notices={notices} />}
+          {visit.isPast ? <p>{letters.notThen}</p> : <NoticePreferencesForm visit={visit} notices={notices} />}
           <p class="quiet apart">{letters.always}</p>
         </section>
         {!visit.isPast && (
@@ -203,7 +207,9 @@ export function Letters({
                 </PostForm>
               )}
             </section>
-            {visit.viewer.roles.includes('steward') && <Test visit={visit} notices={notices} isPosted={isPosted} />}
+            {visit.viewer.roles.includes('steward') && (
+              <TestLetterSection visit={visit} notices={notices} isPosted={isPosted} />
+            )}
           </div>
         )}
       </div>

@@ -3,7 +3,7 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { publicPushKey, PUSH_KEY } from '../../alerts/dispatch/index.ts';
 import { alertsView } from '../../alerts/index.ts';
-import { actsOf, actsView, OPTIONAL_NOTICES } from '#community';
+import { listActsOfPerson, actsView, OPTIONAL_NOTICES } from '#community';
 import {
   AppealDecision,
   ChooseNotices,
@@ -14,7 +14,7 @@ import {
   StopStriking,
   WithdrawContact,
 } from '#community/commands';
-import { delegationsView, protocolStatus } from '#governance';
+import { delegationsView, protocolStatusView } from '#governance';
 import {
   Acting,
   BrowserSessions,
@@ -32,7 +32,7 @@ import {
 } from '#http';
 import { Standing } from '#community/services';
 import { derivedId } from '#kernel';
-import { contactOf, needsNewCode, noticesOf, noticesView, reachNobody } from '../../notices/index.ts';
+import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '../../notices/index.ts';
 import { caseTasks } from '#history/cases/pages/tasks.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -40,14 +40,14 @@ import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { actName } from './act-name.ts';
 import { ActsPage } from './acts.page.tsx';
-import { ComingBack } from '#community/people/pages/coming-back.ts';
-import { Letters } from './contact.page.tsx';
-import { stepsFor } from '#community/people/pages/joining.ts';
-import { devicesSeen, mineIn } from './mine.ts';
+import { SignInMailer } from '#community/people/pages/sign-in-mailer.ts';
+import { LetterSettingsPage } from './contact.page.tsx';
+import { joiningStepsOf } from '#community/people/pages/joining.ts';
+import { listOwnDevices, loadMyPageData } from './my-page-data.ts';
 import { EndOthers, WantNotices } from './my-page.commands.ts';
-import { MyPage, NextDevice } from './my-page.page.tsx';
-import { reachedAt } from '#community/people/pages/reach.ts';
-import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+import { MyPage, NextDevicePage } from './my-page.page.tsx';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
+import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
 
 const PATH = '/my-page';
 
@@ -60,7 +60,7 @@ export class MyPages {
     private readonly standing: Standing,
     private readonly browsers: BrowserSessions,
     private readonly site: PublicUrl,
-    private readonly comingBack: ComingBack,
+    private readonly comingBack: SignInMailer,
     private readonly pages: Pages,
     private readonly post: Post,
     private readonly log: LogReader,
@@ -69,22 +69,22 @@ export class MyPages {
 
   @Page('my-page')
   async mine(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     const { viewer, people, words, open } = visit;
     const [acts, delegations, notices, status, alerts] = await Promise.all([
       visit.read(actsView),
       visit.read(delegationsView),
       visit.read(noticesView),
-      visit.read(protocolStatus),
+      visit.read(protocolStatusView),
       visit.read(alertsView),
     ]);
-    const mine = mineIn(
+    const mine = loadMyPageData(
       { community: people, acts, delegations },
       viewer,
       open,
       (what) => actName(words, what) !== undefined,
     );
-    const contact = contactOf(notices, this.secrets, viewer.person);
+    const contact = readOwnContact(notices, this.secrets, viewer.person);
     const isPosted = this.post.means !== 'file';
     const devices = this.standing.devicesOf(viewer.person).filter(({ expiresAt }) => expiresAt > visit.now);
     return this.pages.show(visit, {
@@ -97,25 +97,25 @@ export class MyPages {
         isPosted,
         status,
         isOnlyWayIn: devices.length === 1 && !this.issuer && !(isPosted && contact.state === 'in-use'),
-        noLetters: reachNobody(this.post.means, viewer) && !visit.isPast,
+        noLetters: shouldWarnOfNoMail(this.post.means, viewer) && !visit.isPast,
         contact,
         needsNewCode: needsNewCode(this.log, viewer.person, contact, visit.now),
-        devices: devicesSeen(devices, visit.signedInBy),
+        devices: listOwnDevices(devices, visit.signedInBy),
         push: { tables: alerts, publicKey: publicPushKey(this.secrets.key(PUSH_KEY)) },
         tasks: viewer.member ? [] : await caseTasks(visit),
-        steps: mine.member?.status === 'applied' ? stepsFor(visit, 'member') : [],
+        steps: mine.member?.status === 'applied' ? joiningStepsOf(visit, 'member') : [],
       }),
     });
   }
 
   @Page('my-page/notices')
   async letters(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
-    const notices = noticesOf(await visit.read(noticesView), this.secrets, visit.viewer.person);
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    const notices = readOwnNotices(await visit.read(noticesView), this.secrets, visit.viewer.person);
     return this.pages.show(visit, {
       title: visit.words.joining.mine.letters,
       scripts: ['code'],
-      main: Letters({
+      main: LetterSettingsPage({
         visit,
         notices,
         isPosted: this.post.means !== 'file',
@@ -126,26 +126,26 @@ export class MyPages {
 
   @Page('my-page/next-device')
   async nextDevice(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
-    const link = this.comingBack.linkFor(visit.viewer.person);
-    const url = reachedAt(visit.origin, this.site) + this.comingBack.pathOf(link);
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
+    const link = this.comingBack.createLink(visit.viewer.person);
+    const url = shareableOriginOf(visit.origin, this.site) + this.comingBack.pathOf(link);
     return this.pages.show(visit, {
       title: visit.words.joining.mine.nextDevice,
       alone: true,
-      main: NextDevice({ visit, url, until: link.until }),
+      main: NextDevicePage({ visit, url, until: link.until }),
     });
   }
 
   @Page('my-page/acts')
   async acts(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     const { viewer, query, words } = visit;
-    const { rows, next } = actsOf(await visit.read(actsView), viewer.person, {
+    const { rows, next } = listActsOfPerson(await visit.read(actsView), viewer.person, {
       limit: 100,
       ...(query['cursor'] ? { after: query['cursor'] } : {}),
     });
     const acts = rows.filter(({ what }) => actName(words, what) !== undefined);
-    const main = ActsPage({ visit, acts, next, status: await visit.read(protocolStatus) });
+    const main = ActsPage({ visit, acts, next, status: await visit.read(protocolStatusView) });
     return this.pages.show(visit, { title: words.frame.me, main });
   }
 

@@ -1,27 +1,27 @@
 // My page: the reader's membership, contact details and signed-in browsers, and the actions taken in their name.
 import type { MemberShown } from '#community';
-import { proposalFor, type GovernanceTables } from '#governance';
+import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
 import type { Task } from '../index.ts';
 import { AlertDevices, type PushFacts } from '../../alerts/pages/devices.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { NoLetters } from '#web/kit/no-letters.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { scopeInWords } from '#web/kit/scope.ts';
-import { AskLink, mayAsk } from '#custody/handovers/pages/ask-link.tsx';
+import { RequestMaterialLink, mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { TaskList } from '#web/today/tasks.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RecentActs } from './acts.page.tsx';
 import { AddressForm, CodeForm } from './contact.page.tsx';
-import { Reach } from '#community/people/pages/link.tsx';
-import type { DeviceSeen, Mine } from './mine.ts';
+import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
+import type { ListedDevice, MyPageData } from './my-page-data.ts';
 import { Steps, type Step } from '#community/people/pages/steps.tsx';
 
-interface MineProps {
+interface MyPageProps {
   readonly visit: Visit;
-  readonly mine: Mine;
+  readonly mine: MyPageData;
   readonly contact: ContactShown;
-  readonly devices: readonly DeviceSeen[];
+  readonly devices: readonly ListedDevice[];
   readonly push: PushFacts;
   /** Whether the service is set up to send email. */
   readonly isPosted: boolean;
@@ -43,14 +43,14 @@ interface MineProps {
 }
 
 /** For example: `You are a member and a steward.` */
-function Who({
+function MembershipHeadline({
   visit,
   member,
   parties,
 }: {
   readonly visit: Visit;
   readonly member: MemberShown | undefined;
-  readonly parties: Mine['parties'];
+  readonly parties: MyPageData['parties'];
 }) {
   const { mine } = visit.words.joining;
   const { status = 'none', roles = [] } = member ?? {};
@@ -68,7 +68,13 @@ function Who({
 }
 
 /** Shows what others have decided about the reader, and how the reader can respond. */
-function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly visit: Visit; readonly mine: Mine }) {
+function DecisionsAboutReader({
+  visit,
+  mine: { member, suspension, relinking },
+}: {
+  readonly visit: Visit;
+  readonly mine: MyPageData;
+}) {
   const { mine } = visit.words.joining;
   const person = visit.viewer.person ?? '';
   const canAppeal =
@@ -125,12 +131,12 @@ function AboutMe({ visit, mine: { member, suspension, relinking } }: { readonly 
   );
 }
 
-function Reached({
+function ContactSection({
   visit,
   contact,
   isPosted,
   needsNewCode,
-}: Pick<MineProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode'>) {
+}: Pick<MyPageProps, 'visit' | 'contact' | 'isPosted' | 'needsNewCode'>) {
   const { mine } = visit.words.joining;
   const { state, address, awaiting } = contact;
   return (
@@ -156,7 +162,7 @@ function Reached({
   );
 }
 
-function Devices({ visit, devices, isOnlyWayIn }: Pick<MineProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
+function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
   const { mine } = visit.words.joining;
   const signOut = (
     <PostForm action="/sign-out">
@@ -206,7 +212,7 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MineProps, 'visit' | 'dev
   );
 }
 
-function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties: Mine['parties'] }) {
+function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties: MyPageData['parties'] }) {
   const { mine } = visit.words.joining;
   return (
     <section>
@@ -230,8 +236,8 @@ function Delegations({
   visit,
   delegations,
   status,
-}: Pick<MineProps, 'visit' | 'status'> & { readonly delegations: Mine['delegations'] }) {
-  const titleOf = (proposal: string): string => proposalFor(status, visit.viewer, proposal)?.title ?? '';
+}: Pick<MyPageProps, 'visit' | 'status'> & { readonly delegations: MyPageData['delegations'] }) {
+  const titleOf = (proposal: string): string => findVisibleProposal(status, visit.viewer, proposal)?.title ?? '';
   const { mine } = visit.words.joining;
   return (
     <section id="delegations">
@@ -252,7 +258,7 @@ function Delegations({
   );
 }
 
-function More({ visit, member }: { readonly visit: Visit; readonly member: MemberShown | undefined }) {
+function AccountLinks({ visit, member }: { readonly visit: Visit; readonly member: MemberShown | undefined }) {
   const { membership: words } = visit.words;
   const { isPast, viewer } = visit;
   const belongs = member?.status === 'member' || member?.status === 'suspended';
@@ -293,20 +299,20 @@ export function MyPage({
   status,
   isOnlyWayIn,
   tasks,
-}: MineProps) {
+}: MyPageProps) {
   const { joining } = visit.words;
   const { subscription } = visit.words.alerts.devices;
   return (
     <>
-      <Who visit={visit} member={mine.member} parties={mine.parties} />
+      <MembershipHeadline visit={visit} member={mine.member} parties={mine.parties} />
       <TaskList visit={visit} tasks={tasks} />
-      {!visit.viewer.member && tasks.length === 0 && mayAsk(visit) && (
+      {!visit.viewer.member && tasks.length === 0 && mayRequestMaterial(visit) && (
         <>
           <p class="big">{visit.words.materials.stock.ownEmptyWhy}</p>
-          <AskLink visit={visit} />
+          <RequestMaterialLink visit={visit} />
         </>
       )}
-      <Mend
+      <ErrorSummary
         visit={visit}
         labels={{
           address: visit.words.signIn.address,
@@ -319,8 +325,8 @@ export function MyPage({
       />
       <div class="two">
         <div>
-          {noLetters && <NoLetters visit={visit} />}
-          {!visit.isPast && <AboutMe visit={visit} mine={mine} />}
+          {noLetters && <NoEmailWarning visit={visit} />}
+          {!visit.isPast && <DecisionsAboutReader visit={visit} mine={mine} />}
           {steps.length > 0 && (
             <section>
               <h2>{joining.join.next}</h2>
@@ -328,14 +334,14 @@ export function MyPage({
             </section>
           )}
           {visit.viewer.member && !visit.isPast && <AlertDevices visit={visit} push={push} browsers={devices} />}
-          <Reached visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
+          <ContactSection visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />
           {mine.acts.length > 0 && <RecentActs visit={visit} acts={mine.acts} status={status} />}
         </div>
         <div>
           {!visit.isPast && <Devices visit={visit} devices={devices} isOnlyWayIn={isOnlyWayIn} />}
           {mine.parties.length > 0 && <ActingFor visit={visit} parties={mine.parties} />}
           {mine.delegations.length > 0 && <Delegations visit={visit} delegations={mine.delegations} status={status} />}
-          <More visit={visit} member={mine.member} />
+          <AccountLinks visit={visit} member={mine.member} />
         </div>
       </div>
     </>
@@ -343,7 +349,7 @@ export function MyPage({
 }
 
 /** Shows a QR code for signing in on another device. Whoever scans it is signed in as the reader. */
-export function NextDevice({
+export function NextDevicePage({
   visit,
   url,
   until,
@@ -362,7 +368,7 @@ export function NextDevice({
         {mine.scan[0]} <b>{mine.scan[1]}</b>
       </h1>
       <section class="yours">
-        <Reach visit={visit} url={url} />
+        <LocalOnlyWarning visit={visit} url={url} />
         <Qr text={url} label={link.label} />
         <p>{mine.scanHow(visit.say.end.time(until))}</p>
       </section>

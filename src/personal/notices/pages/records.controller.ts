@@ -1,16 +1,16 @@
 // Serves two lists: notices that were not delivered, and who has read restricted information.
 import { Controller } from '@nestjs/common';
-import { COMMON_MATTERS, disclosuresShown, disclosuresView } from '#community';
+import { COMMON_MATTERS, listDisclosures, disclosuresView } from '#community';
 import { Disclosures } from '#community/services';
 import { edgeRejections, Post, SeeOther, type Html } from '#http';
-import { noticesOnRecord, noticesView } from '../index.ts';
+import { listRecordedNotices, noticesView } from '../index.ts';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { DisclosuresPage, UnreachedPage } from './records.page.tsx';
-import { isSomebody, wayIn } from '#community/people/pages/way-in.ts';
+import { isKnownReader, entryPathFor } from '#community/people/pages/way-in.ts';
 
-const pageOf = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
+const pagingOf = ({ query: { cursor } }: Visit) => ({ limit: 100, ...(cursor ? { after: cursor } : {}) });
 
 @Controller()
 export class RecordPages {
@@ -22,13 +22,13 @@ export class RecordPages {
 
   @Page('notices')
   async unreached(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     const { viewer, words } = visit;
     const roles = ['steward', 'auditor'] as const;
     if (!roles.some((role) => viewer.roles.includes(role))) throw edgeRejections.RoleRequired({ roles });
     // Without email, a notice counts as served when it has only been written to a file, so list those too.
     const state = this.post.means === 'file' ? {} : { state: 'failed' };
-    const { rows: all, next } = noticesOnRecord(await visit.read(noticesView), { ...pageOf(visit), ...state });
+    const { rows: all, next } = listRecordedNotices(await visit.read(noticesView), { ...pagingOf(visit), ...state });
     const rows = all.filter((row) => row.state === 'failed' || row.by === 'file');
     const persons = rows.map(({ person }) => person);
     await this.disclosures.record(viewer, 'notice', persons);
@@ -38,12 +38,12 @@ export class RecordPages {
 
   @Page('disclosures')
   async disclosed(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    if (!isSomebody(visit)) return new SeeOther(wayIn(visit));
+    if (!isKnownReader(visit)) return new SeeOther(entryPathFor(visit));
     const { viewer, query, words } = visit;
     if (viewer.roles.includes('auditor')) await this.disclosures.record(viewer, 'disclosures');
     const matter = COMMON_MATTERS.find((one) => one === query['matter']);
-    const asked = { ...pageOf(visit), ...(matter && { matter }) };
-    const { rows, next } = disclosuresShown(await visit.read(disclosuresView), viewer, asked);
+    const asked = { ...pagingOf(visit), ...(matter && { matter }) };
+    const { rows, next } = listDisclosures(await visit.read(disclosuresView), viewer, asked);
     const main = DisclosuresPage({ visit, rows, next, matter });
     return this.pages.show(visit, { title: words.membership.disclosures.title, main });
   }

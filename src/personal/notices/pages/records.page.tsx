@@ -1,5 +1,5 @@
 // The pages that list undelivered notices, and who has read restricted information.
-import { COMMON_MATTERS, type DisclosedMatter, type disclosuresShown } from '#community';
+import { COMMON_MATTERS, type DisclosedMatter, type listDisclosures } from '#community';
 import type { NoticeKind, ServiceRow } from '../index.ts';
 import type { Visit } from '#web/visit.ts';
 
@@ -9,9 +9,9 @@ interface Listed<Row> {
   readonly next: string | undefined;
 }
 
-type Disclosure = ReturnType<typeof disclosuresShown>['rows'][number];
+type Disclosure = ReturnType<typeof listDisclosures>['rows'][number];
 
-function Next({ visit, next, query = '' }: Omit<Listed<never>, 'rows'> & { readonly query?: string }) {
+function NextPageLink({ visit, next, query = '' }: Omit<Listed<never>, 'rows'> & { readonly query?: string }) {
   return next === undefined ? null : (
     <p class="foot">
       <a href={visit.to(`${visit.path}?${query}cursor=${encodeURIComponent(next)}`)}>{visit.words.readable.next}</a>
@@ -19,7 +19,7 @@ function Next({ visit, next, query = '' }: Omit<Listed<never>, 'rows'> & { reado
   );
 }
 
-const causeOf = ({ state, cause }: ServiceRow) =>
+const whyUndelivered = ({ state, cause }: ServiceRow) =>
   state !== 'failed' ? 'filed' : cause === 'NoAddress' ? 'noAddress' : cause === 'Unavailable' ? 'down' : 'bounced';
 
 export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
@@ -44,11 +44,11 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
               <b>{visit.name(row.person)}</b>
             )}
             <span>{words.about(kinds[row.kind as NoticeKind] ?? row.kind, visit.when(row.at))}</span>
-            <span>{words.causes[causeOf(row)]}</span>
+            <span>{words.causes[whyUndelivered(row)]}</span>
           </li>
         ))}
       </ul>
-      <Next visit={visit} next={next} />
+      <NextPageLink visit={visit} next={next} />
     </div>
   );
 }
@@ -83,7 +83,7 @@ export function DisclosuresPage({
           </li>
         ))}
       </ul>
-      <Next visit={visit} next={next} query={matter ? `matter=${matter}&` : ''} />
+      <NextPageLink visit={visit} next={next} query={matter ? `matter=${matter}&` : ''} />
       <h2>{words.common}</h2>
       <ul class="news">
         {COMMON_MATTERS.map((one) => (

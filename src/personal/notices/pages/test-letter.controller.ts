@@ -4,15 +4,15 @@ import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import { randomUUID } from 'node:crypto';
 import type { FastifyRequest } from 'fastify';
-import { communityRejections, communityShown, communityView, languageOf, type Somebody } from '#community';
+import { communityRejections, readCommunity, communityView, pickNoticeLanguage, type Somebody } from '#community';
 import { callerOf, ForLinkedPersons, HourlyLimits, Post, Secrets, SeeOther, Views, type Html } from '#http';
-import { noticesOf, noticesView, testLetter, testLetterRejections } from '../index.ts';
+import { readOwnNotices, noticesView, testLetter, testLetterRejections } from '../index.ts';
 import { MailUnavailable, type Delivery } from '#runtime';
 import { Form } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { MyPages } from '../../my-page/pages/my-page.controller.ts';
 
-const TESTS_AN_HOUR = 10;
+const TESTS_PER_HOUR = 10;
 
 @Controller()
 export class TestLetters {
@@ -34,15 +34,15 @@ export class TestLetters {
       this.views.read(noticesView),
       this.views.read(communityView),
     ]);
-    const { address, awaiting, language } = noticesOf(notices, this.secrets, viewer.person);
+    const { address, awaiting, language } = readOwnNotices(notices, this.secrets, viewer.person);
     const to = address ?? awaiting?.address;
     if (to === undefined) throw testLetterRejections.NoAddressToTest();
-    this.limits.take('test letter', request, TESTS_AN_HOUR);
-    const community = communityShown(people);
-    const spoken = languageOf(language, community?.language ?? null);
+    this.limits.take('test letter', request, TESTS_PER_HOUR);
+    const community = readCommunity(people);
+    const spoken = pickNoticeLanguage(language, community?.language ?? null);
     const delivery = await this.post
       .send({ id: `test-${randomUUID()}`, to, language: spoken, ...testLetter(spoken, community?.name ?? '') })
-      .catch(unavailable);
+      .catch(deferIfMailUnavailable);
     if (delivery.outcome !== 'sent') throw testLetterRejections.LetterNotTaken({ cause: delivery.cause });
     return new SeeOther('/my-page/notices?tested#test');
   }
@@ -53,7 +53,7 @@ export class TestLetters {
   }
 }
 
-function unavailable(error: unknown): Exclude<Delivery, { outcome: 'sent' }> {
+function deferIfMailUnavailable(error: unknown): Exclude<Delivery, { outcome: 'sent' }> {
   if (!(error instanceof MailUnavailable)) throw error;
   return { outcome: 'deferred', cause: error.message };
 }

@@ -1,19 +1,19 @@
 // Caches the alarm page for offline use. The page holds every site's plan, so one copy serves all labels.
-import { forgetCopiesExcept, keepCopy } from '../copy.ts';
+import { forgetCopiesExcept, cacheOfflinePage } from '../copy.ts';
 import { workerAddress } from '../worker-address.ts';
 
-async function refresh(): Promise<void> {
+async function refreshAlarmCopy(): Promise<void> {
   const answer = await fetch('/alarm', { headers: { accept: 'text/html' } });
   const html = await answer.text();
   const reader = /data-reader="([^"]+)"/.exec(html)?.[1];
   if (!answer.ok || reader === undefined) return;
   await forgetCopiesExcept(reader);
   if (reader === 'nobody') return;
-  await keepCopy('alarm', reader, { html, headers: answer.headers });
+  await cacheOfflinePage('alarm', reader, { html, headers: answer.headers });
   await navigator.serviceWorker.register(workerAddress('alarm'), { scope: '/alarm' });
 }
 
-export async function keepAlarm(): Promise<void> {
+export async function cacheAlarmPage(): Promise<void> {
   if (!('serviceWorker' in navigator)) return;
-  await refresh().catch((error: unknown) => console.info('The copy of the alarm was not updated.', error));
+  await refreshAlarmCopy().catch((error: unknown) => console.info('The copy of the alarm was not updated.', error));
 }

@@ -1,39 +1,39 @@
 // The form for accepting a delivery. More or less than was offered may arrive, and part of it may be refused.
 import { useState } from 'preact/hooks';
 import type { Quantity } from '#kernel';
-import { patternOf } from '../../kit/material.tsx';
+import { patternFillOf } from '../../kit/material.tsx';
 import {
-  areAlike,
-  checked,
-  Choice,
+  areCompatibleUnits,
+  toCheckResult,
+  SelectInput,
   exceeds,
-  Fault,
+  FieldError,
   fieldClass,
   Heading,
-  isSome,
+  isAboveZero,
   minus,
-  options,
+  renderOptions,
   plus,
-  Scale,
+  AmountInput,
   Submit,
-  Text,
-  textFault,
+  TextInput,
+  validateText,
   useForm,
-  type Checked,
+  type CheckResult,
   type Fields,
-  type Filled,
+  type FilledForm,
   type Form,
   type FormScreen,
-  type Voice,
+  type YardFormats,
   type YardOffer,
 } from '#custody/intake/pages/screens';
 
 interface Arrival {
-  readonly say: Voice;
+  readonly say: YardFormats;
   readonly offer: YardOffer;
 }
 
-function amounts(
+function parseAmounts(
   {
     say,
     offer: {
@@ -44,10 +44,10 @@ function amounts(
 ) {
   const [arrived, refused] = [say.read(fields['amount'], unit), say.read(fields['refused'], unit)];
   const accepted = arrived && refused ? minus(arrived, refused) : arrived;
-  return { arrived, refused, accepted: accepted && isSome(accepted) ? accepted : undefined };
+  return { arrived, refused, accepted: accepted && isAboveZero(accepted) ? accepted : undefined };
 }
 
-function checkAcceptance({ say, offer }: Arrival, fields: Fields): Checked {
+function checkAcceptance({ say, offer }: Arrival, fields: Fields): CheckResult {
   const {
     id: lot,
     material,
@@ -59,7 +59,7 @@ function checkAcceptance({ say, offer }: Arrival, fields: Fields): Checked {
     faults: words,
     accept: { otherReason },
   } = say.words;
-  const { arrived, refused, accepted } = amounts({ say, offer }, fields);
+  const { arrived, refused, accepted } = parseAmounts({ say, offer }, fields);
   const reason = refused && (fields['reason'] === otherReason ? fields['ownReason']?.trim() : fields['reason']);
   const isUnreadable = !refused && /[^0\s]/.test(fields['refused'] ?? '');
   const most = plus(offer.quantity, offer.quantity);
@@ -67,20 +67,20 @@ function checkAcceptance({ say, offer }: Arrival, fields: Fields): Checked {
   const faults = {
     amount: arrived ? tooMuch : say.noAmount(unit),
     refused: isUnreadable ? say.noAmount(unit) : arrived && !accepted ? words.allRefused : undefined,
-    ...(refused && (fields['reason'] ? { ownReason: textFault(say, reason ?? '') } : { reason: words.choose })),
+    ...(refused && (fields['reason'] ? { ownReason: validateText(say, reason ?? '') } : { reason: words.choose })),
   };
   const body = { transfer, arrived, refused, reason, place: fields['place'] || undefined };
-  return checked(
+  return toCheckResult(
     faults,
     accepted && { kind: 'acceptance', material, quantity: accepted, lot, party, hasMoved: true, body },
   );
 }
 
-function Shares({ say, offer, fields }: Arrival & { readonly fields: Fields }) {
+function AmountBreakdown({ say, offer, fields }: Arrival & { readonly fields: Fields }) {
   const { accept: words } = say.words;
   const offered = offer.quantity;
   const nothing = { ...offered, amount: '0' };
-  const { arrived = nothing, refused = nothing, accepted = nothing } = amounts({ say, offer }, fields);
+  const { arrived = nothing, refused = nothing, accepted = nothing } = parseAmounts({ say, offer }, fields);
   const missing = exceeds(offered, arrived) ? minus(offered, arrived) : nothing;
   const surplus = exceeds(arrived, offered) ? words.surplus(say.amount(minus(arrived, offered))) : words.allThere;
   const share = ({ amount }: Quantity) =>
@@ -94,11 +94,11 @@ function Shares({ say, offer, fields }: Arrival & { readonly fields: Fields }) {
     <>
       <p class="yard-say">
         {words.offered(offer.giver, say.what(offer))}{' '}
-        <b>{isSome(missing) ? words.short(say.amount(missing)) : surplus}</b>
+        <b>{isAboveZero(missing) ? words.short(say.amount(missing)) : surplus}</b>
       </p>
       <svg class="roll" aria-hidden="true">
         <rect width={share(arrived)} height="100%" fill="url(#p-no)" />
-        <rect width={share(accepted)} height="100%" fill={patternOf(offer.material)} />
+        <rect width={share(accepted)} height="100%" fill={patternFillOf(offer.material)} />
         <rect x={share(arrived)} width={share(missing)} height="100%" class="yard-missing" />
       </svg>
       <dl class="key">
@@ -113,13 +113,13 @@ function Shares({ say, offer, fields }: Arrival & { readonly fields: Fields }) {
   );
 }
 
-function Reasons({
+function RefusalReasons({
   say: {
     words: { accept: words },
   },
   form,
 }: {
-  readonly say: Voice;
+  readonly say: YardFormats;
   readonly form: Form;
 }) {
   const chosen = form.fields['reason'];
@@ -133,15 +133,15 @@ function Reasons({
     <fieldset class={fieldClass(form, 'reason')}>
       <legend>
         {words.why}
-        <Fault form={form} name="reason" />
+        <FieldError form={form} name="reason" />
       </legend>
       <div class="yard-reasons">{[...words.reasons, words.otherReason].map(option)}</div>
-      {chosen === words.otherReason && <Text form={form} name="ownReason" label={words.ownReason} />}
+      {chosen === words.otherReason && <TextInput form={form} name="ownReason" label={words.ownReason} />}
     </fieldset>
   );
 }
 
-export function Accept({ offer, photo: taken, ...screen }: FormScreen & Arrival & Pick<Filled, 'photo'>) {
+export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arrival & Pick<FilledForm, 'photo'>) {
   const { yard, say } = screen;
   const { accept: words, scale, howMuch, takeIn, entries } = say.words;
   const { unit } = offer.quantity;
@@ -154,23 +154,23 @@ export function Accept({ offer, photo: taken, ...screen }: FormScreen & Arrival 
   };
   const places = yard.places.filter(({ party }) => party === offer.to);
   const defaults = { amount: say.number(offer.quantity), place: places[0]?.id };
-  const save = (filled: Filled) => screen.save?.({ ...filled, photo });
+  const save = (filled: FilledForm) => screen.save?.({ ...filled, photo });
   const form = useForm(
     { ...screen, save },
     (typed) => ({ ...defaults, ...typed }),
     (fields) => checkAcceptance({ say, offer }, fields),
   );
-  const { refused, accepted } = amounts({ say, offer }, form.fields);
+  const { refused, accepted } = parseAmounts({ say, offer }, form.fields);
   return (
     <form onSubmit={form.submit}>
       <Heading say={say} title={words.title(offer.giver)} />
       {offer.hold && <p class="wrong">{offer.hold}</p>}
-      <Scale form={form} label={areAlike(unit, 'KGM') ? scale : howMuch}>
+      <AmountInput form={form} label={areCompatibleUnits(unit, 'KGM') ? scale : howMuch}>
         {say.unit(unit)}
-      </Scale>
-      <Shares say={say} offer={offer} fields={form.fields} />
-      <Text form={form} name="refused" label={words.refuse(say.unit(unit))} isNumber />
-      {refused && <Reasons say={say} form={form} />}
+      </AmountInput>
+      <AmountBreakdown say={say} offer={offer} fields={form.fields} />
+      <TextInput form={form} name="refused" label={words.refuse(say.unit(unit))} isNumber />
+      {refused && <RefusalReasons say={say} form={form} />}
       {(photo || (accepted && exceeds(offer.quantity, accepted)) || refused) && (
         <label class="yours yard-photo">
           <b>{photo ? words.photoTaken : words.show(offer.giver)}</b>
@@ -191,9 +191,9 @@ export function Accept({ offer, photo: taken, ...screen }: FormScreen & Arrival 
         </button>
       )}
       {places.length > 0 && (
-        <Choice form={form} name="place" label={takeIn.place}>
-          {options(places)}
-        </Choice>
+        <SelectInput form={form} name="place" label={takeIn.place}>
+          {renderOptions(places)}
+        </SelectInput>
       )}
       <p class="yard-note">
         {words.signsFor(say.name(offer.to))} {offer.passesOwnership && words.owned}{' '}

@@ -7,27 +7,27 @@ import {
   Home,
   isChangeable,
   TakeIn,
-  voiceOf,
+  createYardFormats,
   type Entry,
   type Fields,
-  type Filled,
-  type Voice,
+  type FilledForm,
+  type YardFormats,
 } from '#custody/intake/pages/screens';
-import { Accept } from './accept.tsx';
+import { AcceptForm } from './accept.tsx';
 import { Camera } from './camera.tsx';
-import { Drop, Entries } from './entries.tsx';
-import { currentId, expectedYard } from './expected.ts';
-import { Offer } from './offer.tsx';
+import { DiscardButton, Entries } from './entries.tsx';
+import { resolveLotId, predictYard } from './expected.ts';
+import { OfferForm } from './offer.tsx';
 import type { Outbox } from './outbox.ts';
 import { useRoute } from './route.ts';
 
 interface Props {
   readonly outbox: Outbox;
-  readonly say: Voice;
+  readonly say: YardFormats;
   readonly commit: (change: () => Promise<boolean | void>) => void;
 }
 
-const hrefOf = (lot: string): string => `/yard/hand-over?lot=${lot}`;
+const handOverHref = (lot: string): string => `/yard/hand-over?lot=${lot}`;
 
 /** Creates or edits an entry. Uses a snapshot of the yard, so that the form does not shift while it is filled in. */
 function EntryForm({
@@ -39,23 +39,23 @@ function EntryForm({
   entry,
 }: Props & { typed: Fields; lot?: string | undefined; entry?: Entry }) {
   const [{ yard, id, into, isOffline }] = useState(() => ({
-    yard: expectedYard(
+    yard: predictYard(
       outbox.yard,
       outbox.entries.filter(({ order }) => !entry || order < entry.order),
     ),
-    id: lot && currentId(lot, outbox.entries),
-    into: typed['into'] && currentId(typed['into'], outbox.entries),
+    id: lot && resolveLotId(lot, outbox.entries),
+    into: typed['into'] && resolveLotId(typed['into'], outbox.entries),
     isOffline: outbox.connection !== 'online',
   }));
-  const save = (filled: Filled) => commit(() => (entry ? outbox.change(entry, filled) : outbox.add(filled)));
+  const save = (filled: FilledForm) => commit(() => (entry ? outbox.change(entry, filled) : outbox.add(filled)));
   const screen = { yard, say, save, typed: { ...typed, into } };
   if (id === undefined) return <TakeIn {...screen} />;
   const [offer, held] = [
     yard.offers.find((one) => one.id === id && one.mayAccept),
     yard.lots.find((one) => one.id === id),
   ];
-  if (offer && entry?.draft.kind !== 'offer') return <Accept {...screen} offer={offer} photo={entry?.photo} />;
-  if (held && entry?.draft.kind !== 'acceptance') return <Offer {...screen} lot={held} isOffline={isOffline} />;
+  if (offer && entry?.draft.kind !== 'offer') return <AcceptForm {...screen} offer={offer} photo={entry?.photo} />;
+  if (held && entry?.draft.kind !== 'acceptance') return <OfferForm {...screen} lot={held} isOffline={isOffline} />;
   if (entry)
     return (
       <>
@@ -63,10 +63,10 @@ function EntryForm({
         <p class="big">{say.words.entries.lotGone}</p>
       </>
     );
-  return <FindLot yard={yard} say={say} hrefOf={hrefOf} title={say.words.offer.title} sought={say.label(id)} />;
+  return <FindLot yard={yard} say={say} hrefOf={handOverHref} title={say.words.offer.title} sought={say.label(id)} />;
 }
 
-function Change(props: Props & { readonly entry: Entry }) {
+function EditEntry(props: Props & { readonly entry: Entry }) {
   const {
     outbox,
     entry: { order, draft, fields },
@@ -81,7 +81,7 @@ function Change(props: Props & { readonly entry: Entry }) {
   return (
     <>
       <EntryForm {...props} typed={fields} lot={draft.kind === 'intake' ? undefined : draft.lot} />
-      <Drop {...props} />
+      <DiscardButton {...props} />
     </>
   );
 }
@@ -104,26 +104,26 @@ const SignedOut = ({
 );
 
 /** Reads the place and custodian that a facility's page passes in its link. */
-const atFacility = ({ searchParams }: URL): Fields =>
+const facilityFieldsFrom = ({ searchParams }: URL): Fields =>
   Object.fromEntries([...searchParams].filter(([name]) => name === 'place' || name === 'custodian'));
 
-function Shown({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
+function CurrentScreen({ url, go, typed, ...props }: Props & { url: URL; go: (href: string) => void; typed: Fields }) {
   const { outbox, say } = props;
   const [lot, order, material, into] = ['lot', 'entry', 'material', 'into'].map(
     (name) => url.searchParams.get(name) ?? undefined,
   );
   const entry = outbox.entries.find((one) => String(one.order) === order && isChangeable(one));
   // Forms stay usable after the session has expired: their entries wait in the outbox like any other.
-  if (entry) return <Change {...props} entry={entry} />;
+  if (entry) return <EditEntry {...props} entry={entry} />;
   if (lot || url.pathname === '/yard/take-in')
-    return <EntryForm {...props} lot={lot} typed={{ material, into, ...atFacility(url), ...typed }} />;
+    return <EntryForm {...props} lot={lot} typed={{ material, into, ...facilityFieldsFrom(url), ...typed }} />;
   if (outbox.connection === 'signed-out') return <SignedOut {...props} />;
-  const listing = { yard: expectedYard(outbox.yard, outbox.entries), say, hrefOf };
+  const listing = { yard: predictYard(outbox.yard, outbox.entries), say, hrefOf: handOverHref };
   if (url.pathname === '/yard/hand-over') return <FindLot {...listing} title={say.words.offer.title} />;
   if (url.pathname === '/yard/scan') {
     return (
       <FindLot {...listing} title={say.words.scan.title}>
-        <Camera say={say} found={(id) => go(hrefOf(id))} />
+        <Camera say={say} found={(id) => go(handOverHref(id))} />
       </FindLot>
     );
   }
@@ -142,7 +142,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
   const [, redraw] = useState({});
   const isSaving = useRef(false);
   const say = useMemo(
-    () => voiceOf(expectedYard(outbox.yard, outbox.entries), outbox.words),
+    () => createYardFormats(predictYard(outbox.yard, outbox.entries), outbox.words),
     [outbox.yard, outbox.entries],
   );
   const address = url.pathname + url.search;
@@ -168,7 +168,7 @@ export function App({ outbox, typed }: { readonly outbox: Outbox; readonly typed
   return (
     <>
       <MaterialPatterns codes={outbox.yard.materials.map(({ id }) => id)} />
-      <Shown
+      <CurrentScreen
         key={address}
         url={url}
         go={go}

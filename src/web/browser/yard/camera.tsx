@@ -1,7 +1,7 @@
 // Reads a lot's label with the camera.
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { Voice } from '#custody/intake/pages/screens';
-import { failureOf, watch, type Failure } from './scanner.ts';
+import type { YardFormats } from '#custody/intake/pages/screens';
+import { toCameraFailure, scanQrCodes, type CameraFailure } from './scanner.ts';
 
 export function Camera({
   say: {
@@ -9,19 +9,19 @@ export function Camera({
   },
   found,
 }: {
-  readonly say: Voice;
+  readonly say: YardFormats;
   readonly found: (lot: string) => void;
 }) {
   const video = useRef<HTMLVideoElement>(null);
-  const [failure, setFailure] = useState<Failure>();
+  const [failure, setFailure] = useState<CameraFailure>();
   const [otherCode, setOtherCode] = useState('');
-  function saw(code: string): void {
+  function onCodeScanned(code: string): void {
     const lot = /\/lots\/([0-9a-f-]{36})/.exec(code)?.[1];
     if (lot) found(lot);
     else setOtherCode(code);
   }
   useEffect(() => {
-    if (video.current) void watch(video.current, saw).catch(failureOf).then(setFailure);
+    if (video.current) void scanQrCodes(video.current, onCodeScanned).catch(toCameraFailure).then(setFailure);
   }, []);
   const container = /\/containers\/[0-9a-f-]{36}/.exec(otherCode)?.[0];
   const note = container ? <a href={container}>{words.container}</a> : words[otherCode ? 'foreign' : 'aim'];

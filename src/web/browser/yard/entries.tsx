@@ -3,12 +3,12 @@ import { Swatch } from '../../kit/material.tsx';
 import {
   isChangeable,
   isPending,
-  isSome,
+  isAboveZero,
   type CountQuestion,
   type Entry,
   type Screen,
 } from '#custody/intake/pages/screens';
-import { currentId, isHeldUp } from './expected.ts';
+import { resolveLotId, isHeldUp } from './expected.ts';
 import type { Outbox } from './outbox.ts';
 
 interface Props extends Screen {
@@ -17,22 +17,22 @@ interface Props extends Screen {
   readonly commit: (change: () => Promise<boolean | void>) => void;
 }
 
-type OfEntry = Props & { readonly entry: Entry };
+type EntryProps = Props & { readonly entry: Entry };
 
-function did({ say, entry: { draft, at, status } }: OfEntry): string {
+function describeEntry({ say, entry: { draft, at, status } }: EntryProps): string {
   const went = status.state === 'recorded' ? status.went : undefined;
   const party = say.name(went?.to ?? draft.party, draft.newParty);
   return `${say.words.did[draft.kind](party)}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
 }
 
-function remark({
+function describeStatus({
   yard,
   say: {
     words: { entries: words },
   },
   outbox,
   entry,
-}: OfEntry): string | undefined {
+}: EntryProps): string | undefined {
   const { status } = entry;
   if (isHeldUp(entry, outbox.entries)) return words.heldUp;
   if (status.state === 'sent') return words.sent;
@@ -43,15 +43,15 @@ function remark({
 }
 
 /** The URL of the lot or open matter that an entry created. Undefined while offline. */
-function pageOf({ outbox, entry: { status, draft } }: OfEntry): string | undefined {
+function recordHrefOf({ outbox, entry: { status, draft } }: EntryProps): string | undefined {
   if (outbox.connection !== 'online') return undefined;
   if (status.state !== 'recorded') return status.state === 'open-matter' ? '/open-matters' : undefined;
   if (draft.kind === 'intake') return `/lots/${status.id}`;
-  return `/lots/${status.went?.lot ?? currentId(draft.lot ?? '', outbox.entries)}`;
+  return `/lots/${status.went?.lot ?? resolveLotId(draft.lot ?? '', outbox.entries)}`;
 }
 
 /** Summarises an entry. If the load was corrected later, shows the corrected amount. */
-function Summary(props: OfEntry) {
+function Summary(props: EntryProps) {
   const {
     yard,
     say,
@@ -62,28 +62,29 @@ function Summary(props: OfEntry) {
   if (!quantity)
     return (
       <>
-        <b>{say.what(draft)}</b> {did(props)} <em>{remark(props)}</em>
+        <b>{say.what(draft)}</b> {describeEntry(props)} <em>{describeStatus(props)}</em>
       </>
     );
-  if (!isSome(quantity))
+  if (!isAboveZero(quantity))
     return (
       <>
         <b>
           <s>{say.what(draft)}</s>
         </b>{' '}
-        {did(props)} <em>{words.struckOut}</em>
+        {describeEntry(props)} <em>{words.struckOut}</em>
       </>
     );
   return (
     <>
-      <b>{say.what({ ...draft, quantity })}</b> {did(props)} <em>{words.corrected(say.amount(draft.quantity))}</em>
+      <b>{say.what({ ...draft, quantity })}</b> {describeEntry(props)}{' '}
+      <em>{words.corrected(say.amount(draft.quantity))}</em>
     </>
   );
 }
 
-function Row(props: OfEntry) {
+function Row(props: EntryProps) {
   const { say, entry } = props;
-  const href = pageOf(props);
+  const href = recordHrefOf(props);
   const text = <Summary {...props} />;
   return (
     <li>
@@ -94,7 +95,7 @@ function Row(props: OfEntry) {
   );
 }
 
-export function Drop({ say, outbox, commit, entry }: Omit<OfEntry, 'yard'>) {
+export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
   const { drop, reallyDrop } = say.words.entries;
   const ask = () => confirm(reallyDrop(say.what(entry.draft))) && commit(() => outbox.change(entry, null));
   return (
@@ -105,7 +106,11 @@ export function Drop({ say, outbox, commit, entry }: Omit<OfEntry, 'yard'>) {
 }
 
 /** Asks whether a stock count already included the entry's load. The entry waits until the keeper answers. */
-function Question({ question, why, ...props }: OfEntry & { readonly question: CountQuestion; readonly why: string }) {
+function StockCountQuestion({
+  question,
+  why,
+  ...props
+}: EntryProps & { readonly question: CountQuestion; readonly why: string }) {
   const { say, outbox, commit, entry } = props;
   const { draft, fields } = entry;
   const answer = (inCount: 'yes' | 'no') => {
@@ -120,7 +125,7 @@ function Question({ question, why, ...props }: OfEntry & { readonly question: Co
     <div class="yours yard-refused" role="alert">
       <h2>{question.text}</h2>
       <p>
-        <b>{say.what(draft)}</b> {did(props)}
+        <b>{say.what(draft)}</b> {describeEntry(props)}
       </p>
       <p>{why}</p>
       <div class="acts">
@@ -132,19 +137,19 @@ function Question({ question, why, ...props }: OfEntry & { readonly question: Co
   );
 }
 
-function Refusal(props: OfEntry) {
+function Refusal(props: EntryProps) {
   const { say, outbox, commit, entry } = props;
   const { entries: words } = say.words;
   if (entry.status.state !== 'refused') return null;
   const { why, question, rules = [] } = entry.status;
-  if (question) return <Question {...props} question={question} why={why} />;
+  if (question) return <StockCountQuestion {...props} question={question} why={why} />;
   return (
     <div class="yours yard-refused" role="alert">
       <svg aria-hidden="true">
         <rect width="100%" height="100%" fill="url(#p-no)" />
       </svg>
       <h2>{words.refused(say.what(entry.draft))}</h2>
-      <p>{did(props)}</p>
+      <p>{describeEntry(props)}</p>
       <p>{why}</p>
       {rules.map(({ name, decided, link }) => (
         <p>
@@ -158,11 +163,11 @@ function Refusal(props: OfEntry) {
           {words.change}
         </a>
         {!entry.draft.hasMoved && (
-          <button class="btn line" onClick={() => commit(() => outbox.insist(entry))}>
+          <button class="btn line" onClick={() => commit(() => outbox.resendAsMoved(entry))}>
             {words.hasMoved}
           </button>
         )}
-        <Drop {...props} />
+        <DiscardButton {...props} />
       </div>
     </div>
   );

@@ -1,8 +1,8 @@
 // Predicts the yard's state after this phone's entries are recorded, so that entries can build on each other offline.
 import {
-  BEGUN_BY,
+  TEMPORARY_LOT_PREFIX,
   isPending,
-  isSome,
+  isAboveZero,
   minus,
   plus,
   type Entry,
@@ -11,13 +11,13 @@ import {
 } from '#custody/intake/pages/screens';
 
 /** Replaces the temporary id of a lot created on this phone with its real id, once the server has assigned one. */
-export function currentId(lot: string, entries: readonly Entry[]): string {
-  const status = entries.find(({ key }) => BEGUN_BY + key === lot)?.status;
+export function resolveLotId(lot: string, entries: readonly Entry[]): string {
+  const status = entries.find(({ key }) => TEMPORARY_LOT_PREFIX + key === lot)?.status;
   return status?.state === 'recorded' ? status.id : lot;
 }
 
-const lotOf = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
-  currentId(draft.lot ?? BEGUN_BY + key, entries);
+const lotIdOfEntry = ({ draft, key }: Entry, entries: readonly Entry[]): string =>
+  resolveLotId(draft.lot ?? TEMPORARY_LOT_PREFIX + key, entries);
 
 /** Whether an entry must wait because an earlier entry that supplies its lot is stuck. Other entries can go ahead. */
 export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
@@ -25,34 +25,34 @@ export function isHeldUp(entry: Entry, entries: readonly Entry[]): boolean {
     order < entry.order && draft.kind !== 'offer' && (status.state === 'refused' || status.state === 'needs-second');
   return (
     entry.status.state === 'waiting' &&
-    entries.some((one) => isStuck(one) && lotOf(one, entries) === lotOf(entry, entries))
+    entries.some((one) => isStuck(one) && lotIdOfEntry(one, entries) === lotIdOfEntry(entry, entries))
   );
 }
 
-const changed = ({ lots }: Yard, id: string, by: (lot: YardLot) => YardLot['quantity']): YardLot[] =>
+const updateLotQuantity = ({ lots }: Yard, id: string, newQuantity: (lot: YardLot) => YardLot['quantity']): YardLot[] =>
   lots
-    .map((lot) => (lot.id === id ? { ...lot, quantity: by(lot) } : lot))
-    .filter((lot) => lot.id !== id || isSome(lot.quantity));
+    .map((lot) => (lot.id === id ? { ...lot, quantity: newQuantity(lot) } : lot))
+    .filter((lot) => lot.id !== id || isAboveZero(lot.quantity));
 
 const requestsAfter = ({ requests }: Yard, { body, quantity }: Entry['draft']): Yard['requests'] =>
   requests
     .filter(({ id }) => id !== body['request'] || body['moreToCome'])
     .map((request) => (request.id === body['request'] ? { ...request, sent: [...request.sent, quantity] } : request));
 
-function withMaterial(yard: Yard, { material: id, newMaterial, quantity: { unit } }: Entry['draft']): Yard {
+function addNewMaterial(yard: Yard, { material: id, newMaterial, quantity: { unit } }: Entry['draft']): Yard {
   if (!newMaterial || yard.materials.some((one) => one.id === id)) return yard;
   const { name } = newMaterial;
   return { ...yard, materials: [...yard.materials, { id, name, stuff: name, unit, limits: {} }] };
 }
 
-function after(yard: Yard, { draft, fields }: Entry, id: string): Yard {
+function applyEntry(yard: Yard, { draft, fields }: Entry, id: string): Yard {
   const { kind, material, quantity, newPlace, body } = draft;
   const location = newPlace ?? yard.places.find((place) => place.id === fields['place'])?.name;
   if (kind === 'offer')
     return {
       ...yard,
       requests: requestsAfter(yard, draft),
-      lots: changed(yard, id, (lot) => minus(lot.quantity, quantity)),
+      lots: updateLotQuantity(yard, id, (lot) => minus(lot.quantity, quantity)),
     };
   if (kind === 'acceptance') {
     const offer = yard.offers.find((one) => one.id === id);
@@ -67,7 +67,7 @@ function after(yard: Yard, { draft, fields }: Entry, id: string): Yard {
       ...yard,
       sources,
       heaps: [id, ...yard.heaps],
-      lots: changed(yard, id, (lot) => plus(lot.quantity, quantity)),
+      lots: updateLotQuantity(yard, id, (lot) => plus(lot.quantity, quantity)),
     };
   const heap = {
     id,
@@ -80,10 +80,10 @@ function after(yard: Yard, { draft, fields }: Entry, id: string): Yard {
   return { ...yard, sources, lots: yard.actsFor.includes(heap.custodian) ? [heap, ...yard.lots] : yard.lots };
 }
 
-export function expectedYard(known: Yard, entries: readonly Entry[]): Yard {
+export function predictYard(known: Yard, entries: readonly Entry[]): Yard {
   const isNews = (entry: Entry) =>
     isPending(entry) || (entry.status.state === 'recorded' && entry.status.position > known.position);
   return entries
     .filter(isNews)
-    .reduce((yard, entry) => after(withMaterial(yard, entry.draft), entry, lotOf(entry, entries)), known);
+    .reduce((yard, entry) => applyEntry(addNewMaterial(yard, entry.draft), entry, lotIdOfEntry(entry, entries)), known);
 }

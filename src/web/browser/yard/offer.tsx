@@ -1,34 +1,34 @@
 // The form for handing over all or part of a lot.
 import {
-  BEGUN_BY,
-  checked,
-  Choice,
+  TEMPORARY_LOT_PREFIX,
+  toCheckResult,
+  SelectInput,
   exceeds,
   Heading,
   minus,
-  NAMED_NOW,
-  options,
-  Scale,
+  NEW_NAME_OPTION,
+  renderOptions,
+  AmountInput,
   Submit,
-  Text,
-  textFault,
-  Tick,
+  TextInput,
+  validateText,
+  CheckboxInput,
   useForm,
-  When,
-  type Checked,
+  BackdateInput,
+  type CheckResult,
   type Fields,
   type Form,
   type FormScreen,
   type Screen,
   type YardLot,
 } from '#custody/intake/pages/screens';
-import { OpenRequest, requestTerms } from './request.tsx';
+import { OpenRequest, requestFieldsOfOffer } from './request.tsx';
 
 /** A handover to an outside party is hard to correct, so the keeper must say who will own the material. */
 const mustChooseOwner = ({ yard }: Screen, lot: YardLot, { to = '' }: Fields): boolean =>
-  yard.actsFor.includes(lot.owner) && (to === NAMED_NOW || yard.outsiders.includes(to));
+  yard.actsFor.includes(lot.owner) && (to === NEW_NAME_OPTION || yard.outsiders.includes(to));
 
-function checkOffer(screen: Screen, lot: YardLot, fields: Fields): Checked {
+function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
   const { say } = screen;
   const { id, material, quantity: held } = lot;
   const quantity = say.read(fields['amount'], held.unit);
@@ -36,36 +36,36 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): Checked {
   // Material that has already left may exceed the recorded stock, because the records may be late or wrong.
   const tooMuch =
     quantity && exceeds(quantity, held) && !hasMoved && !when ? say.words.faults.atMost(say.amount(held)) : undefined;
-  const newParty = to === NAMED_NOW ? (fields['newParty'] ?? '').trim() : undefined;
+  const newParty = to === NEW_NAME_OPTION ? (fields['newParty'] ?? '').trim() : undefined;
   const faults = {
-    newParty: textFault(say, newParty),
+    newParty: validateText(say, newParty),
     amount: quantity ? tooMuch : say.noAmount(held.unit),
     to: to ? undefined : say.words.faults.choose,
     ownership: mustChooseOwner(screen, lot, fields) && !fields['ownership'] ? say.words.faults.choose : undefined,
   };
   const passes = fields['ownership'] === 'yes' ? 'ownership-and-custody' : 'custody';
-  const body = { to, quantity, passes, ...requestTerms(screen, lot, fields) };
+  const body = { to, quantity, passes, ...requestFieldsOfOffer(screen, lot, fields) };
   const party = newParty === undefined ? to : undefined;
-  return checked(
+  return toCheckResult(
     faults,
     quantity && { kind: 'offer', material, quantity, lot: id, party, newParty, hasMoved, when, body },
   );
 }
 
-const Ownership = ({
+const OwnershipChoice = ({
   say: {
     words: { offer: words },
   },
   form,
 }: Pick<Screen, 'say'> & { readonly form: Form }) => (
-  <Choice form={form} name="ownership" label={words.willOwn}>
+  <SelectInput form={form} name="ownership" label={words.willOwn}>
     <option value="">{words.choose}</option>
     <option value="yes">{words.sold}</option>
     <option value="no">{words.onlyHeld}</option>
-  </Choice>
+  </SelectInput>
 );
 
-export function Offer({
+export function OfferForm({
   lot,
   isOffline,
   ...screen
@@ -87,35 +87,37 @@ export function Offer({
     <form onSubmit={form.submit}>
       <Heading say={say} title={words.title} />
       {lot.hold && <p class="wrong">{lot.hold}</p>}
-      <Scale form={form} label={words.amount}>
+      <AmountInput form={form} label={words.amount}>
         {say.unit(held.unit)}
-      </Scale>
+      </AmountInput>
       <p class="yard-say">
         {lot.location}: {say.what(lot)}. <b>{quantity && exceeds(quantity, held) ? words.tooMuch : rest}</b>
       </p>
-      <Choice form={form} name="to" label={words.to}>
+      <SelectInput form={form} name="to" label={words.to}>
         <option value="">{words.choose}</option>
         {yard.recipients.map(({ label, recipients }) => (
-          <optgroup label={label}>{options(recipients.filter((one) => one.id !== lot.custodian))}</optgroup>
+          <optgroup label={label}>{renderOptions(recipients.filter((one) => one.id !== lot.custodian))}</optgroup>
         ))}
-        {yard.mayAdd && <option value={NAMED_NOW}>{words.newParty}</option>}
-      </Choice>
-      {to === NAMED_NOW && <Text form={form} name="newParty" label={words.partyName} />}
+        {yard.mayAdd && <option value={NEW_NAME_OPTION}>{words.newParty}</option>}
+      </SelectInput>
+      {to === NEW_NAME_OPTION && <TextInput form={form} name="newParty" label={words.partyName} />}
       {yard.withoutAccount?.includes(to) && <p class="hint">{words.noAccount}</p>}
       <OpenRequest yard={yard} say={say} lot={lot} form={form} />
-      {mustChoose && <Ownership say={say} form={form} />}
+      {mustChoose && <OwnershipChoice say={say} form={form} />}
       <div class="field">
         {yard.actsFor.includes(lot.owner) && !mustChoose && (
-          <Tick form={form} name="ownership" label={words.ownership} />
+          <CheckboxInput form={form} name="ownership" label={words.ownership} />
         )}
-        <Tick form={form} name="hasMoved" label={words.hasLeft} />
+        <CheckboxInput form={form} name="hasMoved" label={words.hasLeft} />
         <span class="hint">{words.hasLeftHint}</span>
       </div>
-      <When form={form} summary={words.earlier} label={words.when} />
+      <BackdateInput form={form} summary={words.earlier} label={words.when} />
       <Submit text={quantity ? words.act(say.what({ material, quantity })) : words.title} />
       <p class="foot">
         <a href={`/yard/take-in?material=${material}&into=${id}`}>{words.addLoad}</a>
-        {!isOffline && !id.startsWith(BEGUN_BY) && <a href={`/lots/${id}`}>{words.lotPage(say.label(id))}</a>}
+        {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
+          <a href={`/lots/${id}`}>{words.lotPage(say.label(id))}</a>
+        )}
       </p>
     </form>
   );

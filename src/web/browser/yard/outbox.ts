@@ -4,21 +4,21 @@ import {
   isChangeable,
   isPending,
   type Entry,
-  type Filled,
+  type FilledForm,
   type Yard,
   type YardWords,
 } from '#custody/intake/pages/screens';
 import { forgetCopiesExcept } from '../copy.ts';
-import { newKey } from '../new-key.ts';
-import { keepYard } from './copy.ts';
+import { newIdempotencyKey } from '../new-key.ts';
+import { cacheYardPage } from './copy.ts';
 import { isHeldUp } from './expected.ts';
-import { fetchYard, send } from './service.ts';
+import { fetchYard, sendEntry } from './api-client.ts';
 import type { EntryStore } from './store.ts';
 
 /** How long the phone keeps showing entries that the server has recorded. */
-const SHOWN_FOR = 86_400_000;
+const KEEP_RECORDED_MS = 86_400_000;
 /** The localStorage key that holds how far the phone's clock is behind the server's. */
-const CLOCK = 'yard-clock';
+const CLOCK_OFFSET_KEY = 'yard-clock';
 
 const isOnRecord = ({ status }: Entry): boolean => status.state === 'recorded' || status.state === 'open-matter';
 
@@ -64,9 +64,15 @@ export class Outbox {
     this.onChange();
   }
 
-  async add(filled: Filled): Promise<void> {
-    const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK)));
-    await this.store.add({ ...filled, key: newKey(), keeper: this.yard.keeper.id, at, status: { state: 'waiting' } });
+  async add(filled: FilledForm): Promise<void> {
+    const at = Math.max(this.yard.now, Date.now() + Number(localStorage.getItem(CLOCK_OFFSET_KEY)));
+    await this.store.add({
+      ...filled,
+      key: newIdempotencyKey(),
+      keeper: this.yard.keeper.id,
+      at,
+      status: { state: 'waiting' },
+    });
     // Not awaited, because Firefox prompts the user for permission.
     if (this.connection !== 'online') void askStorage('persist');
     await this.load();
@@ -76,11 +82,11 @@ export class Outbox {
    * Replaces an entry, or discards it if `filled` is null.
    * @returns false if the entry was sent in the meantime
    */
-  async change({ order }: Entry, filled: Filled | null): Promise<boolean> {
+  async change({ order }: Entry, filled: FilledForm | null): Promise<boolean> {
     // A handover that was already sent needs a new key: its attempt or photo may have been recorded under the old one.
     // An intake keeps its key, because later entries refer to it.
     const keyOf = ({ key, draft, status }: Entry) =>
-      draft.kind === 'intake' || status.state === 'waiting' ? key : newKey();
+      draft.kind === 'intake' || status.state === 'waiting' ? key : newIdempotencyKey();
     return this.requeue(
       order,
       (stored) => filled && { ...stored, ...filled, key: keyOf(stored), status: { state: 'waiting' } },
@@ -88,7 +94,7 @@ export class Outbox {
   }
 
   /** Resends a refused entry, flagged so that a second refusal is recorded as an open matter. */
-  insist({ order }: Entry): Promise<boolean> {
+  resendAsMoved({ order }: Entry): Promise<boolean> {
     return this.requeue(order, (stored) => ({
       ...stored,
       draft: { ...stored.draft, hasMoved: true },
@@ -103,7 +109,7 @@ export class Outbox {
     this.isSyncing = true;
     while (this.isDue) {
       this.isDue = false;
-      await this.round().catch((error: unknown) => {
+      await this.syncOnce().catch((error: unknown) => {
         console.info('The yard will try again.', error);
         if (this.connection === 'online') this.connection = 'offline';
       });
@@ -119,7 +125,7 @@ export class Outbox {
   }
 
   /** Fetches the yard first to test the connection. Offline, no entry is marked as sent, so all stay editable. */
-  private async round(): Promise<void> {
+  private async syncOnce(): Promise<void> {
     await this.load();
     await this.refresh();
     if (this.connection !== 'online') return;
@@ -142,7 +148,7 @@ export class Outbox {
     const entry = await this.store.replace(order, isPending, (stored) => (isSent(stored) ? stored : asSent(stored)));
     if (!entry) return;
     try {
-      const status = await send(entry, this.words);
+      const status = await sendEntry(entry, this.words);
       await this.store.replace(
         order,
         (stored) => stored.key === entry.key && isSent(stored),
@@ -162,15 +168,17 @@ export class Outbox {
     }
     this.connection = 'online';
     this.yard = yard;
-    localStorage.setItem(CLOCK, String(yard.now - Date.now()));
-    this.opensOffline = await keepYard(yard.keeper.id, html, headers).then(
+    localStorage.setItem(CLOCK_OFFSET_KEY, String(yard.now - Date.now()));
+    this.opensOffline = await cacheYardPage(yard.keeper.id, html, headers).then(
       () => 'serviceWorker' in navigator,
       () => false,
     );
   }
 
   private async prune(): Promise<void> {
-    const old = (await this.store.all()).filter((entry) => isOnRecord(entry) && entry.at < this.yard.now - SHOWN_FOR);
+    const old = (await this.store.all()).filter(
+      (entry) => isOnRecord(entry) && entry.at < this.yard.now - KEEP_RECORDED_MS,
+    );
     await Promise.all(old.map(({ order }) => this.store.replace(order, isOnRecord, () => null)));
   }
 }

@@ -1,9 +1,9 @@
 // Shows the recipient's open request, and asks whether a load counts towards it.
 import {
-  areAlike,
-  Choice,
+  areCompatibleUnits,
+  SelectInput,
   exceeds,
-  isSome,
+  isAboveZero,
   minus,
   type Fields,
   type Form,
@@ -13,31 +13,33 @@ import {
 } from '#custody/intake/pages/screens';
 
 /** Returns undefined if the request names a lot instead of a quantity, or if the units are incompatible. */
-const stillToSend = ({ quantity, sent }: YardRequest) =>
-  quantity && sent.every(({ unit }) => areAlike(unit, quantity.unit)) ? sent.reduce(minus, quantity) : undefined;
+const outstandingQuantity = ({ quantity, sent }: YardRequest) =>
+  quantity && sent.every(({ unit }) => areCompatibleUnits(unit, quantity.unit))
+    ? sent.reduce(minus, quantity)
+    : undefined;
 
 /** Finds the oldest request that the lot can fill. By default it stays open until a load covers the remainder. */
-function served({ yard, say }: Screen, lot: YardLot, fields: Fields) {
+function matchRequest({ yard, say }: Screen, lot: YardLot, fields: Fields) {
   const request = yard.requests.find(
     (one) => one.party === fields['to'] && one.material === lot.material && (one.lot ?? lot.id) === lot.id,
   );
   if (!request) return undefined;
   const [wanted, load] = [
-    request.lot ? lot.quantity : stillToSend(request),
+    request.lot ? lot.quantity : outstandingQuantity(request),
     say.read(fields['amount'], lot.quantity.unit),
   ];
-  const isCovered = wanted && load && areAlike(wanted.unit, load.unit) && !exceeds(wanted, load);
+  const isCovered = wanted && load && areCompatibleUnits(wanted.unit, load.unit) && !exceeds(wanted, load);
   const field = `request-${request.id}`;
   return { request, wanted, field, answer: fields[field] ?? (isCovered ? 'last' : 'more') };
 }
 
-export function requestTerms(screen: Screen, lot: YardLot, fields: Fields) {
-  const found = served(screen, lot, fields);
+export function requestFieldsOfOffer(screen: Screen, lot: YardLot, fields: Fields) {
+  const found = matchRequest(screen, lot, fields);
   return found && found.answer !== 'apart' ? { request: found.request.id, moreToCome: found.answer === 'more' } : {};
 }
 
 export function OpenRequest({ lot, form, ...screen }: Screen & { readonly lot: YardLot; readonly form: Form }) {
-  const found = served(screen, lot, form.fields);
+  const found = matchRequest(screen, lot, form.fields);
   if (!found) return null;
   const {
     say,
@@ -55,13 +57,13 @@ export function OpenRequest({ lot, form, ...screen }: Screen & { readonly lot: Y
     <>
       <p class="yard-note">
         {quantity ? words.asked(say.name(party), say.what({ material, quantity })) : words.askedForLot(say.name(party))}
-        {sent.length > 0 && wanted && isSome(wanted) && <b> {words.wanted(say.amount(wanted))}</b>}
+        {sent.length > 0 && wanted && isAboveZero(wanted) && <b> {words.wanted(say.amount(wanted))}</b>}
       </p>
-      <Choice form={{ ...form, fields: { [field]: answer } }} name={field} label={words.counts}>
+      <SelectInput form={{ ...form, fields: { [field]: answer } }} name={field} label={words.counts}>
         {(['more', 'last', 'apart'] as const).map((one) => (
           <option value={one}>{words[one]}</option>
         ))}
-      </Choice>
+      </SelectInput>
     </>
   );
 }

@@ -2,18 +2,21 @@
 import type * as QrReader from '../qr-reader.island.ts';
 import { QR_READER } from './copy.ts';
 
-const PAUSE = 150;
+const SCAN_INTERVAL_MS = 150;
 
 /** Browsers default to 640 × 480, which is too coarse for a label at arm's length. */
 const REAR_CAMERA = { facingMode: 'environment', width: 1920, height: 1080 };
 
-export type Failure = 'denied' | 'noCamera' | 'notLoaded';
+export type CameraFailure = 'denied' | 'noCamera' | 'notLoaded';
 
-export const failureOf = (error: unknown): Failure =>
+export const toCameraFailure = (error: unknown): CameraFailure =>
   error instanceof DOMException && error.name === 'NotAllowedError' ? 'denied' : 'noCamera';
 
 /** Calls `onCode` for every QR code in view, until the video element is removed from the page. */
-export async function watch(video: HTMLVideoElement, saw: (code: string) => void): Promise<Failure | undefined> {
+export async function scanQrCodes(
+  video: HTMLVideoElement,
+  onCode: (code: string) => void,
+): Promise<CameraFailure | undefined> {
   const reader: typeof QrReader | undefined = await import(new URL(QR_READER, import.meta.url).href).catch(
     () => undefined,
   );
@@ -25,9 +28,9 @@ export async function watch(video: HTMLVideoElement, saw: (code: string) => void
     await video.play();
     while (video.isConnected) {
       if (!stream.active) return 'noCamera';
-      const code = reader.codeIn(video);
-      if (code) saw(code);
-      await new Promise((resolve) => setTimeout(resolve, PAUSE));
+      const code = reader.readQrCode(video);
+      if (code) onCode(code);
+      await new Promise((resolve) => setTimeout(resolve, SCAN_INTERVAL_MS));
     }
     return undefined;
   } finally {

@@ -7,29 +7,29 @@ import { Outbox } from './outbox.ts';
 import { EntryStore } from './store.ts';
 
 /** How often the outbox retries and refreshes the yard's data. */
-const RETRY = 30_000;
+const SYNC_INTERVAL_MS = 30_000;
 
 /** On a slow network, the keeper may have started typing before the script loaded. */
-function typedSoFar(root: Element): Fields {
+function readTypedFields(root: Element): Fields {
   const form = root.querySelector<HTMLFormElement>('form[method=post]');
   const typed: Record<string, string> = {};
   if (form) new FormData(form).forEach((value, name) => (typed[name] = String(value)));
   return typed['amount'] ? typed : {};
 }
 
-export async function start(words: YardWords): Promise<void> {
+export async function startYardApp(words: YardWords): Promise<void> {
   const [root, json] = [document.querySelector('.yard'), document.getElementById(YARD_DATA)?.textContent];
   if (!root || !json) return;
   const outbox = new Outbox(await EntryStore.open(), JSON.parse(json) as Yard, words);
   await outbox.load();
-  const [typed, focused] = [typedSoFar(root), document.activeElement?.id];
+  const [typed, focused] = [readTypedFields(root), document.activeElement?.id];
   root.replaceChildren();
   render(<App outbox={outbox} typed={typed} />, root);
   if (focused) document.getElementById(focused)?.focus();
 
   const sync = () => void outbox.sync();
   for (const event of ['online', 'offline', 'visibilitychange']) addEventListener(event, sync);
-  setInterval(() => (!document.hidden || outbox.hasPending) && sync(), RETRY);
+  setInterval(() => (!document.hidden || outbox.hasPending) && sync(), SYNC_INTERVAL_MS);
   sync();
   if ('serviceWorker' in navigator) await navigator.serviceWorker.register(workerAddress('yard'), { scope: '/yard' });
 }

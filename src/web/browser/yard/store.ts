@@ -32,14 +32,14 @@ export class EntryStore {
   async replace(
     order: number,
     when: (stored: Entry) => boolean,
-    by: (stored: Entry) => Entry | null,
+    update: (stored: Entry) => Entry | null,
   ): Promise<Entry | null | undefined> {
     let replacement: Entry | null | undefined;
     await this.transact('readwrite', (store) => {
       const reading: IDBRequest<Entry | undefined> = store.get(order);
       reading.onsuccess = () => {
         if (!reading.result || !when(reading.result)) return;
-        replacement = by(reading.result);
+        replacement = update(reading.result);
         if (replacement) store.put(replacement);
         else store.delete(order);
       };

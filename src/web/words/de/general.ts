@@ -1,5 +1,5 @@
 // The frame of pages, and what every page may say.
-import type { Left } from '../../speech.ts';
+import type { TimeLeft } from '../../formats.ts';
 import type { Words } from '../en/index.ts';
 import { count } from './grammar.ts';
 
@@ -33,7 +33,7 @@ export const time: Words['time'] = {
   today: (clock) => `heute, ${clock}`,
   tomorrow: (clock) => `morgen, ${clock}`,
   yesterday: (clock) => `gestern, ${clock}`,
-  clock: ({ days, hours, minutes }: Left) => {
+  clock: ({ days, hours, minutes }: TimeLeft) => {
     if (days > 0) return [String(days), `${count(days, 'Tag', 'Tage')}${hours > 0 ? `, ${hours} Std.` : ''}`];
     if (hours > 0)
       return [String(hours), `${count(hours, 'Stunde', 'Stunden')}${minutes > 0 ? `, ${minutes} Min.` : ''}`];

@@ -1,10 +1,10 @@
 // The first page.
 import { strong } from '../../kit/phrase.tsx';
-import type { Left } from '../../speech.ts';
+import type { TimeLeft } from '../../formats.ts';
 import type { Words } from '../en/index.ts';
 import { count, first, spelled } from './grammar.ts';
 
-const within = ({ days, hours, minutes }: Left): string =>
+const within = ({ days, hours, minutes }: TimeLeft): string =>
   days > 1
     ? `${days} Tagen`
     : days * 24 + hours > 0

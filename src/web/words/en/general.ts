@@ -1,5 +1,5 @@
 // Texts for the page frame, and texts that all pages share.
-import type { Left } from '../../speech.ts';
+import type { TimeLeft } from '../../formats.ts';
 import { count } from './grammar.ts';
 
 export const frame = {
@@ -33,12 +33,12 @@ export const time = {
   tomorrow: (clock: string) => `tomorrow, ${clock}`,
   yesterday: (clock: string) => `yesterday, ${clock}`,
   /** Splits a countdown into its leading number and the text after it, such as `6` and `days, 3 h`. */
-  clock: ({ days, hours, minutes }: Left): readonly [number: string, unit: string] => {
+  clock: ({ days, hours, minutes }: TimeLeft): readonly [number: string, unit: string] => {
     if (days > 0) return [String(days), `${count(days, 'day', 'days')}${hours > 0 ? `, ${hours} h` : ''}`];
     if (hours > 0) return [String(hours), `${count(hours, 'hour', 'hours')}${minutes > 0 ? `, ${minutes} min` : ''}`];
     return [String(minutes), count(minutes, 'minute', 'minutes')];
   },
-  left: ({ days, hours, minutes }: Left) =>
+  left: ({ days, hours, minutes }: TimeLeft) =>
     days > 1
       ? `${days} days left`
       : days * 24 + hours > 0

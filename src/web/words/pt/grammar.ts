@@ -1,5 +1,5 @@
 // Singular and plural, numbers in words, capitals.
-import type { Left } from '../../speech.ts';
+import type { TimeLeft } from '../../formats.ts';
 import { count, first } from '../en/grammar.ts';
 
 export { count, first };
@@ -31,7 +31,7 @@ export const feminine = (n: number): string => FEMININE[n] ?? masculine(n);
 export const agreeing = (shown: string, one: string, many: string): string => (shown === '1' ? one : many);
 
 /** `6 dias`, `18 horas`: how soon something ends. */
-export function within({ days, hours, minutes }: Left): string {
+export function within({ days, hours, minutes }: TimeLeft): string {
   if (days > 1) return `${days} dias`;
   const allHours = days * 24 + hours;
   return allHours > 0

@@ -6,7 +6,7 @@ import { unzipSync } from 'fflate';
 import { PUBLIC } from '#community';
 import { checkBundle, filesInZip } from '#chronicle/documentaries/bundle';
 import { maySee } from '#kernel';
-import { keyIn } from '#history/proofs';
+import { parsePublicKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { download, openChronicle, unpack, type Chronicle } from '../town.ts';
@@ -111,7 +111,7 @@ test('a download that has ended or was broken off makes room for the next', asyn
 test('it proves public entries only', async () => {
   const zip = join(scratch.path, 'proven.zip');
   writeFileSync(zip, await zipOf(`${path}/zip`));
-  const checked = await checkBundle(await filesInZip(zip), keyIn(key), catalogue);
+  const checked = await checkBundle(await filesInZip(zip), parsePublicKey(key), catalogue);
   const events = 'events' in checked ? checked.events : [];
   expect(events.map(({ type }) => type)).toEqual([
     'ProposalCertified',

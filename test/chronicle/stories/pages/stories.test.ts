@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import type { HeldLot } from '#custody';
 import { add, type Quantity, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import type { QuotedTotal, Totals } from '#chronicle/stories';
 import { foldInto, randomActs } from '../../../custody/random-acts.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../media/pictures.ts';
@@ -218,7 +218,7 @@ test('on a random history, a quoted total equals the books as of its moment', as
   });
   for (const [step, [first = 0, ...dice]] of throws.entries()) {
     const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
-    for (const event of stored.flatMap((one) => recordedOf(catalogue, one) ?? [])) {
+    for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
       history.push(event);
       foldInto(lots, event);
     }

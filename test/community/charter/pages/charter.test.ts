@@ -1,12 +1,12 @@
 // The charter tells its rules in sentences, and a member proposes a change to any of them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { faultOfRules, FOUNDING_RULES } from '#community';
+import { findRulesFault, FOUNDING_RULES } from '#community';
 import type { Duration } from '#kernel';
 import { RULE_GROUPS } from '#community/charter/pages/charter.page.tsx';
-import { Mistake, type Input } from '#community/charter/pages/inputs.tsx';
-import { ruleInWords } from '#community/charter/pages/sentences.ts';
+import { InputError, type Input } from '#community/charter/pages/inputs.tsx';
+import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
-import { withSuggestions } from '#community/charter/pages/usual.ts';
+import { withSuggestions } from '#community/charter/pages/suggested-rules.ts';
 import { WORDS } from '#web/words';
 import { Commons } from '../../../journeys/people.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
@@ -89,7 +89,7 @@ test.each([
 });
 
 test('a wait after narrow results is promised only if voting lasts at least as long', () => {
-  const told = (voting: Duration) => ruleInWords(reader(), { ...FOUNDING_RULES, voting }, 'contest');
+  const told = (voting: Duration) => describeCharterRule(reader(), { ...FOUNDING_RULES, voting }, 'contest');
   expect(told({ days: 2 })).toBe('A close result waits 2 days, so that it can be disputed.');
   expect(told({ minutes: 2 })).toMatch(/^No result waits for disputes\. .* if voting lasts at least 2 days\.$/);
 });
@@ -106,12 +106,12 @@ describe('a value that its field accepts is within the charter’s bounds', () =
     const faults = TYPED.flatMap((text) =>
       ['days', 'hours', 'minutes'].flatMap((unit) => {
         const value = input.read((part) => (part === 'unit' ? unit : text), 'en', undefined);
-        if (value instanceof Mistake) return [];
+        if (value instanceof InputError) return [];
         const rules = JSON.parse(JSON.stringify(withSuggestions(FOUNDING_RULES)));
         const path = setting.split('.');
         const last = path.pop() ?? '';
         path.reduce((tree, key) => (tree[key] ??= {}), rules)[last] = value;
-        return faultOfRules(rules) ?? [];
+        return findRulesFault(rules) ?? [];
       }),
     );
     expect(faults.filter((fault) => !CLASHES.test(fault))).toEqual([]);

@@ -3,7 +3,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from '@jest/globals';
 import { OpenIdIssuer } from '#http';
 import { after } from '#kernel';
-import { isExpectedAt, ownPage } from '#community/people/pages/account.ts';
+import { acceptsUnknownAccount, safeRedirectPath } from '#community/people/pages/account.ts';
 import { NOON } from '../../../support/given.ts';
 import { CLIENT, SECRET, testIssuer, type TestIssuer } from '../../../support/openid-issuer.ts';
 import { Browser, fieldsOfLink, type PageSeen } from '../../../support/plain-browser.ts';
@@ -145,9 +145,9 @@ describe('signing in', () => {
         '/\t/evil.example',
         'javascript:alert(1)',
         undefined,
-      ].map(ownPage),
+      ].map(safeRedirectPath),
     ).toEqual(Array(7).fill('/'));
-    expect(ownPage('/proposals/a?asOf=7#ballot')).toBe('/proposals/a?asOf=7');
+    expect(safeRedirectPath('/proposals/a?asOf=7#ballot')).toBe('/proposals/a?asOf=7');
   });
 
   test('works on a second device with a code shown on the first', async () => {
@@ -310,7 +310,7 @@ test('people with letters can sign in after a newer link for a lost device has e
     data: { person, relinking: person, by: 'zara', codeHash: 'c', expiresAt: after(NOON, { days }), ...letter },
   });
   const { people } = reader({ events: [moved('pia', 42, { letterHash: 'l' }), moved('mara', 7)] });
-  expect([8, 42].map((days) => isExpectedAt('/letter', people, after(NOON, { days })))).toEqual([true, false]);
+  expect([8, 42].map((days) => acceptsUnknownAccount('/letter', people, after(NOON, { days })))).toEqual([true, false]);
 });
 
 test('a service starts even while the issuer is down', async () => {

@@ -1,11 +1,11 @@
 // What pages of people are made of, without a service.
 import { expect, test } from '@jest/globals';
 import { after } from '#kernel';
-import { deviceOf } from '#community/people/pages/device.ts';
-import { languages, placeOf, timeZones } from '#web/kit/locales.ts';
-import { votesFrom } from '#community/people/pages/joining.ts';
-import { devicesSeen } from '#personal/my-page/pages/mine.ts';
-import { isHereAlone, reachedAt } from '#community/people/pages/reach.ts';
+import { describeDevice } from '#community/people/pages/device.ts';
+import { languageOptions, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
+import { votingRightsStartAt } from '#community/people/pages/joining.ts';
+import { listOwnDevices } from '#personal/my-page/pages/my-page-data.ts';
+import { isLocalOrigin, shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { NOON } from '../../../support/given.ts';
 
 test.each([
@@ -23,12 +23,14 @@ test.each([
   ],
   ['curl/8.5.0', undefined],
 ])('a browser’s display name is derived from the user agent %s', (userAgent, name) =>
-  expect(deviceOf(userAgent)).toBe(name),
+  expect(describeDevice(userAgent)).toBe(name),
 );
 
 test('shared links use an address at which others can reach the service', () => {
-  expect(reachedAt('http://192.168.1.5:2147', { url: 'http://0.0.0.0:2147' })).toBe('http://192.168.1.5:2147');
-  expect(reachedAt('http://127.0.0.1:2147', { url: 'https://commons.example' })).toBe('https://commons.example');
+  expect(shareableOriginOf('http://192.168.1.5:2147', { url: 'http://0.0.0.0:2147' })).toBe('http://192.168.1.5:2147');
+  expect(shareableOriginOf('http://127.0.0.1:2147', { url: 'https://commons.example' })).toBe(
+    'https://commons.example',
+  );
   expect(
     [
       'http://127.0.0.1:2147',
@@ -36,32 +38,32 @@ test('shared links use an address at which others can reach the service', () => 
       'http://[::1]:2147',
       'https://commons.example',
       'http://192.168.1.5',
-    ].map(isHereAlone),
+    ].map(isLocalOrigin),
   ).toEqual([true, true, true, false, false]);
 });
 
 test('founders choose from languages listed by their native names, and from every time zone', () => {
-  expect(languages()).toEqual(
+  expect(languageOptions()).toEqual(
     expect.arrayContaining([
       ['de', 'Deutsch'],
       ['pt', 'Português'],
     ]),
   );
-  expect(timeZones('Etc/Here').map(([zone]) => zone)).toEqual(
+  expect(timeZoneOptions('Etc/Here').map(([zone]) => zone)).toEqual(
     expect.arrayContaining(['Etc/Here', 'UTC', 'Europe/Lisbon']),
   );
-  expect(placeOf('America/Port_of_Spain')).toBe('Port of Spain');
+  expect(cityOfTimeZone('America/Port_of_Spain')).toBe('Port of Spain');
 });
 
 test('a newly admitted member can vote once the charter’s waiting period is over', () => {
-  expect(votesFrom(NOON, {})).toBeUndefined();
-  expect(votesFrom(NOON, { days: 7 })).toBe(after(NOON, { days: 7 }));
+  expect(votingRightsStartAt(NOON, {})).toBeUndefined();
+  expect(votingRightsStartAt(NOON, { days: 7 })).toBe(after(NOON, { days: 7 }));
 });
 
 test('a person’s browsers are listed with the current one first, then the newest', () => {
   const device = (signIn: string) => ({ signIn, identity: 'i', since: NOON, expiresAt: NOON });
   expect(
-    devicesSeen([device('a'), device('b'), device('c')], 'b').map(({ signIn, isThis }) => [signIn, isThis]),
+    listOwnDevices([device('a'), device('b'), device('c')], 'b').map(({ signIn, isThis }) => [signIn, isThis]),
   ).toEqual([
     ['b', true],
     ['c', false],

@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { communityView, personNumbered, REGISTER_KEY } from '#community';
+import { communityView, personIdForNumber, REGISTER_KEY } from '#community';
 import { Commons } from '../../../journeys/people.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 
@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterAll(() => commons.close());
 
 const numbered = (number: string): string =>
-  personNumbered(commons.place.service.service.stores.secrets.key(REGISTER_KEY), number);
+  personIdForNumber(commons.place.service.service.stores.secrets.key(REGISTER_KEY), number);
 
 /** Brings a register that has everybody on it. @returns the address of its import */
 async function brought(lines: readonly string[]): Promise<string> {

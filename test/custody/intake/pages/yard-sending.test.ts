@@ -1,6 +1,6 @@
 // Which answers settle an entry in the keeper's phone, and which make it try again.
 import { afterEach, expect, test } from '@jest/globals';
-import { send } from '#web/browser/yard/service.ts';
+import { sendEntry } from '#web/browser/yard/api-client.ts';
 import type { Entry } from '#custody/intake/pages/screens';
 import { intake } from '#custody/intake/texts.ts';
 
@@ -15,12 +15,15 @@ test.each([403, 404, 409])(
   async (status) => {
     answers(status);
     for (const sent of [entry, { ...entry, photo: new Blob(['photo']) }]) {
-      expect(await send(sent, intake)).toEqual({ state: 'refused', why: expect.stringContaining(`HTTP ${status}`) });
+      expect(await sendEntry(sent, intake)).toEqual({
+        state: 'refused',
+        why: expect.stringContaining(`HTTP ${status}`),
+      });
     }
   },
 );
 
 test.each([401, 429, 503])('an entry answered with %i stays unsettled', async (status) => {
   answers(status);
-  await expect(send(entry, intake)).rejects.toThrow(String(status));
+  await expect(sendEntry(entry, intake)).rejects.toThrow(String(status));
 });

@@ -1,13 +1,19 @@
 // What the pages of materials say: whose a lot is and where it has been, what there is in stock, and how each material looks.
 import { describe, expect, test } from '@jest/globals';
 import { PUBLIC, type MembershipEvent, type PartyEvent, type PersonEvent } from '#community';
-import { materialCustody, type Balances, type CustodyTables, type LinkRow, type LotRow } from '#custody';
+import { materialCustodyView, type Balances, type CustodyTables, type LinkRow, type LotRow } from '#custody';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
-import { lookOf } from '#web/kit/material.tsx';
-import { plain } from '#web/kit/phrase.tsx';
-import { placedLabels, staysOf, ticksOf } from '#custody/lots/pages/hands.ts';
-import { changesSince, headingOf, marksOf, originOf, signedOf } from '#custody/lots/pages/lot.ts';
-import { addressOf, askedIn, stockOf } from '#custody/lots/pages/stock.ts';
+import { patternStyleOf } from '#web/kit/material.tsx';
+import { toPlainText } from '#web/kit/phrase.tsx';
+import { placeLabels, staysOf, axisTicks } from '#custody/lots/pages/custody-timeline.ts';
+import {
+  changesSince,
+  lotHeadingOf,
+  custodyTimelineMarks,
+  describeOrigin,
+  describeCustodyLink,
+} from '#custody/lots/pages/lot.ts';
+import { stockListHref, parseLotFilters, summariseStock } from '#custody/lots/pages/stock.ts';
 import { NOON, recorded } from '../../../support/given.ts';
 import { tablesAfter } from '../../../support/memory-tables.ts';
 import { COMMUNITY, reader, type Reading } from '../../../web/reader.ts';
@@ -31,7 +37,7 @@ const OUTSIDER: Viewer = { ...PUBLIC, person: 'lucan', linked: true, parties: ['
 const as = (viewer: Viewer, more: Reading = {}) => reader({ viewer, events: PEOPLE, ...more });
 
 const catalogue = tablesAfter(
-  materialCustody,
+  materialCustodyView,
   recorded([
     { type: 'MaterialRegistered', data: { material: 'glass', name: 'Glass cullet', wasteCode: '191205' } },
     {
@@ -88,7 +94,7 @@ const intake = link(COMMUNITY, NOON, { how: 'taken-in', from: null, by: 'zara' }
 
 describe('a lot is described', () => {
   const called = (row: Partial<LotRow>, viewer = MEMBER, more?: Reading) =>
-    plain(headingOf(as(viewer, more), catalogue, { ...LOT, ...row })).replaceAll('\u00a0', ' ');
+    toPlainText(lotHeadingOf(as(viewer, more), catalogue, { ...LOT, ...row })).replaceAll('\u00a0', ' ');
 
   test('by its material, holder and owner, from the reader’s point of view', () => {
     expect(called({})).toBe('4.3 tonnes of glass cullet, held by Carnival Ground and owned by all of us');
@@ -106,10 +112,10 @@ describe('a lot is described', () => {
   });
 
   test('by its source, and by its place if that was not already mentioned', () => {
-    expect(originOf(as(MEMBER), LOT, intake).join(' ')).toBe(
+    expect(describeOrigin(as(MEMBER), LOT, intake).join(' ')).toBe(
       'From a dissolved warehouse. Weighed on 21 June, and kept apart from other materials.',
     );
-    expect(originOf(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe(
+    expect(describeOrigin(as(MEMBER), { ...LOT, location: 'East yard' }, undefined).join(' ')).toBe(
       'From a dissolved warehouse. Place: East yard.',
     );
   });
@@ -123,7 +129,7 @@ describe('the record of who signed', () => {
     owner: 'ground',
     formerOwner: COMMUNITY,
   });
-  const said = (viewer: Viewer) => [handover, intake].map((one) => signedOf(as(viewer), one, 'weighed'));
+  const said = (viewer: Viewer) => [handover, intake].map((one) => describeCustodyLink(as(viewer), one, 'weighed'));
 
   test('shows names to readers who may see them, latest handover first', () => {
     expect(said(MEMBER)).toEqual([
@@ -140,7 +146,10 @@ describe('the record of who signed', () => {
   });
 
   test('marks the past moments at which the lot can be viewed', () => {
-    expect(marksOf(as(MEMBER), [intake, handover]).map(({ title }) => title)).toEqual(['Came in', 'Carnival Ground']);
+    expect(custodyTimelineMarks(as(MEMBER), [intake, handover]).map(({ title }) => title)).toEqual([
+      'Came in',
+      'Carnival Ground',
+    ]);
   });
 
   test('tells a reader of the past where the lot has gone since', () => {
@@ -187,21 +196,21 @@ describe('the custody bar', () => {
   });
 
   test('has labels above it, and below it for segments that are too short', () => {
-    expect(
-      placedLabels(staysOf(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label),
-    ).toEqual(['above', 'above', 0, 'above']);
+    expect(placeLabels(staysOf(chain, 'custodian', until), () => 'Carnival Ground')?.map(({ label }) => label)).toEqual(
+      ['above', 'above', 0, 'above'],
+    );
   });
 
   test('uses a list instead when there are too many labels', () => {
     const many = Array.from({ length: 12 }, (_, n) => link(`party-${n}`, days(80 + n)));
     expect(
-      placedLabels(staysOf([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
+      placeLabels(staysOf([intake, ...many], 'custodian', until), (who) => `The place called ${who}`),
     ).toBeUndefined();
   });
 
   test('has as many dates below it as can be read', () => {
     for (const length of [1, 20, 60, 300, 900, 9_000]) {
-      const ticks = ticksOf(msOf(NOON), msOf(days(length)));
+      const ticks = axisTicks(msOf(NOON), msOf(days(length)));
       expect(ticks.length).toBeLessThan(32);
       expect(ticks.every(({ at }) => at > 0 && at < 1)).toBe(true);
     }
@@ -216,8 +225,8 @@ describe('the stock', () => {
     ],
     unbalanced: [{ material: 'silk', quantity: { amount: '12000', unit: 'LTR' }, lots: 1 }],
   };
-  const headed = (asked: Parameters<typeof stockOf>[2], of = balances, viewer = MEMBER) =>
-    plain(stockOf(as(viewer), catalogue, asked, of).heading);
+  const headed = (asked: Parameters<typeof summariseStock>[2], of = balances, viewer = MEMBER) =>
+    toPlainText(summariseStock(as(viewer), catalogue, asked, of).heading);
 
   test('is summed up in a sentence, with unweighed material listed separately', () => {
     expect(headed({})).toBe('We have 4.73 tonnes in 3 lots, and 1 lot with no recorded weight.');
@@ -234,7 +243,7 @@ describe('the stock', () => {
   });
 
   test('is compared by mass, and thousands of litres are shown as cubic metres', () => {
-    const { weighed, unweighed } = stockOf(as(MEMBER), catalogue, {}, balances);
+    const { weighed, unweighed } = summariseStock(as(MEMBER), catalogue, {}, balances);
     expect(weighed.map(({ name, part }) => [name, part])).toEqual([
       ['Glass cullet', 1],
       ['Biosilk, spun from bioplastic', 0.1],
@@ -244,9 +253,16 @@ describe('the stock', () => {
 
   test('is filtered by a form that ignores empty fields', () => {
     const query = { search: ' quay ', material: '', custodian: 'nobody', owner: COMMUNITY };
-    expect(askedIn({ query })).toEqual({ search: 'quay', material: undefined, custodian: undefined, owner: COMMUNITY });
-    expect(addressOf(as(MEMBER), askedIn({ query }), 'next')).toBe(`/lots?search=quay&owner=${COMMUNITY}&cursor=next`);
-    expect(addressOf(as(MEMBER, { asOf: 7 }), {})).toBe('/lots?asOf=7');
+    expect(parseLotFilters({ query })).toEqual({
+      search: 'quay',
+      material: undefined,
+      custodian: undefined,
+      owner: COMMUNITY,
+    });
+    expect(stockListHref(as(MEMBER), parseLotFilters({ query }), 'next')).toBe(
+      `/lots?search=quay&owner=${COMMUNITY}&cursor=next`,
+    );
+    expect(stockListHref(as(MEMBER, { asOf: 7 }), {})).toBe('/lots?asOf=7');
   });
 });
 
@@ -266,7 +282,7 @@ test('each material has a look of its own, worked out from its code and always t
     'timber',
     'biosilk',
   ];
-  const looks = codes.map((code) => JSON.stringify(lookOf(code)));
+  const looks = codes.map((code) => JSON.stringify(patternStyleOf(code)));
   expect(new Set(looks).size).toBe(codes.length);
-  expect(codes.map((code) => JSON.stringify(lookOf(code)))).toEqual(looks);
+  expect(codes.map((code) => JSON.stringify(patternStyleOf(code)))).toEqual(looks);
 });

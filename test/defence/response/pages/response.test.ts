@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { PRESETS } from '#community/charter/pages/founding/presets.ts';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
@@ -29,7 +29,7 @@ async function alarmAt(name: string) {
 const logged = (type: string) =>
   yard.service.service.stores.log
     .readAll(0, 10_000)
-    .flatMap((one) => recordedOf(catalogue, one) ?? [])
+    .flatMap((one) => toRecordedEvent(catalogue, one) ?? [])
     .filter((event) => event.type === type);
 
 const refusalOf = async (...request: Parameters<Yard['tries']>) => (await yard.tries(...request)).body['name'];

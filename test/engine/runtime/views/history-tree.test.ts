@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
 import {
-  countAt,
+  countMembersAt,
   LAST_ID,
   membersAt,
   type HistoryRange,
@@ -124,7 +124,7 @@ function agree({ nodes, memory, head }: ReturnType<typeof grown>, lists: number,
       const range = { position, low: { list, id: 0 }, high: { list, id: LAST_ID } };
       expect(idsAt(nodes, range)).toEqual(expected);
       expect(idsAt(nodes, range, Infinity, true)).toEqual([...expected].reverse());
-      expect(countAt(nodes, range)).toBe(expected.length);
+      expect(countMembersAt(nodes, range)).toBe(expected.length);
       const after = expected[expected.length >> 1];
       if (after === undefined) continue;
       expect(idsAt(nodes, { ...range, low: { list, id: after + 1 } }, 7)).toEqual(

@@ -1,7 +1,7 @@
 // Shares: every view is built by exactly one thread, and the threads have about as much to do.
 import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { facts, view, viewsOf, type View } from '#runtime';
-import { sharesOf } from '#engine/runtime/views/shares.ts';
+import { groupViewsByCost } from '#engine/runtime/views/build-groups.ts';
 import * as registry from '../../../support/registry-views.ts';
 import type { YardEvent } from '../../../support/registry-views.ts';
 import { stored, weighed, Yard } from './yard-log.ts';
@@ -13,7 +13,7 @@ beforeEach(async () => {
 afterEach(() => place.close());
 
 const dealt = (views: readonly View[], threads: number): string[][] =>
-  sharesOf(views, threads, place.log, registry.catalogue).map((share) => share.map(({ name }) => name));
+  groupViewsByCost(views, threads, place.log, registry.catalogue).map((share) => share.map(({ name }) => name));
 const nothing = (): void => {};
 const counting = (
   name: string,

@@ -1,7 +1,7 @@
 // Random histories of the yard, and logs in memory that they happened in.
 import fc from 'fast-check';
 import { derivedId, instantOf, SimulatedClock, type Event, type Recorded } from '#kernel';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { MemoryLog } from '../../../support/memory-log.ts';
 import { catalogue, type YardEvent } from '../../../support/registry-views.ts';
 
@@ -127,7 +127,7 @@ export class YardMemory {
   /** What folds and views see of it: nothing that is void. */
   events(): Recorded<Event>[] {
     const inEffect = this.log.readAll(0, Infinity).filter((stored) => !stored.void);
-    return inEffect.flatMap((stored) => recordedOf(catalogue, stored) ?? []);
+    return inEffect.flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   }
 }
 

@@ -7,7 +7,7 @@ import { logFileIn, openSqliteLog, type SqliteEventLog, type StoredEvent } from 
 import { SimulatedClock, type Event, type Recorded } from '#kernel';
 import {
   openViews,
-  recordedOf,
+  toRecordedEvent,
   verifyViews,
   viewsOf,
   type LiveViews,
@@ -116,7 +116,7 @@ export class Yard {
   events(): Recorded<Event>[] {
     const all: StoredEvent[] = [];
     for (let page = this.log.readAll(0); page.length > 0; page = this.log.readAll(all.length)) all.push(...page);
-    return all.flatMap((event) => recordedOf(registry.catalogue, event) ?? []);
+    return all.flatMap((event) => toRecordedEvent(registry.catalogue, event) ?? []);
   }
 
   remembered<T extends Tables>(view: View<T>): RememberedView<T> {

@@ -1,15 +1,15 @@
 // What a proposal's page says of it.
 import { describe, expect, test } from '@jest/globals';
-import { protocolStatus, type ProposalEvent, type ProposalRow } from '#governance';
-import { lineOf } from '#governance/proposals/pages/board.page.tsx';
-import { effectOf, headlineOf } from '#governance/proposals/pages/effect.ts';
-import { standingOf } from '#governance/proposals/pages/proposal.ts';
-import { explanationOf, stateOf } from '#governance/proposals/pages/state.ts';
+import { protocolStatusView, type ProposalEvent, type ProposalRow } from '#governance';
+import { describeProposalStatus } from '#governance/proposals/pages/board.page.tsx';
+import { describeProposalEffect, proposalHeadlineOf } from '#governance/proposals/pages/effect.ts';
+import { describeVoteStanding } from '#governance/proposals/pages/proposal.ts';
+import { explainProposalStatus, describeProposalState } from '#governance/proposals/pages/state.ts';
 import { stepsAhead } from '#governance/proposals/pages/timeline.ts';
-import { ballotsOf } from '#governance/voting/pages/voters.ts';
-import { whyClosed } from '#governance/disputes/pages/dispute.ts';
+import { loadBallotsPage } from '#governance/voting/pages/voters.ts';
+import { whyCannotDispute } from '#governance/disputes/pages/dispute.ts';
 import { after } from '#kernel';
-import { markedNew } from '#web/kit/clause.ts';
+import { markAsNew } from '#web/kit/clause.ts';
 import {
   cast,
   certified,
@@ -44,15 +44,15 @@ const frozenWith = (aftermath: object) => {
 const DISPUTABLE = { close: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 7 } } };
 
 function seen(...events: readonly object[]) {
-  const tables = tablesAfter(protocolStatus, recorded(events as Past[]) as never);
+  const tables = tablesAfter(protocolStatusView, recorded(events as Past[]) as never);
   return { tables, row: tables.proposal.get(P) as ProposalRow };
 }
 
 describe('a proposal’s effect', () => {
   test('is stated in the headline if there is only one', () => {
     const { tables, row } = seen(...inVoting);
-    expect(headlineOf(reader(), tables, row)).toBe('nobody from outside gets our moss.');
-    expect(effectOf(reader(), tables, row).sentences).toEqual([
+    expect(proposalHeadlineOf(reader(), tables, row)).toBe('nobody from outside gets our moss.');
+    expect(describeProposalEffect(reader(), tables, row).sentences).toEqual([
       'Nobody from outside may take moss, to own or to hold.',
     ]);
   });
@@ -63,10 +63,10 @@ describe('a proposal’s effect', () => {
       measure: { ...measure, clauses: [{ ...clause, materials: ['moss', 'glass-cullet'] }] },
     });
     const { tables, row } = seen(enacted('before', 2), wider);
-    expect(headlineOf(reader(), tables, row)).toBe('nobody from outside gets our glass cullet.');
-    expect(effectOf(reader(), tables, row)).toMatchObject({
+    expect(proposalHeadlineOf(reader(), tables, row)).toBe('nobody from outside gets our glass cullet.');
+    expect(describeProposalEffect(reader(), tables, row)).toMatchObject({
       inForce: 'Moss stays',
-      sentences: [`Nobody from outside may take moss or ${markedNew('glass cullet')}, to own or to hold.`],
+      sentences: [`Nobody from outside may take moss or ${markAsNew('glass cullet')}, to own or to hold.`],
     });
   });
 
@@ -77,7 +77,7 @@ describe('a proposal’s effect', () => {
         measure: { kind: 'change-rules', rules: { corroborations: 3, reading: { days: 1, hours: 12 } } },
       }),
     );
-    expect(effectOf(reader(), tables, row).rules).toEqual([
+    expect(describeProposalEffect(reader(), tables, row).rules).toEqual([
       expect.objectContaining({
         rule: 'Witnesses who confirm sabotage',
         becomes: 'It takes three witnesses besides the reporter to confirm sabotage.',
@@ -94,13 +94,13 @@ describe('the state of the vote', () => {
   test('is shown to members while the vote is open, and to everybody afterwards', () => {
     const open = seen(...inVoting);
     const counted = { yes: 4, no: 1, abstain: 0, carried: 0 };
-    expect(standingOf(reader({ viewer: member }), open.tables, open.row, counted)).toMatchObject({
+    expect(describeVoteStanding(reader({ viewer: member }), open.tables, open.row, counted)).toMatchObject({
       count: { yes: 4, no: 1, roll: 9, quorum: 3 },
       sentences: [expect.stringMatching(/^As it stands, it passes\./)],
     });
-    expect(standingOf(reader(), open.tables, open.row, counted)).toBeUndefined();
+    expect(describeVoteStanding(reader(), open.tables, open.row, counted)).toBeUndefined();
     const over = seen(...passed);
-    expect(standingOf(reader(), over.tables, over.row)).toMatchObject({
+    expect(describeVoteStanding(reader(), over.tables, over.row)).toMatchObject({
       count: { yes: 5, no: 1 },
       sentences: ['It passed.'],
     });
@@ -108,7 +108,7 @@ describe('the state of the vote', () => {
 
   test('is not said to have passed once the vote is annulled', () => {
     const { tables, row } = seen(...passed);
-    expect(standingOf(reader(), tables, { ...row, state: 'annulled' })?.sentences).toEqual([
+    expect(describeVoteStanding(reader(), tables, { ...row, state: 'annulled' })?.sentences).toEqual([
       'The vote was annulled, so this count no longer stands.',
     ]);
   });
@@ -116,9 +116,9 @@ describe('the state of the vote', () => {
   test('comes with the reason why it cannot be disputed', () => {
     const { row } = seen(...passed);
     const aftermath = { close: { days: 2 }, disputes: { arbiters: 3, ruling: { days: 7 } } };
-    expect(whyClosed(reader(), row)).toBe('noTime');
-    expect(whyClosed(reader(), { ...row, aftermath })).toBe('notClose');
-    expect(whyClosed(reader(), seen(...inVoting).row)).toBeUndefined();
+    expect(whyCannotDispute(reader(), row)).toBe('noTime');
+    expect(whyCannotDispute(reader(), { ...row, aftermath })).toBe('notClose');
+    expect(whyCannotDispute(reader(), seen(...inVoting).row)).toBeUndefined();
   });
 
   test('is shown as unknown if there are too many delegations to check', () => {
@@ -130,7 +130,7 @@ describe('the state of the vote', () => {
       opened,
       cast('m', 'yes'),
     );
-    expect(standingOf(reader({ viewer: member }), tables, row)).toEqual({
+    expect(describeVoteStanding(reader({ viewer: member }), tables, row)).toEqual({
       count: undefined,
       sentences: [expect.stringMatching(/^So far 1 voted themselves\. So many let somebody else/)],
     });
@@ -164,7 +164,7 @@ describe('what comes next', () => {
       type: 'ProposalContestable',
       data: { proposal: P, until, outcome: 'passed' },
     });
-    expect(explanationOf(reader({ now: CLOSES }), row, [])).toMatch(
+    expect(explainProposalStatus(reader({ now: CLOSES }), row, [])).toMatch(
       /^Just a few different ballots could have changed the result, so it has to wait\. The vote can be disputed until /,
     );
   });
@@ -182,16 +182,18 @@ describe('a proposal’s status', () => {
     ['Replaced by a newer text', [enacted('later', 3)]],
   ])('follows its protocol: %s', (state, later) => {
     const { tables, row } = seen(...inForce, ...later);
-    expect(stateOf(reader(), row, tables)).toBe(state);
-    expect(lineOf(reader(), row, tables)).toBe(`${state}. 5 yes, 1 no, 0 abstained.`);
-    expect(headlineOf(reader(), tables, row)).toBeUndefined();
+    expect(describeProposalState(reader(), row, tables)).toBe(state);
+    expect(describeProposalStatus(reader(), row, tables)).toBe(`${state}. 5 yes, 1 no, 0 abstained.`);
+    expect(proposalHeadlineOf(reader(), tables, row)).toBeUndefined();
   });
 
   test('is never "in force" for a statement', () => {
     const statement = drafted(undefined, 1, { ...text, measure: { kind: 'resolution' } });
     const { tables, row } = seen(statement, ...passed.slice(1), concluded);
-    expect(stateOf(reader(), row, tables)).toBe('Adopted as a statement');
-    expect(effectOf(reader(), tables, row).sentences).toEqual(['This is only a statement. Nothing will be enforced.']);
+    expect(describeProposalState(reader(), row, tables)).toBe('Adopted as a statement');
+    expect(describeProposalEffect(reader(), tables, row).sentences).toEqual([
+      'This is only a statement. Nothing will be enforced.',
+    ]);
   });
 
   test('of a failed vote says why, and for how long it can be disputed', () => {
@@ -201,11 +203,15 @@ describe('a proposal’s status', () => {
       data: { proposal: P, until, outcome: 'NoQuorum' },
     });
     const counted = 'Failed. Too few people voted. 1 yes, 0 no, 0 abstained.';
-    expect(headlineOf(reader(), tables, row)).toBeUndefined();
-    expect(lineOf(reader({ now: CLOSES }), row, tables)).toContain(`${counted} The vote can be disputed until`);
-    expect(lineOf(reader({ now: until }), row, tables)).toBe(counted);
+    expect(proposalHeadlineOf(reader(), tables, row)).toBeUndefined();
+    expect(describeProposalStatus(reader({ now: CLOSES }), row, tables)).toContain(
+      `${counted} The vote can be disputed until`,
+    );
+    expect(describeProposalStatus(reader({ now: until }), row, tables)).toBe(counted);
     // A charter without arbiters allows no disputes.
-    expect(lineOf(reader({ now: CLOSES }), { ...row, aftermath: { contest: { days: 2 } } }, tables)).toBe(counted);
+    expect(
+      describeProposalStatus(reader({ now: CLOSES }), { ...row, aftermath: { contest: { days: 2 } } }, tables),
+    ).toBe(counted);
   });
 });
 
@@ -213,7 +219,7 @@ test('a large town’s ballots are listed a hundred at a time', async () => {
   const members = Array.from({ length: 101 }, (_, n) => ({ person: `voter-${n + 1}`, name: `Voter ${n + 1}` }));
   const { tables, row } = seen(...inVoting, ...members.map(({ person }) => cast(person, 'yes')));
   const events = [{ type: 'MembersEntered', data: { members } }];
-  const { rows, next } = await ballotsOf(reader({ viewer: member, events }), tables, row);
+  const { rows, next } = await loadBallotsPage(reader({ viewer: member, events }), tables, row);
   expect(rows).toHaveLength(100);
   expect(next).toBe('voter-100');
 });

@@ -1,7 +1,7 @@
 // Sessions by browsers without script: a steward calls one, members come, and everybody reads what came of it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { communityView } from '#community';
-import { FilledSession, sessionOf } from '#governance/sessions/pages/calling.form.ts';
+import { FilledSession, toConveneSession } from '#governance/sessions/pages/calling.form.ts';
 import { Commons, type Person } from '../../../journeys/people.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 
@@ -234,7 +234,7 @@ describe('an emergency session', () => {
 describe('the time of a session', () => {
   const NOW = Date.parse('2147-03-01T12:00:30Z');
   const begins = (beginsAt?: string) =>
-    sessionOf(
+    toConveneSession(
       Object.assign(new FilledSession(), { kind: 'ordinary', title: 'Spring', place: 'Hall', beginsAt }),
       'Europe/Lisbon',
       NOW,

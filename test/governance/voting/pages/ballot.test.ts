@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, describe, expect, test } from '@jest/globals';
 import { sealBallot } from '#governance';
 import { seal, sealWith } from '#web/browser/seal.ts';
-import { choiceIn } from '#governance/voting/pages/choice.ts';
+import { encodeChoice } from '#governance/voting/pages/choice.ts';
 
 interface Vector {
   vote: string;
@@ -26,7 +26,7 @@ describe('a filled ballot says', () => {
     [{ method: 'ranked', rank: { a: '10', b: '9' } }, 'b>a'],
     [{}, ''],
   ])('%j: %s', (fields, choice) => {
-    expect(choiceIn(fields)).toBe(choice);
+    expect(encodeChoice(fields)).toBe(choice);
   });
 });
 

@@ -1,9 +1,9 @@
 // What anybody can check: how a vote was counted, and whether a receipt is genuine.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { renderToString } from 'preact-render-to-string';
-import { protocolStatus, type Certificate, type ProposalRow, type Recount } from '#governance';
+import { protocolStatusView, type Certificate, type ProposalRow, type Recount } from '#governance';
 import { CountPage } from '#governance/voting/pages/count.page.tsx';
-import { isCircle, pairsOf } from '#governance/voting/pages/count.ts';
+import { hasPreferenceCycle, compareOptionPairs } from '#governance/voting/pages/count.ts';
 import { passed, P } from '../../village.ts';
 import { Commons } from '../../../journeys/people.ts';
 import { recorded, type Past } from '../../../support/given.ts';
@@ -69,7 +69,7 @@ describe('a closed vote', () => {
 });
 
 test('a recount that differs from the announced result says so, with the figure that differs', () => {
-  const row = tablesAfter(protocolStatus, recorded(passed as Past[]) as never).proposal.get(P) as ProposalRow;
+  const row = tablesAfter(protocolStatusView, recorded(passed as Past[]) as never).proposal.get(P) as ProposalRow;
   const certificate = row.certificate as Certificate & { yes: number };
   const recount: Recount = {
     proposal: P,
@@ -94,7 +94,7 @@ test('options are compared in pairs, and a cycle is found', () => {
     paths: [],
     order,
   });
-  const plain = pairsOf(
+  const plain = compareOptionPairs(
     ranked([
       [0, 5, 6],
       [3, 0, 4],
@@ -106,11 +106,11 @@ test('options are compared in pairs, and a cycle is found', () => {
     { ahead: 'a', behind: 'c', votes: 6, against: 2 },
     { ahead: 'b', behind: 'c', votes: 4, against: 1 },
   ]);
-  expect(isCircle({ order }, plain)).toBe(false);
+  expect(hasPreferenceCycle({ order }, plain)).toBe(false);
   expect(
-    isCircle(
+    hasPreferenceCycle(
       { order },
-      pairsOf(
+      compareOptionPairs(
         ranked([
           [0, 7, 2],
           [1, 0, 6],

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { derivedId } from '#kernel';
 import { catalogue } from '#registry.ts';
-import { recordedOf } from '#runtime';
+import { toRecordedEvent } from '#runtime';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
@@ -46,7 +46,7 @@ async function opens(browser: Browser, fields: Record<string, string>): Promise<
 
 const formFor = (named: Record<string, string>) => `/cases/new?${new URLSearchParams(named).toString()}`;
 const logged = () =>
-  yard.service.service.stores.log.readAll(0, 10_000).flatMap((one) => recordedOf(catalogue, one) ?? []);
+  yard.service.service.stores.log.readAll(0, 10_000).flatMap((one) => toRecordedEvent(catalogue, one) ?? []);
 
 test('both sides are heard, and an upheld complaint leads a keeper to the correction', async () => {
   const named = await sale();

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { personNumbered, REGISTER_KEY } from '#community';
+import { personIdForNumber, REGISTER_KEY } from '#community';
 import { WORDS } from '#web/words';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { Commons, told, type Person } from '../../../journeys/people.ts';
@@ -183,7 +183,7 @@ describe('the operator', () => {
     const address = ((await register('1,Ola Berg', '2,Pia Lind')).location ?? '').replace('/persons', '');
     for (const steward of [oren, iva]) await steward.send(`${address}/confirmation`);
     await commons.place.passes({ seconds: 1 });
-    const ola = personNumbered(service().service.stores.secrets.key(REGISTER_KEY), '1');
+    const ola = personIdForNumber(service().service.stores.secrets.key(REGISTER_KEY), '1');
 
     expect(await erase('Ola', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining(`${ola} --yes`) });
     expect((await zara.open('/members')).text).toContain('Ola Berg');

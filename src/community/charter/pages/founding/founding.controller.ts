@@ -2,11 +2,11 @@
 // one accepts.
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { changed, foundingShown, INVITATION_KEY, joinPath } from '#community';
+import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath } from '#community';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '#community/commands';
 import {
   Acting,
-  checked,
+  createValidationPipe,
   Command,
   Commands,
   ForIdentified,
@@ -17,7 +17,7 @@ import {
   PublicUrl,
   Secrets,
   SeeOther,
-  typedIn,
+  submittedFieldsOf,
   type Html,
 } from '#http';
 import { defined, derivedId } from '#kernel';
@@ -27,12 +27,12 @@ import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { Begin, Begun, Forming, NothingYet, type Seat } from './founding.page.tsx';
+import { FoundingFormPage, FoundedPage, FormingPage, NoCommunityPage, type Seat } from './founding.page.tsx';
 import { PRESETS } from './presets.ts';
-import { reachedAt } from '#community/people/pages/reach.ts';
+import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 
 const PATH = '/founding';
-const validation = checked(FoundCommunity);
+const validation = createValidationPipe(FoundCommunity);
 
 @Controller()
 export class FoundingPages {
@@ -52,33 +52,33 @@ export class FoundingPages {
   async founding(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     const { founding } = visit.words;
     const title = founding.start;
-    const shown = foundingShown(visit.people, visit.viewer);
+    const shown = readFoundingProgress(visit.people, visit.viewer);
     if (shown)
       return this.pages.show(visit, {
         title: '',
         section: 'people',
         alone: true,
         scripts: ['share'],
-        main: Forming({ visit, shown, seats: this.seatsFor(visit) }),
+        main: FormingPage({ visit, shown, seats: this.seatsFor(visit) }),
       });
     const { founders = [] } = visit.community ?? {};
     if (visit.viewer.person !== undefined && founders.includes(visit.viewer.person))
       return this.pages.show(visit, {
         title: '',
         section: 'people',
-        main: Begun({ visit, founders: founders.length }),
+        main: FoundedPage({ visit, founders: founders.length }),
       });
     if (visit.community) return new SeeOther('/');
     if (visit.viewer.person === undefined)
       return this.pages.show(visit, {
         title: '',
-        main: NothingYet({ visit, isByAccount: this.account !== undefined }),
+        main: NoCommunityPage({ visit, isByAccount: this.account !== undefined }),
       });
     return this.pages.show(visit, {
       title,
       alone: true,
       scripts: ['zone'],
-      main: Begin({ visit, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone }),
+      main: FoundingFormPage({ visit, timeZone: Intl.DateTimeFormat().resolvedOptions().timeZone }),
     });
   }
 
@@ -91,7 +91,8 @@ export class FoundingPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const form = PRESETS.find(({ name }) => name === preset);
-    const chosen = form && changed(form.rules, readSettings(form, new Map(typedIn(request)), visit.say.language));
+    const chosen =
+      form && applyRulesChange(form.rules, readSettings(form, new Map(submittedFieldsOf(request)), visit.say.language));
     const rules = { ...chosen, ...defined({ publicity }) };
     await this.commands.run(await validation.transform({ ...fields, rules }, { type: 'custom' }), acting);
     // The author of the charter accepts it automatically.
@@ -117,13 +118,13 @@ export class FoundingPages {
     const { position } = await this.commands.run(new AcceptCharter(), acting);
     // Wait for the follow-up work: the last acceptance turns the founders into members.
     await this.obligations.settled(position);
-    await this.visits.shown(this.log.head());
+    await this.visits.waitForViews(this.log.head());
     return new SeeOther(PATH);
   }
 
   private seatsFor(visit: Visit): Seat[] {
-    const open = foundingShown(visit.people, visit.viewer)?.open ?? [];
-    const site = reachedAt(visit.origin, this.site);
+    const open = readFoundingProgress(visit.people, visit.viewer)?.open ?? [];
+    const site = shareableOriginOf(visit.origin, this.site);
     return open.map(({ invitation, expiresAt }) => ({
       invitation,
       expiresAt,

@@ -1,11 +1,11 @@
 // The founding pages: the form that starts a community, and its progress while founders are still missing.
 import type { FoundingShown } from '#community';
 import { labelsOf } from '../settings.tsx';
-import { Checkbox, Field, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { languages, nameOfLanguage, placeOf, timeZones } from '#web/kit/locales.ts';
-import { Written } from '#web/kit/written.tsx';
-import { LinkToHand } from '#community/people/pages/link.tsx';
+import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
+import { UserText } from '#web/kit/written.tsx';
+import { ShareableLink } from '#community/people/pages/link.tsx';
 import { Steps } from '#community/people/pages/steps.tsx';
 import { Presets } from './presets.page.tsx';
 import { PRESETS } from './presets.ts';
@@ -14,7 +14,7 @@ import { PublicityChoice } from './publicity.tsx';
 const FOUNDERS = 3;
 
 /** @param isByAccount whether people sign in through an external identity provider */
-export function NothingYet({ visit, isByAccount }: { readonly visit: Visit; readonly isByAccount: boolean }) {
+export function NoCommunityPage({ visit, isByAccount }: { readonly visit: Visit; readonly isByAccount: boolean }) {
   const { founding } = visit.words;
   return (
     <>
@@ -33,7 +33,7 @@ export function NothingYet({ visit, isByAccount }: { readonly visit: Visit; read
   );
 }
 
-export function Begin({ visit, timeZone }: { readonly visit: Visit; readonly timeZone: string }) {
+export function FoundingFormPage({ visit, timeZone }: { readonly visit: Visit; readonly timeZone: string }) {
   const { founding } = visit.words;
   const { language } = visit.say;
   const [before, after] = founding.rest(founding.few(FOUNDERS), nameOfLanguage(language));
@@ -49,7 +49,7 @@ export function Begin({ visit, timeZone }: { readonly visit: Visit; readonly tim
         <b>{founding.start}</b>
       </h1>
       <p class="big">{founding.yours}</p>
-      <Mend visit={visit} labels={Object.assign({}, labels, ...PRESETS.map((form) => labelsOf(visit, form)))} />
+      <ErrorSummary visit={visit} labels={Object.assign({}, labels, ...PRESETS.map((form) => labelsOf(visit, form)))} />
       <PostForm action="/founding">
         <Field visit={visit} name="name" label={labels.name} required />
         <Field
@@ -80,7 +80,7 @@ export function Begin({ visit, timeZone }: { readonly visit: Visit; readonly tim
         <details class="rest" open={visit.refused !== undefined}>
           <summary>
             {before}
-            <span data-place="">{placeOf(timeZone)}</span>
+            <span data-place="">{cityOfTimeZone(timeZone)}</span>
             {after}
           </summary>
           <Field
@@ -94,13 +94,19 @@ export function Begin({ visit, timeZone }: { readonly visit: Visit; readonly tim
             max={100}
             required
           />
-          <Select visit={visit} name="language" label={founding.language} value={language} options={languages()} />
+          <Select
+            visit={visit}
+            name="language"
+            label={founding.language}
+            value={language}
+            options={languageOptions()}
+          />
           <Select
             visit={visit}
             name="timeZone"
             label={founding.timeZone}
             value={timeZone}
-            options={timeZones(timeZone)}
+            options={timeZoneOptions(timeZone)}
           />
         </details>
         <div class="acts">
@@ -120,7 +126,7 @@ export interface Seat {
 }
 
 /** The first founder's list of invitations with their links. Only the first is expanded. */
-function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
+function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
   const subject = founding.subject(visit.community?.name ?? '');
@@ -131,7 +137,7 @@ function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readon
         const card = isOver ? (
           <p>{founding.isOver}</p>
         ) : (
-          <LinkToHand visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
+          <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
         );
         const again = (
           <PostForm action={`/founding/invitations/${invitation}/replacement`}>
@@ -163,7 +169,7 @@ function Seats({ visit, seats }: { readonly visit: Visit; readonly seats: readon
 }
 
 /** Shown once every founder has accepted, with the next steps. */
-export function Begun({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
+export function FoundedPage({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
   const { founding } = visit.words;
   const [all, begun] = founding.begun(founding.few(founders), visit.community?.name ?? '');
   return (
@@ -184,7 +190,7 @@ export function Begun({ visit, founders }: { readonly visit: Visit; readonly fou
   );
 }
 
-export function Forming({
+export function FormingPage({
   visit,
   shown,
   seats,
@@ -203,11 +209,11 @@ export function Forming({
       <h1>
         {needs} <b>{founders}</b>
       </h1>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {shown.isFounder && !hasAgreed && (
         <section class="yours">
           <h2>{founding.youToo}</h2>
-          <Written>“{charterText}”</Written>
+          <UserText>“{charterText}”</UserText>
           <p>
             <a href="/charter">{founding.readRules}</a>
           </p>
@@ -216,11 +222,11 @@ export function Forming({
           </PostForm>
         </section>
       )}
-      {seats.length > 0 && <Seats visit={visit} seats={seats} />}
+      {seats.length > 0 && <FounderInvitations visit={visit} seats={seats} />}
       {seats.length === 0 && hasAgreed && <p class="big">{founding.wait(founding.few(shown.seats))}</p>}
       {!shown.isFounder && (
         <>
-          <Written class="big">“{charterText}”</Written>
+          <UserText class="big">“{charterText}”</UserText>
           <p class="soft">{founding.visitor}</p>
         </>
       )}

@@ -1,6 +1,6 @@
 // The part of the founding form where founders choose a preset of voting rules.
 import { SettingFields } from '../settings.tsx';
-import { lasting } from '#web/kit/clause.ts';
+import { formatDuration } from '#web/kit/clause.ts';
 import { FieldGroup } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PRESETS } from './presets.ts';
@@ -21,7 +21,7 @@ export function Presets({ visit }: { readonly visit: Visit }) {
             <summary>{founding.adjust}</summary>
             <SettingFields visit={visit} form={form} />
             {form.rules.contest?.close && (
-              <p class="hint">{disputes.needsLongVote(lasting(visit, form.rules.contest.close))}</p>
+              <p class="hint">{disputes.needsLongVote(formatDuration(visit, form.rules.contest.close))}</p>
             )}
           </details>
         </div>

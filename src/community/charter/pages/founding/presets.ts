@@ -1,7 +1,7 @@
 // The two presets that founders choose between. Both differ from the API's defaults, which allow no emergency sessions.
 import { FOUNDING_RULES } from '#community';
 import type { RulesForm, Setting } from '../settings.tsx';
-import { USUAL_EMERGENCY } from '../usual.ts';
+import { USUAL_EMERGENCY } from '../suggested-rules.ts';
 
 /** The settings that founders can adjust on the form. Changing any other takes a vote. */
 const settings: readonly Setting[] = [

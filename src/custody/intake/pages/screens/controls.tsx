@@ -1,13 +1,13 @@
 // The yard's form controls, large enough for wet fingers.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import type { Screen, Voice } from './voice.ts';
-import type { Checked, Draft, Fields, Filled, Named } from './yard.ts';
+import type { Screen, YardFormats } from './formats.ts';
+import type { CheckResult, Draft, Fields, FilledForm, Named } from './yard.ts';
 
 export interface FormScreen extends Screen {
   readonly typed: Fields;
   /** Undefined when scripts are off. The form is then posted to the server. */
-  readonly save?: ((filled: Filled) => void) | undefined;
+  readonly save?: ((filled: FilledForm) => void) | undefined;
   /** True if the server rejected this form, so its errors are shown immediately. */
   readonly cameBack?: boolean;
 }
@@ -19,7 +19,7 @@ export interface Form {
   submit(event: Event): void;
 }
 
-export const checked = (faults: Fields, draft: Draft | undefined): Checked => ({
+export const toCheckResult = (faults: Fields, draft: Draft | undefined): CheckResult => ({
   faults,
   draft: Object.values(faults).some(Boolean) ? undefined : draft,
 });
@@ -28,7 +28,7 @@ export const checked = (faults: Fields, draft: Draft | undefined): Checked => ({
 const LONGEST_TEXT = 200;
 
 /** Validates a required text. Pass undefined if the form does not currently ask for it. */
-export function textFault({ words: { faults } }: Voice, text: string | undefined): string | undefined {
+export function validateText({ words: { faults } }: YardFormats, text: string | undefined): string | undefined {
   if (text === '') return faults.missing;
   return text !== undefined && text.length > LONGEST_TEXT ? faults.tooLong(LONGEST_TEXT) : undefined;
 }
@@ -37,7 +37,7 @@ export function textFault({ words: { faults } }: Voice, text: string | undefined
 export function useForm(
   { typed, save, cameBack }: FormScreen,
   withDefaults: (typed: Fields) => Fields,
-  check: (all: Fields) => Checked,
+  check: (all: Fields) => CheckResult,
 ): Form {
   const [own, setOwn] = useState(typed);
   const [attempts, setAttempts] = useState(cameBack ? 1 : 0);
@@ -63,19 +63,19 @@ interface Control {
   readonly children?: ComponentChildren;
 }
 
-const described = ({ faults }: Form, name: string) =>
+const ariaErrorProps = ({ faults }: Form, name: string) =>
   faults[name] ? { 'aria-invalid': true, 'aria-describedby': `${name}-fault` } : {};
 
-export const bound = (form: Form, name: string) => ({
+export const inputProps = (form: Form, name: string) => ({
   id: name,
   name,
   value: form.fields[name] ?? '',
   onInput: ({ currentTarget }: { readonly currentTarget: { readonly value: string } }) =>
     form.set({ [name]: currentTarget.value }),
-  ...described(form, name),
+  ...ariaErrorProps(form, name),
 });
 
-export const Fault = ({ form, name }: Pick<Control, 'form' | 'name'>) =>
+export const FieldError = ({ form, name }: Pick<Control, 'form' | 'name'>) =>
   form.faults[name] ? (
     <span class="err" id={`${name}-fault`}>
       {form.faults[name]}
@@ -87,27 +87,27 @@ export const fieldClass = ({ faults }: Form, name: string): string => (faults[na
 const Labelled = ({ form, name, label, children }: Control) => (
   <div class={fieldClass(form, name)}>
     <label for={name}>{label}</label>
-    <Fault form={form} name={name} />
+    <FieldError form={form} name={name} />
     {children}
   </div>
 );
 
-export const Text = ({ isNumber, ...control }: Control & { readonly isNumber?: boolean }) => (
+export const TextInput = ({ isNumber, ...control }: Control & { readonly isNumber?: boolean }) => (
   <Labelled {...control}>
     <input
       class="f"
-      {...bound(control.form, control.name)}
+      {...inputProps(control.form, control.name)}
       inputMode={isNumber ? 'decimal' : 'text'}
       autocomplete="off"
     />
   </Labelled>
 );
 
-export const options = (all: readonly Named[]) => all.map(({ id, name }) => <option value={id}>{name}</option>);
+export const renderOptions = (all: readonly Named[]) => all.map(({ id, name }) => <option value={id}>{name}</option>);
 
-export const Choice = ({ children, ...control }: Control) => (
+export const SelectInput = ({ children, ...control }: Control) => (
   <Labelled {...control}>
-    <select class="f" {...bound(control.form, control.name)}>
+    <select class="f" {...inputProps(control.form, control.name)}>
       {children}
     </select>
   </Labelled>
@@ -119,20 +119,20 @@ export function ChoiceOrNew({
   textName,
   say,
   ...control
-}: Control & { known: readonly Named[]; textName: string; say: Voice }) {
-  if (known.length === 0) return <Text {...control} name={textName} />;
+}: Control & { known: readonly Named[]; textName: string; say: YardFormats }) {
+  if (known.length === 0) return <TextInput {...control} name={textName} />;
   return (
     <div class="yard-or-new">
-      <Choice {...control}>
-        {options(known)}
+      <SelectInput {...control}>
+        {renderOptions(known)}
         <option value="">{say.words.takeIn.elsewhere}</option>
-      </Choice>
-      <Text form={control.form} name={textName} label={say.words.takeIn.itsName} />
+      </SelectInput>
+      <TextInput form={control.form} name={textName} label={say.words.takeIn.itsName} />
     </div>
   );
 }
 
-export function Tick({ form, name, label, value = 'yes' }: Control & { readonly value?: string }) {
+export function CheckboxInput({ form, name, label, value = 'yes' }: Control & { readonly value?: string }) {
   const isTicked = form.fields[name] === value;
   const toggle = () => form.set({ [name]: isTicked ? '' : value });
   return (
@@ -143,7 +143,7 @@ export function Tick({ form, name, label, value = 'yes' }: Control & { readonly 
         value={value}
         checked={isTicked}
         onChange={toggle}
-        {...described(form, name)}
+        {...ariaErrorProps(form, name)}
       />
       {label}
     </label>
@@ -151,32 +151,37 @@ export function Tick({ form, name, label, value = 'yes' }: Control & { readonly 
 }
 
 /** The field for backdating an entry. It starts collapsed unless filled in, and re-rendering does not reset that. */
-export function When({ form, summary, label, children }: Omit<Control, 'name'> & { readonly summary: string }) {
+export function BackdateInput({
+  form,
+  summary,
+  label,
+  children,
+}: Omit<Control, 'name'> & { readonly summary: string }) {
   const [startsOpen] = useState(Boolean(form.fields['when']));
   return (
     <details open={startsOpen}>
       <summary>{summary}</summary>
       <Labelled form={form} name="when" label={label}>
         {children}
-        <input class="f" type="datetime-local" {...bound(form, 'when')} />
+        <input class="f" type="datetime-local" {...inputProps(form, 'when')} />
       </Labelled>
     </details>
   );
 }
 
 /** The large amount field. `children` shows the unit. */
-export const Scale = ({ form, label, children }: Omit<Control, 'name'>) => (
+export const AmountInput = ({ form, label, children }: Omit<Control, 'name'>) => (
   <div class="yard-scale">
     <Labelled form={form} name="amount" label={label}>
       <div>
-        <input {...bound(form, 'amount')} inputMode="decimal" autocomplete="off" placeholder="0" />
+        <input {...inputProps(form, 'amount')} inputMode="decimal" autocomplete="off" placeholder="0" />
         {children}
       </div>
     </Labelled>
   </div>
 );
 
-export const Heading = ({ say, title }: { readonly say: Voice; readonly title: string }) => (
+export const Heading = ({ say, title }: { readonly say: YardFormats; readonly title: string }) => (
   <div class="yard-bar">
     <h1 tabindex={-1}>{title}</h1>
     <a href="/yard">{say.words.back}</a>

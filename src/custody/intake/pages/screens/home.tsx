@@ -13,7 +13,7 @@ const ICONS = {
   scan: 'M2 13V2h11M27 2h11v11M38 27v11H27M13 38H2V27M9 20h22',
 };
 
-const Act = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', string>>) => (
+const ActionTile = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', string>>) => (
   <a class="btn" href={href}>
     <svg viewBox="0 0 40 40" aria-hidden="true">
       <path d={icon} />
@@ -54,9 +54,9 @@ export function Home({
         {lead} <b>{point}</b>
       </h1>
       <div class="yard-acts">
-        <Act href="/yard/take-in" icon={ICONS.in} text={takeIn.title} />
-        <Act href="/yard/hand-over" icon={ICONS.out} text={offer.title} />
-        <Act href="/yard/scan" icon={ICONS.scan} text={scan.title} />
+        <ActionTile href="/yard/take-in" icon={ICONS.in} text={takeIn.title} />
+        <ActionTile href="/yard/hand-over" icon={ICONS.out} text={offer.title} />
+        <ActionTile href="/yard/scan" icon={ICONS.scan} text={scan.title} />
       </div>
       {offlineSince === undefined && <WaitingList waiting={waiting} />}
       <LotList

@@ -6,5 +6,5 @@ export * from './material-code.ts';
 export * from './sums.ts';
 export * from './take-in.form.ts';
 export * from './take-in.tsx';
-export * from './voice.ts';
+export * from './formats.ts';
 export * from './yard.ts';

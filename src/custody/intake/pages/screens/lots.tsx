@@ -1,11 +1,11 @@
 // Choosing a lot: from the list, or by its number.
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { matching } from '#engine/kernel/search';
+import { matchesSearch } from '#engine/kernel/search';
 import { Swatch } from '#web/kit/material.tsx';
 import { Heading } from './controls.tsx';
-import { isSome } from './sums.ts';
-import type { Screen } from './voice.ts';
+import { isAboveZero } from './sums.ts';
+import type { Screen } from './formats.ts';
 import type { YardLot, YardOffer } from './yard.ts';
 
 export interface Listing extends Screen {
@@ -50,14 +50,14 @@ export function FindLot({
   const { yard, say } = listing;
   const { lots: words } = say.words;
   const [search, setSearch] = useState(sought);
-  const isFound = matching(search);
+  const isFound = matchesSearch(search);
   const fits = (lot: YardLot) => {
     const material = yard.materials.find(({ id }) => id === lot.material);
     const number = [say.label(lot.id), lot.id.slice(0, 8)];
     return isFound([...number, say.what(lot), material?.wasteCode, lot.location].join(', '));
   };
   const arriving = yard.offers.filter((offer) => offer.mayAccept && fits(offer));
-  const held = yard.lots.filter((lot) => isSome(lot.quantity) && fits(lot));
+  const held = yard.lots.filter((lot) => isAboveZero(lot.quantity) && fits(lot));
   const nothing =
     search === '' ? (
       words.none

@@ -1,5 +1,5 @@
 // Derives a new material's code from its name. The phone and the server must derive the same code.
-import { codeOf } from '#web/kit/code.ts';
+import { slugify } from '#web/kit/slugify.ts';
 import type { Named } from './yard.ts';
 
 export const isSameName = (one: string, other: string): boolean =>
@@ -15,7 +15,7 @@ const checksum = (name: string): string =>
 export function materialCodeOf(name: string, catalogue: readonly Named[]): string {
   const known = catalogue.find((one) => isSameName(one.name, name));
   if (known) return known.id;
-  const code = codeOf(name);
+  const code = slugify(name);
   const isUsable = /[a-z]/.test(code) && !catalogue.some(({ id }) => id === code);
   return isUsable ? code : `${code || 'material'}-${checksum(name)}`;
 }

@@ -10,7 +10,7 @@ const IN_BASE: Readonly<Record<Unit, readonly [factor: number, base: Unit]>> = {
   H87: [1, 'H87'],
 };
 
-export const areAlike = (a: Unit, b: Unit): boolean => IN_BASE[a][1] === IN_BASE[b][1];
+export const areCompatibleUnits = (a: Unit, b: Unit): boolean => IN_BASE[a][1] === IN_BASE[b][1];
 
 function sum(a: Quantity, b: Quantity, sign: 1 | -1): Quantity {
   const amount = Number(a.amount) + (sign * Number(b.amount) * IN_BASE[b.unit][0]) / IN_BASE[a.unit][0];
@@ -19,5 +19,5 @@ function sum(a: Quantity, b: Quantity, sign: 1 | -1): Quantity {
 
 export const plus = (a: Quantity, b: Quantity): Quantity => sum(a, b, 1);
 export const minus = (a: Quantity, b: Quantity): Quantity => sum(a, b, -1);
-export const isSome = ({ amount }: Quantity): boolean => Number(amount) > 0;
-export const exceeds = (a: Quantity, b: Quantity): boolean => isSome(minus(a, b));
+export const isAboveZero = ({ amount }: Quantity): boolean => Number(amount) > 0;
+export const exceeds = (a: Quantity, b: Quantity): boolean => isAboveZero(minus(a, b));

@@ -1,9 +1,9 @@
 // Defaults and validation for the intake form.
-import { checked, textFault } from './controls.tsx';
+import { toCheckResult, validateText } from './controls.tsx';
 import { materialCodeOf } from './material-code.ts';
-import { areAlike, exceeds, isSome, minus } from './sums.ts';
-import type { Screen } from './voice.ts';
-import { NAMED_NOW, type Checked, type Draft, type Fields, type Yard, type YardLot } from './yard.ts';
+import { areCompatibleUnits, exceeds, isAboveZero, minus } from './sums.ts';
+import type { Screen } from './formats.ts';
+import { NEW_NAME_OPTION, type CheckResult, type Draft, type Fields, type Yard, type YardLot } from './yard.ts';
 
 export const INTAKE_UNITS = ['KGM', 'TNE', 'LTR', 'MTQ', 'H87'] as const;
 
@@ -22,23 +22,23 @@ export function heapsFor(yard: Yard, fields: Fields): readonly YardLot[] {
   const lots = yard.lots.filter(({ hold }) => !hold);
   if (!fields['material']) return lots.slice(0, FIRST_HEAPS);
   return lots.filter(
-    ({ material, quantity }) => material === fields['material'] && areAlike(quantity.unit, unitIn(fields)),
+    ({ material, quantity }) => material === fields['material'] && areCompatibleUnits(quantity.unit, unitIn(fields)),
   );
 }
 
 /**
  * Whether a load's custodian defaults to the party that runs its place. True for keepers, who act for every facility.
  */
-export const followsPlace = ({ custodians, owners }: Yard): boolean => custodians[0]?.id === owners[0]?.id;
+export const custodianFollowsPlace = ({ custodians, owners }: Yard): boolean => custodians[0]?.id === owners[0]?.id;
 
-function holderAt({ places, custodians, keeper }: Yard, place: string | undefined): string | undefined {
+function defaultCustodianAt({ places, custodians, keeper }: Yard, place: string | undefined): string | undefined {
   const host = places.find(({ id }) => id === place)?.party;
   return (custodians.find(({ id }) => id === host && id !== keeper.id) ?? custodians[0])?.id;
 }
 
 /** The chosen or newly named material. If the catalogue lacks it, the result includes the details for adding it. */
-function materialIn({ materials }: Yard, fields: Fields): Pick<Draft, 'material' | 'newMaterial'> {
-  if (fields['material'] !== NAMED_NOW) return { material: fields['material'] ?? '' };
+function readMaterialFields({ materials }: Yard, fields: Fields): Pick<Draft, 'material' | 'newMaterial'> {
+  if (fields['material'] !== NEW_NAME_OPTION) return { material: fields['material'] ?? '' };
   const name = fields['newMaterial']?.trim();
   if (!name) return { material: '' };
   const material = materialCodeOf(name, materials);
@@ -47,18 +47,18 @@ function materialIn({ materials }: Yard, fields: Fields): Pick<Draft, 'material'
 }
 
 /** Fills empty fields with the values used last time, except for the source, which changes from load to load. */
-export function asLastTime(yard: Yard, typed: Fields): Fields {
-  const isNew = typed['material'] === NAMED_NOW || yard.materials.length === 0;
+export function withIntakeDefaults(yard: Yard, typed: Fields): Fields {
+  const isNew = typed['material'] === NEW_NAME_OPTION || yard.materials.length === 0;
   const chosen =
     yard.materials.length === 1 ? yard.materials[0] : yard.materials.find(({ id }) => id === typed['material']);
   const material = isNew ? undefined : chosen;
-  const custodian = typed['custodian'] ?? (followsPlace(yard) ? '' : yard.custodians[0]?.id);
+  const custodian = typed['custodian'] ?? (custodianFollowsPlace(yard) ? '' : yard.custodians[0]?.id);
   const holder = custodian || yard.custodians[0]?.id;
   const placeOf = (host?: string) => yard.places.find(({ party }) => party === host)?.id;
   const place = placeOf(holder) ?? (holder === yard.keeper.id ? placeOf(yard.owners[0]?.id) : undefined);
   const source = yard.sources.length > 0 && !typed['newSource'] ? UNCHOSEN : '';
   const fields = { unit: material?.unit ?? 'KGM', source, place, custodian, owner: yard.owners[0]?.id, ...typed };
-  const code = isNew ? NAMED_NOW : material?.id;
+  const code = isNew ? NEW_NAME_OPTION : material?.id;
   const fitting = heapsFor(yard, { ...fields, material: code }).map(({ id }) => id);
   const into = [typed['into'], ...(material ? yard.heaps : [])].find(
     (id) => id === '' || (id !== undefined && fitting.includes(id)),
@@ -66,9 +66,9 @@ export function asLastTime(yard: Yard, typed: Fields): Fields {
   return { ...fields, material: code, into: into ?? '' };
 }
 
-export function weighing({ yard, say }: Screen, fields: Fields) {
+export function calculateWeights({ yard, say }: Screen, fields: Fields) {
   const unit = unitIn(fields);
-  const isWeighed = areAlike(unit, 'KGM');
+  const isWeighed = areCompatibleUnits(unit, 'KGM');
   const gross = say.read(fields['amount'], unit);
   const listed = yard.tares.find(({ id }) => id === fields['tare'])?.mass;
   const tare = isWeighed ? (fields['tare'] === 'other' ? say.read(fields['otherTare'], unit) : listed) : undefined;
@@ -77,15 +77,15 @@ export function weighing({ yard, say }: Screen, fields: Fields) {
   // The checkbox's value is the amount being confirmed, so changing the amount clears the confirmation.
   const question =
     net && limit && exceeds(net, limit.limit) ? { ...limit, answer: `${net.amount} ${unit}` } : undefined;
-  return { unit, isWeighed, gross, tare, net: net && isSome(net) ? net : undefined, question };
+  return { unit, isWeighed, gross, tare, net: net && isAboveZero(net) ? net : undefined, question };
 }
 
-export function checkIntake(screen: Screen, fields: Fields): Checked {
+export function checkIntake(screen: Screen, fields: Fields): CheckResult {
   const { yard, say } = screen;
   const { missing, choose, tareTooHeavy, unconfirmed } = say.words.faults;
-  const { unit, isWeighed, gross, tare, net, question } = weighing(screen, fields);
+  const { unit, isWeighed, gross, tare, net, question } = calculateWeights(screen, fields);
   const { into, place } = fields;
-  const { material, newMaterial } = materialIn(yard, fields);
+  const { material, newMaterial } = readMaterialFields(yard, fields);
   const heap = heapsFor(yard, fields).find(({ id }) => id === into);
   const provenance = fields['source'] || fields['newSource']?.trim();
   const newPlace = heap || place ? undefined : (fields['newPlace'] ?? '').trim();
@@ -93,17 +93,17 @@ export function checkIntake(screen: Screen, fields: Fields): Checked {
   const faults = {
     amount: gross ? (net ? undefined : tareTooHeavy) : say.noAmount(unit),
     confirmed: question && fields['confirmed'] !== question.answer ? unconfirmed : undefined,
-    newMaterial: textFault(say, newMaterial?.name),
-    ...(!material && (fields['material'] === NAMED_NOW ? { newMaterial: missing } : { material: choose })),
+    newMaterial: validateText(say, newMaterial?.name),
+    ...(!material && (fields['material'] === NEW_NAME_OPTION ? { newMaterial: missing } : { material: choose })),
     wasteCode: /^(\s*\d){6}\s*\*?$|^$/.test(newMaterial?.wasteCode ?? '') ? undefined : say.words.faults.wasteCode,
     source: provenance === UNCHOSEN ? choose : undefined,
-    newSource: fields['source'] ? undefined : textFault(say, provenance ?? ''),
+    newSource: fields['source'] ? undefined : validateText(say, provenance ?? ''),
     ...(lacksTare && (fields['tare'] === 'other' ? { otherTare: say.noAmount(unit) } : { tare: choose })),
     into: into && !heap ? say.words.faults.heap : undefined,
-    newPlace: textFault(say, newPlace),
+    newPlace: validateText(say, newPlace),
   };
   const owner = heap?.owner ?? fields['owner'];
-  const custodian = heap?.custodian ?? (fields['custodian'] || holderAt(yard, place));
+  const custodian = heap?.custodian ?? (fields['custodian'] || defaultCustodianAt(yard, place));
   const body = {
     material,
     quantity: gross,
@@ -115,7 +115,7 @@ export function checkIntake(screen: Screen, fields: Fields): Checked {
     ...(heap && { inCount: fields['inCount'] || 'ask' }),
     ...(!heap && place && { place }),
   };
-  return checked(
+  return toCheckResult(
     faults,
     net && {
       kind: 'intake',

@@ -1,46 +1,54 @@
 // The intake form: first the weight, then the material and its source. Other fields default to their last values.
 import type { ComponentChildren } from 'preact';
-import { patternOf } from '#web/kit/material.tsx';
+import { patternFillOf } from '#web/kit/material.tsx';
 import {
-  bound,
-  Choice,
+  inputProps,
+  SelectInput,
   ChoiceOrNew,
-  Fault,
+  FieldError,
   fieldClass,
   Heading,
-  options,
-  Scale,
+  renderOptions,
+  AmountInput,
   Submit,
-  Text,
-  Tick,
+  TextInput,
+  CheckboxInput,
   useForm,
-  When,
+  BackdateInput,
   type Form,
   type FormScreen,
 } from './controls.tsx';
-import { asLastTime, checkIntake, followsPlace, heapsFor, INTAKE_UNITS, UNCHOSEN, weighing } from './take-in.form.ts';
-import type { Screen } from './voice.ts';
-import { NAMED_NOW, type Named } from './yard.ts';
+import {
+  withIntakeDefaults,
+  checkIntake,
+  custodianFollowsPlace,
+  heapsFor,
+  INTAKE_UNITS,
+  UNCHOSEN,
+  calculateWeights,
+} from './take-in.form.ts';
+import type { Screen } from './formats.ts';
+import { NEW_NAME_OPTION, type Named } from './yard.ts';
 
-type Part = Screen & { readonly form: Form };
+type SectionProps = Screen & { readonly form: Form };
 
 const FIRST_MATERIALS = 6;
 
-const NewMaterial = ({ yard, say, form, label }: Part & { readonly label: string }) => (
+const NewMaterial = ({ yard, say, form, label }: SectionProps & { readonly label: string }) => (
   <div class="yard-new-material">
-    <Text form={form} name="newMaterial" label={label} />
+    <TextInput form={form} name="newMaterial" label={label} />
     {yard.protectedHint && <p class="hint">{yard.protectedHint}</p>}
-    <Text form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />
+    <TextInput form={form} name="wasteCode" label={say.words.takeIn.wasteCode} />
   </div>
 );
 
-function Materials({ yard, say, form }: Part) {
+function Materials({ yard, say, form }: SectionProps) {
   const { materials, mayAdd } = yard;
   const { takeIn: words } = say.words;
   if (materials.length === 0)
     return (
       <>
-        <input type="hidden" name="material" value={NAMED_NOW} />
+        <input type="hidden" name="material" value={NEW_NAME_OPTION} />
         <NewMaterial yard={yard} say={say} form={form} label={words.material} />
       </>
     );
@@ -48,7 +56,7 @@ function Materials({ yard, say, form }: Part) {
   const tile = ({ id, name }: Named) => (
     <label>
       <svg aria-hidden="true">
-        <rect width="100%" height="100%" fill={id === NAMED_NOW ? 'none' : patternOf(id)} />
+        <rect width="100%" height="100%" fill={id === NEW_NAME_OPTION ? 'none' : patternFillOf(id)} />
       </svg>
       <input
         type="radio"
@@ -61,12 +69,12 @@ function Materials({ yard, say, form }: Part) {
     </label>
   );
   const more = materials.slice(FIRST_MATERIALS);
-  const other = mayAdd ? [{ id: NAMED_NOW, name: words.otherMaterial }] : [];
+  const other = mayAdd ? [{ id: NEW_NAME_OPTION, name: words.otherMaterial }] : [];
   return (
     <fieldset class={fieldClass(form, 'material')}>
       <legend>
         {say.words.takeIn.material}
-        <Fault form={form} name="material" />
+        <FieldError form={form} name="material" />
       </legend>
       <div class="yard-tiles">
         {(more.length > 0 ? materials.slice(0, FIRST_MATERIALS) : [...materials, ...other]).map(tile)}
@@ -82,8 +90,8 @@ function Materials({ yard, say, form }: Part) {
   );
 }
 
-function Question({ yard, say, form }: Part) {
-  const { gross, question } = weighing({ yard, say }, form.fields);
+function ConfirmLargeAmount({ yard, say, form }: SectionProps) {
+  const { gross, question } = calculateWeights({ yard, say }, form.fields);
   const { takeIn: words } = say.words;
   if (!gross || !question) return null;
   return (
@@ -94,8 +102,8 @@ function Question({ yard, say, form }: Part) {
         {words.lookAgain}
       </p>
       <div class={form.faults['confirmed'] && 'bad'}>
-        <Fault form={form} name="confirmed" />
-        <Tick form={form} name="confirmed" value={question.answer} label={words.isRight(say.amount(gross))} />
+        <FieldError form={form} name="confirmed" />
+        <CheckboxInput form={form} name="confirmed" value={question.answer} label={words.isRight(say.amount(gross))} />
       </div>
     </div>
   );
@@ -109,43 +117,43 @@ const Tare = ({
   },
   form,
   unit,
-}: Part & { readonly unit: string }) => (
+}: SectionProps & { readonly unit: string }) => (
   <div class="yard-or-new">
-    <Choice form={form} name="tare" label={words.tare}>
+    <SelectInput form={form} name="tare" label={words.tare}>
       <option value="">{words.noTare}</option>
       {yard.tares.map(({ id, name, mass }) => (
         <option value={id}>{words.empty(name, amount(mass))}</option>
       ))}
       <option value="other">{words.otherTare}</option>
-    </Choice>
-    <Text form={form} name="otherTare" label={words.emptyWeight(unit)} isNumber />
+    </SelectInput>
+    <TextInput form={form} name="otherTare" label={words.emptyWeight(unit)} isNumber />
   </div>
 );
 
-function Destination({ yard, say, form }: Part) {
+function Destination({ yard, say, form }: SectionProps) {
   const { takeIn: words } = say.words;
   const heaps = heapsFor(yard, form.fields);
   return (
     <>
       {(heaps.length > 0 || form.faults['into']) && (
-        <Choice form={form} name="into" label={words.into}>
+        <SelectInput form={form} name="into" label={words.into}>
           <option value="">{words.newHeap}</option>
           {heaps.map((heap) => (
             <option value={heap.id}>{`${heap.location}: ${say.what(heap)} (${say.label(heap.id)})`}</option>
           ))}
-        </Choice>
+        </SelectInput>
       )}
       <div class="yard-new-heap">
         <ChoiceOrNew form={form} say={say} name="place" textName="newPlace" label={words.place} known={yard.places} />
         <details>
           <summary>{words.whose}</summary>
-          <Choice form={form} name="custodian" label={words.custodian}>
-            {followsPlace(yard) && <option value="">{words.placeHolder}</option>}
-            {options(yard.custodians)}
-          </Choice>
-          <Choice form={form} name="owner" label={words.owner}>
-            {options(yard.owners)}
-          </Choice>
+          <SelectInput form={form} name="custodian" label={words.custodian}>
+            {custodianFollowsPlace(yard) && <option value="">{words.placeHolder}</option>}
+            {renderOptions(yard.custodians)}
+          </SelectInput>
+          <SelectInput form={form} name="owner" label={words.owner}>
+            {renderOptions(yard.owners)}
+          </SelectInput>
         </details>
       </div>
     </>
@@ -158,10 +166,10 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
   const { takeIn: words } = say.words;
   const form = useForm(
     screen,
-    (typed) => (cameBack ? typed : asLastTime(yard, typed)),
+    (typed) => (cameBack ? typed : withIntakeDefaults(yard, typed)),
     (fields) => checkIntake(screen, fields),
   );
-  const { unit, isWeighed, net } = weighing(screen, form.fields);
+  const { unit, isWeighed, net } = calculateWeights(screen, form.fields);
   const { material } = form.fields;
   const part = { yard, say, form };
   const recent = yard.sources.map((name) => ({ id: name, name }));
@@ -178,24 +186,24 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
     <form method="post" action="/intakes" onSubmit={form.submit}>
       {heading}
       {children}
-      <Scale form={form} label={isWeighed ? say.words.scale : say.words.howMuch}>
-        <select {...bound(form, 'unit')} aria-label={words.unit}>
-          {options(INTAKE_UNITS.map((id) => ({ id, name: say.unit(id) })))}
+      <AmountInput form={form} label={isWeighed ? say.words.scale : say.words.howMuch}>
+        <select {...inputProps(form, 'unit')} aria-label={words.unit}>
+          {renderOptions(INTAKE_UNITS.map((id) => ({ id, name: say.unit(id) })))}
         </select>
-      </Scale>
+      </AmountInput>
       <div aria-live="polite">
-        <Question {...part} />
+        <ConfirmLargeAmount {...part} />
       </div>
       <Materials {...part} />
       <ChoiceOrNew form={form} say={say} name="source" textName="newSource" label={words.source} known={sources} />
       {isWeighed && <Tare {...part} unit={say.unit(unit)} />}
       <Destination {...part} />
-      <When form={form} summary={words.earlier} label={words.when}>
+      <BackdateInput form={form} summary={words.earlier} label={words.when}>
         <span class="hint">{words.whenHint}</span>
-      </When>
+      </BackdateInput>
       <Submit
         text={
-          screen.save && net && material && material !== NAMED_NOW
+          screen.save && net && material && material !== NEW_NAME_OPTION
             ? words.act(say.what({ quantity: net, material }))
             : words.title
         }

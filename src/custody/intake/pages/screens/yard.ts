@@ -31,9 +31,9 @@ export interface YardLot {
 }
 
 /** Used instead of a material's code or a party's id when the keeper types a new name. */
-export const NAMED_NOW = ':new';
+export const NEW_NAME_OPTION = ':new';
 
-export const BEGUN_BY = 'entry:';
+export const TEMPORARY_LOT_PREFIX = 'entry:';
 
 export interface YardOffer extends YardLot {
   readonly transfer: string;
@@ -121,7 +121,7 @@ export interface Draft {
 }
 
 /** The result of validating a form: its errors, and a draft if there are none. */
-export interface Checked {
+export interface CheckResult {
   readonly faults: Fields;
   readonly draft: Draft | undefined;
 }
@@ -159,13 +159,13 @@ interface Refused {
 
 export type Outcome = Recorded | Refused | { readonly state: 'needs-second' };
 
-export interface Filled {
+export interface FilledForm {
   readonly draft: Draft;
   readonly fields: Fields;
   readonly photo?: Blob | undefined;
 }
 
-export interface Entry extends Filled {
+export interface Entry extends FilledForm {
   /** The entry's position in the phone's queue. */
   readonly order: number;
   /** The entry's idempotency key. */

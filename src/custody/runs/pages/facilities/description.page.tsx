@@ -1,15 +1,15 @@
-import { FACILITY_TYPES, runRejections, statesAfter } from '../../index.ts';
+import { FACILITY_TYPES, runRejections, allowedNextStates } from '../../index.ts';
 import { inBaseUnit } from '#kernel';
 import { AmountField } from '#web/kit/amount.tsx';
-import { Editing, Saved } from '#web/kit/editing.tsx';
-import { Mend, PostForm, Select } from '#web/kit/form.tsx';
-import { byName } from '#web/kit/order.ts';
+import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { sortByName } from '#web/kit/order.ts';
 import { PlaceField } from '#custody/lots/pages/place-field.tsx';
-import { mayManage } from '../may.ts';
-import { catalogueOf, isTicked, materialName, NotYours } from '../shared.tsx';
-import type { FacilitySeen } from './facility.page.tsx';
+import { mayManageFacility } from '../permissions.ts';
+import { materialOptions, isTicked, materialName, NotAllowedNotice } from '../shared.tsx';
+import type { FacilityPageProps } from './facility.page.tsx';
 
-function Takes(seen: FacilitySeen) {
+function AcceptedMaterialsField(seen: FacilityPageProps) {
   const { visit, facility } = seen;
   const words = visit.words.custody.runs.facilities;
   const { takes = [] } = facility.description ?? {};
@@ -18,7 +18,7 @@ function Takes(seen: FacilitySeen) {
       <legend>{words.takes}</legend>
       <p class="hint">{words.takesHint}</p>
       <div class="ticks">
-        {catalogueOf(seen).map(([code, label]) => (
+        {materialOptions(seen).map(([code, label]) => (
           <label class="tick-box">
             <input
               type="checkbox"
@@ -33,7 +33,7 @@ function Takes(seen: FacilitySeen) {
   );
 }
 
-export function DescriptionPage(seen: FacilitySeen) {
+export function DescriptionPage(seen: FacilityPageProps) {
   const {
     visit,
     custody,
@@ -43,7 +43,7 @@ export function DescriptionPage(seen: FacilitySeen) {
   const { type, state, place, takes = [], capacity } = description ?? {};
   const isOurs = (party: string) => party === facility || (party === visit.community?.community && visit.viewer.member);
   const [own] = custody.place.scan({ party: facility });
-  const places = byName(custody.place.scan())
+  const places = sortByName(custody.place.scan())
     .filter(({ key, party }) => key === place || isOurs(party))
     .map((one) => [one.key, one.name] as const);
   return (
@@ -54,18 +54,18 @@ export function DescriptionPage(seen: FacilitySeen) {
       <h1>
         {words.edit}: <b>{name}</b>
       </h1>
-      <Mend visit={visit} labels={{ capacity: words.capacity, newPlace: words.place }} />
-      {!mayManage(visit, facility) ? (
-        <NotYours visit={visit} refusal={runRejections.MayNotManageFacility()} />
+      <ErrorSummary visit={visit} labels={{ capacity: words.capacity, newPlace: words.place }} />
+      {!mayManageFacility(visit, facility) ? (
+        <NotAllowedNotice visit={visit} refusal={runRejections.MayNotManageFacility()} />
       ) : (
         <PostForm action={visit.path} class="proposing">
-          <Editing visit={visit} saved={description}>
-            <Saved label={words.type} text={type && types[type]} />
-            <Saved label={words.state} text={state && states[state]} />
-            <Saved label={words.place} text={places.find(([key]) => key === place)?.[1]} />
-            <Saved label={words.capacity} text={capacity && visit.amount(capacity)} />
-            <Saved label={words.takes} text={visit.say.list(takes.map((code) => materialName(seen, code)))} />
-          </Editing>
+          <EditGuard visit={visit} saved={description}>
+            <SavedValue label={words.type} text={type && types[type]} />
+            <SavedValue label={words.state} text={state && states[state]} />
+            <SavedValue label={words.place} text={places.find(([key]) => key === place)?.[1]} />
+            <SavedValue label={words.capacity} text={capacity && visit.amount(capacity)} />
+            <SavedValue label={words.takes} text={visit.say.list(takes.map((code) => materialName(seen, code)))} />
+          </EditGuard>
           <Select
             visit={visit}
             name="type"
@@ -79,7 +79,7 @@ export function DescriptionPage(seen: FacilitySeen) {
             label={words.state}
             hint={words.stateHint}
             value={state ?? 'in-use'}
-            options={statesAfter(state).map((one) => [one, states[one]])}
+            options={allowedNextStates(state).map((one) => [one, states[one]])}
           />
           <PlaceField
             visit={visit}
@@ -95,7 +95,7 @@ export function DescriptionPage(seen: FacilitySeen) {
             hint={words.capacityHint}
             value={capacity && inBaseUnit(capacity).amount}
           />
-          <Takes {...seen} />
+          <AcceptedMaterialsField {...seen} />
           <div class="acts">
             <button class="btn">{words.save}</button>
           </div>

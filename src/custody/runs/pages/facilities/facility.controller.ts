@@ -1,23 +1,23 @@
 // Routes for facilities: their descriptions, stock and production runs.
 import { Controller } from '@nestjs/common';
-import { materialCustody } from '#custody';
-import { facilitiesShown, facilityById, production, RetireRecipe, runsShown } from '../../index.ts';
+import { materialCustodyView } from '#custody';
+import { listVisibleFacilities, facilityById, productionView, RetireRecipe, listVisibleRuns } from '../../index.ts';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
-import { byName } from '#web/kit/order.ts';
+import { sortByName } from '#web/kit/order.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { Adding } from '#custody/lots/pages/adding.ts';
+import { InlineRegistration } from '#custody/lots/pages/inline-registration.ts';
 import { DescriptionPage } from './description.page.tsx';
-import { descriptionOf, FilledFacility } from './facility.form.ts';
-import { FacilitiesPage, FacilityPage, type FacilitySeen } from './facility.page.tsx';
+import { toDescribeFacilityCommand, FilledFacility } from './facility.form.ts';
+import { FacilitiesPage, FacilityPage, type FacilityPageProps } from './facility.page.tsx';
 
-export async function facilitySeen(visit: Visit): Promise<FacilitySeen> {
+export async function loadFacilityPageData(visit: Visit): Promise<FacilityPageProps> {
   const id = visit.params['facility'] ?? '';
   const facility =
-    facilityById(await visit.read(production), visit.people, visit.viewer, id) ?? notFound('facility', id);
-  return { visit, facility, custody: await visit.read(materialCustody) };
+    facilityById(await visit.read(productionView), visit.people, visit.viewer, id) ?? notFound('facility', id);
+  return { visit, facility, custody: await visit.read(materialCustodyView) };
 }
 
 @Controller('facilities')
@@ -25,22 +25,22 @@ export class FacilityPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const facilities = byName(facilitiesShown(await visit.read(production), visit.people, visit.viewer));
-    const main = FacilitiesPage({ visit, facilities, custody: await visit.read(materialCustody) });
+    const facilities = sortByName(listVisibleFacilities(await visit.read(productionView), visit.people, visit.viewer));
+    const main = FacilitiesPage({ visit, facilities, custody: await visit.read(materialCustodyView) });
     return this.pages.show(visit, { title: visit.words.custody.runs.facilities.title, section: 'materials', main });
   }
 
   @Page(':facility')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const seen = await facilitySeen(visit);
+    const seen = await loadFacilityPageData(visit);
     const { facility, name } = seen.facility;
-    const runs = runsShown(
-      await visit.read(production),
+    const runs = listVisibleRuns(
+      await visit.read(productionView),
       visit.viewer,
       { facility },
       { after: visit.query['cursor'], limit: 20 },
@@ -50,7 +50,7 @@ export class FacilityPages {
 
   @Page(':facility/description')
   async description(@Visiting() visit: Visit): Promise<Html> {
-    const main = DescriptionPage(await facilitySeen(visit));
+    const main = DescriptionPage(await loadFacilityPageData(visit));
     return this.pages.show(visit, {
       title: visit.words.custody.runs.facilities.edit,
       section: 'materials',
@@ -67,10 +67,10 @@ export class FacilityPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { facility, place = facility } = filled;
-    const command = descriptionOf(visit, filled);
+    const command = toDescribeFacilityCommand(visit, filled);
     if (place !== facility)
-      Object.assign(command, { place: await this.adding.chosenPlace(visit, acting, { ...filled, place }, facility) });
-    const saved = (await facilitySeen(visit)).facility.description;
+      Object.assign(command, { place: await this.adding.resolvePlace(visit, acting, { ...filled, place }, facility) });
+    const saved = (await loadFacilityPageData(visit)).facility.description;
     return this.forms.edit(command, acting, `/facilities/${facility}`, { visit, saved });
   }
 

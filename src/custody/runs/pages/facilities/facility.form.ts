@@ -11,9 +11,9 @@ import {
 } from '../../index.ts';
 import { defined } from '#kernel';
 import { IsText, Optional } from '#validation';
-import { typedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
-import { IsIdOrNew } from '#custody/lots/pages/adding.ts';
+import { IsIdOrNew } from '#custody/lots/pages/inline-registration.ts';
 
 export class FilledFacility extends OnFacility {
   @IsIn(FACILITY_TYPES)
@@ -44,10 +44,10 @@ export class FilledFacility extends OnFacility {
 }
 
 /** Omits the place, which may have to be registered first. */
-export function descriptionOf(
+export function toDescribeFacilityCommand(
   visit: Visit,
   { facility, type, state, takes, capacity }: FilledFacility,
 ): DescribeFacility {
-  const mass = capacity === undefined ? undefined : typedQuantity(visit, 'capacity', capacity, 'KGM');
+  const mass = capacity === undefined ? undefined : parseTypedQuantity(visit, 'capacity', capacity, 'KGM');
   return Object.assign(new DescribeFacility(), defined({ facility, type, state, takes, capacity: mass }));
 }

@@ -1,41 +1,42 @@
-import { byMaterial, NO_MASS, totalMass, type Batch, type FacilityShown, type RunShown } from '../../index.ts';
+import { sumLinesByMaterial, NO_MASS, totalMass, type Batch, type FacilityShown, type RunShown } from '../../index.ts';
 import { compare, inBaseUnit, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
-import { stuffOf } from '#custody/lots/pages/naming.ts';
-import { mayKeepRecipes, mayManage, mayMove } from '../may.ts';
-import { amountsOf, Band, Nothing, Older, type Seen } from '../shared.tsx';
-import { stockFor, WaitingLoads } from './supply.page.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
+import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { mayEditRecipes, mayManageFacility, mayMove } from '../permissions.ts';
+import { describeAmounts, MassBar, EmptyListNotice, OlderLink, type ProductionPageProps } from '../shared.tsx';
+import { findSupplyLots, WaitingLoads } from './supply.page.tsx';
 
-export interface FacilitySeen extends Seen {
+export interface FacilityPageProps extends ProductionPageProps {
   readonly facility: FacilityShown;
 }
 
-const stockOf = ({ custody, facility }: FacilitySeen) =>
+const stockOf = ({ custody, facility }: FacilityPageProps) =>
   [...custody.holding.scan({ custodian: facility.facility })].map((row) => ({
     material: row.material,
     quantity: quantityOf(row),
     mass: massOf(quantityOf(row)) ?? NO_MASS,
   }));
 
-const canRun = ({ visit, facility }: FacilitySeen): boolean =>
+const canRun = ({ visit, facility }: FacilityPageProps): boolean =>
   mayMove(visit, facility.facility) && (facility.description?.state ?? 'in-use') === 'in-use';
 
-function summaryOf({ visit, custody, facility: { description, name } }: FacilitySeen): string {
+function summariseFacility({ visit, custody, facility: { description, name } }: FacilityPageProps): string {
   const { facilities, types, states } = visit.words.custody.runs;
   if (!description) return facilities.undescribed;
   const location = custody.place.get(description.place)?.name ?? description.location;
   return [types[description.type], states[description.state], ...(location === name ? [] : [location])].join(' · ');
 }
 
-function batchInWords(seen: Seen, { inputs, outputs, losses }: Batch): string {
-  const made = amountsOf(seen, byMaterial(outputs)) || seen.visit.say.list(losses.map(({ name }) => name));
-  return seen.visit.words.custody.runs.madeFrom(made, amountsOf(seen, byMaterial(inputs)));
+function batchInWords(seen: ProductionPageProps, { inputs, outputs, losses }: Batch): string {
+  const made =
+    describeAmounts(seen, sumLinesByMaterial(outputs)) || seen.visit.say.list(losses.map(({ name }) => name));
+  return seen.visit.words.custody.runs.madeFrom(made, describeAmounts(seen, sumLinesByMaterial(inputs)));
 }
 
-function Fill(seen: FacilitySeen) {
+function CapacityBar(seen: FacilityPageProps) {
   const {
     visit,
     facility: { description },
@@ -46,9 +47,9 @@ function Fill(seen: FacilitySeen) {
   const hasRoom = capacity && compare(held, capacity) <= 0;
   return (
     <>
-      <Band
+      <MassBar
         whole={hasRoom ? inBaseUnit(capacity) : held}
-        segments={stock.map(({ material, mass }) => ({ mass, fill: patternOf(material) }))}
+        segments={stock.map(({ material, mass }) => ({ mass, fill: patternFillOf(material) }))}
       />
       <p>
         {words.holds(visit.amount(held))}{' '}
@@ -58,7 +59,10 @@ function Fill(seen: FacilitySeen) {
   );
 }
 
-export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facilities: readonly FacilityShown[] }) {
+export function FacilitiesPage({
+  facilities,
+  ...seen
+}: ProductionPageProps & { readonly facilities: readonly FacilityShown[] }) {
   const { visit } = seen;
   const words = visit.words.custody.runs.facilities;
   return (
@@ -69,7 +73,7 @@ export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facili
       <h1>
         <b>{words.title}</b>
       </h1>
-      {facilities.length === 0 && <Nothing visit={visit} text={words.none} />}
+      {facilities.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
       {!visit.isPast && visit.viewer.roles.includes('steward') && (
         <p class="acts">
           <a class="btn" href="/parties/new-facility">
@@ -86,8 +90,8 @@ export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facili
             <h2>
               <a href={visit.to(`/facilities/${facility.facility}`)}>{facility.name}</a>
             </h2>
-            <p class="soft">{summaryOf({ ...seen, facility })}</p>
-            <Fill {...seen} facility={facility} />
+            <p class="soft">{summariseFacility({ ...seen, facility })}</p>
+            <CapacityBar {...seen} facility={facility} />
           </section>
         ))}
       </div>
@@ -99,7 +103,7 @@ export function FacilitiesPage({ facilities, ...seen }: Seen & { readonly facili
  * Shown only to members, who alone can use the yard. A facility without a place passes its own id, and gets a place on
  * its first intake.
  */
-export function TakeInHere({ visit, custody, facility: { facility } }: FacilitySeen) {
+export function TakeInHere({ visit, custody, facility: { facility } }: FacilityPageProps) {
   const [place] = custody.place.scan({ party: facility });
   const query = new URLSearchParams({ place: place?.key ?? facility, custodian: facility, into: '' });
   return visit.viewer.member ? (
@@ -109,7 +113,7 @@ export function TakeInHere({ visit, custody, facility: { facility } }: FacilityS
   ) : null;
 }
 
-function Recipes(seen: FacilitySeen) {
+function Recipes(seen: FacilityPageProps) {
   const {
     visit,
     facility: { facility, recipes },
@@ -126,7 +130,7 @@ function Recipes(seen: FacilitySeen) {
             <span>
               {batchInWords(seen, recipe)}. {words.allows(recipe.tolerance)}
             </span>
-            {mayKeepRecipes(visit, facility) && (
+            {mayEditRecipes(visit, facility) && (
               <PostForm action={`/facilities/${facility}/recipes/${recipe.recipe}/retirement`} class="acts">
                 {canRun(seen) && (
                   <a class="btn line" href={`/facilities/${facility}/runs/new?recipe=${recipe.recipe}`}>
@@ -143,7 +147,7 @@ function Recipes(seen: FacilitySeen) {
   );
 }
 
-function Runs({ runs, ...seen }: Seen & { readonly runs: Page<RunShown> }) {
+function Runs({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<RunShown> }) {
   const { visit } = seen;
   const { facilities: words, runStates } = visit.words.custody.runs;
   return (
@@ -161,19 +165,19 @@ function Runs({ runs, ...seen }: Seen & { readonly runs: Page<RunShown> }) {
           </li>
         ))}
       </ul>
-      <Older visit={visit} next={runs.next} />
+      <OlderLink visit={visit} next={runs.next} />
     </section>
   );
 }
 
-export function FacilityPage(seen: FacilitySeen & { readonly runs: Page<RunShown> }) {
+export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<RunShown> }) {
   const {
     visit,
     custody,
     facility: { facility, name, description },
   } = seen;
   const { facilities: words, form, supply, yields } = visit.words.custody.runs;
-  const takes = description?.takes?.map((code) => stuffOf(visit, custody, code));
+  const takes = description?.takes?.map((code) => materialInSentence(visit, custody, code));
   const stock = stockOf(seen);
   return (
     <>
@@ -185,22 +189,22 @@ export function FacilityPage(seen: FacilitySeen & { readonly runs: Page<RunShown
         <b>{name}</b>
       </h1>
       <p class="quote">
-        {summaryOf(seen)}. {takes ? words.takesOnly(visit.say.list(takes)) : words.takesAny}
+        {summariseFacility(seen)}. {takes ? words.takesOnly(visit.say.list(takes)) : words.takesAny}
       </p>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       <p class="acts">
         {canRun(seen) && (
           <a class="btn" href={`/facilities/${facility}/runs/new`}>
             {form.title}
           </a>
         )}
-        {canRun(seen) && stockFor(seen).length > 0 && (
+        {canRun(seen) && findSupplyLots(seen).length > 0 && (
           <a class="btn line" href={`/facilities/${facility}/runs/new?bring=yes`}>
             {supply.title}
           </a>
         )}
         {canRun(seen) && <TakeInHere {...seen} />}
-        {mayManage(visit, facility) && (
+        {mayManageFacility(visit, facility) && (
           <a class="btn line" href={`/facilities/${facility}/description`}>
             {words.edit}
           </a>
@@ -218,10 +222,10 @@ export function FacilityPage(seen: FacilitySeen & { readonly runs: Page<RunShown
       <WaitingLoads {...seen} />
       <section class="lead">
         <h2>{words.stock}</h2>
-        <Fill {...seen} />
+        <CapacityBar {...seen} />
         {stock.length > 0 && (
           <p>
-            <a href={visit.to(`/lots?custodian=${facility}`)}>{amountsOf(seen, stock)}</a>
+            <a href={visit.to(`/lots?custodian=${facility}`)}>{describeAmounts(seen, stock)}</a>
           </p>
         )}
       </section>

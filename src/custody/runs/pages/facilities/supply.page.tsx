@@ -1,36 +1,36 @@
 // Supplying a facility: the loads that await acceptance, and the form that moves community stock there.
 import { offersTo, type LotRow } from '#custody';
-import { turnedAway, type FacilityShown, type Recipe } from '../../index.ts';
+import { whyFacilityCannotTake, type FacilityShown, type Recipe } from '../../index.ts';
 import { massOf, quantityOf, type Quantity } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
-import { lotNumber, stuffOf, what } from '#custody/lots/pages/naming.ts';
-import { mayMove } from '../may.ts';
-import type { Seen } from '../shared.tsx';
+import { lotNumber, materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { mayMove } from '../permissions.ts';
+import type { ProductionPageProps } from '../shared.tsx';
 
-type AtFacility = Seen & { readonly facility: FacilityShown };
+type AtFacility = ProductionPageProps & { readonly facility: FacilityShown };
 
 /** Taken from both the oldest and the newest lots: a heap keeps its id, so it is often among the oldest. */
 const LOTS_LISTED = 100;
 const MOST_WAITING = 20;
 
 /** Weights are listed and typed in kilograms. */
-export const onTheScale = (lot: LotRow): Quantity => massOf(quantityOf(lot)) ?? quantityOf(lot);
+export const displayQuantityOf = (lot: LotRow): Quantity => massOf(quantityOf(lot)) ?? quantityOf(lot);
 
-export const canGoIn = (lot: LotRow, facility: FacilityShown, recipe: Recipe | undefined): boolean =>
+export const isUsableAsInput = (lot: LotRow, facility: FacilityShown, recipe: Recipe | undefined): boolean =>
   lot.transfer === null &&
   lot.container === null &&
-  !turnedAway(facility, lot.material) &&
+  !whyFacilityCannotTake(facility, lot.material) &&
   (recipe?.inputs.some(({ material }) => material === lot.material) ?? true);
 
 /** The community's lots that the reader could bring here. */
-export function stockFor({ visit, custody, facility }: AtFacility, recipe?: Recipe): LotRow[] {
+export function findSupplyLots({ visit, custody, facility }: AtFacility, recipe?: Recipe): LotRow[] {
   const custodian = visit.community?.community;
   if (custodian === undefined || !mayMove(visit, custodian)) return [];
   const search = { where: { custodian }, limit: LOTS_LISTED };
   const rows = [...custody.lot.list(search).rows, ...custody.lot.list({ ...search, order: 'newest' }).rows];
   return [...new Map(rows.map((row) => [row.key, row])).values()].filter(
-    (lot) => lot.inTrustFor === null && canGoIn(lot, facility, recipe),
+    (lot) => lot.inTrustFor === null && isUsableAsInput(lot, facility, recipe),
   );
 }
 
@@ -42,7 +42,10 @@ export function BringStock({
   const { visit, custody, facility } = seen;
   const { supply, fields } = visit.words.custody.runs;
   const label = (lot: LotRow): string => {
-    const held = visit.words.materials.of(exactAmount(visit, onTheScale(lot)), stuffOf(visit, custody, lot.material));
+    const held = visit.words.materials.of(
+      formatExactQuantity(visit, displayQuantityOf(lot)),
+      materialInSentence(visit, custody, lot.material),
+    );
     return `${lot.location}: ${held} (${lotNumber(lot.key)})`;
   };
   const options = lots.map((lot) => [lot.key, label(lot)] as const);
@@ -79,7 +82,7 @@ export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacil
         {offers.map((offer) => (
           <li>
             <a href={visit.to(`/lots/${offer.lot}`)}>
-              {supply.from(what(visit, custody, offer), visit.name(offer.from))}
+              {supply.from(describeMaterialAmount(visit, custody, offer), visit.name(offer.from))}
             </a>
           </li>
         ))}

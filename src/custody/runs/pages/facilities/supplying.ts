@@ -1,47 +1,48 @@
 // Moves community stock to a facility. A keeper acts for both sides, so one form offers the lot and accepts it.
 import { Injectable } from '@nestjs/common';
 import { AcceptOffer, OfferCustody } from '#custody/commands';
-import { anyLot, custodyRejections, materialCustody } from '#custody';
+import { findLotUnchecked, custodyRejections, materialCustodyView } from '#custody';
 import { runRejections } from '../../index.ts';
 import { Commands, Views, type Acting } from '#http';
 import { defined, derivedId, Rejection } from '#kernel';
-import { typedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
 import { Visits } from '#web/visits.ts';
-import { Adding } from '#custody/lots/pages/adding.ts';
-import { mayMove } from '../may.ts';
-import type { FacilitySeen } from './facility.page.tsx';
+import { InlineRegistration } from '#custody/lots/pages/inline-registration.ts';
+import { mayMove } from '../permissions.ts';
+import type { FacilityPageProps } from './facility.page.tsx';
 import type { FilledSupply } from './supply.form.ts';
-import { onTheScale } from './supply.page.tsx';
+import { displayQuantityOf } from './supply.page.tsx';
 
 @Injectable()
-export class Supplying {
+export class FacilitySupply {
   constructor(
     private readonly commands: Commands,
     private readonly views: Views,
     private readonly visits: Visits,
-    private readonly adding: Adding,
+    private readonly adding: InlineRegistration,
   ) {}
 
   /** If a protocol requires a second person or another role to accept, the offer stays open on the facility's pages. */
-  async bring(seen: FacilitySeen, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
+  async moveToFacility(seen: FacilityPageProps, { lot, amount }: FilledSupply, acting: Acting): Promise<void> {
     const { visit, custody } = seen;
     const { facility, name, description } = seen.facility;
     if (!mayMove(visit, facility)) throw runRejections.MayNotRun();
-    const row = anyLot(custody, lot);
+    const row = findLotUnchecked(custody, lot);
     if (!row) throw custodyRejections.NoSuchLot();
-    const quantity = amount === undefined ? undefined : typedQuantity(visit, 'amount', amount, onTheScale(row).unit);
+    const quantity =
+      amount === undefined ? undefined : parseTypedQuantity(visit, 'amount', amount, displayQuantityOf(row).unit);
     const offer = Object.assign(new OfferCustody(), { lot, to: facility, passes: 'custody', ...defined({ quantity }) });
     const offered = await this.commands.run(offer, acting);
-    await this.visits.shown(offered);
+    await this.visits.waitForViews(offered);
 
     const transfer = derivedId(acting.commandId);
-    const { tables } = await this.views.read(materialCustody, { waitFor: offered.position });
+    const { tables } = await this.views.read(materialCustodyView, { waitFor: offered.position });
     const [known] = tables.place.scan({ party: facility });
-    const place = description?.place ?? known?.key ?? (await this.adding.place(visit, acting, name, facility));
+    const place = description?.place ?? known?.key ?? (await this.adding.findOrAddPlace(visit, acting, name, facility));
     const acceptance = Object.assign(new AcceptOffer(), { lot: tables.transfer.get(transfer)?.lot, transfer, place });
     try {
       const commandId = derivedId(acting.commandId, 'acceptance');
-      await this.visits.shown(await this.commands.run(acceptance, { ...acting, commandId }));
+      await this.visits.waitForViews(await this.commands.run(acceptance, { ...acting, commandId }));
     } catch (error) {
       if (!(error instanceof Rejection) || error.name !== 'DeniedByProtocol') throw error;
     }

@@ -3,25 +3,32 @@ import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
 import { MOST_LINES, MOST_LOTS, runRejections, totalMass, type Line, type LotLine, type Recipe } from '../../index.ts';
 import { massOf, quantityOf, UNITS, type Quantity } from '#kernel';
-import { AmountField, exactAmount, unitName } from '#web/kit/amount.tsx';
-import { Earlier } from '#web/kit/earlier.tsx';
+import { AmountField, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
+import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayCatalogue } from '#custody/lots/pages/adding.ts';
-import { TakeInHere, type FacilitySeen } from '../facilities/facility.page.tsx';
-import { BringStock, canGoIn, stockFor, WaitingLoads } from '../facilities/supply.page.tsx';
-import { mayMove } from '../may.ts';
+import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
+import { TakeInHere, type FacilityPageProps } from '../facilities/facility.page.tsx';
+import { BringStock, isUsableAsInput, findSupplyLots, WaitingLoads } from '../facilities/supply.page.tsx';
+import { mayMove } from '../permissions.ts';
 import { lotNumber } from '../refusal.tsx';
-import { amountsOf, catalogueOf, isTicked, materialName, NotYours, type Seen } from '../shared.tsx';
-import type { RunSeen } from './run.page.tsx';
+import {
+  describeAmounts,
+  materialOptions,
+  isTicked,
+  materialName,
+  NotAllowedNotice,
+  type ProductionPageProps,
+} from '../shared.tsx';
+import type { RunPageProps } from './run.page.tsx';
 
-type NewRun = FacilitySeen & Pick<RunSeen, 'refusal'> & { readonly protectedHint: string | undefined };
+type NewRun = FacilityPageProps & Pick<RunPageProps, 'refusal'> & { readonly protectedHint: string | undefined };
 
 const SPARE_LINES = 7;
 const LOTS_SHOWN = 3;
 
 /** In a rejected form, a line that was filled in must stay expanded. */
-const isTyped = ({ refused }: Visit, at: string): boolean =>
+const isLineFilledIn = ({ refused }: Visit, at: string): boolean =>
   ['amount', 'mass', 'all:boolean'].some((field) => refused?.typed.get(`${at}.${field}`));
 
 interface LinesProps {
@@ -39,7 +46,7 @@ function Lines({ visit, list, known, line }: LinesProps) {
   const lines = names.map(line);
   const spare = (n: number): VNode | false =>
     n < lines.length && (
-      <details class="run-spare" open={names.slice(n).some((at) => isTyped(visit, at))}>
+      <details class="run-spare" open={names.slice(n).some((at) => isLineFilledIn(visit, at))}>
         <summary>{form.more[list]}</summary>
         {lines[n]}
         {spare(n + 1)}
@@ -54,11 +61,14 @@ function Lines({ visit, list, known, line }: LinesProps) {
   );
 }
 
-function proposal(visit: Visit, recipe: Recipe | undefined, amount: Quantity | undefined) {
+function renderRecipeHint(visit: Visit, recipe: Recipe | undefined, amount: Quantity | undefined) {
   if (!recipe || !amount) return null;
   return (
     <p class="hint">
-      {visit.words.custody.runs.form.proposes(exactAmount(visit, amount), exactAmount(visit, totalMass(recipe.inputs)))}
+      {visit.words.custody.runs.form.proposes(
+        formatExactQuantity(visit, amount),
+        formatExactQuantity(visit, totalMass(recipe.inputs)),
+      )}
     </p>
   );
 }
@@ -70,7 +80,7 @@ function Losses({
 }: {
   readonly visit: Visit;
   readonly recipe?: Recipe | undefined;
-  readonly run?: RunSeen['run'];
+  readonly run?: RunPageProps['run'];
 }) {
   const { fields, form } = visit.words.custody.runs;
   const losses = (run ?? recipe)?.losses ?? [];
@@ -85,7 +95,7 @@ function Losses({
         unit="KGM"
         value={run?.losses[n]?.mass.amount}
       />
-      {proposal(visit, recipe, losses[n]?.mass)}
+      {renderRecipeHint(visit, recipe, losses[n]?.mass)}
     </fieldset>
   );
   return <Lines visit={visit} list="losses" known={losses.length} line={line} />;
@@ -95,7 +105,7 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
   const { visit } = seen;
   const { fields, form } = visit.words.custody.runs;
   const { intake } = visit.words.custody;
-  const materials = [['', form.choose] as const, ...catalogueOf(seen)];
+  const materials = [['', form.choose] as const, ...materialOptions(seen)];
   const byRecipe = (at: string, { material, quantity }: Line) => (
     <fieldset class="run-line">
       <legend>
@@ -103,7 +113,7 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
       </legend>
       <input type="hidden" name={`${at}.material`} value={material} />
       <Amounts visit={visit} at={at} like={quantity} />
-      {proposal(visit, recipe, quantity)}
+      {renderRecipeHint(visit, recipe, quantity)}
     </fieldset>
   );
   const line = (at: string, n: number) =>
@@ -112,7 +122,7 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
     ) : (
       <fieldset class="run-line">
         <legend class="unseen">{form.product(n + 1)}</legend>
-        {mayCatalogue(visit) ? (
+        {mayEditCatalogue(visit) ? (
           <SelectOrNew
             {...{ visit, name: `${at}.material`, label: fields.material, options: materials }}
             other={intake.takeIn.otherMaterial}
@@ -167,7 +177,7 @@ function Amounts({
   );
 }
 
-function Input({ lot, ...seen }: Seen & { readonly lot: LotRow }) {
+function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: LotRow }) {
   const { visit } = seen;
   const owner = lot.owner !== visit.community?.community && ` · ${visit.name(lot.owner)}`;
   const all = `inputs.${lot.key}.all:boolean`;
@@ -183,7 +193,7 @@ function Input({ lot, ...seen }: Seen & { readonly lot: LotRow }) {
       <Amounts visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
       <label class="tick-box">
         <input type="checkbox" name={all} checked={isTicked(visit, all)} />
-        {visit.words.custody.runs.form.all(exactAmount(visit, quantityOf(lot)))}
+        {visit.words.custody.runs.form.all(formatExactQuantity(visit, quantityOf(lot)))}
       </label>
     </fieldset>
   );
@@ -194,16 +204,16 @@ function Inputs({
   lots,
   recipe,
   ...seen
-}: Seen & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
+}: ProductionPageProps & { readonly lots: readonly LotRow[]; readonly recipe: Recipe | undefined }) {
   const { visit } = seen;
   const { form, run } = visit.words.custody.runs;
   const oldest = lots.filter((lot) => lots.find(({ material }) => material === lot.material) === lot);
   const shown = lots.length <= LOTS_SHOWN ? lots : oldest.slice(0, recipe?.inputs.length ?? LOTS_SHOWN);
   const others = lots.filter((lot) => !shown.includes(lot));
   const materials = [...new Set(others.map(({ material }) => material))];
-  const lines = (of: readonly LotRow[]) => of.map((lot) => <Input {...seen} lot={lot} />);
+  const lines = (of: readonly LotRow[]) => of.map((lot) => <InputLotLine {...seen} lot={lot} />);
   const folded = (title: string, of: readonly LotRow[], content = lines(of)) => (
-    <details open={of.some(({ key }) => isTyped(visit, `inputs.${key}`))}>
+    <details open={of.some(({ key }) => isLineFilledIn(visit, `inputs.${key}`))}>
       <summary>
         {title} ({of.length})
       </summary>
@@ -218,7 +228,7 @@ function Inputs({
   return (
     <section>
       <h2>{run.inputs}</h2>
-      <p class="hint">{recipe ? form.takes(amountsOf(seen, recipe.inputs)) : form.inputsHint}</p>
+      <p class="hint">{recipe ? form.takes(describeAmounts(seen, recipe.inputs)) : form.inputsHint}</p>
       {lines(shown)}
       {others.length > 0 &&
         folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}
@@ -227,10 +237,10 @@ function Inputs({
 }
 
 /** The oldest lots at the facility that can be used as inputs. */
-function usableLots({ custody, facility }: FacilitySeen, recipe: Recipe | undefined): LotRow[] {
+function usableLots({ custody, facility }: FacilityPageProps, recipe: Recipe | undefined): LotRow[] {
   const lots: LotRow[] = [];
   for (const lot of custody.lot.scan({ custodian: facility.facility }))
-    if (canGoIn(lot, facility, recipe) && lots.push(lot) === MOST_LOTS) break;
+    if (isUsableAsInput(lot, facility, recipe) && lots.push(lot) === MOST_LOTS) break;
   return lots;
 }
 
@@ -239,10 +249,10 @@ function Supply({
   recipe,
   isEmpty,
   ...seen
-}: FacilitySeen & { readonly recipe: Recipe | undefined; readonly isEmpty: boolean }) {
+}: FacilityPageProps & { readonly recipe: Recipe | undefined; readonly isEmpty: boolean }) {
   const { refused, query, words } = seen.visit;
   const { form, supply } = words.custody.runs;
-  const stock = stockFor(seen, recipe);
+  const stock = findSupplyLots(seen, recipe);
   const bring = stock.length > 0 && <BringStock {...seen} lots={stock} recipe={recipe} />;
   if (!isEmpty)
     return (
@@ -285,7 +295,7 @@ export function NewRunPage(seen: NewRun) {
           <Inputs {...seen} lots={lots} recipe={recipe} />
           <Products {...seen} recipe={recipe} />
           <Losses visit={visit} recipe={recipe} />
-          <Earlier visit={visit} summary={form.earlier} label={fields.when} />
+          <BackdateField visit={visit} summary={form.earlier} label={fields.when} />
           <div class="acts">
             <button class="btn">{form.act}</button>
           </div>
@@ -312,12 +322,12 @@ export function NewRunPage(seen: NewRun) {
         </p>
       )}
       {refusal}
-      {mayMove(visit, facility) ? entry : <NotYours visit={visit} refusal={runRejections.MayNotRun()} />}
+      {mayMove(visit, facility) ? entry : <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />}
     </>
   );
 }
 
-export function RunCorrectionPage(seen: RunSeen) {
+export function RunCorrectionPage(seen: RunPageProps) {
   const { visit, run, refusal } = seen;
   const words = visit.words.custody.runs;
   const lotLine = (line: LotLine) => (
@@ -339,7 +349,7 @@ export function RunCorrectionPage(seen: RunSeen) {
       <p class="quote">{words.correction.hint}</p>
       {refusal}
       {!mayMove(visit, run.facility) ? (
-        <NotYours visit={visit} refusal={runRejections.MayNotRun()} />
+        <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />
       ) : (
         <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
           <section>

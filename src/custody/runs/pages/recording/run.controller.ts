@@ -1,12 +1,12 @@
 // Routes for production runs: recording, viewing, reviewing and correcting them.
 import { Controller } from '@nestjs/common';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import {
   AddRecipe,
-  byMaterial,
+  sumLinesByMaterial,
   ConfirmRunCorrection,
   DropRunCorrection,
-  production,
+  productionView,
   ReviewRun,
   runById,
   StrikeOutRun,
@@ -16,21 +16,34 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { Adding, catalogueIn } from '#custody/lots/pages/adding.ts';
-import { protectedHint } from '#custody/lots/pages/protected.ts';
-import { facilitySeen } from '../facilities/facility.controller.ts';
+import { InlineRegistration, loadCatalogue } from '#custody/lots/pages/inline-registration.ts';
+import { loadProtectedMaterialsHint } from '#custody/lots/pages/protected.ts';
+import { loadFacilityPageData } from '../facilities/facility.controller.ts';
 import { FilledSupply } from '../facilities/supply.form.ts';
-import { Supplying } from '../facilities/supplying.ts';
-import { refusalOf } from '../refusal.tsx';
+import { FacilitySupply } from '../facilities/supplying.ts';
+import { renderRunRejection } from '../refusal.tsx';
 import { NewRunPage, RunCorrectionPage } from './entry.page.tsx';
-import { correctionOf, FilledRecipe, FilledRun, FilledRunCorrection, newProducts, runOf } from './run.form.ts';
-import { RunPage, type RunSeen } from './run.page.tsx';
+import {
+  toCorrectRunCommand,
+  FilledRecipe,
+  FilledRun,
+  FilledRunCorrection,
+  newProductNames,
+  toRecordRunCommand,
+} from './run.form.ts';
+import { RunPage, type RunPageProps } from './run.page.tsx';
 
-async function runSeen(visit: Visit): Promise<RunSeen> {
+async function loadRunPageData(visit: Visit): Promise<RunPageProps> {
   const id = visit.params['run'] ?? '';
-  const tables = await visit.read(production);
+  const tables = await visit.read(productionView);
   const run = runById(tables, visit.viewer, id) ?? notFound('run', id);
-  return { visit, run, tables, custody: await visit.read(materialCustody), refusal: await refusalOf(visit) };
+  return {
+    visit,
+    run,
+    tables,
+    custody: await visit.read(materialCustodyView),
+    refusal: await renderRunRejection(visit),
+  };
 }
 
 @Controller()
@@ -38,16 +51,16 @@ export class RunPages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,
-    private readonly adding: Adding,
-    private readonly supplying: Supplying,
+    private readonly adding: InlineRegistration,
+    private readonly supplying: FacilitySupply,
   ) {}
 
   @Page('facilities/:facility/runs/new')
   async newRun(@Visiting() visit: Visit): Promise<Html> {
     const main = NewRunPage({
-      ...(await facilitySeen(visit)),
-      refusal: await refusalOf(visit),
-      protectedHint: await protectedHint(visit),
+      ...(await loadFacilityPageData(visit)),
+      refusal: await renderRunRejection(visit),
+      protectedHint: await loadProtectedMaterialsHint(visit),
     });
     return this.pages.show(visit, {
       title: visit.words.custody.runs.form.title,
@@ -64,8 +77,8 @@ export class RunPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const command = runOf(visit, filled, await catalogueIn(visit));
-    for (const name of newProducts(filled)) await this.adding.material(visit, acting, { name });
+    const command = toRecordRunCommand(visit, filled, await loadCatalogue(visit));
+    for (const name of newProductNames(filled)) await this.adding.findOrAddMaterial(visit, acting, { name });
     return this.forms.carryOut(command, acting, ({ id }) => `/runs/${id as string}`);
   }
 
@@ -77,7 +90,7 @@ export class RunPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { facility, recipe } = filled;
-    await this.supplying.bring(await facilitySeen(visit), filled, acting);
+    await this.supplying.moveToFacility(await loadFacilityPageData(visit), filled, acting);
     return new SeeOther(`/facilities/${facility}/runs/new${recipe ? `?recipe=${recipe}` : ''}`);
   }
 
@@ -86,7 +99,7 @@ export class RunPages {
     return this.pages.show(visit, {
       title: visit.words.custody.runs.run.title,
       section: 'materials',
-      main: RunPage(await runSeen(visit)),
+      main: RunPage(await loadRunPageData(visit)),
     });
   }
 
@@ -104,14 +117,21 @@ export class RunPages {
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
     const { facility, name, tolerance } = filled;
-    const { inputs, outputs, losses } = (await runSeen(visit)).run;
-    const recipe = { facility, name, tolerance, inputs: byMaterial(inputs), outputs: byMaterial(outputs), losses };
+    const { inputs, outputs, losses } = (await loadRunPageData(visit)).run;
+    const recipe = {
+      facility,
+      name,
+      tolerance,
+      inputs: sumLinesByMaterial(inputs),
+      outputs: sumLinesByMaterial(outputs),
+      losses,
+    };
     return this.forms.carryOut(Object.assign(new AddRecipe(), recipe), acting, `/facilities/${facility}`);
   }
 
   @Page('runs/:run/corrections/new')
   async correction(@Visiting() visit: Visit): Promise<Html> {
-    const main = RunCorrectionPage(await runSeen(visit));
+    const main = RunCorrectionPage(await loadRunPageData(visit));
     return this.pages.show(visit, {
       title: visit.words.custody.runs.correction.title,
       section: 'materials',
@@ -129,7 +149,7 @@ export class RunPages {
   ): Promise<SeeOther> {
     const { run, reason, strike } = filled;
     return this.forms.carryOut(
-      strike ? Object.assign(new StrikeOutRun(), { run, reason }) : correctionOf(visit, filled),
+      strike ? Object.assign(new StrikeOutRun(), { run, reason }) : toCorrectRunCommand(visit, filled),
       acting,
       `/runs/${run}`,
     );

@@ -8,16 +8,16 @@ import { edgeRejections } from '#http';
 import { defined, UNITS, type Unit } from '#kernel';
 import { materialCodeOf, type Named } from '#custody/intake/pages/screens';
 import { IsText, Optional } from '#validation';
-import { typedQuantity } from '#web/kit/amount.tsx';
-import { typedMoment } from '#web/kit/earlier.tsx';
-import { NEW } from '#web/kit/form.tsx';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import { parseTypedTime } from '#web/kit/backdate-field.tsx';
+import { NEW_OPTION } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
 class FilledLine {
   @Matches(/^[0-9a-f-]{1,36}$/)
   readonly key!: string;
 
-  @ValidateIf((_, value) => value !== undefined && value !== NEW)
+  @ValidateIf((_, value) => value !== undefined && value !== NEW_OPTION)
   @Matches(/^[a-z0-9-]{1,64}$/)
   readonly material?: string;
 
@@ -41,10 +41,11 @@ class FilledLine {
   readonly all?: boolean;
 }
 
-const listed = ({ value }: { readonly value: Readonly<Record<string, object>> }): FilledLine[] =>
+const toFilledLines = ({ value }: { readonly value: Readonly<Record<string, object>> }): FilledLine[] =>
   Object.entries(value).map(([key, line]) => plainToInstance(FilledLine, { ...line, key }));
 
-const Lines = (most: number) => applyDecorators(Transform(listed), ArrayMaxSize(most), ValidateNested({ each: true }));
+const Lines = (most: number) =>
+  applyDecorators(Transform(toFilledLines), ArrayMaxSize(most), ValidateNested({ each: true }));
 
 export class FilledRun extends OnFacility {
   @Optional()
@@ -83,58 +84,61 @@ export class FilledRecipe extends NamedRecipe {
   readonly run!: string;
 }
 
-function missing(property: string): never {
+function throwMissingField(property: string): never {
   throw edgeRejections.MalformedRequest({
     problems: [{ property, problem: `${property} is missing`, code: 'missing' }],
   });
 }
 
 /** A typed amount takes precedence over the "all of it" checkbox. */
-function amounts(visit: Visit, list: string, { key, amount, unit, mass, all }: FilledLine) {
+function parseLineAmounts(visit: Visit, list: string, { key, amount, unit, mass, all }: FilledLine) {
   const quantity =
-    all && amount === undefined ? undefined : typedQuantity(visit, `${list}.${key}.amount`, amount ?? '', unit);
+    all && amount === undefined ? undefined : parseTypedQuantity(visit, `${list}.${key}.amount`, amount ?? '', unit);
   const isWeighed = mass !== undefined && quantity?.amount !== '0';
-  return defined({ quantity, mass: isWeighed ? typedQuantity(visit, `${list}.${key}.mass`, mass, 'KGM') : undefined });
+  return defined({
+    quantity,
+    mass: isWeighed ? parseTypedQuantity(visit, `${list}.${key}.mass`, mass, 'KGM') : undefined,
+  });
 }
 
 const isFilled = ({ amount = '0', mass, all = false }: FilledLine): boolean =>
   amount !== '0' || mass !== undefined || all;
 
-const lossesOf = (visit: Visit, lines: readonly FilledLine[]) =>
+const parseLosses = (visit: Visit, lines: readonly FilledLine[]) =>
   lines.filter(isFilled).map(({ key, name, amount = '' }) => ({
-    name: name ?? missing(`losses.${key}.name`),
-    mass: typedQuantity(visit, `losses.${key}.amount`, amount, 'KGM'),
+    name: name ?? throwMissingField(`losses.${key}.name`),
+    mass: parseTypedQuantity(visit, `losses.${key}.amount`, amount, 'KGM'),
   }));
 
-const nameOfNew = ({ key, name }: FilledLine): string => name ?? missing(`outputs.${key}.name`);
+const requireProductName = ({ key, name }: FilledLine): string => name ?? throwMissingField(`outputs.${key}.name`);
 
 /** The names of the products that were typed in rather than chosen. */
-export const newProducts = ({ outputs }: FilledRun): string[] =>
-  outputs.filter((line) => isFilled(line) && line.material === NEW).map(nameOfNew);
+export const newProductNames = ({ outputs }: FilledRun): string[] =>
+  outputs.filter((line) => isFilled(line) && line.material === NEW_OPTION).map(requireProductName);
 
-export const runOf = (
+export const toRecordRunCommand = (
   visit: Visit,
   { facility, recipe, when, inputs, outputs, losses }: FilledRun,
   catalogue: readonly Named[],
 ): RecordRun =>
   Object.assign(new RecordRun(), {
     facility,
-    ...defined({ recipe, occurredAt: typedMoment(visit, when) }),
-    inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...amounts(visit, 'inputs', line) })),
+    ...defined({ recipe, occurredAt: parseTypedTime(visit, when) }),
+    inputs: inputs.filter(isFilled).map((line) => ({ lot: line.key, ...parseLineAmounts(visit, 'inputs', line) })),
     outputs: outputs.filter(isFilled).map((line) => ({
       material:
-        line.material === NEW
-          ? materialCodeOf(nameOfNew(line), catalogue)
-          : (line.material ?? missing(`outputs.${line.key}.material`)),
-      ...amounts(visit, 'outputs', { ...line, all: false }),
+        line.material === NEW_OPTION
+          ? materialCodeOf(requireProductName(line), catalogue)
+          : (line.material ?? throwMissingField(`outputs.${line.key}.material`)),
+      ...parseLineAmounts(visit, 'outputs', { ...line, all: false }),
     })),
-    losses: lossesOf(visit, losses),
+    losses: parseLosses(visit, losses),
   });
 
-export const correctionOf = (visit: Visit, { run, reason, lots, losses }: FilledRunCorrection): CorrectRun =>
+export const toCorrectRunCommand = (visit: Visit, { run, reason, lots, losses }: FilledRunCorrection): CorrectRun =>
   Object.assign(new CorrectRun(), {
     run,
     reason,
-    lots: lots.map((line) => ({ lot: line.key, ...amounts(visit, 'lots', { ...line, all: false }) })),
-    losses: lossesOf(visit, losses),
+    lots: lots.map((line) => ({ lot: line.key, ...parseLineAmounts(visit, 'lots', { ...line, all: false }) })),
+    losses: parseLosses(visit, losses),
   });

@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import {
-  byMaterial,
+  sumLinesByMaterial,
   proposedMass,
   totalMass,
   USUAL_TOLERANCE,
@@ -12,25 +12,27 @@ import {
   type RunShown,
 } from '../../index.ts';
 import { isPositive, massOf } from '#kernel';
-import { exactAmount } from '#web/kit/amount.tsx';
+import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
-import { MaterialPatterns, patternOf } from '#web/kit/material.tsx';
+import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayKeepRecipes, mayMove, maySecond } from '../may.ts';
+import { mayEditRecipes, mayMove, mayConfirmRun } from '../permissions.ts';
 import { lotNumber } from '../refusal.tsx';
-import { amountsOf, Band, materialName, type Seen } from '../shared.tsx';
+import { describeAmounts, MassBar, materialName, type ProductionPageProps } from '../shared.tsx';
 
-export interface RunSeen extends Seen {
+export interface RunPageProps extends ProductionPageProps {
   readonly run: RunShown;
   readonly tables: ProductionTables;
   readonly refusal: VNode | null;
 }
 
-const figureOf = (visit: Visit, { quantity, mass }: Line): string =>
-  massOf(quantity) ? exactAmount(visit, mass) : `${exactAmount(visit, quantity)}, ${exactAmount(visit, mass)}`;
+const formatLineAmount = (visit: Visit, { quantity, mass }: Line): string =>
+  massOf(quantity)
+    ? formatExactQuantity(visit, mass)
+    : `${formatExactQuantity(visit, quantity)}, ${formatExactQuantity(visit, mass)}`;
 
 /** Links from a product's lot page to the run that made it. */
-export function MadeIn({ visit, run }: Pick<RunSeen, 'visit' | 'run'>) {
+export function MadeIn({ visit, run }: Pick<RunPageProps, 'visit' | 'run'>) {
   return (
     <p>
       <a href={visit.to(`/runs/${run.run}`)}>{visit.words.custody.runs.run.madeIn}</a>
@@ -38,7 +40,7 @@ export function MadeIn({ visit, run }: Pick<RunSeen, 'visit' | 'run'>) {
   );
 }
 
-function Side({ side, ...seen }: RunSeen & { readonly side: 'inputs' | 'outputs' }) {
+function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | 'outputs' }) {
   const { visit, run } = seen;
   const { recipe } = run;
   const words = visit.words.custody.runs.run;
@@ -46,19 +48,19 @@ function Side({ side, ...seen }: RunSeen & { readonly side: 'inputs' | 'outputs'
   const unexplained =
     side === 'outputs' && isPositive(run.unexplained) ? [{ name: words.unexplained, mass: run.unexplained }] : [];
   const segments = [
-    ...byMaterial(run[side]).map(({ material, mass }) => ({ mass, fill: patternOf(material) })),
+    ...sumLinesByMaterial(run[side]).map(({ material, mass }) => ({ mass, fill: patternFillOf(material) })),
     ...losses.map(({ mass }) => ({ mass, class: 'f-marl' })),
     ...unexplained.map(({ mass }) => ({ mass, class: 'f-dulse' })),
   ];
   const proposed = recipe
-    ? byMaterial(recipe[side]).map(
+    ? sumLinesByMaterial(recipe[side]).map(
         ({ material }) => `${materialName(seen, material)} ${visit.amount(proposedMass(recipe, run, side, material))}`,
       )
     : [];
   return (
     <section>
       <h2>{words[side]}</h2>
-      <Band whole={totalMass(run.inputs)} segments={segments} />
+      <MassBar whole={totalMass(run.inputs)} segments={segments} />
       <table>
         <tbody>
           {run[side].map((line) => (
@@ -67,13 +69,13 @@ function Side({ side, ...seen }: RunSeen & { readonly side: 'inputs' | 'outputs'
                 <b>{materialName(seen, line.material)}</b>{' '}
                 <a href={visit.to(`/lots/${line.lot}`)}>{lotNumber(visit, line.lot)}</a>
               </th>
-              <td class="n">{figureOf(visit, line)}</td>
+              <td class="n">{formatLineAmount(visit, line)}</td>
             </tr>
           ))}
           {[...losses, ...unexplained].map(({ name, mass }) => (
             <tr>
               <th scope="row">{name}</th>
-              <td class="n">{exactAmount(visit, mass)}</td>
+              <td class="n">{formatExactQuantity(visit, mass)}</td>
             </tr>
           ))}
         </tbody>
@@ -83,7 +85,7 @@ function Side({ side, ...seen }: RunSeen & { readonly side: 'inputs' | 'outputs'
   );
 }
 
-function WaitingCorrection({ waiting, ...seen }: RunSeen & { readonly waiting: RunCorrection }) {
+function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiting: RunCorrection }) {
   const { visit, run } = seen;
   const {
     correction: words,
@@ -91,16 +93,16 @@ function WaitingCorrection({ waiting, ...seen }: RunSeen & { readonly waiting: R
   } = visit.words.custody.runs;
   const corrected = [...waiting.inputs, ...waiting.outputs];
   const named = (all: readonly Loss[]) =>
-    all.map(({ name, mass }) => `${name} ${exactAmount(visit, mass)}`).join(', ') || '–';
+    all.map(({ name, mass }) => `${name} ${formatExactQuantity(visit, mass)}`).join(', ') || '–';
   const changes = [
     ...[...run.inputs, ...run.outputs].map((line, n) => [
       materialName(seen, line.material),
-      figureOf(visit, line),
-      figureOf(visit, corrected[n] ?? line),
+      formatLineAmount(visit, line),
+      formatLineAmount(visit, corrected[n] ?? line),
     ]),
     [losses, named(run.losses), named(waiting.losses)],
   ].filter(([, before, after]) => before !== after);
-  const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, maySecond(visit, run)];
+  const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, mayConfirmRun(visit, run)];
   const mayDrop = isSecond || (!visit.isPast && waiting.by === visit.viewer.person);
   return (
     <section class={isSecond ? 'yours deed' : 'deed'}>
@@ -129,7 +131,7 @@ function WaitingCorrection({ waiting, ...seen }: RunSeen & { readonly waiting: R
   );
 }
 
-function Review({ visit, run }: RunSeen) {
+function Review({ visit, run }: RunPageProps) {
   const { run: words, fields } = visit.words.custody.runs;
   return (
     <PostForm action={`/runs/${run.run}/review`} class="yours deed">
@@ -142,7 +144,7 @@ function Review({ visit, run }: RunSeen) {
   );
 }
 
-function KeepAsRecipe({ visit, run }: RunSeen) {
+function KeepAsRecipe({ visit, run }: RunPageProps) {
   const { recipes: words, fields } = visit.words.custody.runs;
   return (
     <section class="fold">
@@ -171,7 +173,7 @@ function KeepAsRecipe({ visit, run }: RunSeen) {
   );
 }
 
-function History({ visit, run: { run }, tables }: RunSeen) {
+function History({ visit, run: { run }, tables }: RunPageProps) {
   const { acts, run: words } = visit.words.custody.runs;
   return (
     <section>
@@ -193,12 +195,12 @@ function History({ visit, run: { run }, tables }: RunSeen) {
   );
 }
 
-export function RunPage(seen: RunSeen) {
+export function RunPage(seen: RunPageProps) {
   const { visit, run, refusal } = seen;
   const { run: words, runStates, recipes, correction } = visit.words.custody.runs;
   const { state, waiting, recipe, facility } = run;
   const stands = state !== 'struck-out';
-  const made = amountsOf(seen, byMaterial(run.outputs)) || words.noProduct;
+  const made = describeAmounts(seen, sumLinesByMaterial(run.outputs)) || words.noProduct;
   return (
     <>
       <MaterialPatterns codes={[...run.inputs, ...run.outputs].map(({ material }) => material)} />
@@ -222,7 +224,7 @@ export function RunPage(seen: RunSeen) {
       )}
       {refusal}
       {waiting && <WaitingCorrection {...seen} waiting={waiting} />}
-      {!waiting && state === 'unusual' && maySecond(visit, run) && <Review {...seen} />}
+      {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <Review {...seen} />}
       {!waiting && stands && mayMove(visit, facility) && (
         <p class="acts">
           <a class="btn line" href={`/runs/${run.run}/corrections/new`}>
@@ -233,13 +235,13 @@ export function RunPage(seen: RunSeen) {
       <div class="two">
         {stands && (
           <div class="run-sides">
-            <Side {...seen} side="inputs" />
-            <Side {...seen} side="outputs" />
+            <RunSide {...seen} side="inputs" />
+            <RunSide {...seen} side="outputs" />
           </div>
         )}
         <div>
           <History {...seen} />
-          {stands && mayKeepRecipes(visit, facility) && <KeepAsRecipe {...seen} />}
+          {stands && mayEditRecipes(visit, facility) && <KeepAsRecipe {...seen} />}
         </div>
       </div>
     </>

@@ -2,18 +2,18 @@
 import { Controller } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
 import { OfferCustody } from '#custody/commands';
-import { materialCustody } from '#custody';
-import { deliveriesTo, yieldShares, type YieldsAsked } from '../../index.ts';
+import { materialCustodyView } from '#custody';
+import { deliveriesTo, yieldShares, type YieldsQuery } from '../../index.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Views, type Html, type SeeOther } from '#http';
 import { isUuid } from '#kernel';
 import { IsText } from '#validation';
 import { Forms } from '#web/forms.ts';
-import { typedQuantity } from '#web/kit/amount.tsx';
-import { membersNamed, partiesNamed } from '#web/kit/members.ts';
+import { parseTypedQuantity } from '#web/kit/amount.tsx';
+import { searchMembers, listActiveParties } from '#web/kit/members.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { refusalOf } from '../refusal.tsx';
+import { renderRunRejection } from '../refusal.tsx';
 import { accountName, AccountPage, YieldsPage } from './yields.page.tsx';
 
 class FilledClaim {
@@ -42,8 +42,8 @@ export class YieldPages {
   async all(@Visiting() visit: Visit): Promise<Html> {
     const main = YieldsPage({
       visit,
-      shares: await yieldShares(this.asked(visit)),
-      custody: await visit.read(materialCustody),
+      shares: await yieldShares(this.yieldsQuery(visit)),
+      custody: await visit.read(materialCustodyView),
     });
     return this.pages.show(visit, { title: visit.words.custody.runs.yields.title, section: 'materials', main });
   }
@@ -51,13 +51,20 @@ export class YieldPages {
   @Page(':account')
   async account(@Visiting() visit: Visit): Promise<Html> {
     const account = visit.params['account'] ?? '';
-    const shares = (await yieldShares(this.asked(visit))).filter((share) => share.account === account);
-    const deliveries = await deliveriesTo(this.asked(visit), account, { after: visit.query['cursor'], limit: 20 });
+    const shares = (await yieldShares(this.yieldsQuery(visit))).filter((share) => share.account === account);
+    const deliveries = await deliveriesTo(this.yieldsQuery(visit), account, {
+      after: visit.query['cursor'],
+      limit: 20,
+    });
     if (shares.length + deliveries.rows.length === 0 && !visit.people.party.get(account)) notFound('account', account);
     const chooses = !isUuid(account) && visit.viewer.roles.includes('keeper');
-    const named = chooses ? [...partiesNamed(visit, 'facility'), ...(await membersNamed(visit))] : [];
+    const named = chooses ? [...listActiveParties(visit, 'facility'), ...(await searchMembers(visit))] : [];
     const seen = { visit, account, shares, deliveries, recipients: named.map(({ id, name }) => [id, name] as const) };
-    const main = AccountPage({ ...seen, custody: await visit.read(materialCustody), refusal: await refusalOf(visit) });
+    const main = AccountPage({
+      ...seen,
+      custody: await visit.read(materialCustodyView),
+      refusal: await renderRunRejection(visit),
+    });
     return this.pages.show(visit, { title: accountName(visit, account), section: 'materials', main });
   }
 
@@ -68,7 +75,12 @@ export class YieldPages {
     @Acting() acting: Acting,
     @Visiting() visit: Visit,
   ): Promise<SeeOther> {
-    const offer = { lot, to, passes: 'ownership-and-custody', quantity: typedQuantity(visit, 'amount', amount, 'KGM') };
+    const offer = {
+      lot,
+      to,
+      passes: 'ownership-and-custody',
+      quantity: parseTypedQuantity(visit, 'amount', amount, 'KGM'),
+    };
     return this.forms.carryOut(
       Object.assign(new OfferCustody(), offer, isUuid(account) ? {} : { purpose: account }),
       acting,
@@ -76,7 +88,7 @@ export class YieldPages {
     );
   }
 
-  private asked({ viewer, community, position, now }: Visit): YieldsAsked {
+  private yieldsQuery({ viewer, community, position, now }: Visit): YieldsQuery {
     return { views: this.views, viewer, community: community?.community ?? '', position, now };
   }
 }

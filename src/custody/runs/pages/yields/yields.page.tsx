@@ -4,19 +4,26 @@ import type { Delivery, YieldShare } from '../../index.ts';
 import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AmountField } from '#web/kit/amount.tsx';
-import { lasting, materialWord, shareInWords } from '#web/kit/clause.ts';
+import { formatDuration, humaniseCode, shareInWords } from '#web/kit/clause.ts';
 import { PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { what } from '#custody/lots/pages/naming.ts';
-import { mayMove } from '../may.ts';
+import { describeMaterialAmount } from '#custody/lots/pages/naming.ts';
+import { mayMove } from '../permissions.ts';
 import { lotNumber } from '../refusal.tsx';
-import { amountsOf, Band, materialName, Nothing, Older, type Seen } from '../shared.tsx';
+import {
+  describeAmounts,
+  MassBar,
+  materialName,
+  EmptyListNotice,
+  OlderLink,
+  type ProductionPageProps,
+} from '../shared.tsx';
 
-interface SharesSeen extends Seen {
+interface YieldsPageProps extends ProductionPageProps {
   readonly shares: readonly YieldShare[];
 }
 
-interface AccountSeen extends SharesSeen {
+interface AccountPageProps extends YieldsPageProps {
   readonly account: string;
   readonly deliveries: Page<Delivery>;
   /** The parties that can receive material allocated to a purpose. */
@@ -25,13 +32,13 @@ interface AccountSeen extends SharesSeen {
 }
 
 export const accountName = (visit: Visit, account: string): string =>
-  isUuid(account) ? visit.name(account) : materialWord(account).replace(/^./, (letter) => letter.toUpperCase());
+  isUuid(account) ? visit.name(account) : humaniseCode(account).replace(/^./, (letter) => letter.toUpperCase());
 
 function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldShare }) {
   const words = visit.words.custody.runs.yields;
   return (
     <>
-      <Band
+      <MassBar
         whole={share.due}
         segments={[
           { mass: share.delivered, class: 'f-verdigris' },
@@ -58,7 +65,7 @@ function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldS
 function Pool({
   share: { materials, yielded, days, protocol, title },
   ...seen
-}: Seen & { readonly share: YieldShare }) {
+}: ProductionPageProps & { readonly share: YieldShare }) {
   const { visit } = seen;
   const words = visit.words.custody.runs.yields;
   return (
@@ -67,14 +74,14 @@ function Pool({
         {materials === 'all' ? words.everything : visit.say.list(materials.map((code) => materialName(seen, code)))}
       </h2>
       <p class="soft">
-        {words.pool(visit.amount(yielded), lasting(visit, { days }))}{' '}
+        {words.pool(visit.amount(yielded), formatDuration(visit, { days }))}{' '}
         <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
       </p>
     </>
   );
 }
 
-export function YieldsPage(seen: SharesSeen) {
+export function YieldsPage(seen: YieldsPageProps) {
   const { visit, shares } = seen;
   const words = visit.words.custody.runs.yields;
   const sameClause = ({ protocol, clause }: YieldShare) =>
@@ -84,7 +91,7 @@ export function YieldsPage(seen: SharesSeen) {
       <h1>
         {words.title}: <b>{words.headline}</b>
       </h1>
-      {shares.length === 0 && <Nothing visit={visit} text={words.none} />}
+      {shares.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
       {shares.length === 0 && visit.viewer.member && !visit.isPast && (
         <p class="acts">
           <a class="btn" href="/proposals/new?rule=allocation">
@@ -112,7 +119,7 @@ export function YieldsPage(seen: SharesSeen) {
 }
 
 /** The community's lots that could be used to deliver the rest of a share. */
-function availableLots({ visit, custody, shares }: AccountSeen): LotRow[] {
+function availableLots({ visit, custody, shares }: AccountPageProps): LotRow[] {
   if (!visit.viewer.member || !visit.community) return [];
   const owner = visit.community.community;
   const open = shares.filter(({ left }) => isPositive(left)).map(({ materials }) => materials);
@@ -124,12 +131,12 @@ function availableLots({ visit, custody, shares }: AccountSeen): LotRow[] {
     .filter((lot) => lot.transfer === null && lot.container === null && massOf(quantityOf(lot)));
 }
 
-function Claim(seen: AccountSeen) {
+function ClaimForm(seen: AccountPageProps) {
   const { visit, custody, account } = seen;
   const { yields: words, fields } = visit.words.custody.runs;
   const lots = availableLots(seen);
   const inHand = lots.filter(({ owner, custodian }) => mayMove(visit, owner) && mayMove(visit, custodian));
-  const label = (lot: LotRow) => `${what(visit, custody, lot)}, ${lotNumber(visit, lot.key)}`;
+  const label = (lot: LotRow) => `${describeMaterialAmount(visit, custody, lot)}, ${lotNumber(visit, lot.key)}`;
   if (lots.length === 0) return null;
   return inHand.length === 0 ? (
     <section>
@@ -169,7 +176,7 @@ function Claim(seen: AccountSeen) {
   );
 }
 
-export function AccountPage(seen: AccountSeen) {
+export function AccountPage(seen: AccountPageProps) {
   const { visit, account, shares, deliveries, refusal } = seen;
   const words = visit.words.custody.runs.yields;
   return (
@@ -181,7 +188,7 @@ export function AccountPage(seen: AccountSeen) {
         {words.account}: <b>{accountName(visit, account)}</b>
       </h1>
       {refusal}
-      {shares.length === 0 && <Nothing visit={visit} text={words.noShare} />}
+      {shares.length === 0 && <EmptyListNotice visit={visit} text={words.noShare} />}
       {shares.map((share) => (
         <section class="lead">
           <Pool {...seen} share={share} />
@@ -195,16 +202,16 @@ export function AccountPage(seen: AccountSeen) {
           <ul class="news">
             {deliveries.rows.map((delivery) => (
               <li>
-                <a href={visit.to(`/lots/${delivery.lot}`)}>{amountsOf(seen, [delivery])}</a>
+                <a href={visit.to(`/lots/${delivery.lot}`)}>{describeAmounts(seen, [delivery])}</a>
                 <span class={delivery.state === 'claimed' ? 'wait' : undefined}>
                   {words[delivery.state]} · {visit.say.dayAndTime(delivery.at)}
                 </span>
               </li>
             ))}
           </ul>
-          <Older visit={visit} next={deliveries.next} />
+          <OlderLink visit={visit} next={deliveries.next} />
         </section>
-        <Claim {...seen} />
+        <ClaimForm {...seen} />
       </div>
     </>
   );

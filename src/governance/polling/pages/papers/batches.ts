@@ -1,16 +1,16 @@
 // The batches of papers at a station: those that two officers have agreed on, and those still being counted.
-import { defenceLog, evidenceOnFile, type EvidenceRow } from '#defence/defence-log';
-import { pollingView, presentVote, type CorrectionShown, type PapersSaying } from '#governance';
+import { defenceLogView, findEvidence, type EvidenceRow } from '#defence/defence-log';
+import { pollingView, currentVoteKey, type CorrectionShown, type PaperCount } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import type { AtStation } from './station.ts';
 
-export interface BatchSeen {
+export interface BatchOnPage {
   readonly code: string;
   readonly agreed?: {
     readonly officers: readonly string[];
     readonly papers: number;
     /** null in a secret vote. */
-    readonly counted: readonly PapersSaying[] | null;
+    readonly counted: readonly PaperCount[] | null;
     readonly invalid: number;
     readonly drawn: number;
     readonly corrections: readonly CorrectionShown[];
@@ -22,19 +22,19 @@ export interface BatchSeen {
   readonly scan?: string;
 }
 
-export async function batchesOf(visit: Visit, { row, station }: AtStation): Promise<BatchSeen[]> {
+export async function batchesOf(visit: Visit, { row, station }: AtStation): Promise<BatchOnPage[]> {
   const { batch, counting } = await visit.read(pollingView);
-  const defence = await visit.read(defenceLog);
-  const vote = presentVote(row);
-  const batches = new Map<string, BatchSeen>();
+  const defence = await visit.read(defenceLogView);
+  const vote = currentVoteKey(row);
+  const batches = new Map<string, BatchOnPage>();
   for (const one of batch.scan({ vote }))
     if (one.station === station.code)
       batches.set(one.batch, {
         code: one.batch,
-        agreed: one as NonNullable<BatchSeen['agreed']>,
+        agreed: one as NonNullable<BatchOnPage['agreed']>,
         enteredBy: [],
         scan: one.scan,
-        scanFile: evidenceOnFile(defence, visit.viewer, one.scan),
+        scanFile: findEvidence(defence, visit.viewer, one.scan),
       });
   for (const { station: at, batch: code, officers, scan } of station.isMine ? counting.scan({ vote }) : [])
     if (at === station.code)
@@ -43,7 +43,7 @@ export async function batchesOf(visit: Visit, { row, station }: AtStation): Prom
 }
 
 /** Batches are numbered, so that two officers who start on the same bundle give it the same code. */
-export function nextBatch(batches: readonly BatchSeen[]): string {
+export function nextBatchCode(batches: readonly BatchOnPage[]): string {
   const taken = new Set(batches.map(({ code }) => code));
   let number = 1;
   while (taken.has(String(number))) number += 1;
@@ -54,5 +54,5 @@ export function nextBatch(batches: readonly BatchSeen[]): string {
  * Whether another officer has already provided the scan. Two counts match only if they name the same scan, so the
  * second officer reuses it.
  */
-export const isScanSettled = ({ viewer }: Visit, { enteredBy }: BatchSeen): boolean =>
+export const isScanSettled = ({ viewer }: Visit, { enteredBy }: BatchOnPage): boolean =>
   enteredBy.some((officer) => officer !== viewer.person);

@@ -1,10 +1,10 @@
 // Lists and labels the answers that a ballot paper can give.
 import {
   ABSTAIN,
-  approvedIn,
+  parseApprovals,
   CHOICES,
-  groupsOf,
-  isBetweenOptions,
+  parseRanking,
+  isElectionVote,
   NONE,
   STATUS_QUO,
   type Choice,
@@ -14,28 +14,28 @@ import {
 import type { Visit } from '#web/visit.ts';
 
 export const electionOf = (row: ProposalRow): ChooseOne | undefined =>
-  isBetweenOptions(row) ? (row.measure as ChooseOne) : undefined;
+  isElectionVote(row) ? (row.measure as ChooseOne) : undefined;
 
 /** Answers that name no option, such as abstaining. Each has its own field on the count form. */
-export function plainChoices(election: ChooseOne | undefined): readonly string[] {
+export function choicesWithoutOption(election: ChooseOne | undefined): readonly string[] {
   if (!election) return CHOICES;
   return election.method === 'approval' ? [NONE, ABSTAIN] : [ABSTAIN];
 }
 
 /** The options that can be ticked or ranked. */
-export const optionsOf = ({ method, options }: ChooseOne): string[] => [
+export const markableOptionsOf = ({ method, options }: ChooseOne): string[] => [
   ...options.map(({ option }) => option),
   ...(method === 'ranked' ? [STATUS_QUO] : []),
 ];
 
-export function choiceInWords({ words, say }: Visit, election: ChooseOne | undefined, choice: string): string {
+export function describePaperChoice({ words, say }: Visit, election: ChooseOne | undefined, choice: string): string {
   if (!election || choice === ABSTAIN) return words.decisions.choice[choice as Choice];
   if (choice === NONE) return words.polling.count.noneTicked;
   const titleOf = (code: string): string =>
     election.options.find(({ option }) => option === code)?.title ?? words.decisions.statusQuo;
   return election.method === 'approval'
-    ? say.list(approvedIn(choice).map(titleOf))
-    : groupsOf(choice)
+    ? say.list(parseApprovals(choice).map(titleOf))
+    : parseRanking(choice)
         .map((group) => group.map(titleOf).join(' = '))
         .join(' › ');
 }

@@ -7,39 +7,39 @@ import { CorrectBatch, EnterBatch } from '#governance/commands';
 import { pollingRejections } from '#governance';
 import {
   Acting,
-  checked,
+  createValidationPipe,
   ForLinkedPersons,
   SeeOther,
   SentFile,
   takeForm,
-  typedIn,
+  submittedFieldsOf,
   type FileContent,
   type Html,
 } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import type { Typed } from '#web/command-form/fields.tsx';
+import type { TypedValues } from '#web/command-form/fields.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { batchesOf, isScanSettled, type BatchSeen } from './batches.ts';
+import { batchesOf, isScanSettled, type BatchOnPage } from './batches.ts';
 import { electionOf } from './choices.ts';
-import { countIn, pilesIn } from './count.form.ts';
-import { CountPage, MORE_PILES } from './count.page.tsx';
-import { phaseOf, theStation } from './station.ts';
+import { parsePaperCount, countPiles } from './count.form.ts';
+import { BatchCountPage, MORE_PILES } from './count.page.tsx';
+import { pollingPhaseOf, loadStationSubject } from './station.ts';
 
 const PILES_AT_A_TIME = 3;
-const [asCount, asCorrection] = [checked(EnterBatch), checked(CorrectBatch)];
+const [asCount, asCorrection] = [createValidationPipe(EnterBatch), createValidationPipe(CorrectBatch)];
 
 /**
  * Loads the batch named in the URL, which may be a new one.
  * @throws Rejection unless the reader is an officer of the station
  */
-async function theBatch(visit: Visit) {
-  const at = await theStation(visit);
+async function loadBatch(visit: Visit) {
+  const at = await loadStationSubject(visit);
   if (!at.station.isMine) throw pollingRejections.NotAnOfficer();
   const { batch: code = '' } = visit.params;
-  const batch: BatchSeen = (await batchesOf(visit, at)).find((one) => one.code === code) ?? { code, enteredBy: [] };
+  const batch: BatchOnPage = (await batchesOf(visit, at)).find((one) => one.code === code) ?? { code, enteredBy: [] };
   return { at, batch, isCorrection: visit.path.endsWith(`/batches/${code}/correction`) };
 }
 
@@ -94,39 +94,40 @@ export class BatchPages {
     return this.submit(visit, request, file, acting);
   }
 
-  private async show(visit: Visit, sent: Typed | undefined = visit.refused?.typed): Promise<Html | SeeOther> {
+  private async show(visit: Visit, sent: TypedValues | undefined = visit.refused?.typed): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    if (visit.isPast) return new SeeOther(visit.to((await theStation(visit)).href));
-    const { at, batch, isCorrection } = await theBatch(visit);
+    if (visit.isPast) return new SeeOther(visit.to((await loadStationSubject(visit)).href));
+    const { at, batch, isCorrection } = await loadBatch(visit);
     // A submitted form is always shown again rather than redirected, so that nothing typed is lost.
-    if (!sent && (phaseOf(at.row) !== 'counting' || isCorrection !== (batch.agreed !== undefined)))
+    if (!sent && (pollingPhaseOf(at.row) !== 'counting' || isCorrection !== (batch.agreed !== undefined)))
       return new SeeOther(at.href);
     const typed = sent ?? new Map<string, string>();
-    const piles = pilesIn(typed) + (!sent || typed.has(MORE_PILES) ? PILES_AT_A_TIME : 0);
+    const piles = countPiles(typed) + (!sent || typed.has(MORE_PILES) ? PILES_AT_A_TIME : 0);
     return this.pages.show(visit, {
       title: visit.words.polling.count.title(batch.code),
       section: 'decisions',
       alone: true,
-      main: CountPage({ visit, typed, at, batch, isCorrection, piles }),
+      main: BatchCountPage({ visit, typed, at, batch, isCorrection, piles }),
     });
   }
 
   private async submit(visit: Visit, request: FastifyRequest, file: FileContent | undefined, acting: Acting) {
-    const { at, batch, isCorrection } = await theBatch(visit);
-    const uploaded = file && (at.row.privacy === 'secret' ? await hashOf(file) : await this.filed(file, acting, visit));
+    const { at, batch, isCorrection } = await loadBatch(visit);
+    const uploaded =
+      file && (at.row.privacy === 'secret' ? await hashOf(file) : await this.storeScan(file, acting, visit));
     // Keep the scan's hash in the form, so that the officer need not upload it again if the form is refused.
-    if (uploaded) takeForm(request, [...typedIn(request), ['scan', uploaded]]);
-    const typed = new Map(typedIn(request).filter(([name, value]) => name !== 'scan' || value !== ''));
+    if (uploaded) takeForm(request, [...submittedFieldsOf(request), ['scan', uploaded]]);
+    const typed = new Map(submittedFieldsOf(request).filter(([name, value]) => name !== 'scan' || value !== ''));
     if (typed.has(MORE_PILES)) return this.show(visit, typed);
     const scan = isScanSettled(visit, batch) ? batch.scan : (typed.get('scan') ?? batch.scan);
-    const body = { ...visit.params, ...countIn(visit, typed, electionOf(at.row)), scan };
+    const body = { ...visit.params, ...parsePaperCount(visit, typed, electionOf(at.row)), scan };
     const command = isCorrection
       ? await asCorrection.transform({ ...body, reason: typed.get('reason') || undefined }, { type: 'custom' })
       : await asCount.transform(body, { type: 'custom' });
     return this.forms.carryOut(command as EnterBatch, acting, at.href);
   }
 
-  private async filed(file: FileContent, acting: Acting, { viewer }: Visit): Promise<string | undefined> {
+  private async storeScan(file: FileContent, acting: Acting, { viewer }: Visit): Promise<string | undefined> {
     try {
       return (await this.evidence.file(file, { ...acting, commandId: derivedId(acting.commandId, 'scan') }, viewer))
         .hash;

@@ -1,12 +1,12 @@
 // The form for one officer's count of a batch. It starts empty and never shows the other officer's figures.
 import type { ChooseOne } from '#governance';
-import type { Typed } from '#web/command-form/fields.tsx';
+import type { TypedValues } from '#web/command-form/fields.tsx';
 import { FileField } from '#web/kit/file.tsx';
-import { Checkbox, Field, FieldGroup, Mend, PostForm, Select } from '#web/kit/form.tsx';
+import { Checkbox, Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Heading } from '../heading.tsx';
-import { isScanSettled, type BatchSeen } from './batches.ts';
-import { choiceInWords, electionOf, optionsOf, plainChoices } from './choices.ts';
+import { SubpageHeading } from '../heading.tsx';
+import { isScanSettled, type BatchOnPage } from './batches.ts';
+import { describePaperChoice, electionOf, markableOptionsOf, choicesWithoutOption } from './choices.ts';
 import { choiceField, optionField, pileField } from './count.form.ts';
 import type { AtStation } from './station.ts';
 
@@ -15,17 +15,17 @@ export const MORE_PILES = 'more-piles';
 
 interface Filled {
   readonly visit: Visit;
-  readonly typed: Typed;
+  readonly typed: TypedValues;
 }
 
 interface Props extends Filled {
   readonly at: AtStation;
-  readonly batch: BatchSeen;
+  readonly batch: BatchOnPage;
   readonly isCorrection: boolean;
   readonly piles: number;
 }
 
-const Papers = ({
+const PaperCountField = ({
   typed,
   ...field
 }: Filled & { readonly name: string; readonly label: string; readonly hint?: string }) => (
@@ -34,7 +34,7 @@ const Papers = ({
 
 function Pile({ visit, typed, election, pile }: Filled & { readonly election: ChooseOne; readonly pile: number }) {
   const { count } = visit.words.polling;
-  const options = optionsOf(election);
+  const options = markableOptionsOf(election);
   const places = [['', '–'] as const, ...options.map((_, i) => [String(i + 1), String(i + 1)] as const)];
   return (
     <section>
@@ -45,7 +45,7 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
         hint={count.pileHint[election.method]}
       >
         {options.map((option) => {
-          const field = { visit, name: optionField(pile, option), label: choiceInWords(visit, election, option) };
+          const field = { visit, name: optionField(pile, option), label: describePaperChoice(visit, election, option) };
           return election.method === 'approval' ? (
             <Checkbox {...field} checked={typed.has(field.name)} />
           ) : (
@@ -53,13 +53,13 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
           );
         })}
       </FieldGroup>
-      <Papers visit={visit} typed={typed} name={pileField(pile)} label={count.inPile} />
+      <PaperCountField visit={visit} typed={typed} name={pileField(pile)} label={count.inPile} />
     </section>
   );
 }
 
 /** The file field must come last, because the server does not read fields that follow a file. */
-function Scan({ visit, typed, at, batch }: Props) {
+function ScanField({ visit, typed, at, batch }: Props) {
   const { count } = visit.words.polling;
   if (isScanSettled(visit, batch)) return <p class="soft rest">{count.scanSettled}</p>;
   const kept = typed.get('scan');
@@ -76,12 +76,12 @@ function Scan({ visit, typed, at, batch }: Props) {
   );
 }
 
-export function CountPage(props: Props) {
+export function BatchCountPage(props: Props) {
   const { visit, typed, at, batch, isCorrection } = props;
   const { count } = visit.words.polling;
   const election = electionOf(at.row);
-  const plain = plainChoices(election).map(
-    (choice) => [choiceField(choice), choiceInWords(visit, election, choice)] as const,
+  const plain = choicesWithoutOption(election).map(
+    (choice) => [choiceField(choice), describePaperChoice(visit, election, choice)] as const,
   );
   const piles = Array.from({ length: election ? props.piles : 0 }, (_, pile) => pile);
   const labels = Object.fromEntries([
@@ -91,12 +91,12 @@ export function CountPage(props: Props) {
   ]);
   return (
     <div class="slim procedure">
-      <Heading visit={visit} of={at} title={(isCorrection ? count.correctionTitle : count.title)(batch.code)} />
+      <SubpageHeading visit={visit} of={at} title={(isCorrection ? count.correctionTitle : count.title)(batch.code)} />
       <p>
         {isCorrection ? count.correctionHow : count.how(batch.code)} {election && count.sort}
       </p>
       <PostForm action={visit.path} enctype="multipart/form-data">
-        <Mend visit={visit} labels={labels} />
+        <ErrorSummary visit={visit} labels={labels} />
         <div class="figures">
           {election && piles.map((pile) => <Pile visit={visit} typed={typed} election={election} pile={pile} />)}
           {election && (
@@ -105,10 +105,10 @@ export function CountPage(props: Props) {
             </button>
           )}
           {plain.map(([name, label]) => (
-            <Papers visit={visit} typed={typed} name={name} label={label} />
+            <PaperCountField visit={visit} typed={typed} name={name} label={label} />
           ))}
-          <Papers visit={visit} typed={typed} name="invalid" label={count.invalid} hint={count.invalidHint} />
-          <Papers
+          <PaperCountField visit={visit} typed={typed} name="invalid" label={count.invalid} hint={count.invalidHint} />
+          <PaperCountField
             visit={visit}
             typed={typed}
             name="drawn"
@@ -119,7 +119,7 @@ export function CountPage(props: Props) {
         {isCorrection && (
           <Field visit={visit} name="reason" label={count.reason} value={typed.get('reason')} rows={2} required />
         )}
-        <Scan {...props} />
+        <ScanField {...props} />
         <p class="consequence">{count.consequence}</p>
         <div class="acts">
           <button class="btn">{count.submit}</button>

@@ -1,8 +1,8 @@
 // An officer's screen while the polls are open: find the next voter, and confirm what the other officer has marked.
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FindForm } from '../find.tsx';
-import { MOST_FOUND, type Desk, type Voter } from './desk.ts';
+import { PeopleSearchForm } from '../find.tsx';
+import { MAX_VOTERS_FOUND, type Desk, type Voter } from './desk.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -10,7 +10,7 @@ interface Props {
   readonly href: string;
 }
 
-function stateInWords(visit: Visit, { state }: Voter): string | undefined {
+function describeVoterState(visit: Visit, { state }: Voter): string | undefined {
   const { desk } = visit.words.polling;
   switch (state.is) {
     case 'expected':
@@ -28,7 +28,7 @@ function stateInWords(visit: Visit, { state }: Voter): string | undefined {
   }
 }
 
-function VoterActs({ visit, href, voter: { id, state } }: Props & { readonly voter: Voter }) {
+function VoterActions({ visit, href, voter: { id, state } }: Props & { readonly voter: Voter }) {
   const { desk } = visit.words.polling;
   const [mark, removal] = [`${href}/voters/${id}`, `${href}/voters/${id}/removal`];
   // Screen readers list buttons out of context, so each button must name its voter.
@@ -68,9 +68,9 @@ const Voters = ({ visit, href, voters }: Props & { readonly voters: readonly Vot
       <li>
         <div>
           <b id={`voter-${voter.id}`}>{visit.name(voter.id)}</b>
-          <span>{stateInWords(visit, voter)}</span>
+          <span>{describeVoterState(visit, voter)}</span>
         </div>
-        <VoterActs visit={visit} href={href} voter={voter} />
+        <VoterActions visit={visit} href={href} voter={voter} />
       </li>
     ))}
   </ul>
@@ -90,11 +90,11 @@ export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }
         </section>
       )}
       <section>
-        <FindForm
+        <PeopleSearchForm
           visit={visit}
           label={words.search}
           found={found.length}
-          most={search === '' ? Infinity : MOST_FOUND}
+          most={search === '' ? Infinity : MAX_VOTERS_FOUND}
         />
         {hasNamesakes && <p>{words.namesakes}</p>}
         <Voters visit={visit} href={href} voters={found} />

@@ -1,15 +1,21 @@
 // Loads the data for an officer's desk while the polls are open: search results, and marks that need confirming.
-import { admissionsOf, memberNumbered, personNumbered, storedForms, type CommunityTables } from '#community';
+import {
+  admissionsOf,
+  findMemberByRegisterId,
+  personIdForNumber,
+  possibleStoredNumbers,
+  type CommunityTables,
+} from '#community';
 import {
   ballotKey,
-  isOnItsRoll,
+  isOnProposalRoll,
   pollingView,
-  presentVote,
-  protocolStatus,
+  currentVoteKey,
+  protocolStatusView,
   stationKey,
   type MarkSays,
 } from '#governance';
-import { searchIn } from '#web/kit/find.tsx';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import type { AtStation } from './station.ts';
@@ -18,8 +24,8 @@ import type { AtStation } from './station.ts';
  * The maximum number of search results; more would not help at the desk. A community smaller than this is listed in
  * full.
  */
-export const MOST_FOUND = 20;
-const LATEST = 5;
+export const MAX_VOTERS_FOUND = 20;
+const RECENT_MARKS_SHOWN = 5;
 
 export type VoterState =
   | { readonly is: 'expected' | 'not-on-roll' | 'officer' }
@@ -42,15 +48,19 @@ export interface Desk {
   readonly latest: readonly Voter[];
 }
 
-const numbered = (people: CommunityTables, registerKey: Uint8Array, number: string): string[] =>
-  storedForms(number)
-    .flatMap((form) => memberNumbered(people, personNumbered(registerKey, form)) ?? [])
+const findByMemberNumber = (people: CommunityTables, registerKey: Uint8Array, number: string): string[] =>
+  possibleStoredNumbers(number)
+    .flatMap((form) => findMemberByRegisterId(people, personIdForNumber(registerKey, form)) ?? [])
     .slice(0, 1);
 
-export async function deskOf(visit: Visit, { row, station }: AtStation, registerKey: Uint8Array): Promise<Desk> {
+export async function loadOfficerDesk(
+  visit: Visit,
+  { row, station }: AtStation,
+  registerKey: Uint8Array,
+): Promise<Desk> {
   const { people, viewer } = visit;
-  const [{ onPaper }, polling] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
-  const vote = presentVote(row);
+  const [{ onPaper }, polling] = await Promise.all([visit.read(protocolStatusView), visit.read(pollingView)]);
+  const vote = currentVoteKey(row);
   const here = { vote, station: station.code };
 
   function stateOf(id: string): VoterState {
@@ -62,18 +72,22 @@ export async function deskOf(visit: Visit, { row, station }: AtStation, register
     if (stated?.station === station.code)
       return { is: 'stated', officer: stated.officer, says: stated.says as MarkSays };
     if (mark) return { is: 'marked', at: mark.markedAt };
-    return { is: isOnItsRoll(row, id, admissionsOf(people, id)) ? 'expected' : 'not-on-roll' };
+    return { is: isOnProposalRoll(row, id, admissionsOf(people, id)) ? 'expected' : 'not-on-roll' };
   }
   const voters = (ids: readonly string[]): Voter[] => [...new Set(ids)].map((id) => ({ id, state: stateOf(id) }));
 
-  const search = searchIn(visit);
-  const byNumber = search === '' ? [] : numbered(people, registerKey, search);
+  const search = searchQueryOf(visit);
+  const byNumber = search === '' ? [] : findByMemberNumber(people, registerKey, search);
   const byName =
-    search !== '' || people.member.count() < MOST_FOUND ? await findPeople(visit, search, undefined, MOST_FOUND) : [];
+    search !== '' || people.member.count() < MAX_VOTERS_FOUND
+      ? await findPeople(visit, search, undefined, MAX_VOTERS_FOUND)
+      : [];
   const stated = [...polling.statedMark.scan(here)].filter(({ voter }) => voter !== viewer.person).toReversed();
   const own = stated.filter(({ officer }) => officer === viewer.person).map(({ voter }) => voter);
   const toConfirm = stated.filter(({ officer }) => officer !== viewer.person).map(({ voter }) => voter);
-  const marked = onPaper.list({ where: here, order: 'newest', limit: LATEST }).rows.map(({ voter }) => voter);
+  const marked = onPaper
+    .list({ where: here, order: 'newest', limit: RECENT_MARKS_SHOWN })
+    .rows.map(({ voter }) => voter);
   const latest = marked.filter((id) => !stated.some(({ voter }) => voter === id));
   const found = [...byNumber, ...byName.map(({ id }) => id)];
   const others = found.filter((id) => !toConfirm.includes(id) && !latest.includes(id));

@@ -2,21 +2,21 @@
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { phaseOf, proposedStationsOf, stationsOf, stationsPath, takesNewStations } from './station.ts';
-import { phaseInWords, StationActs, StationList } from './stations.page.tsx';
+import { pollingPhaseOf, proposedStationsOf, stationsOf, stationsPath, takesNewStations } from './station.ts';
+import { describePollingPhase, StationActions, StationList } from './stations.page.tsx';
 
-export async function stationsOn(visit: Visit, row: ProposalRow) {
+export async function renderStationsSection(visit: Visit, row: ProposalRow) {
   if (row.frozenAt === null || row.meeting !== null) return null;
   const words = visit.words.polling.stations;
   const stations = await stationsOf(visit, row);
   const isMember = maySee(visit.viewer, ['community']);
-  const isWanted = isMember && (takesNewStations(row) || phaseOf(row) === 'counting');
+  const isWanted = isMember && (takesNewStations(row) || pollingPhaseOf(row) === 'counting');
   if (stations.length === 0 && !isWanted) return null;
   const isWaiting = (await proposedStationsOf(visit, row)).length > 0;
   return (
     <section class="procedure">
       <h2>{words.title}</h2>
-      {stations.length > 0 && phaseOf(row) === 'counting' && <p>{phaseInWords(visit, row)}</p>}
+      {stations.length > 0 && pollingPhaseOf(row) === 'counting' && <p>{describePollingPhase(visit, row)}</p>}
       <StationList visit={visit} row={row} stations={stations} />
       {isWaiting && (
         <p class="wait">
@@ -28,7 +28,7 @@ export async function stationsOn(visit: Visit, row: ProposalRow) {
           {words.none} {takesNewStations(row) && words.whoAdds}
         </p>
       )}
-      <StationActs visit={visit} row={row} stations={stations} />
+      <StationActions visit={visit} row={row} stations={stations} />
     </section>
   );
 }

@@ -1,15 +1,15 @@
 // Forms on which stewards name a polling station's officers, and an officer or steward ends the count.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
 import { CloseCanvass, OpenStation } from '#governance/commands';
-import { isAbout, type ProposalRow } from '#governance';
+import { isAboutViewer, type ProposalRow } from '#governance';
 import { contentHash } from '#kernel';
 import { IsText } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
-import { codeOf } from '#web/kit/code.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
+import { slugify } from '#web/kit/slugify.ts';
 import type { Visit } from '#web/visit.ts';
 import { findPeople } from '#web/kit/members.ts';
-import { stationsPath, theStation } from './station.ts';
+import { stationsPath, loadStationSubject } from './station.ts';
 
 /** Members who can sign in, except the reader, arbiters, the proposer and anybody the proposal is about. */
 const possibleOfficers = (visit: Visit, search: string | undefined, { row }: { readonly row: ProposalRow }) =>
@@ -21,15 +21,15 @@ const possibleOfficers = (visit: Visit, search: string | undefined, { row }: { r
       !onPaper &&
       !(roles as readonly string[]).includes('arbiter') &&
       ![visit.viewer.person, row.proposer].includes(key) &&
-      !isAbout(row, { person: key, parties: [] }),
+      !isAboutViewer(row, { person: key, parties: [] }),
   );
 
 /**
  * Derives a station's code from its name, so that two stewards who type the same name mean the same station. Names in
  * non-Latin scripts are hashed to keep them distinct.
  */
-const codeFor = (name: string): string =>
-  /[^\p{Script=Latin}\P{L}]/u.test(name) || codeOf(name) === '' ? contentHash(name).slice(-8) : codeOf(name);
+const stationCodeOf = (name: string): string =>
+  /[^\p{Script=Latin}\P{L}]/u.test(name) || slugify(name) === '' ? contentHash(name).slice(-8) : slugify(name);
 
 class NewStation {
   @IsUUID()
@@ -48,18 +48,18 @@ class NewStation {
 export const newStationForm = commandForm(NewStation, {
   path: 'proposals/:proposal/new-station',
   section: 'decisions',
-  subject: theProposal,
+  subject: loadProposalSubject,
   text: (words) => words.polling.stations.add,
   pickers: { officers: possibleOfficers },
   sample: () => ({ name: '-', officers: [] }),
-  sends: (filled) => Object.assign(new OpenStation(), filled, { station: codeFor(filled.name) }),
+  sends: (filled) => Object.assign(new OpenStation(), filled, { station: stationCodeOf(filled.name) }),
   next: ({ proposal }) => stationsPath(proposal),
 });
 
 export const officersForm = commandForm(OpenStation, {
   path: 'proposals/:proposal/stations/:station/officers',
   section: 'decisions',
-  subject: theStation,
+  subject: loadStationSubject,
   text: ({ polling: { stations } }) => ({ ...stations.add, title: stations.change }),
   pickers: { officers: possibleOfficers },
   saved: ({ station: { name, officers } }) => ({ name, officers }),
@@ -69,6 +69,6 @@ export const officersForm = commandForm(OpenStation, {
 export const closeCanvassForm = commandForm(CloseCanvass, {
   path: 'proposals/:proposal/canvass/closure',
   section: 'decisions',
-  subject: theProposal,
+  subject: loadProposalSubject,
   text: (words) => words.polling.stations.close,
 });

@@ -1,33 +1,33 @@
 // One polling station: its officers' desk while the polls are open, and its batches of papers afterwards.
 import { maySee } from '#kernel';
 import { EvidenceLink } from '#web/kit/evidence.tsx';
-import { Mend } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Heading } from '../heading.tsx';
-import { nextBatch, type BatchSeen } from './batches.ts';
-import { choiceInWords, electionOf } from './choices.ts';
+import { SubpageHeading } from '../heading.tsx';
+import { nextBatchCode, type BatchOnPage } from './batches.ts';
+import { describePaperChoice, electionOf } from './choices.ts';
 import { DeskPanel } from './desk.page.tsx';
 import type { Desk } from './desk.ts';
-import { batchPath, phaseOf, type AtStation, type StationSeen } from './station.ts';
-import { namesOf, phaseInWords, progressOf, StationActs } from './stations.page.tsx';
+import { batchPath, pollingPhaseOf, type AtStation, type StationOnPage } from './station.ts';
+import { namesOf, describePollingPhase, describeStationProgress, StationActions } from './stations.page.tsx';
 
 interface Props {
   readonly visit: Visit;
   readonly at: AtStation;
 }
 
-type BatchProps = Props & { readonly batch: BatchSeen };
+type BatchProps = Props & { readonly batch: BatchOnPage };
 
-const isCounting = ({ row, station }: AtStation): boolean => station.isMine && phaseOf(row) === 'counting';
+const isCounting = ({ row, station }: AtStation): boolean => station.isMine && pollingPhaseOf(row) === 'counting';
 
-function Figures({ visit, at, batch: { agreed, scanFile, enteredBy } }: BatchProps) {
+function BatchFigures({ visit, at, batch: { agreed, scanFile, enteredBy } }: BatchProps) {
   if (!agreed) return null;
   const { words, say, viewer } = visit;
   const { batches, count } = words.polling;
   const { officers, papers, counted, invalid, drawn, corrections } = agreed;
   const lines = [
-    ...(counted ?? []).map((one) => [choiceInWords(visit, electionOf(at.row), one.choice), one.papers] as const),
+    ...(counted ?? []).map((one) => [describePaperChoice(visit, electionOf(at.row), one.choice), one.papers] as const),
     [count.invalid, invalid] as const,
     [count.drawn, drawn] as const,
   ].filter(([, number]) => number > 0);
@@ -50,9 +50,9 @@ function Figures({ visit, at, batch: { agreed, scanFile, enteredBy } }: BatchPro
         {hasScan && <EvidenceLink visit={visit} file={scanFile} text={batches.scan} />}
       </p>
       {corrections.map(({ at: when, reasons }) => (
-        <Written class="soft">
+        <UserText class="soft">
           {batches.corrected(visit.when(when))} {[...new Set(reasons)].map(words.people.said).join(' ')}
-        </Written>
+        </UserText>
       ))}
     </>
   );
@@ -72,7 +72,7 @@ function Batch({ visit, at, batch }: BatchProps) {
     <section class={isMyTurn ? 'yours' : undefined}>
       <h2>{count.title(code)}</h2>
       {isWaiting && <p>{enteredBy.length > 1 ? <b>{words.differ(names)}</b> : byOne}</p>}
-      <Figures visit={visit} at={at} batch={batch} />
+      <BatchFigures visit={visit} at={at} batch={batch} />
       {isCounting(at) && (
         <div class="acts">
           <a class={isMyTurn ? 'btn' : 'btn line'} href={agreed ? `${href}/correction` : href}>
@@ -84,7 +84,7 @@ function Batch({ visit, at, batch }: BatchProps) {
   );
 }
 
-function Batches({ visit, at, batches }: Props & { readonly batches: readonly BatchSeen[] }) {
+function Batches({ visit, at, batches }: Props & { readonly batches: readonly BatchOnPage[] }) {
   const words = visit.words.polling.batches;
   const { row, station } = at;
   const left = station.marked - station.papers;
@@ -100,7 +100,7 @@ function Batches({ visit, at, batches }: Props & { readonly batches: readonly Ba
         <section>
           <p>{words.left(visit.say.number(left))}</p>
           <div class="acts">
-            <a class={isUnderWay ? 'btn line' : 'btn'} href={batchPath(row.key, station.code, nextBatch(batches))}>
+            <a class={isUnderWay ? 'btn line' : 'btn'} href={batchPath(row.key, station.code, nextBatchCode(batches))}>
               {batches.length === 0 ? words.first : words.another}
             </a>
           </div>
@@ -111,17 +111,17 @@ function Batches({ visit, at, batches }: Props & { readonly batches: readonly Ba
   );
 }
 
-interface Seen {
+interface StationPageData {
   readonly desk: Desk | undefined;
-  readonly batches: readonly BatchSeen[];
-  readonly stations: readonly StationSeen[];
+  readonly batches: readonly BatchOnPage[];
+  readonly stations: readonly StationOnPage[];
 }
 
-export function StationPage({ visit, at, desk, batches, stations }: Props & Seen) {
+export function StationPage({ visit, at, desk, batches, stations }: Props & StationPageData) {
   const { viewer, isPast } = visit;
   const words = visit.words.polling.stations;
   const { proposal, row, station } = at;
-  const phase = phaseOf(row);
+  const phase = pollingPhaseOf(row);
   const remaining = station.officers.filter((one) =>
     ['member', 'suspended'].includes(visit.people.member.get(one)?.status ?? ''),
   );
@@ -130,14 +130,15 @@ export function StationPage({ visit, at, desk, batches, stations }: Props & Seen
   const isCounted = phase === 'counting' && stations.every(({ marked, papers }) => marked === papers);
   return (
     <div class="slim procedure">
-      <Heading visit={visit} of={proposal} title={station.name} />
+      <SubpageHeading visit={visit} of={proposal} title={station.name} />
       <p>
-        {phaseInWords(visit, row)} {phase !== 'ahead' && <b class="progress">{progressOf(visit, row, station)}</b>}
+        {describePollingPhase(visit, row)}{' '}
+        {phase !== 'ahead' && <b class="progress">{describeStationProgress(visit, row, station)}</b>}
       </p>
-      <Mend visit={visit} />
+      <ErrorSummary visit={visit} />
       {desk && <DeskPanel visit={visit} href={station.href} desk={desk} />}
       <Batches visit={visit} at={at} batches={batches} />
-      {isCounted && <StationActs visit={visit} row={row} stations={stations} />}
+      {isCounted && <StationActions visit={visit} row={row} stations={stations} />}
       {maySee(viewer, ['community']) && (
         <p class="soft rest">
           {words.officers(namesOf(visit, station.officers))}.{' '}

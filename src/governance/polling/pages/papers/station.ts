@@ -1,36 +1,36 @@
 // Loads a vote's polling stations for the pages, with their progress and the reader's role at each.
 import {
-  isOpen,
+  isVotingOpen,
   pollingRejections,
   pollingView,
-  presentVote,
-  protocolStatus,
+  currentVoteKey,
+  protocolStatusView,
   stationKey,
   type ProposalRow,
   type StationProposal,
   type StationRow,
 } from '#governance';
 import { maySee } from '#kernel';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
 
-export type Phase = 'ahead' | 'voting' | 'counting' | 'over';
+export type PollingPhase = 'ahead' | 'voting' | 'counting' | 'over';
 
-export function phaseOf(row: ProposalRow): Phase {
+export function pollingPhaseOf(row: ProposalRow): PollingPhase {
   if (row.state === 'frozen') return 'ahead';
-  if (isOpen(row)) return 'voting';
+  if (isVotingOpen(row)) return 'voting';
   return row.state === 'canvass' ? 'counting' : 'over';
 }
 
 export const takesNewStations = (row: ProposalRow): boolean =>
-  row.canvass !== null && ['ahead', 'voting'].includes(phaseOf(row));
+  row.canvass !== null && ['ahead', 'voting'].includes(pollingPhaseOf(row));
 
 export const stationsPath = (proposal: string): string => `/proposals/${proposal}/stations`;
 export const stationPath = (proposal: string, station: string): string => `${stationsPath(proposal)}/${station}`;
 export const batchPath = (proposal: string, station: string, batch: string): string =>
   `${stationPath(proposal, station)}/batches/${batch}`;
 
-export interface StationSeen {
+export interface StationOnPage {
   readonly code: string;
   readonly name: string;
   readonly href: string;
@@ -42,7 +42,7 @@ export interface StationSeen {
   readonly drawn: number;
 }
 
-async function seen(visit: Visit, proposal: string, row: StationRow): Promise<StationSeen> {
+async function toStationOnPage(visit: Visit, proposal: string, row: StationRow): Promise<StationOnPage> {
   const { vote, station, name, papers, drawn } = row;
   const officers = row.officers as readonly string[];
   return {
@@ -51,17 +51,19 @@ async function seen(visit: Visit, proposal: string, row: StationRow): Promise<St
     href: stationPath(proposal, station),
     officers,
     isMine: !visit.isPast && officers.includes(visit.viewer.person ?? ''),
-    marked: (await visit.read(protocolStatus)).onPaper.count({ vote, station }),
+    marked: (await visit.read(protocolStatusView)).onPaper.count({ vote, station }),
     papers,
     drawn,
   };
 }
 
 /** A meeting's tellers are also stored as a station. They are left out here, because the meeting's page shows them. */
-export async function stationsOf(visit: Visit, row: ProposalRow): Promise<StationSeen[]> {
+export async function stationsOf(visit: Visit, row: ProposalRow): Promise<StationOnPage[]> {
   if (row.meeting !== null) return [];
   const { station } = await visit.read(pollingView);
-  return Promise.all([...station.scan({ vote: presentVote(row) })].map((one) => seen(visit, row.key, one)));
+  return Promise.all(
+    [...station.scan({ vote: currentVoteKey(row) })].map((one) => toStationOnPage(visit, row.key, one)),
+  );
 }
 
 export type ProposedStation = StationProposal & { readonly station: string };
@@ -71,10 +73,10 @@ export type ProposedStation = StationProposal & { readonly station: string };
  * officers.
  */
 export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promise<ProposedStation[]> {
-  const phase = phaseOf(row);
+  const phase = pollingPhaseOf(row);
   if (phase === 'over' || row.meeting !== null || !maySee(visit.viewer, ['community'])) return [];
   const { proposedStation, station: opened } = await visit.read(pollingView);
-  return [...proposedStation.scan({ vote: presentVote(row) })]
+  return [...proposedStation.scan({ vote: currentVoteKey(row) })]
     .filter(({ key }) => phase !== 'counting' || opened.get(key))
     .flatMap(({ station, proposals }) => (proposals as readonly StationProposal[]).map((one) => ({ ...one, station })));
 }
@@ -83,15 +85,15 @@ export async function proposedStationsOf(visit: Visit, row: ProposalRow): Promis
  * Loads the station named in the URL.
  * @throws Rejection if there is no such station
  */
-export async function theStation(visit: Visit) {
-  const proposal = await theProposal(visit);
+export async function loadStationSubject(visit: Visit) {
+  const proposal = await loadProposalSubject(visit);
   const { row } = proposal;
   const found = (await visit.read(pollingView)).station.get(
-    stationKey(presentVote(row), visit.params['station'] ?? ''),
+    stationKey(currentVoteKey(row), visit.params['station'] ?? ''),
   );
   if (!found || row.meeting !== null) throw pollingRejections.NoSuchStation();
-  const station = await seen(visit, row.key, found);
+  const station = await toStationOnPage(visit, row.key, found);
   return { title: station.name, href: station.href, proposal, row, station };
 }
 
-export type AtStation = Awaited<ReturnType<typeof theStation>>;
+export type AtStation = Awaited<ReturnType<typeof loadStationSubject>>;

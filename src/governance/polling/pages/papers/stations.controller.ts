@@ -3,15 +3,22 @@ import { Controller } from '@nestjs/common';
 import { REGISTER_KEY } from '#community';
 import { MarkVoter, OpenStation, StrikeMark } from '#governance/commands';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import { batchesOf } from './batches.ts';
-import { deskOf } from './desk.ts';
+import { loadOfficerDesk } from './desk.ts';
 import { StationPage } from './station.page.tsx';
-import { phaseOf, proposedStationsOf, stationPath, stationsOf, stationsPath, theStation } from './station.ts';
+import {
+  pollingPhaseOf,
+  proposedStationsOf,
+  stationPath,
+  stationsOf,
+  stationsPath,
+  loadStationSubject,
+} from './station.ts';
 import { StationsPage } from './stations.page.tsx';
 
 @Controller('proposals/:proposal/stations')
@@ -24,7 +31,7 @@ export class StationPages {
 
   @Page('')
   async all(@Visiting() visit: Visit): Promise<Html> {
-    const of = await theProposal(visit);
+    const of = await loadProposalSubject(visit);
     const { row } = of;
     const [stations, proposed] = await Promise.all([stationsOf(visit, row), proposedStationsOf(visit, row)]);
     return this.pages.show(visit, {
@@ -42,9 +49,9 @@ export class StationPages {
 
   @Page(':station')
   async one(@Visiting() visit: Visit): Promise<Html> {
-    const at = await theStation(visit);
-    const isAtDesk = at.station.isMine && phaseOf(at.row) === 'voting';
-    const desk = isAtDesk ? await deskOf(visit, at, this.secrets.key(REGISTER_KEY)) : undefined;
+    const at = await loadStationSubject(visit);
+    const isAtDesk = at.station.isMine && pollingPhaseOf(at.row) === 'voting';
+    const desk = isAtDesk ? await loadOfficerDesk(visit, at, this.secrets.key(REGISTER_KEY)) : undefined;
     const [batches, stations] = await Promise.all([batchesOf(visit, at), stationsOf(visit, at.row)]);
     return this.pages.show(visit, {
       title: at.title,

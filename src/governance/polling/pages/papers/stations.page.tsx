@@ -2,15 +2,15 @@
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Subject } from '#web/command-form/form.page.tsx';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Heading } from '../heading.tsx';
-import { phaseOf, stationPath, takesNewStations, type ProposedStation, type StationSeen } from './station.ts';
+import { SubpageHeading } from '../heading.tsx';
+import { pollingPhaseOf, stationPath, takesNewStations, type ProposedStation, type StationOnPage } from './station.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly row: ProposalRow;
-  readonly stations: readonly StationSeen[];
+  readonly stations: readonly StationOnPage[];
 }
 
 export const namesOf = (visit: Visit, people: readonly string[]): string =>
@@ -19,20 +19,26 @@ export const namesOf = (visit: Visit, people: readonly string[]): string =>
 const isSteward = ({ viewer, isPast }: Visit): boolean => !isPast && viewer.roles.includes('steward');
 
 /** What is happening at the stations, and until when. */
-export function phaseInWords(visit: Visit, row: ProposalRow): string {
+export function describePollingPhase(visit: Visit, row: ProposalRow): string {
   const { phase } = visit.words.polling.stations;
   const { opensAt, closesAt, canvassUntil } = row;
-  const now = phaseOf(row);
+  const now = pollingPhaseOf(row);
   if (now === 'ahead' && opensAt !== null) return phase.ahead(visit.when(opensAt));
   if (now === 'voting' && closesAt !== null) return phase.voting(visit.deadline(closesAt));
   if (now === 'counting' && canvassUntil !== null) return phase.counting(visit.deadline(canvassUntil));
   return row.frozenAt === null ? phase.notCalled : phase.over;
 }
 
-export function progressOf({ words, say }: Visit, row: ProposalRow, { marked, papers }: StationSeen): string {
+export function describeStationProgress(
+  { words, say }: Visit,
+  row: ProposalRow,
+  { marked, papers }: StationOnPage,
+): string {
   const { stations } = words.polling;
   const voters = stations.marked(say.number(marked));
-  return ['ahead', 'voting'].includes(phaseOf(row)) ? voters : `${voters} · ${stations.counted(say.number(papers))}`;
+  return ['ahead', 'voting'].includes(pollingPhaseOf(row))
+    ? voters
+    : `${voters} · ${stations.counted(say.number(papers))}`;
 }
 
 export function StationList({ visit, row, stations }: Props) {
@@ -43,7 +49,7 @@ export function StationList({ visit, row, stations }: Props) {
         <li>
           <a href={visit.to(one.href)}>{one.name}</a>
           {maySee(visit.viewer, ['community']) && <span>{words.officers(namesOf(visit, one.officers))}</span>}
-          {phaseOf(row) !== 'ahead' && <span>{progressOf(visit, row, one)}</span>}
+          {pollingPhaseOf(row) !== 'ahead' && <span>{describeStationProgress(visit, row, one)}</span>}
         </li>
       ))}
     </ul>
@@ -51,9 +57,9 @@ export function StationList({ visit, row, stations }: Props) {
 }
 
 /** The reader's next step, if there is one: go to their station, add one, or end the count. */
-export function StationActs({ visit, row, stations }: Props) {
+export function StationActions({ visit, row, stations }: Props) {
   const words = visit.words.polling.stations;
-  const phase = phaseOf(row);
+  const phase = pollingPhaseOf(row);
   const mine = phase === 'voting' || phase === 'counting' ? stations.filter(({ isMine }) => isMine) : [];
   const isCounted = phase === 'counting' && stations.every(({ marked, papers, drawn }) => marked === papers && !drawn);
   const mayClose = isCounted && (mine.length > 0 || isSteward(visit));
@@ -81,7 +87,11 @@ export function StationActs({ visit, row, stations }: Props) {
   );
 }
 
-function Proposed({ visit, row, proposed }: Omit<Props, 'stations'> & { readonly proposed: ProposedStation }) {
+function ProposedStationSection({
+  visit,
+  row,
+  proposed,
+}: Omit<Props, 'stations'> & { readonly proposed: ProposedStation }) {
   const words = visit.words.polling.stations;
   const { station, steward, name, officers } = proposed;
   const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
@@ -111,11 +121,14 @@ export function StationsPage(props: Props & { readonly of: Subject; readonly pro
   const words = visit.words.polling.stations;
   return (
     <div class="slim procedure">
-      <Heading visit={visit} of={of} title={words.title} />
-      <p class="big">{phaseInWords(visit, row)}</p>
-      <Mend visit={visit} labels={{ name: words.add.fields.name.label, officers: words.add.fields.officers.label }} />
+      <SubpageHeading visit={visit} of={of} title={words.title} />
+      <p class="big">{describePollingPhase(visit, row)}</p>
+      <ErrorSummary
+        visit={visit}
+        labels={{ name: words.add.fields.name.label, officers: words.add.fields.officers.label }}
+      />
       {proposed.map((one) => (
-        <Proposed visit={visit} row={row} proposed={one} />
+        <ProposedStationSection visit={visit} row={row} proposed={one} />
       ))}
       {stations.length > 0 && (
         <section>
@@ -124,7 +137,7 @@ export function StationsPage(props: Props & { readonly of: Subject; readonly pro
       )}
       {stations.length + proposed.length === 0 && <p>{words.none}</p>}
       {takesNewStations(row) && !isSteward(visit) && <p class="soft">{words.whoAdds}</p>}
-      <StationActs {...props} />
+      <StationActions {...props} />
     </div>
   );
 }

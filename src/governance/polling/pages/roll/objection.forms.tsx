@@ -1,9 +1,9 @@
 // Opening the roll for inspection, objecting to it, and ruling on an objection.
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from '#governance/commands';
-import { membersOnly, objectionRejections, type Objects } from '#governance';
+import { assertMembersOnly, objectionRejections, type ObjectionKind } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import type { Visit } from '#web/visit.ts';
 import { ObjectionText } from './objections.page.tsx';
 import { objectionsPath, openRollOf } from './open-roll.ts';
@@ -12,18 +12,18 @@ import { objectionsPath, openRollOf } from './open-roll.ts';
  * Loads the person named in the URL. The objection is `not-entitled` if they are on the roll, and `missing` if they are
  * not.
  */
-async function theEntry(visit: Visit) {
-  const { title, href, row } = await theProposal(visit);
+async function loadRollEntry(visit: Visit) {
+  const { title, href, row } = await loadProposalSubject(visit);
   const { person = '' } = visit.params;
   const name = visit.nameOf(person) ?? notFound('person', person);
-  const says: Objects = (await openRollOf(visit, row)).includes(person) ? 'not-entitled' : 'missing';
+  const says: ObjectionKind = (await openRollOf(visit, row)).includes(person) ? 'not-entitled' : 'missing';
   const details = <p class="big">{visit.words.polling.roll.says[says](name)}</p>;
   return { title, href: visit.viewer.member ? objectionsPath(row.key) : href, says, details };
 }
 
-async function theObjection(visit: Visit) {
-  membersOnly(visit.viewer);
-  const { title, row } = await theProposal(visit);
+async function loadObjection(visit: Visit) {
+  assertMembersOnly(visit.viewer);
+  const { title, row } = await loadProposalSubject(visit);
   const objection = (await openRollOf(visit, row)).objections.find(({ id }) => id === visit.params['objection']);
   if (!objection) throw objectionRejections.NoSuchObjection();
   const details = (
@@ -37,7 +37,7 @@ async function theObjection(visit: Visit) {
 export const openRollForm = commandForm(LayOpenRoll, {
   path: 'proposals/:proposal/provisional-roll/opening',
   section: 'decisions',
-  subject: theProposal,
+  subject: loadProposalSubject,
   text: (words) => words.polling.roll.open,
   next: ({ proposal }) => objectionsPath(proposal),
 });
@@ -45,8 +45,8 @@ export const openRollForm = commandForm(LayOpenRoll, {
 export const objectionForm = commandForm(ObjectToRoll, {
   path: 'proposals/:proposal/provisional-roll/:person/objection',
   section: 'decisions',
-  subject: theEntry,
-  hidden: ({ says }: Awaited<ReturnType<typeof theEntry>>) => ({ says }),
+  subject: loadRollEntry,
+  hidden: ({ says }: Awaited<ReturnType<typeof loadRollEntry>>) => ({ says }),
   text: (words) => words.polling.roll.object,
   sample: () => ({ grounds: '-' }),
 });
@@ -54,7 +54,7 @@ export const objectionForm = commandForm(ObjectToRoll, {
 export const findingForm = commandForm(FindOnObjection, {
   path: 'proposals/:proposal/objections/:objection/findings',
   section: 'decisions',
-  subject: theObjection,
+  subject: loadObjection,
   text: (words) => words.polling.roll.find,
   // A steward can change their mind, but cannot give the same finding twice.
   sample: ({ objection: { findings } }, { viewer }) => {

@@ -2,11 +2,17 @@
 import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { MOST_LISTED, type Named } from '#web/kit/members.ts';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FindForm } from '../find.tsx';
-import { Heading } from '../heading.tsx';
-import { objectionsPath, objectPath, type ObjectionSeen, type OpenRoll, type Stage } from './open-roll.ts';
+import { PeopleSearchForm } from '../find.tsx';
+import { SubpageHeading } from '../heading.tsx';
+import {
+  objectionsPath,
+  objectionFormPath,
+  type ObjectionOnPage,
+  type OpenRoll,
+  type InspectionStage,
+} from './open-roll.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -15,12 +21,12 @@ interface Props {
   readonly people: readonly Named[];
 }
 
-export function stageInWords(visit: Visit, stage: Stage): string {
+export function describeInspectionStage(visit: Visit, stage: InspectionStage): string {
   const words = visit.words.polling.roll.stage;
   return 'until' in stage ? words[stage.is](visit.deadline(stage.until)) : words[stage.is];
 }
 
-export function ObjectionText({ visit, objection }: { readonly visit: Visit; readonly objection: ObjectionSeen }) {
+export function ObjectionText({ visit, objection }: { readonly visit: Visit; readonly objection: ObjectionOnPage }) {
   const { words, open } = visit;
   const { roll } = words.polling;
   const { by, person, says, grounds, findings } = objection;
@@ -28,19 +34,19 @@ export function ObjectionText({ visit, objection }: { readonly visit: Visit; rea
   return (
     <>
       <h2>{roll.says[says](visit.name(person))}</h2>
-      <Written>
+      <UserText>
         {visit.name(by)}: {quoted(open(grounds))}
-      </Written>
+      </UserText>
       {findings.map(({ steward, finding, reasons, reason }) => (
-        <Written>
+        <UserText>
           {roll.found[finding](visit.name(steward))} {quoted(reasons === undefined ? reason : open(reasons))}
-        </Written>
+        </UserText>
       ))}
     </>
   );
 }
 
-function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { readonly objection: ObjectionSeen }) {
+function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { readonly objection: ObjectionOnPage }) {
   const { roll } = visit.words.polling;
   const { id, state, findings, mayFind } = objection;
   const isMyTurn = mayFind && !findings.some(({ steward }) => steward === visit.viewer.person);
@@ -61,13 +67,13 @@ function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { rea
   );
 }
 
-function People({ visit, of, roll, people }: Props) {
+function RollSearch({ visit, of, roll, people }: Props) {
   const words = visit.words.polling.roll;
   const contested = new Set(roll.objections.filter(({ state }) => state !== 'rejected').map(({ person }) => person));
   const mayObject = roll.stage.is === 'open' && visit.viewer.member && !visit.isPast;
   return (
     <section>
-      <FindForm visit={visit} label={words.search} found={people.length} most={MOST_LISTED} />
+      <PeopleSearchForm visit={visit} label={words.search} found={people.length} most={MOST_LISTED} />
       <ul class="news roster">
         {people.map(({ id, name }) => (
           <li>
@@ -76,7 +82,7 @@ function People({ visit, of, roll, people }: Props) {
               <span>{roll.includes(id) ? words.onRoll : words.notOnRoll}</span>
             </div>
             {mayObject && !contested.has(id) && (
-              <a class="btn line" href={objectPath(of.row.key, id)} aria-describedby={`voter-${id}`}>
+              <a class="btn line" href={objectionFormPath(of.row.key, id)} aria-describedby={`voter-${id}`}>
                 {words.objectShort}
               </a>
             )}
@@ -93,14 +99,14 @@ export function ObjectionsPage(props: Props) {
   const { stage, objections } = roll;
   return (
     <div class="slim procedure">
-      <Heading visit={visit} of={of} title={words.title} />
+      <SubpageHeading visit={visit} of={of} title={words.title} />
       <p>
-        {stageInWords(visit, stage)} {objections.length === 0 && words.noObjections}
+        {describeInspectionStage(visit, stage)} {objections.length === 0 && words.noObjections}
       </p>
       {objections.map((objection) => (
         <Objection visit={visit} of={of} objection={objection} />
       ))}
-      {'until' in stage && <People {...props} />}
+      {'until' in stage && <RollSearch {...props} />}
     </div>
   );
 }

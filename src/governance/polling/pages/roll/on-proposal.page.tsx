@@ -1,34 +1,34 @@
 // On a proposal's page: the inspection of its roll, and provisional ballots.
-import { pollingView, presentVote, type PossibleWithProposal, type ProposalRow } from '#governance';
+import { pollingView, currentVoteKey, type AllowedProposalActions, type ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Visit } from '#web/visit.ts';
-import { stageInWords } from './objections.page.tsx';
-import { isInspected, objectionsPath, objectPath, openRollOf } from './open-roll.ts';
+import { describeInspectionStage } from './objections.page.tsx';
+import { requiresRollInspection, objectionsPath, objectionFormPath, openRollOf } from './open-roll.ts';
 import { ClaimText } from './provisional.page.tsx';
-import { ownClaimIn, provisionalPath } from './provisional.ts';
+import { loadOwnProvisionalClaim, provisionalPath } from './provisional.ts';
 
 /**
  * Whether the reader is an applicant, member or former member. Buyers and other outsiders are not invited to claim a
  * vote.
  */
-const isKnown = ({ people, viewer }: Visit): boolean => people.member.get(viewer.person ?? '') !== undefined;
+const hasMemberRecord = ({ people, viewer }: Visit): boolean => people.member.get(viewer.person ?? '') !== undefined;
 
-export async function inspectionOn(visit: Visit, row: ProposalRow, { freeze }: PossibleWithProposal) {
+export async function renderRollInspection(visit: Visit, row: ProposalRow, { freeze }: AllowedProposalActions) {
   const { viewer, isPast } = visit;
   const { person = '' } = viewer;
   const isMember = maySee(viewer, ['community']);
-  if (!isMember && !isKnown(visit)) return null;
+  if (!isMember && !hasMemberRecord(visit)) return null;
   const words = visit.words.polling.roll;
   const { stage, objections, includes } = await openRollOf(visit, row);
-  const isDue = isInspected(visit, row);
+  const isDue = requiresRollInspection(visit, row);
   if (isMember ? !isDue && objections.length === 0 : !isDue || stage.is !== 'open') return null;
   const mayOpen = !isPast && isDue && stage.is === 'unopened' && (freeze || viewer.roles.includes('steward'));
-  const isLeftOff = stage.is === 'open' && !includes(person) && isKnown(visit);
+  const isLeftOff = stage.is === 'open' && !includes(person) && hasMemberRecord(visit);
   const own = objections.findLast(({ by, person: about }) => by === person && about === person);
   return (
     <section class="procedure">
       <h2>{words.title}</h2>
-      <p>{stageInWords(visit, stage)}</p>
+      <p>{describeInspectionStage(visit, stage)}</p>
       {isLeftOff && !own && (
         <p>
           <b>{words.youAreNot}</b>
@@ -46,7 +46,7 @@ export async function inspectionOn(visit: Visit, row: ProposalRow, { freeze }: P
           </a>
         )}
         {isLeftOff && !own && !isPast && (
-          <a class="btn" href={objectPath(row.key, person)}>
+          <a class="btn" href={objectionFormPath(row.key, person)}>
             {words.object.title}
           </a>
         )}
@@ -60,13 +60,13 @@ export async function inspectionOn(visit: Visit, row: ProposalRow, { freeze }: P
   );
 }
 
-export async function provisionalOn(visit: Visit, row: ProposalRow) {
+export async function renderProvisionalBallots(visit: Visit, row: ProposalRow) {
   if (row.frozenAt === null || visit.viewer.person === undefined) return null;
   const words = visit.words.polling.provisional;
-  const { mayCast, claim } = await ownClaimIn(visit, row);
+  const { mayCast, claim } = await loadOwnProvisionalClaim(visit, row);
   const isSteward = visit.viewer.roles.includes('steward');
-  const claims = isSteward ? (await visit.read(pollingView)).claim.count({ vote: presentVote(row) }) : 0;
-  const isOffered = mayCast && isKnown(visit);
+  const claims = isSteward ? (await visit.read(pollingView)).claim.count({ vote: currentVoteKey(row) }) : 0;
+  const isOffered = mayCast && hasMemberRecord(visit);
   if (!claim && !isOffered && claims === 0) return null;
   return (
     <section class="procedure">

@@ -2,24 +2,24 @@
 import { admissionsOf } from '#community';
 import {
   hasVote,
-  isPartyTo,
+  isInvolvedInProposal,
   objectionStateIn,
   pollingView,
-  protocolStatus,
+  protocolStatusView,
   type ClaimState,
   type ObjectionFinding,
   type ObjectionFound,
-  type Objects,
+  type ObjectionKind,
   type ProposalRow,
 } from '#governance';
 import { msOf, msOfDuration } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 
-export interface ObjectionSeen {
+export interface ObjectionOnPage {
   readonly id: string;
   readonly by: string;
   readonly person: string;
-  readonly says: Objects;
+  readonly says: ObjectionKind;
   readonly state: ClaimState;
   /** Encrypted. */
   readonly grounds: string;
@@ -31,36 +31,38 @@ export interface ObjectionSeen {
  * How far the inspection has got: not yet opened, open for objections, deciding them, checked, or fixed because the
  * vote has been called.
  */
-export type Stage =
+export type InspectionStage =
   | { readonly is: 'unopened' | 'fixed' }
   | { readonly is: 'open' | 'deciding' | 'checked'; readonly until: string };
 
 export interface OpenRoll {
-  readonly stage: Stage;
-  readonly objections: readonly ObjectionSeen[];
+  readonly stage: InspectionStage;
+  readonly objections: readonly ObjectionOnPage[];
   /** Whether the person is on the roll, allowing for upheld objections. */
   readonly includes: (person: string) => boolean;
 }
 
 export const objectionsPath = (proposal: string): string => `/proposals/${proposal}/objections`;
-export const objectPath = (proposal: string, person: string): string =>
+export const objectionFormPath = (proposal: string, person: string): string =>
   `/proposals/${proposal}/provisional-roll/${person}/objection`;
 
 /** Whether the proposal's roll must be opened for inspection before the vote can be called. */
-export const isInspected = ({ community }: Visit, { state }: ProposalRow): boolean =>
+export const requiresRollInspection = ({ community }: Visit, { state }: ProposalRow): boolean =>
   state === 'deliberation' && msOfDuration(community?.rules.objections ?? {}) > 0;
 
 export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRoll> {
   const { viewer, now } = visit;
   const { person: reader = '', parties } = viewer;
-  const [votes, tables] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
+  const [votes, tables] = await Promise.all([visit.read(protocolStatusView), visit.read(pollingView)]);
   const laid = tables.openRoll.get(row.key);
   const isJudge =
-    !visit.isPast && viewer.roles.includes('steward') && !isPartyTo(votes, row.key, { person: reader, parties });
+    !visit.isPast &&
+    viewer.roles.includes('steward') &&
+    !isInvolvedInProposal(votes, row.key, { person: reader, parties });
   const objections = [...tables.objection.scan({ proposal: row.key })]
     // Reopening the roll discards the earlier objections.
     .filter(({ madeAt }) => madeAt >= (laid?.laidAt ?? ''))
-    .map((made): ObjectionSeen => {
+    .map((made): ObjectionOnPage => {
       const { key: id, by, person, grounds } = made;
       const state = objectionStateIn(tables, row, made) as ClaimState;
       const mayFind = isJudge && state === 'open' && ![by, person].includes(reader);
@@ -71,12 +73,12 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
         grounds,
         state,
         mayFind,
-        says: made.says as Objects,
-        findings: made.findings as ObjectionSeen['findings'],
+        says: made.says as ObjectionKind,
+        findings: made.findings as ObjectionOnPage['findings'],
       };
     });
 
-  function stage(): Stage {
+  function stage(): InspectionStage {
     if (row.frozenAt !== null) return { is: 'fixed' };
     if (!laid || now >= laid.holds) return { is: 'unopened' };
     if (now < laid.until) return { is: 'open', until: laid.until };
@@ -85,7 +87,7 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
       : { is: 'checked', until: laid.holds };
   }
 
-  const upheld = (kind: Objects) =>
+  const upheld = (kind: ObjectionKind) =>
     objections.filter(({ state, says }) => state === 'upheld' && says === kind).map(({ person }) => person);
   // The roll as of the earliest moment at which the vote can be called.
   const roll = laid && {
@@ -103,4 +105,4 @@ export async function openRollOf(visit: Visit, row: ProposalRow): Promise<OpenRo
 
 /** Whether calling the vote would be refused now, because the roll has not been checked yet. */
 export const awaitsInspection = async (visit: Visit, row: ProposalRow): Promise<boolean> =>
-  isInspected(visit, row) && (await openRollOf(visit, row)).stage.is !== 'checked';
+  requiresRollInspection(visit, row) && (await openRollOf(visit, row)).stage.is !== 'checked';

@@ -2,10 +2,10 @@
 import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { BallotFields } from '#governance/voting/pages/ballot.tsx';
-import { Field, Mend, PostForm } from '#web/kit/form.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { Heading } from '../heading.tsx';
+import { SubpageHeading } from '../heading.tsx';
 import type { OwnClaim } from './provisional.ts';
 
 interface Props extends OwnClaim {
@@ -19,13 +19,13 @@ export function ClaimText({ visit, claim }: Pick<Props, 'visit'> & { readonly cl
     <>
       <p>{provisional.state[claim.state]}</p>
       {claim.findings.map(({ steward, finding, reason }) => (
-        <Written class="soft">
+        <UserText class="soft">
           {visit.words.standing.claims.found(
             visit.name(steward),
             finding === 'upheld',
             visit.open(reason) ?? roll.erased,
           )}
-        </Written>
+        </UserText>
       ))}
     </>
   );
@@ -37,9 +37,9 @@ export function ProvisionalPage({ visit, of, mayCast, claim }: Props) {
   const { yourVote } = words.decisions;
   return (
     <div class="slim procedure">
-      <Heading visit={visit} of={of} title={provisional.title} />
+      <SubpageHeading visit={visit} of={of} title={provisional.title} />
       {claim ? <ClaimText visit={visit} claim={claim} /> : <p>{mayCast ? provisional.how : provisional.notForYou}</p>}
-      <Mend visit={visit} labels={{ choice: yourVote, rank: yourVote, grounds: provisional.grounds }} />
+      <ErrorSummary visit={visit} labels={{ choice: yourVote, rank: yourVote, grounds: provisional.grounds }} />
       {(mayCast || refused) && (
         <PostForm action={visit.path} class="ballot yours">
           <fieldset id="choice">

@@ -3,11 +3,11 @@ import { admissionsOf } from '#community';
 import {
   ballotKey,
   claimStateIn,
-  isOpen,
-  ownBallot,
+  isVotingOpen,
+  ownBallotOf,
   pollingView,
-  presentVote,
-  protocolStatus,
+  currentVoteKey,
+  protocolStatusView,
   type ClaimState,
   type FindingShown,
   type ProposalRow,
@@ -22,18 +22,18 @@ export interface OwnClaim {
 
 export const provisionalPath = (proposal: string): string => `/proposals/${proposal}/provisional-ballot`;
 
-export async function ownClaimIn(visit: Visit, row: ProposalRow): Promise<OwnClaim> {
+export async function loadOwnProvisionalClaim(visit: Visit, row: ProposalRow): Promise<OwnClaim> {
   const { person } = visit.viewer;
   if (person === undefined) return { mayCast: false };
-  const [votes, polling] = await Promise.all([visit.read(protocolStatus), visit.read(pollingView)]);
-  const found = polling.claim.get(ballotKey(presentVote(row), person));
+  const [votes, polling] = await Promise.all([visit.read(protocolStatusView), visit.read(pollingView)]);
+  const found = polling.claim.get(ballotKey(currentVoteKey(row), person));
   const claim = found && {
     state: claimStateIn(row, found),
     grounds: found.grounds,
     findings: found.findings as readonly FindingShown[],
   };
-  const { standing } = ownBallot(votes, row, person, admissionsOf(visit.people, person));
+  const { standing } = ownBallotOf(votes, row, person, admissionsOf(visit.people, person));
   const isOffRoll = ['no-member', 'too-late-a-member', 'struck-off'].includes(standing);
-  const isTaken = isOpen(row) && row.canvass !== null && row.sealing === null;
+  const isTaken = isVotingOpen(row) && row.canvass !== null && row.sealing === null;
   return { mayCast: !visit.isPast && isTaken && isOffRoll && claim?.state !== 'rejected', ...(claim && { claim }) };
 }

@@ -3,22 +3,31 @@ import { Controller, Req } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
 import { CastProvisionalBallot } from '#governance/commands';
-import { membersOnly } from '#governance';
-import { Acting, checked, Command, ForLinkedPersons, SeeOther, takeForm, typedIn, type Html } from '#http';
+import { assertMembersOnly } from '#governance';
+import {
+  Acting,
+  createValidationPipe,
+  Command,
+  ForLinkedPersons,
+  SeeOther,
+  takeForm,
+  submittedFieldsOf,
+  type Html,
+} from '#http';
 import { Optional } from '#validation';
 import { FilledBallot } from '#governance/voting/pages/ballot.form.ts';
-import { choiceIn } from '#governance/voting/pages/choice.ts';
-import { theProposal } from '#governance/proposals/pages/subjects.ts';
+import { encodeChoice } from '#governance/voting/pages/choice.ts';
+import { loadProposalSubject } from '#governance/proposals/pages/subjects.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
-import { searchIn } from '#web/kit/find.tsx';
+import { searchQueryOf } from '#web/kit/find.tsx';
 import { findPeople } from '#web/kit/members.ts';
 import type { Visit } from '#web/visit.ts';
 import { ObjectionsPage } from './objections.page.tsx';
-import { isInspected, openRollOf } from './open-roll.ts';
+import { requiresRollInspection, openRollOf } from './open-roll.ts';
 import { ProvisionalPage } from './provisional.page.tsx';
-import { ownClaimIn } from './provisional.ts';
+import { loadOwnProvisionalClaim } from './provisional.ts';
 
 class FilledProvisionalBallot extends FilledBallot {
   @Optional()
@@ -26,7 +35,7 @@ class FilledProvisionalBallot extends FilledBallot {
   readonly grounds?: string;
 }
 
-const asProvisionalBallot = checked(CastProvisionalBallot);
+const asProvisionalBallot = createValidationPipe(CastProvisionalBallot);
 
 @Controller('proposals/:proposal')
 export class RollPages {
@@ -37,10 +46,10 @@ export class RollPages {
 
   @Page('objections')
   async objections(@Visiting() visit: Visit): Promise<Html | SeeOther> {
-    membersOnly(visit.viewer);
-    const of = await theProposal(visit);
-    const [roll, people] = await Promise.all([openRollOf(visit, of.row), findPeople(visit, searchIn(visit))]);
-    if (!isInspected(visit, of.row) && roll.objections.length === 0) return new SeeOther(visit.to(of.href));
+    assertMembersOnly(visit.viewer);
+    const of = await loadProposalSubject(visit);
+    const [roll, people] = await Promise.all([openRollOf(visit, of.row), findPeople(visit, searchQueryOf(visit))]);
+    if (!requiresRollInspection(visit, of.row) && roll.objections.length === 0) return new SeeOther(visit.to(of.href));
     return this.pages.show(visit, {
       title: visit.words.polling.roll.title,
       section: 'decisions',
@@ -51,11 +60,11 @@ export class RollPages {
   @Page('provisional-ballot')
   async ballot(@Visiting() visit: Visit): Promise<Html | SeeOther> {
     if (visit.viewer.person === undefined) return new SeeOther(visit.signInPath);
-    const of = await theProposal(visit);
+    const of = await loadProposalSubject(visit);
     return this.pages.show(visit, {
       title: visit.words.polling.provisional.title,
       section: 'decisions',
-      main: ProvisionalPage({ visit, of, ...(await ownClaimIn(visit, of.row)) }),
+      main: ProvisionalPage({ visit, of, ...(await loadOwnProvisionalClaim(visit, of.row)) }),
     });
   }
 
@@ -67,9 +76,9 @@ export class RollPages {
     @Acting() acting: Acting,
   ): Promise<SeeOther> {
     const { proposal, grounds } = filled;
-    const choice = choiceIn(filled) || undefined;
+    const choice = encodeChoice(filled) || undefined;
     // Keep the choice, so that a refused form shows the same options ticked or ranked.
-    if (choice) takeForm(request, [...typedIn(request), ['choice', choice]]);
+    if (choice) takeForm(request, [...submittedFieldsOf(request), ['choice', choice]]);
     const command = await asProvisionalBallot.transform({ proposal, choice, grounds }, { type: 'custom' });
     return this.forms.carryOut(command as CastProvisionalBallot, acting, `/proposals/${proposal}`);
   }

@@ -9,16 +9,16 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { ChangingPage } from './changing.page.tsx';
+import { ChangeProtocolPage } from './changing.page.tsx';
 import type { Sheet } from './fields/sheet.ts';
-import { commandOf, openSheet, Sheets } from './sheets.ts';
-import { textForm } from './text.fields.tsx';
+import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
+import { proposalTextForm } from './text.fields.tsx';
 
 /**
  * Loads the protocol named in the URL, as the text of a proposal that would enact it.
  * @throws NotFound if it is not in force
  */
-function inForce({ visit, choices }: Sheet): ProposedText {
+function protocolAsProposedText({ visit, choices }: Sheet): ProposedText {
   const { protocol = '' } = visit.params;
   const { title, prose, clauses, until } = choices.governance.protocol.get(protocol) ?? notFound('protocol', protocol);
   const ending = until === null ? {} : { until };
@@ -40,16 +40,18 @@ export class ChangingPages {
   @Page('change')
   async otherwise(@Visiting() visit: Visit): Promise<Html> {
     const sheet = await openSheet(visit);
-    return this.shown(visit.refused ? sheet : textForm('settled', inForce(sheet)).filled(sheet));
+    return this.render(
+      visit.refused ? sheet : proposalTextForm('settled', protocolAsProposedText(sheet)).filled(sheet),
+    );
   }
 
   @Form('change', 'otherwise')
   @ForLinkedPersons()
   async change(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    if (sheet.isEdit) return this.shown(sheet);
-    const text = textForm('settled', inForce(sheet)).read(sheet);
-    const command = await commandOf(DraftProposal, { ...text, ...sheet.writtenAgainst });
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet);
+    const text = proposalTextForm('settled', protocolAsProposedText(sheet)).read(sheet);
+    const command = await toValidatedCommand(DraftProposal, { ...text, ...sheet.writtenAgainst });
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}/preview`);
   }
 
@@ -59,13 +61,13 @@ export class ChangingPages {
     return new SeeOther(visit.to(`/proposals/new?kind=repeal-protocol&protocol=${protocol}`));
   }
 
-  private shown(sheet: Sheet): Html {
-    const before = inForce(sheet);
+  private render(sheet: Sheet): Html {
+    const before = protocolAsProposedText(sheet);
     return this.pages.show(sheet.visit, {
       title: before.title,
       section: 'decisions',
       alone: true,
-      main: ChangingPage({ sheet, title: before.title, form: textForm('settled', before) }),
+      main: ChangeProtocolPage({ sheet, title: before.title, form: proposalTextForm('settled', before) }),
     });
   }
 }

@@ -1,9 +1,9 @@
 // The page for proposing a new text for a protocol in force.
 import type { Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
-import { MembersOnly, MendText, TextFields } from './text.page.tsx';
+import { MembersOnly, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
-export function ChangingPage({ sheet, title, form }: { sheet: Sheet; title: string; form: TextForm }) {
+export function ChangeProtocolPage({ sheet, title, form }: { sheet: Sheet; title: string; form: TextForm }) {
   const { visit } = sheet;
   const { changing } = visit.words.decisions;
   const at = `/protocols/${visit.params['protocol']}`;
@@ -19,8 +19,8 @@ export function ChangingPage({ sheet, title, form }: { sheet: Sheet; title: stri
         <MembersOnly visit={visit} />
       ) : (
         <>
-          <MendText visit={visit} />
-          <TextFields sheet={sheet} form={form} action={`${at}/change`}>
+          <ProposalErrorSummary visit={visit} />
+          <ProposalForm sheet={sheet} form={form} action={`${at}/change`}>
             <input
               type="hidden"
               name="writtenAgainst"
@@ -30,7 +30,7 @@ export function ChangingPage({ sheet, title, form }: { sheet: Sheet; title: stri
               <button class="btn">{sheet.words.act}</button>
             </div>
             <p class="soft">{changing.next}</p>
-          </TextFields>
+          </ProposalForm>
         </>
       )}
     </>

@@ -2,15 +2,31 @@
 import type { BarrierResponse, Clause, ClauseKind, Untouchable } from '#community';
 import type { Role } from '#kernel';
 import { clauseInWords, materialInWords } from '#web/kit/clause.ts';
-import { faultIn } from '#web/kit/form.tsx';
-import { byKind, EditButton, group, list, Part, unlessBlank, type Inputs } from './fields/groups.tsx';
-import { anyParties, bound, materials, outsider, outsiders, roleOptions, roles } from './fields/named.tsx';
-import { shares } from './fields/shares.tsx';
-import { join, type Input, type Sheet } from './fields/sheet.ts';
-import { count, duration, flag, mass, pick, text } from './fields/values.tsx';
+import { fieldErrorOf } from '#web/kit/form.tsx';
+import {
+  inputByKind,
+  EditButton,
+  groupInput,
+  listInput,
+  TitledFieldset,
+  optionalInput,
+  type Inputs,
+} from './fields/groups.tsx';
+import {
+  anyPartiesInput,
+  boundPartiesInput,
+  materialsInput,
+  outsiderInput,
+  outsidersInput,
+  roleOptions,
+  rolesInput,
+} from './fields/named.tsx';
+import { sharesInput } from './fields/shares.tsx';
+import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
+import { countInput, durationInput, checkboxInput, massInput, selectInput, textInput } from './fields/values.tsx';
 
 /** The default id for a new clause of each kind. The form offers the kinds in this order. */
-const IDS: Readonly<Record<ClauseKind, string>> = {
+const DEFAULT_CLAUSE_IDS: Readonly<Record<ClauseKind, string>> = {
   untouchable: 'kept-here',
   'certified-keeper': 'keepers',
   'two-person': 'two-people',
@@ -19,10 +35,10 @@ const IDS: Readonly<Record<ClauseKind, string>> = {
   allocation: 'shares',
   'barrier-response': 'defence',
 };
-export const CLAUSE_KINDS = Object.keys(IDS) as readonly ClauseKind[];
+export const CLAUSE_KINDS = Object.keys(DEFAULT_CLAUSE_IDS) as readonly ClauseKind[];
 
 /** Names the materials that the protocols in force already keep from all outsiders. */
-function keptAlready({ choices, words, visit }: Sheet): string | undefined {
+function describeProtectedMaterials({ choices, words, visit }: Sheet): string | undefined {
   const kept = [...choices.governance.protocol.scan()]
     .filter(({ until }) => until === null)
     .flatMap(({ clauses: all }) => all as readonly Clause[])
@@ -34,18 +50,18 @@ function keptAlready({ choices, words, visit }: Sheet): string | undefined {
 }
 
 /** A list input in which each item grants something to one outside party. */
-function perParty<T extends { readonly party: string }>(
+function perPartyListInput<T extends { readonly party: string }>(
   sheet: Sheet,
   words: { readonly title: string; readonly hint: string; readonly add: string; readonly remove: string },
   inputs: Inputs<T>,
 ): Input<readonly T[]> {
-  return list(sheet, {
-    item: group<T>(sheet, { party: outsider(sheet, { label: sheet.words.clauses.party }), ...inputs }),
+  return listInput(sheet, {
+    item: groupInput<T>(sheet, { party: outsiderInput(sheet, { label: sheet.words.clauses.party }), ...inputs }),
     remove: words.remove,
     frame: (fields, { at, n }) => (
-      <Part sheet={sheet} first={`${at}.party.id`} title={`${words.title} ${n}`}>
+      <TitledFieldset sheet={sheet} first={`${at}.party.id`} title={`${words.title} ${n}`}>
         {fields}
-      </Part>
+      </TitledFieldset>
     ),
     adding: (next) => (
       <div class="another">
@@ -58,124 +74,129 @@ function perParty<T extends { readonly party: string }>(
   });
 }
 
-function untouchable(sheet: Sheet): Input<Untouchable> {
+function untouchableClauseInput(sheet: Sheet): Input<Untouchable> {
   const words = sheet.words.clauses;
   const protocols = [...sheet.choices.governance.protocol.scan()].map(({ key, title }) => [key, title] as const);
-  const mandates = perParty<NonNullable<Untouchable['mandates']>[number]>(sheet, words.mandate, {
-    protocol: pick(sheet, { label: words.mandate.protocol }, protocols),
+  const mandates = perPartyListInput<NonNullable<Untouchable['mandates']>[number]>(sheet, words.mandate, {
+    protocol: selectInput(sheet, { label: words.mandate.protocol }, protocols),
   });
   const inputs = {
-    exceptions: outsiders(sheet, words.stillHave),
-    carriers: outsiders(sheet, words.carriers, 'carrier'),
-    parties: bound(sheet),
-    quotas: perParty<NonNullable<Untouchable['quotas']>[number]>(sheet, words.quota, {
-      quantity: mass(sheet, { label: words.quota.quantity }),
-      window: duration(sheet, { label: words.quota.window }),
+    exceptions: outsidersInput(sheet, words.stillHave),
+    carriers: outsidersInput(sheet, words.carriers, 'carrier'),
+    parties: boundPartiesInput(sheet),
+    quotas: perPartyListInput<NonNullable<Untouchable['quotas']>[number]>(sheet, words.quota, {
+      quantity: massInput(sheet, { label: words.quota.quantity }),
+      window: durationInput(sheet, { label: words.quota.window }),
     }),
     mandates: {
       ...mandates,
       // A mandate refers to another protocol, so offer mandates only if one exists.
       show: (at, before) => (protocols.length > 0 || before) && mandates.show(at, before),
     },
-    freesProducts: flag(sheet, words.frees),
+    freesProducts: checkboxInput(sheet, words.frees),
   } satisfies Inputs<Untouchable>;
-  const kept = materials(sheet, { label: words.which, hint: keptAlready(sheet) });
-  return group<Untouchable>(sheet, { materials: kept }, { label: words.exceptions, inputs });
+  const kept = materialsInput(sheet, { label: words.which, hint: describeProtectedMaterials(sheet) });
+  return groupInput<Untouchable>(sheet, { materials: kept }, { label: words.exceptions, inputs });
 }
 
-function barrierResponse(sheet: Sheet): Input<BarrierResponse> {
+function barrierResponseInput(sheet: Sheet): Input<BarrierResponse> {
   const words = sheet.words.clauses;
-  const closure = group<NonNullable<BarrierResponse['closes']>>(sheet, {
+  const closure = groupInput<NonNullable<BarrierResponse['closes']>>(sheet, {
     attempts: {
-      ...count(sheet, words.attempts, 100),
-      show: count(sheet, { ...words.attempts, isOptional: true }, 100).show,
+      ...countInput(sheet, words.attempts, 100),
+      show: countInput(sheet, { ...words.attempts, isOptional: true }, 100).show,
     },
-    within: duration(sheet, { label: words.within }),
-    lasting: duration(sheet, { label: words.lasting }),
+    within: durationInput(sheet, { label: words.within }),
+    lasting: durationInput(sheet, { label: words.lasting }),
   });
-  const fields = group<BarrierResponse>(sheet, {
-    materials: materials(sheet, { label: words.which }),
-    closes: unlessBlank(sheet, closure),
-    hands: roles(sheet, { ...words.hands, isOptional: true }),
-    freesProducts: flag(sheet, words.frees),
+  const fields = groupInput<BarrierResponse>(sheet, {
+    materials: materialsInput(sheet, { label: words.which }),
+    closes: optionalInput(sheet, closure),
+    hands: rolesInput(sheet, { ...words.hands, isOptional: true }),
+    freesProducts: checkboxInput(sheet, words.frees),
   });
   return {
     ...fields,
     read(at, before) {
       const clause = fields.read(at, before);
-      if (!clause?.closes && !clause?.hands) sheet.fault(`${at}.closes.attempts`, words.attempts.label, 'noResponse');
+      if (!clause?.closes && !clause?.hands)
+        sheet.addError(`${at}.closes.attempts`, words.attempts.label, 'noResponse');
       return clause;
     },
   };
 }
 
-function clause(sheet: Sheet): Input<Clause> {
+function clauseInput(sheet: Sheet): Input<Clause> {
   const words = sheet.words.clauses;
-  const which = { materials: materials(sheet, { label: words.which }) };
-  const freesProducts = flag(sheet, words.frees);
-  const exempt = { exceptions: anyParties(sheet, { label: words.exempt }) };
+  const which = { materials: materialsInput(sheet, { label: words.which }) };
+  const freesProducts = checkboxInput(sheet, words.frees);
+  const exempt = { exceptions: anyPartiesInput(sheet, { label: words.exempt }) };
   const second = (before?: Role) =>
-    pick(sheet, { label: words.second }, roleOptions(sheet, before && [before]), 'keeper');
-  return byKind<Clause>(sheet, words.add, {
-    untouchable: () => untouchable(sheet),
+    selectInput(sheet, { label: words.second }, roleOptions(sheet, before && [before]), 'keeper');
+  return inputByKind<Clause>(sheet, words.add, {
+    untouchable: () => untouchableClauseInput(sheet),
     'certified-keeper': () =>
-      group(
+      groupInput(
         sheet,
-        { ...which, roles: roles(sheet, { label: words.receivers }) },
+        { ...which, roles: rolesInput(sheet, { label: words.receivers }) },
         { label: words.exceptions, inputs: { ...exempt, freesProducts } },
       ),
     'two-person': () =>
-      group(sheet, { ...which, second: { ...second(), show: (at, was) => second(was).show(at) }, freesProducts }),
+      groupInput(sheet, { ...which, second: { ...second(), show: (at, was) => second(was).show(at) }, freesProducts }),
     dwell: () =>
-      group(
+      groupInput(
         sheet,
-        { ...which, longest: duration(sheet, { label: words.longest }) },
+        { ...which, longest: durationInput(sheet, { label: words.longest }) },
         { label: words.exceptions, inputs: exempt },
       ),
     reporting: () =>
-      group(
+      groupInput(
         sheet,
         {
           ...which,
-          report: text(sheet, { label: words.report }, 1000, 2),
-          every: duration(sheet, { label: words.every }),
-          closes: flag(sheet, words.overdue),
+          report: textInput(sheet, { label: words.report }, 1000, 2),
+          every: durationInput(sheet, { label: words.every }),
+          closes: checkboxInput(sheet, words.overdue),
         },
         { label: words.exceptions, inputs: exempt },
       ),
     allocation: () =>
-      group(sheet, { ...which, shares: shares(sheet), days: count(sheet, { label: words.shares.days }, 366) }),
-    'barrier-response': () => barrierResponse(sheet),
+      groupInput(sheet, {
+        ...which,
+        shares: sharesInput(sheet),
+        days: countInput(sheet, { label: words.shares.days }, 366),
+      }),
+    'barrier-response': () => barrierResponseInput(sheet),
   });
 }
 
 /** Gives each new clause an id that no current or earlier clause uses. */
-function withIds(all: readonly Clause[], before: readonly Clause[]): readonly Clause[] {
+function assignClauseIds(all: readonly Clause[], before: readonly Clause[]): readonly Clause[] {
   const taken = new Set(before.map(({ id }) => id));
   return all.map((one) => {
     if (taken.has(one.id)) return one;
-    let id = IDS[one.kind];
-    for (let n = 2; taken.has(id); n += 1) id = `${IDS[one.kind]}-${n}`;
+    let id = DEFAULT_CLAUSE_IDS[one.kind];
+    for (let n = 2; taken.has(id); n += 1) id = `${DEFAULT_CLAUSE_IDS[one.kind]}-${n}`;
     taken.add(id);
     return { ...one, id };
   });
 }
 
 /** A protocol needs at least one clause: without any it would enforce nothing. */
-export function clauses(sheet: Sheet): Input<readonly Clause[]> {
+export function clauseListInput(sheet: Sheet): Input<readonly Clause[]> {
   const { visit } = sheet;
   const words = sheet.words.clauses;
-  const item = clause(sheet);
-  const all = list<Clause>(sheet, {
+  const item = clauseInput(sheet);
+  const all = listInput<Clause>(sheet, {
     item,
     remove: words.remove,
     fewest: 1,
     frame(fields, { at, before }) {
-      const kind = CLAUSE_KINDS.find((one) => one === sheet.get(join(at, 'kind')));
+      const kind = CLAUSE_KINDS.find((one) => one === sheet.get(fieldPath(at, 'kind')));
       const part = (
-        <Part sheet={sheet} first={join(at, 'kind')} title={kind ? words.name[kind] : words.add}>
+        <TitledFieldset sheet={sheet} first={fieldPath(at, 'kind')} title={kind ? words.name[kind] : words.add}>
           {fields}
-        </Part>
+        </TitledFieldset>
       );
       if (!before) return <section>{part}</section>;
       // An existing clause is collapsed to a one-sentence summary until the writer opens it to edit.
@@ -190,13 +211,13 @@ export function clauses(sheet: Sheet): Input<readonly Clause[]> {
     },
     adding(next, present) {
       const at = next.slice(0, next.lastIndexOf('.'));
-      const fault = faultIn(visit, at);
+      const fault = fieldErrorOf(visit, at);
       return (
         <details id={at.replaceAll('.', '-')} class={fault ? 'kinds bad' : 'kinds'} open={present.length === 0}>
           <summary>{present.length === 0 ? words.first : words.add}</summary>
           {fault && <span class="err">{fault}</span>}
           {CLAUSE_KINDS.map((kind) => (
-            <EditButton edit={[[join(next, 'kind'), kind]]}>{words.name[kind]}</EditButton>
+            <EditButton edit={[[fieldPath(next, 'kind'), kind]]}>{words.name[kind]}</EditButton>
           ))}
         </details>
       );
@@ -206,7 +227,7 @@ export function clauses(sheet: Sheet): Input<readonly Clause[]> {
     ...all,
     read(at, before = []) {
       const read = all.read(at, before);
-      return read ? withIds(read, before) : sheet.fault(at, words.first, 'noRule');
+      return read ? assignClauseIds(read, before) : sheet.addError(at, words.first, 'noRule');
     },
   };
 }

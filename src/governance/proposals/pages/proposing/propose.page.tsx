@@ -2,22 +2,22 @@
 import type { Measure } from '#governance';
 import { AdoptionOffer, ModelLinks } from '#chronicle/adoption/pages/offer.tsx';
 import type { Sheet } from './fields/sheet.ts';
-import { addressOf, kindOf, STARTS, type Start } from './starts.tsx';
-import { lacking } from './subjects.fields.tsx';
+import { startingPointPath, measureKindOfStart, STARTING_POINTS, type StartingPoint } from './starts.tsx';
+import { whyNothingToPropose } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
-import { MembersOnly, MendText, TextFields } from './text.page.tsx';
+import { MembersOnly, ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
 const hasNoProtocol = ({ choices }: Sheet): boolean => choices.governance.protocol.count() === 0;
 
-function Starts({ sheet, starts }: { readonly sheet: Sheet; readonly starts: readonly Start[] }) {
+function StartingPointList({ sheet, starts }: { readonly sheet: Sheet; readonly starts: readonly StartingPoint[] }) {
   return (
     <ul class="news">
       {starts.map((start) => {
         const [name, hint] = sheet.words.starts[start];
-        const lack = lacking(sheet, kindOf(start));
+        const lack = whyNothingToPropose(sheet, measureKindOfStart(start));
         return (
           <li>
-            {lack ? <b class="soft">{name}</b> : <a href={addressOf(start)}>{name}</a>}
+            {lack ? <b class="soft">{name}</b> : <a href={startingPointPath(start)}>{name}</a>}
             <span>{lack ?? hint}</span>
           </li>
         );
@@ -26,9 +26,9 @@ function Starts({ sheet, starts }: { readonly sheet: Sheet; readonly starts: rea
   );
 }
 
-export function QuestionPage({ sheet }: { readonly sheet: Sheet }) {
+export function ChooseProposalKindPage({ sheet }: { readonly sheet: Sheet }) {
   const { visit, words } = sheet;
-  const { common, ...others } = STARTS;
+  const { common, ...others } = STARTING_POINTS;
   return (
     <>
       <a class="back" href={visit.to('/proposals')}>
@@ -42,14 +42,14 @@ export function QuestionPage({ sheet }: { readonly sheet: Sheet }) {
       ) : (
         <div class="two starts">
           <section>
-            <Starts sheet={sheet} starts={common} />
+            <StartingPointList sheet={sheet} starts={common} />
           </section>
           <div>
             <section class="fold">
               {Object.entries(others).map(([group, starts]) => (
                 <details>
                   <summary>{words.groups[group as keyof typeof others]}</summary>
-                  <Starts sheet={sheet} starts={starts} />
+                  <StartingPointList sheet={sheet} starts={starts} />
                 </details>
               ))}
             </section>
@@ -61,19 +61,20 @@ export function QuestionPage({ sheet }: { readonly sheet: Sheet }) {
   );
 }
 
-function startOf(sheet: Sheet): Start | undefined {
+function inferStartingPoint(sheet: Sheet): StartingPoint | undefined {
   const kind = sheet.get('kind');
   if (sheet.get('clauses.0.kind') === 'untouchable' && sheet.keysUnder('clauses').length === 1) return 'keep';
   if (kind === 'choose-one' && sheet.get('options.0.kind') === 'grant-role') return 'election';
-  return Object.hasOwn(sheet.words.starts, kind) ? (kind as Start) : undefined;
+  return Object.hasOwn(sheet.words.starts, kind) ? (kind as StartingPoint) : undefined;
 }
 
 export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly form: TextForm }) {
   const { visit, words } = sheet;
-  const start = startOf(sheet);
+  const start = inferStartingPoint(sheet);
   const [name, hint] = start ? words.starts[start] : [words.question.join(' ')];
   // Keep showing a form that has been filled in, even if its subject no longer exists.
-  const lack = sheet.isBlank('prose') && !visit.refused && lacking(sheet, sheet.get('kind') as Measure['kind']);
+  const lack =
+    sheet.isBlank('prose') && !visit.refused && whyNothingToPropose(sheet, sheet.get('kind') as Measure['kind']);
   return (
     <>
       <p class="when">
@@ -84,15 +85,15 @@ export function ProposePage({ sheet, form }: { readonly sheet: Sheet; readonly f
       </h1>
       {start !== 'resolution' && <p class={lack ? 'big' : 'soft'}>{lack || hint}</p>}
       {sheet.get('kind') === 'adopt-protocol' && hasNoProtocol(sheet) && <ModelLinks visit={visit} />}
-      <MendText visit={visit} />
+      <ProposalErrorSummary visit={visit} />
       {!lack && (
-        <TextFields sheet={sheet} form={form} action="/proposals">
+        <ProposalForm sheet={sheet} form={form} action="/proposals">
           <input type="hidden" name="writtenAgainst" value={visit.community?.charterRevision} />
           <div class="acts">
             <button class="btn">{words.act}</button>
           </div>
           <p class="soft">{words.next}</p>
-        </TextFields>
+        </ProposalForm>
       )}
     </>
   );

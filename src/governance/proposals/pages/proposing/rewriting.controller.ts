@@ -3,9 +3,9 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { Clause } from '#community';
 import {
-  matterOf,
-  possibleWithProposal,
-  proposalFor,
+  measureSubjectOf,
+  proposalActionsFor,
+  findVisibleProposal,
   revisionFor,
   textsView,
   type GovernanceTables,
@@ -15,28 +15,30 @@ import {
 } from '#governance';
 import { ProposeAmendment, RebaseProposal, ReviseProposal, SponsorProposal } from '#governance/commands';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
-import { rulesInWords } from '#community/charter/pages/changes.ts';
+import { describeRuleChanges } from '#community/charter/pages/changes.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
-import { RewritingPage, type MovedSeen, type Rewriting } from './rewriting.page.tsx';
-import { commandOf, openSheet, Sheets } from './sheets.ts';
-import { textForm } from './text.fields.tsx';
+import { RewritingPage, type RebaseContext, type Rewriting } from './rewriting.page.tsx';
+import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
+import { proposalTextForm } from './text.fields.tsx';
 
-const MAY = { revisions: 'revise', amendments: 'amend', rebase: 'rebase' } as const satisfies Readonly<
-  Record<Rewriting, string>
->;
+const PERMISSION_BY_REWRITING = {
+  revisions: 'revise',
+  amendments: 'amend',
+  rebase: 'rebase',
+} as const satisfies Readonly<Record<Rewriting, string>>;
 
 /**
  * Loads the proposal named in the URL, and the revision that the form is based on.
  * @throws NotFound if the proposal does not exist or the reader may not see it
  */
-async function rewritten(sheet: Sheet) {
+async function loadProposalToRewrite(sheet: Sheet) {
   const { visit, choices } = sheet;
   const { proposal = '' } = visit.params;
-  const row = proposalFor(choices.governance, visit.viewer, proposal) ?? notFound('proposal', proposal);
+  const row = findVisibleProposal(choices.governance, visit.viewer, proposal) ?? notFound('proposal', proposal);
   // A refused form is shown again against the latest revision.
   const textRevision = (!visit.refused && Number(sheet.get('textRevision'))) || row.textRevision;
   const { title, prose, measure, topic, requires, privacy } =
@@ -44,7 +46,14 @@ async function rewritten(sheet: Sheet) {
   const stated = Object.entries({ title, prose, measure, topic, requires, privacy }).filter(([, one]) => one !== null);
   const before = Object.fromEntries(stated) as unknown as ProposedText;
   const isSettled = !['draft', 'submitted'].includes(row.state);
-  return { proposal, row, textRevision, before, isSettled, form: textForm(isSettled ? 'settled' : 'open', before) };
+  return {
+    proposal,
+    row,
+    textRevision,
+    before,
+    isSettled,
+    form: proposalTextForm(isSettled ? 'settled' : 'open', before),
+  };
 }
 
 @Controller('proposals/:proposal')
@@ -57,50 +66,58 @@ export class RewritingPages {
 
   @Page('revisions')
   async words(@Visiting() visit: Visit): Promise<Html> {
-    return this.shown(await openSheet(visit), 'revisions');
+    return this.render(await openSheet(visit), 'revisions');
   }
 
   @Form('revisions', 'words')
   @ForLinkedPersons()
   async revise(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    if (sheet.isEdit) return this.shown(sheet, 'revisions');
-    const { proposal, row, before, form } = await rewritten(sheet);
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet, 'revisions');
+    const { proposal, row, before, form } = await loadProposalToRewrite(sheet);
     const text = form.read(sheet);
     // If the subject is unchanged, keep the original charter revision, so that the text cannot overwrite a change that
     // its writer has not read.
-    const basis = matterOf(text.measure) === matterOf(before.measure) ? {} : sheet.writtenAgainst;
-    const command = await commandOf(ReviseProposal, { proposal, ...text, ...basis });
+    const basis = measureSubjectOf(text.measure) === measureSubjectOf(before.measure) ? {} : sheet.writtenAgainst;
+    const command = await toValidatedCommand(ReviseProposal, { proposal, ...text, ...basis });
     return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
   }
 
   @Page('rebase')
   async anew(@Visiting() visit: Visit): Promise<Html> {
-    return this.shown(await openSheet(visit), 'rebase');
+    return this.render(await openSheet(visit), 'rebase');
   }
 
   @Form('rebase', 'anew')
   @ForLinkedPersons()
   async rebase(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    if (sheet.isEdit) return this.shown(sheet, 'rebase');
-    const { proposal, row, form } = await rewritten(sheet);
-    const command = await commandOf(RebaseProposal, { proposal, ...form.read(sheet), ...sheet.writtenAgainst });
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet, 'rebase');
+    const { proposal, row, form } = await loadProposalToRewrite(sheet);
+    const command = await toValidatedCommand(RebaseProposal, {
+      proposal,
+      ...form.read(sheet),
+      ...sheet.writtenAgainst,
+    });
     return this.forms.edit(command, acting, `/proposals/${proposal}`, { visit: sheet.visit, saved: row.textRevision });
   }
 
   @Page('amendments')
   async otherwise(@Visiting() visit: Visit): Promise<Html> {
-    return this.shown(await openSheet(visit), 'amendments');
+    return this.render(await openSheet(visit), 'amendments');
   }
 
   @Form('amendments', 'otherwise')
   @ForLinkedPersons()
   async amend(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    if (sheet.isEdit) return this.shown(sheet, 'amendments');
-    const { proposal, textRevision, form } = await rewritten(sheet);
-    const command = await commandOf(ProposeAmendment, { proposal, against: textRevision, ...form.read(sheet) });
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet, 'amendments');
+    const { proposal, textRevision, form } = await loadProposalToRewrite(sheet);
+    const command = await toValidatedCommand(ProposeAmendment, {
+      proposal,
+      against: textRevision,
+      ...form.read(sheet),
+    });
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${proposal}/amendments/${id as string}`);
   }
 
@@ -110,14 +127,15 @@ export class RewritingPages {
     return this.forms.carryOut(command, acting, `/proposals/${command.proposal}`);
   }
 
-  private async shown(typed: Sheet, how: Rewriting): Promise<Html> {
+  private async render(typed: Sheet, how: Rewriting): Promise<Html> {
     const { visit } = typed;
     const tables = typed.choices.governance;
-    const { row, form, textRevision, isSettled } = await rewritten(typed);
-    const may = !visit.isPast && possibleWithProposal(tables, visit.viewer, row, [], visit.now)[MAY[how]];
+    const { row, form, textRevision, isSettled } = await loadProposalToRewrite(typed);
+    const may =
+      !visit.isPast && proposalActionsFor(tables, visit.viewer, row, [], visit.now)[PERMISSION_BY_REWRITING[how]];
     const isTyped = !typed.isBlank('kind');
     const sheet = isTyped ? typed : form.filled(typed);
-    const moved = how === 'rebase' ? movedFor(visit, tables, row) : undefined;
+    const moved = how === 'rebase' ? rebaseContextOf(visit, tables, row) : undefined;
     return this.pages.show(visit, {
       title: row.title,
       section: 'decisions',
@@ -128,7 +146,11 @@ export class RewritingPages {
 }
 
 /** The protocol or rules now in force that the proposal would replace. */
-function movedFor(visit: Visit, { protocol }: GovernanceTables, { measure, protocol: code }: ProposalRow): MovedSeen {
+function rebaseContextOf(
+  visit: Visit,
+  { protocol }: GovernanceTables,
+  { measure, protocol: code }: ProposalRow,
+): RebaseContext {
   const does = measure as Measure;
   const inForce = code === null ? undefined : protocol.get(code);
   return {
@@ -139,6 +161,6 @@ function movedFor(visit: Visit, { protocol }: GovernanceTables, { measure, proto
       to: `/protocols/${inForce.key}`,
     },
     own: does.kind === 'adopt-protocol' ? does.clauses : [],
-    rules: rulesInWords(visit, does),
+    rules: describeRuleChanges(visit, does),
   };
 }

@@ -3,19 +3,19 @@
 import type { Clause } from '#community';
 import type { Measure, ProposalRow } from '#governance';
 import type { RuleChange } from '#community/charter/pages/changes.ts';
-import { saysOf } from '../effect.ts';
+import { describeMeasureEffects } from '../effect.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
-import { Editing, Saved } from '#web/kit/editing.tsx';
-import { Marked } from '#web/kit/marked.tsx';
+import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
+import { HighlightedText } from '#web/kit/marked.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
-import { subjectOf } from './subjects.fields.tsx';
+import { subjectChoicesFor } from './subjects.fields.tsx';
 import type { TextForm } from './text.fields.tsx';
-import { MendText, TextFields } from './text.page.tsx';
+import { ProposalErrorSummary, ProposalForm } from './text.page.tsx';
 
 export type Rewriting = 'revisions' | 'amendments' | 'rebase';
 
-interface RewritingSeen {
+interface RewritingPageProps {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly row: ProposalRow;
@@ -25,28 +25,38 @@ interface RewritingSeen {
   /** True if the form has been filled in. It is then shown again, even if it can no longer be submitted. */
   readonly isTyped: boolean;
   readonly isSettled: boolean;
-  readonly moved: MovedSeen | undefined;
+  readonly moved: RebaseContext | undefined;
 }
 
-function SavedText({ sheet: { visit, choices }, row }: Pick<RewritingSeen, 'sheet' | 'row'>) {
+function SavedText({ sheet: { visit, choices }, row }: Pick<RewritingPageProps, 'sheet' | 'row'>) {
   return (
-    <Editing visit={visit} saved={row.textRevision}>
-      <Saved label={row.title} text={row.prose} />
-      {saysOf(visit, row.measure as Measure, choices.governance).map((sentence) => (
+    <EditGuard visit={visit} saved={row.textRevision}>
+      <SavedValue label={row.title} text={row.prose} />
+      {describeMeasureEffects(visit, row.measure as Measure, choices.governance).map((sentence) => (
         <p>{sentence}</p>
       ))}
-    </Editing>
+    </EditGuard>
   );
 }
 
-export function RewritingPage({ sheet, form, row, textRevision, how, may, isTyped, isSettled, moved }: RewritingSeen) {
+export function RewritingPage({
+  sheet,
+  form,
+  row,
+  textRevision,
+  how,
+  may,
+  isTyped,
+  isSettled,
+  moved,
+}: RewritingPageProps) {
   const { visit } = sheet;
   const { rewriting } = visit.words.decisions;
   const words = rewriting[how];
   const at = `/proposals/${row.key}`;
   const measure = row.measure as Measure;
   // The form cannot edit rule changes or a settled subject, so the page shows them as text.
-  const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectOf(sheet, measure.kind));
+  const isFixed = sheet.get('kind') === 'change-rules' || (isSettled && subjectChoicesFor(sheet, measure.kind));
   return (
     <>
       <a class="back" href={visit.to(at)}>
@@ -56,19 +66,19 @@ export function RewritingPage({ sheet, form, row, textRevision, how, may, isType
         {words.headline[0]} <b>{words.headline[1]}</b>
       </h1>
       {!may && <p class="big">{words.notNow}</p>}
-      <MendText visit={visit} />
+      <ProposalErrorSummary visit={visit} />
       {(may || isTyped) && (
         <>
-          {moved && <Moved visit={visit} {...moved} />}
+          {moved && <ChangesSinceWritten visit={visit} {...moved} />}
           {isFixed && (
             <section class="lead">
-              {saysOf(visit, measure, sheet.choices.governance).map((sentence) => (
+              {describeMeasureEffects(visit, measure, sheet.choices.governance).map((sentence) => (
                 <p>{sentence}</p>
               ))}
               <p class="soft">{rewriting.sameMatter}</p>
             </section>
           )}
-          <TextFields
+          <ProposalForm
             sheet={sheet}
             form={form}
             action={`${at}/${how}`}
@@ -82,14 +92,14 @@ export function RewritingPage({ sheet, form, row, textRevision, how, may, isType
               </button>
             </div>
             <p class="soft">{words.next}</p>
-          </TextFields>
+          </ProposalForm>
         </>
       )}
     </>
   );
 }
 
-export interface MovedSeen {
+export interface RebaseContext {
   /** The protocol now in force. undefined if there is none, or if the proposal is not about a protocol. */
   readonly inForce:
     | { readonly title: string; readonly since: string; readonly clauses: readonly Clause[]; readonly to: string }
@@ -100,7 +110,7 @@ export interface MovedSeen {
 }
 
 /** Shows what has come into force since the proposal was written, and marks the parts that the proposal lacks. */
-function Moved({ visit, inForce, own, rules }: MovedSeen & { readonly visit: Visit }) {
+function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { readonly visit: Visit }) {
   const {
     words: {
       decisions: {
@@ -123,7 +133,7 @@ function Moved({ visit, inForce, own, rules }: MovedSeen & { readonly visit: Vis
       )}
       {inForce?.clauses.map((clause) => (
         <p class="big">
-          <Marked
+          <HighlightedText
             text={clauseInWords(
               visit,
               clause,

@@ -1,38 +1,38 @@
 // Creates the sheet (the form's state) for a proposal form that is being opened or submitted.
 import { Injectable } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { checked, Commands, edgeRejections, typedIn, type Acting } from '#http';
+import { createValidationPipe, Commands, edgeRejections, submittedFieldsOf, type Acting } from '#http';
 import { derivedId } from '#kernel';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { registrations } from './fields/additions.tsx';
-import { choicesFor } from './fields/choices.ts';
-import { edited, Sheet, type Entry } from './fields/sheet.ts';
+import { buildRegistrationCommands } from './fields/additions.tsx';
+import { loadProposalChoices } from './fields/choices.ts';
+import { applyEdit, Sheet, type Entry } from './fields/sheet.ts';
 
 /**
  * The most clauses, options, quotas and mandates in one form. Each renders its own lists, so more would make the page
  * huge.
  */
-const MOST_PARTS = 200;
+const MAX_PARTS = 200;
 
-async function sheetOf(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Sheet> {
+async function createSheet(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Sheet> {
   const parts = new Set(
     [...typed.keys()].flatMap((name) => /^.*(?:clauses|options|quotas|mandates)\.\d+/.exec(name) ?? []),
   );
-  if (parts.size > MOST_PARTS) throw edgeRejections.ListTooLong({ longest: MOST_PARTS });
-  return new Sheet(visit, await choicesFor(visit, typed), typed);
+  if (parts.size > MAX_PARTS) throw edgeRejections.ListTooLong({ longest: MAX_PARTS });
+  return new Sheet(visit, await loadProposalChoices(visit, typed), typed);
 }
 
 /** Opens a sheet with the `fresh` values, or with what was typed if the form was refused. */
 export const openSheet = (visit: Visit, fresh: readonly Entry[] = []): Promise<Sheet> =>
-  sheetOf(visit, visit.refused?.typed ?? new Map(fresh));
+  createSheet(visit, visit.refused?.typed ?? new Map(fresh));
 
 /**
  * Validates a command as the API does.
  * @throws Rejection
  */
-export const commandOf = <C extends object>(command: new () => C, body: object): Promise<C> =>
-  checked(command).transform(body, { type: 'custom' });
+export const toValidatedCommand = <C extends object>(command: new () => C, body: object): Promise<C> =>
+  createValidationPipe(command).transform(body, { type: 'custom' });
 
 @Injectable()
 export class Sheets {
@@ -45,14 +45,14 @@ export class Sheets {
    * Reads a submitted form. Any new materials and parties are registered first, so that the proposal can refer to them.
    * @throws Rejection
    */
-  async sent(request: FastifyRequest, acting: Acting): Promise<Sheet> {
-    const typed = edited(new Map(typedIn(request)));
-    const sheet = await sheetOf(await this.visits.begin(request), typed);
-    const commands = await registrations(sheet, typed.keys());
+  async readSubmitted(request: FastifyRequest, acting: Acting): Promise<Sheet> {
+    const typed = applyEdit(new Map(submittedFieldsOf(request)));
+    const sheet = await createSheet(await this.visits.begin(request), typed);
+    const commands = await buildRegistrationCommands(sheet, typed.keys());
     for (const command of commands) {
       const commandId = derivedId(acting.commandId, JSON.stringify(command));
-      await this.visits.shown(await this.commands.run(command, { ...acting, commandId }));
+      await this.visits.waitForViews(await this.commands.run(command, { ...acting, commandId }));
     }
-    return commands.length === 0 ? sheet : sheetOf(await this.visits.begin(request), typed);
+    return commands.length === 0 ? sheet : createSheet(await this.visits.begin(request), typed);
   }
 }

@@ -1,35 +1,35 @@
 // The starting points for a proposal: the answers to "What do you want to decide?", and the fields that each one
 // prefills.
 import { MEASURE_KINDS, type Measure } from '#governance';
-import { listIn } from '#governance/enactment/pages/guardian.ts';
+import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 import { CLAUSE_KINDS } from './clauses.fields.tsx';
 import { EditButton } from './fields/groups.tsx';
-import { join, type Entry, type Sheet } from './fields/sheet.ts';
-import { lacking } from './subjects.fields.tsx';
+import { fieldPath, type Entry, type Sheet } from './fields/sheet.ts';
+import { whyNothingToPropose } from './subjects.fields.tsx';
 
 /** Every kind of measure is a starting point. `keep` and `election` are shortcuts for two common cases. */
-export type Start = Measure['kind'] | 'keep' | 'election';
+export type StartingPoint = Measure['kind'] | 'keep' | 'election';
 
-export const STARTS = {
+export const STARTING_POINTS = {
   common: ['keep', 'grant-role', 'resolution', 'choose-one', 'change-rules'],
   materials: ['adopt-protocol', 'repeal-protocol', 'raise-barrier', 'lift-barrier'],
   people: ['election', 'recall-role', 'expel-member'],
   parties: ['register-party', 'ally-party', 'expel-party'],
   emergencies: ['mandate-rally', 'ratify-emergency', 'ratify-suspension', 'repeat-hold'],
-} as const satisfies Readonly<Record<string, readonly Start[]>>;
+} as const satisfies Readonly<Record<string, readonly StartingPoint[]>>;
 
-export const kindOf = (start: Start): Measure['kind'] =>
+export const measureKindOfStart = (start: StartingPoint): Measure['kind'] =>
   start === 'keep' ? 'adopt-protocol' : start === 'election' ? 'choose-one' : start;
 
-export function addressOf(start: Start): string {
+export function startingPointPath(start: StartingPoint): string {
   if (start === 'change-rules') return '/charter';
   return start === 'keep' ? '/proposals/new?rule=untouchable' : `/proposals/new?kind=${start}`;
 }
 
-function fieldsOf(start: Start): readonly Entry[] {
-  const kind: Entry = ['kind', kindOf(start)];
+function initialFieldsOf(start: StartingPoint): readonly Entry[] {
+  const kind: Entry = ['kind', measureKindOfStart(start)];
   if (start === 'keep') return [kind, ['clauses.0.kind', 'untouchable']];
-  if (kindOf(start) !== 'choose-one') return [kind];
+  if (measureKindOfStart(start) !== 'choose-one') return [kind];
   const option = start === 'election' ? 'grant-role' : 'resolution';
   return [kind, ['options.0.kind', option], ['options.1.kind', option]];
 }
@@ -39,9 +39,9 @@ const PRESELECTED = ['person', 'role', 'party', 'protocol', 'clause', 'barrier',
 type Query = Readonly<Record<string, string | undefined>>;
 
 /** Ticks the `materials` and `parties` listed in the query string, in the clause or barrier at `at`. */
-function scopeAsked(query: Query, at: string): readonly Entry[] {
+function scopeFieldsFromQuery(query: Query, at: string): readonly Entry[] {
   const ticks = ['materials', 'parties'].flatMap((name) =>
-    listIn(query[name]).map((id): Entry => [`${at}.${name}.${id}`, 'true']),
+    parseQueryList(query[name]).map((id): Entry => [`${at}.${name}.${id}`, 'true']),
   );
   return [['title', query['title'] ?? ''], ...ticks];
 }
@@ -50,17 +50,22 @@ function scopeAsked(query: Query, at: string): readonly Entry[] {
  * The initial fields for a query such as `?kind=lift-barrier&barrier=…` or `?rule=allocation`. Empty if the query names
  * no kind.
  */
-export function fieldsAsked(query: Query): readonly Entry[] {
+export function initialFieldsFromQuery(query: Query): readonly Entry[] {
   const rule = CLAUSE_KINDS.find((one) => one === query['rule']);
-  if (rule) return [...fieldsOf('adopt-protocol'), ['clauses.0.kind', rule], ...scopeAsked(query, 'clauses.0')];
+  if (rule)
+    return [
+      ...initialFieldsOf('adopt-protocol'),
+      ['clauses.0.kind', rule],
+      ...scopeFieldsFromQuery(query, 'clauses.0'),
+    ];
   const start = [...MEASURE_KINDS, 'election' as const].find((one) => one === query['kind']);
   if (!start || start === 'change-rules') return [];
-  if (start === 'raise-barrier') return [...fieldsOf(start), ...scopeAsked(query, 'scope')];
-  return [...fieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
+  if (start === 'raise-barrier') return [...initialFieldsOf(start), ...scopeFieldsFromQuery(query, 'scope')];
+  return [...initialFieldsOf(start), ...PRESELECTED.map((name): Entry => [name, query[name] ?? ''])];
 }
 
 /** Buttons that switch a proposal, or one of its options, to another kind. The typed title and reasons are kept. */
-export function OtherKinds({
+export function KindSwitcher({
   sheet,
   at,
   label,
@@ -70,15 +75,18 @@ export function OtherKinds({
   readonly label: string;
 }) {
   // Rules are changed from the charter's page, and an option cannot have options.
-  const excluded = ['change-rules', sheet.get(join(at, 'kind')), ...(at === '' ? [] : ['choose-one'])];
-  const starts = Object.values(STARTS)
+  const excluded = ['change-rules', sheet.get(fieldPath(at, 'kind')), ...(at === '' ? [] : ['choose-one'])];
+  const starts = Object.values(STARTING_POINTS)
     .flat()
-    .filter((start) => !excluded.includes(kindOf(start)) && !lacking(sheet, kindOf(start)));
+    .filter(
+      (start) =>
+        !excluded.includes(measureKindOfStart(start)) && !whyNothingToPropose(sheet, measureKindOfStart(start)),
+    );
   return (
     <details class="kinds">
       <summary>{label}</summary>
       {starts.map((start) => (
-        <EditButton edit={fieldsOf(start).map(([name, value]) => [join(at, name), value])}>
+        <EditButton edit={initialFieldsOf(start).map(([name, value]) => [fieldPath(at, name), value])}>
           {sheet.words.starts[start][0]}
         </EditButton>
       ))}

@@ -2,13 +2,13 @@
 import type { Clause, Office } from '#community';
 import { recentHolds } from '#custody/holds';
 import type { Measure, SuspendedClause } from '#governance';
-import { clauseInWords, materialWord } from '#web/kit/clause.ts';
+import { clauseInWords, humaniseCode } from '#web/kit/clause.ts';
 import { Field, Select } from '#web/kit/form.tsx';
-import { areManyMembers, partiesNamed } from '#web/kit/members.ts';
-import { ruleNamed } from '#web/kit/rules.ts';
+import { areManyMembers, listActiveParties } from '#web/kit/members.ts';
+import { findRuleLink } from '#web/kit/rules.ts';
 import { SEARCH } from './fields/choices.ts';
 import { EditButton } from './fields/groups.tsx';
-import { join, type Input, type Sheet } from './fields/sheet.ts';
+import { fieldPath, type Input, type Sheet } from './fields/sheet.ts';
 
 /** The values of a subject's properties, in the order of its `keys`. */
 type Ids = readonly string[];
@@ -23,13 +23,14 @@ export interface Subject {
   readonly name: (ids: Ids) => string;
 }
 
-export function subjectOf(sheet: Sheet, kind: Measure['kind']): Subject | undefined {
+export function subjectChoicesFor(sheet: Sheet, kind: Measure['kind']): Subject | undefined {
   const { visit, choices } = sheet;
   const words = sheet.words.subjects;
   const { governance, mandates } = choices;
   const name = ([id = '']: Ids): string => visit.name(id);
-  const titleOf = ([code = '']: Ids): string => ruleNamed(governance, code)?.title ?? materialWord(code);
-  const outsiders = () => [...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')].map(({ id }) => id);
+  const titleOf = ([code = '']: Ids): string => findRuleLink(governance, code)?.title ?? humaniseCode(code);
+  const outsiders = () =>
+    [...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')].map(({ id }) => id);
   switch (kind) {
     case 'grant-role':
     case 'expel-member':
@@ -48,7 +49,7 @@ export function subjectOf(sheet: Sheet, kind: Measure['kind']): Subject | undefi
       return { ...words.party, keys: ['party'], choices: others.map((id) => [id]), name };
     }
     case 'expel-party': {
-      const all = [...outsiders(), ...partiesNamed(visit, 'facility').map(({ id }) => id)];
+      const all = [...outsiders(), ...listActiveParties(visit, 'facility').map(({ id }) => id)];
       return { ...words.party, keys: ['party'], choices: all.map((id) => [id]), name };
     }
     case 'repeal-protocol':
@@ -99,15 +100,15 @@ export function subjectOf(sheet: Sheet, kind: Measure['kind']): Subject | undefi
   }
 }
 
-export const idsIn = ({ keys }: Subject, measure: object): Ids =>
+export const subjectIdsOf = ({ keys }: Subject, measure: object): Ids =>
   keys.map((key) => (measure as Readonly<Record<string, string>>)[key] as string);
 
 /**
  * Explains that there is no possible subject for this kind of proposal, or returns undefined. An empty search result
  * does not count.
  */
-export function lacking(sheet: Sheet, kind: Measure['kind']): string | undefined {
-  const subject = subjectOf(sheet, kind);
+export function whyNothingToPropose(sheet: Sheet, kind: Measure['kind']): string | undefined {
+  const subject = subjectChoicesFor(sheet, kind);
   return subject?.choices.length === 0 && sheet.get(SEARCH) === '' ? subject.none : undefined;
 }
 
@@ -117,20 +118,20 @@ export function lacking(sheet: Sheet, kind: Measure['kind']): string | undefined
  */
 export function subjectInput(sheet: Sheet, subject: Subject): Input<object> {
   const { keys, label, none, choices, name } = subject;
-  const fieldOf = (at: string): string => join(at, keys[0] as string);
+  const fieldOf = (at: string): string => fieldPath(at, keys[0] as string);
   const typed = (at: string): string =>
     keys
-      .map((key) => sheet.get(join(at, key)))
+      .map((key) => sheet.get(fieldPath(at, key)))
       .filter(Boolean)
       .join('/');
   // Show the current subject even if it is no longer offered, or it would be dropped silently.
   const offered = (before?: object) =>
-    new Map([...choices, ...(before ? [idsIn(subject, before)] : [])].map((ids) => [ids.join('/'), ids]));
+    new Map([...choices, ...(before ? [subjectIdsOf(subject, before)] : [])].map((ids) => [ids.join('/'), ids]));
   return {
-    fill: (measure, at) => [[fieldOf(at), idsIn(subject, measure).join('/')]],
+    fill: (measure, at) => [[fieldOf(at), subjectIdsOf(subject, measure).join('/')]],
     read(at, before) {
       const ids = offered(before).get(typed(at));
-      return ids ? Object.fromEntries(keys.map((key, n) => [key, ids[n]])) : sheet.fault(fieldOf(at), label, 'isIn');
+      return ids ? Object.fromEntries(keys.map((key, n) => [key, ids[n]])) : sheet.addError(fieldOf(at), label, 'isIn');
     },
     show(at, before) {
       const options = [...offered(before)].map(([value, ids]) => [value, name(ids)] as const);

@@ -1,17 +1,17 @@
 // The form element that wraps a proposal's fields, and its error summary.
 import type { ComponentChildren } from 'preact';
-import { Mend, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Problem, Sheet } from './fields/sheet.ts';
 import type { TextForm } from './text.fields.tsx';
 
-export function MendText({ visit }: { readonly visit: Visit }) {
+export function ProposalErrorSummary({ visit }: { readonly visit: Visit }) {
   const problems = (visit.refused?.rejection.details['problems'] ?? []) as readonly Problem[];
   const labels = Object.fromEntries(problems.map(({ property, label }) => [property, label ?? property]));
-  return <Mend visit={visit} labels={labels} />;
+  return <ErrorSummary visit={visit} labels={labels} />;
 }
 
-interface Writing {
+interface ProposalFormProps {
   readonly sheet: Sheet;
   readonly form: TextForm;
   readonly action: string;
@@ -20,7 +20,7 @@ interface Writing {
   readonly children: ComponentChildren;
 }
 
-export function TextFields({ sheet, form, action, lead, children }: Writing) {
+export function ProposalForm({ sheet, form, action, lead, children }: ProposalFormProps) {
   return (
     <PostForm action={action} class="proposing writing">
       {/* The Enter key presses a form's first button. This hidden one makes Enter submit the form rather than trigger an edit button. */}

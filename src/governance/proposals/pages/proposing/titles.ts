@@ -1,11 +1,11 @@
 // Generates titles for proposals that are fully described by their subject.
-import { generatedTitle, retitled, type Measure, type ProposedText } from '#governance';
+import { generatedTitle, regenerateTitles, type Measure, type ProposedText } from '#governance';
 import { excerpt } from '#web/kit/excerpt.ts';
 import type { Sheet } from './fields/sheet.ts';
-import { idsIn, subjectOf } from './subjects.fields.tsx';
+import { subjectIdsOf, subjectChoicesFor } from './subjects.fields.tsx';
 
 /** A title has at most 200 characters. This leaves room for the words around the name. */
-const LONGEST_NAME = 130;
+const MAX_NAME_LENGTH = 130;
 
 export const isAboutPerson = (kind: string): boolean => ['grant-role', 'recall-role', 'expel-member'].includes(kind);
 
@@ -13,13 +13,14 @@ export const needsTitle = ({ words }: Sheet, kind: string): boolean =>
   !isAboutPerson(kind) && !Object.hasOwn(words.titles, kind);
 
 /** Titles are public, so a title about a member contains no name. Pages insert the name for readers who may see it. */
-export function titleFor(sheet: Sheet, measure: Measure): string | undefined {
+export function generateProposalTitle(sheet: Sheet, measure: Measure): string | undefined {
   if ('person' in measure) return generatedTitle(measure, sheet.visit.say.language);
   if (needsTitle(sheet, measure.kind)) return undefined;
-  const subject = subjectOf(sheet, measure.kind);
-  const name = 'name' in measure ? measure.name : subject?.name(idsIn(subject, measure).slice(0, 1));
-  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']](excerpt(name ?? '', LONGEST_NAME));
+  const subject = subjectChoicesFor(sheet, measure.kind);
+  const name = 'name' in measure ? measure.name : subject?.name(subjectIdsOf(subject, measure).slice(0, 1));
+  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']](excerpt(name ?? '', MAX_NAME_LENGTH));
 }
 
-export const isGenerated = (sheet: Sheet, text: ProposedText): boolean =>
-  retitled(text, () => undefined, sheet.visit.say.language).title === titleFor(sheet, text.measure);
+export const hasGeneratedTitle = (sheet: Sheet, text: ProposedText): boolean =>
+  regenerateTitles(text, () => undefined, sheet.visit.say.language).title ===
+  generateProposalTitle(sheet, text.measure);

@@ -1,27 +1,27 @@
 // Serves the pages for writing a new proposal and previewing its effect.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { preview } from '#custody';
-import { possibleWithProposal, proposalFor, protocolStatus, type Measure } from '#governance';
+import { previewInquiry } from '#custody';
+import { proposalActionsFor, findVisibleProposal, protocolStatusView, type Measure } from '#governance';
 import { DraftProposal } from '#governance/commands';
 import { Acting, ForLinkedPersons, Inquiries, notFound, type Html, type SeeOther } from '#http';
 import { after } from '#kernel';
-import { headlineOf, saysOf } from '../effect.ts';
+import { proposalHeadlineOf, describeMeasureEffects } from '../effect.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
-import { placeOfHold } from '#defence/response/pages/hold-words.ts';
+import { describeHoldLocation } from '#defence/response/pages/hold-words.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
-import { ProposePage, QuestionPage } from './propose.page.tsx';
-import { commandOf, openSheet, Sheets } from './sheets.ts';
-import { fieldsAsked } from './starts.tsx';
-import { textForm } from './text.fields.tsx';
-import { TriedPage } from './tried.page.tsx';
+import { ProposePage, ChooseProposalKindPage } from './propose.page.tsx';
+import { toValidatedCommand, openSheet, Sheets } from './sheets.ts';
+import { initialFieldsFromQuery } from './starts.tsx';
+import { proposalTextForm } from './text.fields.tsx';
+import { ProposalPreviewPage } from './preview.page.tsx';
 
-const TRIED_DAYS = 90;
+const DRY_RUN_DAYS = 90;
 
-const form = textForm('open');
+const form = proposalTextForm('open');
 
 @Controller('proposals')
 export class WritingPages {
@@ -34,61 +34,61 @@ export class WritingPages {
 
   @Page('new')
   async fresh(@Visiting() visit: Visit): Promise<Html> {
-    return this.shown(await openSheet(visit, fieldsAsked(visit.query)));
+    return this.render(await openSheet(visit, initialFieldsFromQuery(visit.query)));
   }
 
   @Form('', 'fresh')
   @ForLinkedPersons()
   async draft(@Req() request: FastifyRequest, @Acting() acting: Acting): Promise<Html | SeeOther> {
-    const sheet = await this.sheets.sent(request, acting);
-    if (sheet.isEdit) return this.shown(sheet);
-    const command = await commandOf(DraftProposal, { ...form.read(sheet), ...sheet.writtenAgainst });
+    const sheet = await this.sheets.readSubmitted(request, acting);
+    if (sheet.isEdit) return this.render(sheet);
+    const command = await toValidatedCommand(DraftProposal, { ...form.read(sheet), ...sheet.writtenAgainst });
     return this.forms.carryOut(command, acting, ({ id }) => `/proposals/${id as string}/preview`);
   }
 
   @Page(':proposal/preview')
   async tried(@Visiting() visit: Visit): Promise<Html> {
-    const tables = await visit.read(protocolStatus);
+    const tables = await visit.read(protocolStatusView);
     const {
       viewer,
       now,
       position,
       params: { proposal = '' },
     } = visit;
-    const row = proposalFor(tables, viewer, proposal) ?? notFound('proposal', proposal);
+    const row = findVisibleProposal(tables, viewer, proposal) ?? notFound('proposal', proposal);
     const tried =
       viewer.member && row.kind === 'adopt-protocol'
         ? await this.inquiries.answer(
-            preview,
-            { proposal: row.key, since: after(now, { days: -TRIED_DAYS }), until: now },
+            previewInquiry,
+            { proposal: row.key, since: after(now, { days: -DRY_RUN_DAYS }), until: now },
             { by: viewer.person as string, asOf: position },
           )
         : undefined;
     const measure = row.measure as Measure;
-    const possible = possibleWithProposal(tables, viewer, row, [], now);
+    const possible = proposalActionsFor(tables, viewer, row, [], now);
     return this.pages.show(visit, {
       title: row.title,
       section: 'decisions',
       alone: true,
-      main: TriedPage({
+      main: ProposalPreviewPage({
         visit,
         row,
-        headline: headlineOf(visit, tables, row),
-        says: [...saysOf(visit, measure, tables), ...(await placeOfHold(visit, measure))],
+        headline: proposalHeadlineOf(visit, tables, row),
+        says: [...describeMeasureEffects(visit, measure, tables), ...(await describeHoldLocation(visit, measure))],
         tried,
         possible,
       }),
     });
   }
 
-  private shown(sheet: Sheet): Html {
+  private render(sheet: Sheet): Html {
     const { visit } = sheet;
     const isWriting = visit.viewer.member && !visit.isPast && (sheet.get('kind') !== '' || visit.refused);
     return this.pages.show(visit, {
       title: visit.words.decisions.propose,
       section: 'decisions',
       alone: true,
-      main: isWriting ? ProposePage({ sheet, form }) : QuestionPage({ sheet }),
+      main: isWriting ? ProposePage({ sheet, form }) : ChooseProposalKindPage({ sheet }),
     });
   }
 }

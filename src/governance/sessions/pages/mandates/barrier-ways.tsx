@@ -1,47 +1,49 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency session.
-import { callableBy, emergencyIn } from '#governance';
+import { sessionKindsCallableBy, emergencyRuleOf } from '#governance';
 import type { Visit } from '#web/visit.ts';
 import {
   actsAsGuardian,
   draftAsQuery,
   mayPropose,
-  orderingBarrier,
-  proposing,
+  orderBarrierPath,
+  newProposalPath,
   type BarrierDraft,
 } from '#governance/enactment/pages/guardian.ts';
 
-const MOST_NAMED = 8;
+const MAX_GUARDIANS_NAMED = 8;
 
-function whoCanOrder(visit: Visit): string {
+function describeWhoCanOrder(visit: Visit): string {
   const { ways } = visit.words.guardians;
   const { rows } = visit.people.role.list({ where: { role: 'guardian' } });
   const names = rows.filter(({ resting }) => !resting).map(({ person }) => visit.name(person));
-  return names.length === 0 ? ways.noGuardian : ways.ask(visit.say.list(names.slice(0, MOST_NAMED), 'disjunction'));
+  return names.length === 0
+    ? ways.noGuardian
+    : ways.ask(visit.say.list(names.slice(0, MAX_GUARDIANS_NAMED), 'disjunction'));
 }
 
-export function BarrierWays({ visit, ...draft }: BarrierDraft & { readonly visit: Visit }) {
+export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonly visit: Visit }) {
   const { community, viewer, say, words } = visit;
   const { ways, order, barriers } = words.guardians;
   if (!community || !mayPropose(visit)) return null;
   if (actsAsGuardian(visit))
     return (
       <p class="acts">
-        <a class="btn" href={orderingBarrier(draft)}>
+        <a class="btn" href={orderBarrierPath(draft)}>
           {order.title}
         </a>
       </p>
     );
-  const conveners = (emergencyIn(community)?.conveners ?? []).map((role) => words.clauses.roles[role]);
-  const mayCall = callableBy(viewer, community.rules).includes('emergency');
+  const conveners = (emergencyRuleOf(community)?.conveners ?? []).map((role) => words.clauses.roles[role]);
+  const mayCall = sessionKindsCallableBy(viewer, community.rules).includes('emergency');
   return (
     <>
-      <p>{whoCanOrder(visit)}</p>
+      <p>{describeWhoCanOrder(visit)}</p>
       <p>
         {conveners.length > 0 && `${ways.session} `}
         {!mayCall && words.sessions.calling.notYours.emergency(say.list(conveners, 'disjunction'))}
       </p>
       <p class="acts">
-        <a class="btn" href={proposing({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>
+        <a class="btn" href={newProposalPath({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>
           {barriers.propose}
         </a>
         {mayCall && (

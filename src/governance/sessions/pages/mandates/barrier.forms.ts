@@ -1,16 +1,16 @@
 // The form on which a guardian orders a barrier.
 import { ArrayMaxSize, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { TRANSITS, type CharterEvent, type Transit } from '#community';
-import { materialCustody } from '#custody';
+import { materialCustodyView } from '#custody';
 import { OrderBarrier } from '#governance/commands';
 import { proposalRejections } from '#governance';
 import { after } from '#kernel';
 import { IsInstant, IsText, Optional } from '#validation';
 import { commandForm } from '#web/command-form/command-form.ts';
-import { namedLike, partiesNamed } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
+import { filterByName, listActiveParties } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
-import { listIn } from '#governance/enactment/pages/guardian.ts';
+import { parseQueryList } from '#governance/enactment/pages/guardian.ts';
 
 /**
  * The form's fields. The lists of the barrier's scope are at the top level. Leaving materials or parties empty means
@@ -48,13 +48,13 @@ class FilledOrder {
   readonly until!: string;
 }
 
-const outsiders = (visit: Visit, search: string | undefined) =>
-  namedLike(byName([...partiesNamed(visit, 'external'), ...partiesNamed(visit, 'carrier')]), search);
+const searchOutsiders = (visit: Visit, search: string | undefined) =>
+  filterByName(sortByName([...listActiveParties(visit, 'external'), ...listActiveParties(visit, 'carrier')]), search);
 
-async function materialsNamed(visit: Visit, search: string | undefined) {
-  const { material } = await visit.read(materialCustody);
-  return namedLike(
-    byName(material.scan()).map(({ key, name }) => ({ id: key, name })),
+async function searchMaterials(visit: Visit, search: string | undefined) {
+  const { material } = await visit.read(materialCustodyView);
+  return filterByName(
+    sortByName(material.scan()).map(({ key, name }) => ({ id: key, name })),
     search,
   );
 }
@@ -67,11 +67,11 @@ export const barrierForm = commandForm(FilledOrder, {
     return { title: words.guardians.barriers.title, href: '/barriers' };
   },
   text: (words) => words.guardians.order,
-  pickers: { materials: materialsNamed, parties: outsiders, exceptions: outsiders },
+  pickers: { materials: searchMaterials, parties: searchOutsiders, exceptions: searchOutsiders },
   initial: (_, { now, query }) => ({
     title: query['title'] ?? '',
-    materials: listIn(query['materials']),
-    parties: listIn(query['parties']),
+    materials: parseQueryList(query['materials']),
+    parties: parseQueryList(query['parties']),
     transit: 'return' as const,
     until: after(now, { hours: 72 }),
   }),

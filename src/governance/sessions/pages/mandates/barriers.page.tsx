@@ -2,11 +2,11 @@
 import type { BarrierScope, Transit } from '#community';
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
-import { stuffOf } from '#custody/lots/pages/naming.ts';
-import { Written } from '#web/kit/written.tsx';
+import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actsAsGuardian, mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
-import { MandateList, Ratify, type MandateRow, type Mandates } from './mandates.page.tsx';
+import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { MandateList, RatificationStatus, type MandateRow, type Mandates } from './mandates.page.tsx';
 
 type Barrier = MandateRow<'barrier'>;
 
@@ -15,7 +15,7 @@ interface Props {
   readonly custody: CustodyTables;
 }
 
-export function scopeInWords({ visit, custody }: Props, barrier: Barrier): string {
+export function describeBarrierScope({ visit, custody }: Props, barrier: Barrier): string {
   const { words, say } = visit;
   const { barriers } = words.guardians;
   const { materials, parties, exceptions } = barrier.scope as BarrierScope;
@@ -23,13 +23,13 @@ export function scopeInWords({ visit, custody }: Props, barrier: Barrier): strin
   return [
     materials === 'all'
       ? barriers.allMaterials
-      : barriers.materials(say.list(materials.map((code) => stuffOf(visit, custody, code)))),
+      : barriers.materials(say.list(materials.map((code) => materialInSentence(visit, custody, code)))),
     parties === 'all-external' ? barriers.allOutsiders : barriers.parties(names(parties)),
     ...(exceptions.length > 0 ? [barriers.except(names(exceptions))] : []),
   ].join(' ');
 }
 
-function stateInWords(visit: Visit, { state, until, liftedUntil }: Barrier): string {
+function describeBarrierState(visit: Visit, { state, until, liftedUntil }: Barrier): string {
   const { barriers } = visit.words.guardians;
   if (until <= visit.now && state !== 'lifted') return barriers.ended(visit.deadline(until));
   if (state === 'raised') return barriers.stands(visit.deadline(until));
@@ -38,7 +38,7 @@ function stateInWords(visit: Visit, { state, until, liftedUntil }: Barrier): str
 }
 
 /** Links to order or propose a barrier, depending on what the reader may do. */
-export function RaiseBarrier({ visit }: Pick<Props, 'visit'>) {
+export function RaiseBarrierLinks({ visit }: Pick<Props, 'visit'>) {
   const { barriers, order } = visit.words.guardians;
   const isGuardian = actsAsGuardian(visit);
   return (
@@ -49,7 +49,7 @@ export function RaiseBarrier({ visit }: Pick<Props, 'visit'>) {
         </a>
       )}
       {mayPropose(visit) && (
-        <a class={isGuardian ? 'btn line' : 'btn'} href={proposing({ kind: 'raise-barrier' })}>
+        <a class={isGuardian ? 'btn line' : 'btn'} href={newProposalPath({ kind: 'raise-barrier' })}>
           {barriers.propose}
         </a>
       )}
@@ -60,14 +60,19 @@ export function RaiseBarrier({ visit }: Pick<Props, 'visit'>) {
 export function BarriersPage({ page, ...props }: Props & { readonly page: Page<Barrier> }) {
   const { visit } = props;
   return (
-    <MandateList visit={visit} text={visit.words.guardians.barriers} page={page} acts={<RaiseBarrier visit={visit} />}>
+    <MandateList
+      visit={visit}
+      text={visit.words.guardians.barriers}
+      page={page}
+      acts={<RaiseBarrierLinks visit={visit} />}
+    >
       {(barrier) => (
         <>
           <h2>
             <a href={visit.to(`/barriers/${barrier.key}`)}>{barrier.title}</a>
           </h2>
           <p>
-            <b>{stateInWords(visit, barrier)}</b> {scopeInWords(props, barrier)}
+            <b>{describeBarrierState(visit, barrier)}</b> {describeBarrierScope(props, barrier)}
           </p>
         </>
       )}
@@ -92,13 +97,13 @@ export function BarrierPage({
       <h1>
         <b>{title}</b>
       </h1>
-      <p class="big">{stateInWords(visit, barrier)}</p>
+      <p class="big">{describeBarrierState(visit, barrier)}</p>
       <section>
-        <p>{scopeInWords(props, barrier)}</p>
+        <p>{describeBarrierScope(props, barrier)}</p>
         <p>
           {order.fields.transit.label}: {order.fields.transit.options[barrier.transit as Transit]}.
         </p>
-        <Written class="quote">{visit.words.people.said(reasons)}</Written>
+        <UserText class="quote">{visit.words.people.said(reasons)}</UserText>
         <p class="foot">
           {orderedBy === null ? (
             <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote(visit.when(raisedAt))}</a>
@@ -112,7 +117,7 @@ export function BarrierPage({
         </p>
         {state === 'raised' && visit.now < until && mayPropose(visit) && (
           <div class="acts">
-            <a class="btn line" href={proposing({ kind: 'lift-barrier', barrier: key })}>
+            <a class="btn line" href={newProposalPath({ kind: 'lift-barrier', barrier: key })}>
               {barriers.lift}
             </a>
           </div>
@@ -120,7 +125,7 @@ export function BarrierPage({
       </section>
       {decisions.map((decision) => (
         <section>
-          <Ratify visit={visit} decision={decision} />
+          <RatificationStatus visit={visit} decision={decision} />
           {decision.key === key && barrier.ifRatified !== null && barrier.ifRatified > until && visit.now < until && (
             <p class="soft rest">{barriers.ifRatified(visit.deadline(barrier.ifRatified))}</p>
           )}

@@ -1,9 +1,9 @@
 // Pages of barriers, rallies and emergency decisions. Like their API routes, they are public.
 import { Controller } from '@nestjs/common';
 import type { ComponentChildren } from 'preact';
-import { eachShown, paging } from '#community';
-import { materialCustody } from '#custody';
-import { mandatesView, protocolStatus } from '#governance';
+import { mapPage, toPageOptions } from '#community';
+import { materialCustodyView } from '#custody';
+import { mandatesView, protocolStatusView } from '#governance';
 import { notFound, type Html } from '#http';
 import { Pages } from '#web/pages.ts';
 import { Page, Visiting } from '#web/routing.ts';
@@ -11,8 +11,8 @@ import type { Visit } from '#web/visit.ts';
 import { BarrierPage, BarriersPage } from './barriers.page.tsx';
 import { EmergenciesPage, RalliesPage } from './mandates.page.tsx';
 
-const newest = ({ query }: Visit) =>
-  ({ ...paging({ after: query['cursor'] || undefined, limit: 20 }), order: 'newest' }) as const;
+const newestFirstPaging = ({ query }: Visit) =>
+  ({ ...toPageOptions({ after: query['cursor'] || undefined, limit: 20 }), order: 'newest' }) as const;
 
 @Controller()
 export class MandatePages {
@@ -20,14 +20,14 @@ export class MandatePages {
 
   @Page('barriers')
   async barriers(@Visiting() visit: Visit): Promise<Html> {
-    const [{ barrier }, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustody)]);
-    const main = BarriersPage({ visit, custody, page: barrier.list(newest(visit)) });
+    const [{ barrier }, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
+    const main = BarriersPage({ visit, custody, page: barrier.list(newestFirstPaging(visit)) });
     return this.show(visit, visit.words.guardians.barriers.title, main);
   }
 
   @Page('barriers/:barrier')
   async barrier(@Visiting() visit: Visit): Promise<Html> {
-    const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustody)]);
+    const [mandates, custody] = await Promise.all([visit.read(mandatesView), visit.read(materialCustodyView)]);
     const { barrier: id = '' } = visit.params;
     const barrier = mandates.barrier.get(id) ?? notFound('barrier', id);
     return this.show(visit, barrier.title, BarrierPage({ visit, custody, mandates, barrier }));
@@ -36,7 +36,7 @@ export class MandatePages {
   @Page('rallies')
   async rallies(@Visiting() visit: Visit): Promise<Html> {
     const mandates = await visit.read(mandatesView);
-    const main = RalliesPage({ visit, mandates, page: mandates.rally.list(newest(visit)) });
+    const main = RalliesPage({ visit, mandates, page: mandates.rally.list(newestFirstPaging(visit)) });
     return this.show(visit, visit.words.guardians.rallies.title, main);
   }
 
@@ -44,9 +44,9 @@ export class MandatePages {
   async emergencies(@Visiting() visit: Visit): Promise<Html> {
     const [{ decision, barrier }, { proposal }] = await Promise.all([
       visit.read(mandatesView),
-      visit.read(protocolStatus),
+      visit.read(protocolStatusView),
     ]);
-    const page = eachShown(decision.list(newest(visit)), (row) => {
+    const page = mapPage(decision.list(newestFirstPaging(visit)), (row) => {
       const raised = barrier.get(row.key);
       const title = (raised ?? proposal.get(row.key))?.title ?? '';
       return { ...row, title, href: `${raised ? '/barriers' : '/proposals'}/${row.key}` };

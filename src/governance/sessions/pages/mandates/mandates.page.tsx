@@ -1,11 +1,11 @@
 // Lists the temporary measures ordered by votes, emergency sessions and guardians.
 import type { ComponentChildren } from 'preact';
-import type { EMERGENCY_DEEDS, mandatesView } from '#governance';
+import type { EMERGENCY_DECISION_KINDS, mandatesView } from '#governance';
 import type { Page, ReaderOf } from '#runtime';
 import { CallForRally } from '#defence/calls-for-help/pages/section.tsx';
-import { Written } from '#web/kit/written.tsx';
+import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { mayPropose, proposing } from '#governance/enactment/pages/guardian.ts';
+import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
 
 export type Mandates = ReaderOf<(typeof mandatesView)['tables']>;
 export type MandateRow<T extends keyof Mandates> = NonNullable<ReturnType<Mandates[T]['get']>>;
@@ -59,10 +59,10 @@ export function MandateList<Row>({ visit, text, page, acts, children }: ListProp
  * Shows whether an emergency decision or a guardian's order has been ratified. If not, links to a proposal to ratify
  * it.
  */
-export function Ratify({ visit, decision }: Props & { readonly decision: MandateRow<'decision'> }) {
+export function RatificationStatus({ visit, decision }: Props & { readonly decision: MandateRow<'decision'> }) {
   const words = visit.words.guardians.emergencies;
   const { key, what, until, ratifiedBy } = decision;
-  const deed = words.what[what as (typeof EMERGENCY_DEEDS)[number]];
+  const deed = words.what[what as (typeof EMERGENCY_DECISION_KINDS)[number]];
   if (ratifiedBy !== null)
     return (
       <p>
@@ -76,7 +76,7 @@ export function Ratify({ visit, decision }: Props & { readonly decision: Mandate
       </p>
       {mayPropose(visit) && (
         <div class="acts">
-          <a class="btn line" href={proposing({ kind: 'ratify-emergency', decision: key })}>
+          <a class="btn line" href={newProposalPath({ kind: 'ratify-emergency', decision: key })}>
             {words.ratify}
           </a>
         </div>
@@ -87,7 +87,7 @@ export function Ratify({ visit, decision }: Props & { readonly decision: Mandate
 
 export const ProposeRally = ({ visit }: Props) =>
   mayPropose(visit) ? (
-    <a class="btn line" href={proposing({ kind: 'mandate-rally' })}>
+    <a class="btn line" href={newProposalPath({ kind: 'mandate-rally' })}>
       {visit.words.guardians.rallies.propose}
     </a>
   ) : null;
@@ -110,9 +110,9 @@ export function RalliesPage({
             <p>
               <b>{(visit.now < until ? rallies.on : rallies.over)(place, visit.deadline(until))}</b>
             </p>
-            <Written>{purpose}</Written>
+            <UserText>{purpose}</UserText>
             {visit.now < until && <CallForRally visit={visit} rally={key} />}
-            {decision && <Ratify visit={visit} decision={decision} />}
+            {decision && <RatificationStatus visit={visit} decision={decision} />}
           </>
         );
       }}
@@ -120,16 +120,16 @@ export function RalliesPage({
   );
 }
 
-export type EmergencySeen = MandateRow<'decision'> & { readonly title: string; readonly href: string };
+export type EmergencyListItem = MandateRow<'decision'> & { readonly title: string; readonly href: string };
 
-export const EmergenciesPage = ({ visit, page }: Props & { readonly page: Page<EmergencySeen> }) => (
+export const EmergenciesPage = ({ visit, page }: Props & { readonly page: Page<EmergencyListItem> }) => (
   <MandateList visit={visit} text={visit.words.guardians.emergencies} page={page}>
     {(decision) => (
       <>
         <h2>
           <a href={visit.to(decision.href)}>{decision.title}</a>
         </h2>
-        <Ratify visit={visit} decision={decision} />
+        <RatificationStatus visit={visit} decision={decision} />
       </>
     )}
   </MandateList>

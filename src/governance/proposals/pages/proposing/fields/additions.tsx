@@ -1,45 +1,48 @@
 // Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
-import { kindsRegisteredBy } from '#community';
+import { registrablePartyKinds } from '#community';
 import { RegisterParty } from '#community/commands';
-import { checked, edgeRejections, rejectionOf } from '#http';
+import { createValidationPipe, edgeRejections, rejectionOf } from '#http';
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
-import { FilledMaterial, materialOf } from '#custody/lots/pages/intake.form.ts';
+import { FilledMaterial, toRegisterMaterialCommand } from '#custody/lots/pages/intake.form.ts';
 import { EditButton } from './groups.tsx';
-import { join, type Problem, type Sheet } from './sheet.ts';
+import { fieldPath, type Problem, type Sheet } from './sheet.ts';
 
 const ADDITIONS = ['material', 'external', 'carrier'] as const;
 export type Addition = (typeof ADDITIONS)[number];
 
 /** No code or id begins with an underscore, so these field names cannot clash with a checkbox's. */
-const fieldsOf = (at: string, what: Addition): string => join(at, `_${what}`);
+const additionFieldPrefix = (at: string, what: Addition): string => fieldPath(at, `_${what}`);
 const NEW_NAME = new RegExp(`^(.+)\\._(${ADDITIONS.join('|')})\\.name$`);
 
-export const knownAs = ({ choices }: Sheet, what: Addition): readonly Named[] =>
+export const existingChoicesFor = ({ choices }: Sheet, what: Addition): readonly Named[] =>
   what === 'material' ? choices.materials : choices.outsiders;
 
 const typedName = (sheet: Sheet, at: string, what: Addition): string =>
-  sheet.get(join(fieldsOf(at, what), 'name')).trim();
+  sheet.get(fieldPath(additionFieldPrefix(at, what), 'name')).trim();
 
 /** The code or id for the name typed as new, once it is registered. Typing an existing name selects that entry. */
-export function added(sheet: Sheet, at: string, what: Addition): string | undefined {
+export function findAddedId(sheet: Sheet, at: string, what: Addition): string | undefined {
   const typed = typedName(sheet, at, what).toLowerCase();
-  return typed === '' ? undefined : knownAs(sheet, what).find(({ name }) => name.trim().toLowerCase() === typed)?.id;
+  return typed === ''
+    ? undefined
+    : existingChoicesFor(sheet, what).find(({ name }) => name.trim().toLowerCase() === typed)?.id;
 }
 
-async function commandFor(sheet: Sheet, at: string, what: Addition): Promise<object> {
-  const [name, fields] = [typedName(sheet, at, what), fieldsOf(at, what)];
-  const wasteCode = sheet.get(join(fields, 'wasteCode')).trim();
+async function toRegistrationCommand(sheet: Sheet, at: string, what: Addition): Promise<object> {
+  const [name, fields] = [typedName(sheet, at, what), additionFieldPrefix(at, what)];
+  const wasteCode = sheet.get(fieldPath(fields, 'wasteCode')).trim();
   try {
-    if (what !== 'material') return await checked(RegisterParty).transform({ kind: what, name }, { type: 'custom' });
+    if (what !== 'material')
+      return await createValidationPipe(RegisterParty).transform({ kind: what, name }, { type: 'custom' });
     const body = { name, ...(wasteCode !== '' && { wasteCode }) };
-    return materialOf(await checked(FilledMaterial).transform(body, { type: 'custom' }));
+    return toRegisterMaterialCommand(await createValidationPipe(FilledMaterial).transform(body, { type: 'custom' }));
   } catch (error) {
     const problems = rejectionOf(error)?.details['problems'] as readonly Problem[] | undefined;
     if (!problems) throw error;
     const label = sheet.words.adding[what].name;
     throw edgeRejections.MalformedRequest({
-      problems: problems.map((one) => ({ ...one, label, property: join(fields, one.property) })),
+      problems: problems.map((one) => ({ ...one, label, property: fieldPath(fields, one.property) })),
     });
   }
 }
@@ -49,31 +52,39 @@ async function commandFor(sheet: Sheet, at: string, what: Addition): Promise<obj
  * @param names the names of all the form's fields
  * @throws Rejection
  */
-export function registrations(sheet: Sheet, names: Iterable<string>): Promise<object[]> {
+export function buildRegistrationCommands(sheet: Sheet, names: Iterable<string>): Promise<object[]> {
   const unknown = [...names].flatMap((field) => {
     const [, at, what] = (NEW_NAME.exec(field) ?? []) as [string?, string?, Addition?];
-    if (!at || !what || typedName(sheet, at, what) === '' || added(sheet, at, what)) return [];
+    if (!at || !what || typedName(sheet, at, what) === '' || findAddedId(sheet, at, what)) return [];
     return [[`${what === 'material'} ${typedName(sheet, at, what).toLowerCase()}`, { at, what }] as const];
   });
   const distinct = unknown.filter(([name], n) => unknown.findIndex(([other]) => other === name) === n);
-  return Promise.all(distinct.map(([, { at, what }]) => commandFor(sheet, at, what)));
+  return Promise.all(distinct.map(([, { at, what }]) => toRegistrationCommand(sheet, at, what)));
 }
 
 function mayAdd({ visit: { viewer } }: Sheet, what: Addition): boolean {
-  if (what !== 'material') return kindsRegisteredBy(viewer.roles).includes(what);
+  if (what !== 'material') return registrablePartyKinds(viewer.roles).includes(what);
   return viewer.roles.includes('steward') || viewer.roles.includes('keeper');
 }
 
 /** The fields for adding a material or party. They start expanded if there are no materials to tick yet. */
-export function AddOne({ sheet, at, what }: { readonly sheet: Sheet; readonly at: string; readonly what: Addition }) {
+export function AdditionFields({
+  sheet,
+  at,
+  what,
+}: {
+  readonly sheet: Sheet;
+  readonly at: string;
+  readonly what: Addition;
+}) {
   const { visit } = sheet;
   const words = sheet.words.adding[what];
-  const fields = fieldsOf(at, what);
-  const isPending = added(sheet, at, what) === undefined;
+  const fields = additionFieldPrefix(at, what);
+  const isPending = findAddedId(sheet, at, what) === undefined;
   const field = (name: string) => ({
     visit,
-    name: join(fields, name),
-    value: isPending ? sheet.get(join(fields, name)) : '',
+    name: fieldPath(fields, name),
+    value: isPending ? sheet.get(fieldPath(fields, name)) : '',
     autocomplete: 'off',
   });
   const { wasteCode, wasteCodeHint } = visit.words.materials.intake;
@@ -82,7 +93,7 @@ export function AddOne({ sheet, at, what }: { readonly sheet: Sheet; readonly at
       <Field {...field('name')} label={words.name} hint={words.hint} autofocus={sheet.isJustAdded(fields)} />
       {what === 'material' && <Field {...field('wasteCode')} label={wasteCode} hint={wasteCodeHint} class="f few" />}
       <div class="acts">
-        <EditButton edit={[[join(fields, 'now'), '']]}>{sheet.words.adding.now}</EditButton>
+        <EditButton edit={[[fieldPath(fields, 'now'), '']]}>{sheet.words.adding.now}</EditButton>
       </div>
     </>
   ) : (

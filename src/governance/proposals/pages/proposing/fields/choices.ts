@@ -1,11 +1,11 @@
 // Loads the materials, parties, members and rules that a proposal can refer to.
 import { holdsView, type HoldTables } from '#custody/holds';
-import { materialCustody } from '#custody';
-import { mandatesView, protocolStatus, type GovernanceTables } from '#governance';
+import { materialCustodyView } from '#custody';
+import { mandatesView, protocolStatusView, type GovernanceTables } from '#governance';
 import { isUuid } from '#kernel';
 import type { ReaderOf } from '#runtime';
-import { membersNamed, partiesNamed, type Named } from '#web/kit/members.ts';
-import { byName } from '#web/kit/order.ts';
+import { searchMembers, listActiveParties, type Named } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** The field that narrows a long list of members. */
@@ -23,25 +23,25 @@ export interface Choices {
 
 /** Members who are already selected stay in the list, whatever the search. */
 async function membersFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<readonly Named[]> {
-  const found = await membersNamed(visit, typed.get(SEARCH)?.trim() || undefined);
+  const found = await searchMembers(visit, typed.get(SEARCH)?.trim() || undefined);
   const chosen = [...new Set(typed.values())].filter(
     (id) => isUuid(id) && visit.people.member.get(id)?.status === 'member' && found.every((one) => one.id !== id),
   );
   return [...found, ...chosen.map((id) => ({ id, name: visit.name(id) }))];
 }
 
-export async function choicesFor(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Choices> {
+export async function loadProposalChoices(visit: Visit, typed: ReadonlyMap<string, string>): Promise<Choices> {
   const [custody, governance, mandates, holds, members] = await Promise.all([
-    visit.read(materialCustody),
-    visit.read(protocolStatus),
+    visit.read(materialCustodyView),
+    visit.read(protocolStatusView),
     visit.read(mandatesView),
     visit.read(holdsView),
     membersFor(visit, typed),
   ]);
   return {
-    materials: byName([...custody.material.scan()].map(({ key, name }) => ({ id: key, name }))),
-    outsiders: [...partiesNamed(visit, 'carrier'), ...partiesNamed(visit, 'external')],
-    members: byName(members),
+    materials: sortByName([...custody.material.scan()].map(({ key, name }) => ({ id: key, name }))),
+    outsiders: [...listActiveParties(visit, 'carrier'), ...listActiveParties(visit, 'external')],
+    members: sortByName(members),
     governance,
     mandates,
     holds,

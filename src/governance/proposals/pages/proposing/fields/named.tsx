@@ -1,13 +1,13 @@
 // Inputs for choosing materials, parties, roles and other proposals.
 import type { ComponentChildren } from 'preact';
-import { proposalFor, type ProposalState } from '#governance';
+import { findVisibleProposal, type ProposalState } from '#governance';
 import { isUuid, ROLES, type Role } from '#kernel';
-import { materialWord } from '#web/kit/clause.ts';
+import { humaniseCode } from '#web/kit/clause.ts';
 import { FieldGroup, Select } from '#web/kit/form.tsx';
-import { partiesNamed, type Named } from '#web/kit/members.ts';
-import { added, AddOne, knownAs, type Addition } from './additions.tsx';
-import { join, type Input, type Sheet } from './sheet.ts';
-import type { Asked, Options } from './values.tsx';
+import { listActiveParties, type Named } from '#web/kit/members.ts';
+import { findAddedId, AdditionFields, existingChoicesFor, type Addition } from './additions.tsx';
+import { fieldPath, type Input, type Sheet } from './sheet.ts';
+import type { FieldSpec, Options } from './values.tsx';
 
 const ALL = '_all';
 
@@ -18,25 +18,29 @@ const Tick = ({ name, label, checked }: { name: string; label: string; checked: 
   </label>
 );
 
-interface Ticking {
+interface CheckboxListOptions {
   readonly of: readonly Named[];
   readonly adding?: Addition;
   /** An extra checkbox, shown after the others. */
   readonly last?: (at: string) => ComponentChildren;
 }
 
-function ticks(sheet: Sheet, asked: Asked, { of, adding, last }: Ticking): Input<readonly string[]> {
+function checkboxListInput(
+  sheet: Sheet,
+  asked: FieldSpec,
+  { of, adding, last }: CheckboxListOptions,
+): Input<readonly string[]> {
   const { visit } = sheet;
   const ticked = (at: string): string[] => {
-    const boxes = sheet.keysUnder(at).filter((id) => !id.startsWith('_') && sheet.get(join(at, id)) !== '');
-    const fresh = adding && added(sheet, at, adding);
+    const boxes = sheet.keysUnder(at).filter((id) => !id.startsWith('_') && sheet.get(fieldPath(at, id)) !== '');
+    const fresh = adding && findAddedId(sheet, at, adding);
     return [...new Set(fresh ? [...boxes, fresh] : boxes)];
   };
   return {
-    fill: (ids, at) => ids.map((id) => [join(at, id), 'true']),
+    fill: (ids, at) => ids.map((id) => [fieldPath(at, id), 'true']),
     read(at, before = []) {
       const now = ticked(at);
-      if (now.length === 0) return asked.isOptional ? undefined : sheet.fault(at, asked.label, 'ticked');
+      if (now.length === 0) return asked.isOptional ? undefined : sheet.addError(at, asked.label, 'ticked');
       // Existing entries keep their order, so that the text changes only where the writer changed it.
       return [...before.filter((id) => now.includes(id)), ...now.filter((id) => !before.includes(id))];
     },
@@ -45,15 +49,15 @@ function ticks(sheet: Sheet, asked: Asked, { of, adding, last }: Ticking): Input
       // Show ticked entries even if they are no longer offered, or they would be dropped silently.
       const others = now
         .filter((id) => of.every((one) => one.id !== id))
-        .map((id) => ({ id, name: isUuid(id) ? visit.name(id) : materialWord(id) }));
+        .map((id) => ({ id, name: isUuid(id) ? visit.name(id) : humaniseCode(id) }));
       return (
         <FieldGroup visit={visit} name={at} label={asked.label} hint={asked.hint}>
           <div class="ticks">
             {[...of, ...others].map(({ id, name }) => (
-              <Tick name={join(at, id)} label={name} checked={now.includes(id)} />
+              <Tick name={fieldPath(at, id)} label={name} checked={now.includes(id)} />
             ))}
           </div>
-          {adding && <AddOne sheet={sheet} at={at} what={adding} />}
+          {adding && <AdditionFields sheet={sheet} at={at} what={adding} />}
           {last?.(at)}
         </FieldGroup>
       );
@@ -61,40 +65,44 @@ function ticks(sheet: Sheet, asked: Asked, { of, adding, last }: Ticking): Input
   };
 }
 
-export function materials(sheet: Sheet, asked: Asked): Input<readonly string[] | 'all'> {
-  const isAll = (at: string): boolean => sheet.get(join(at, ALL)) !== '';
-  const last = (at: string) => <Tick name={join(at, ALL)} label={sheet.words.allMaterials} checked={isAll(at)} />;
+export function materialsInput(sheet: Sheet, asked: FieldSpec): Input<readonly string[] | 'all'> {
+  const isAll = (at: string): boolean => sheet.get(fieldPath(at, ALL)) !== '';
+  const last = (at: string) => <Tick name={fieldPath(at, ALL)} label={sheet.words.allMaterials} checked={isAll(at)} />;
   const hint = sheet.choices.materials.length === 0 ? sheet.words.noMaterials : asked.hint;
-  const some = ticks(
+  const some = checkboxListInput(
     sheet,
     { ...asked, hint, isOptional: true },
     { of: sheet.choices.materials, adding: 'material', last },
   );
   return {
-    fill: (value, at) => (value === 'all' ? [[join(at, ALL), 'true']] : some.fill(value, at)),
+    fill: (value, at) => (value === 'all' ? [[fieldPath(at, ALL), 'true']] : some.fill(value, at)),
     read(at, before) {
       if (isAll(at)) return 'all';
-      return some.read(at, before === 'all' ? [] : before) ?? sheet.fault(at, asked.label, 'noMaterial');
+      return some.read(at, before === 'all' ? [] : before) ?? sheet.addError(at, asked.label, 'noMaterial');
     },
     show: (at) => some.show(at),
   };
 }
 
 /** An optional choice of outside parties. */
-export const outsiders = (sheet: Sheet, asked: Asked, adding: Addition = 'external'): Input<readonly string[]> =>
-  ticks(sheet, { ...asked, isOptional: true }, { of: knownAs(sheet, adding), adding });
+export const outsidersInput = (
+  sheet: Sheet,
+  asked: FieldSpec,
+  adding: Addition = 'external',
+): Input<readonly string[]> =>
+  checkboxListInput(sheet, { ...asked, isOptional: true }, { of: existingChoicesFor(sheet, adding), adding });
 
 /** An optional choice of outside parties and the community's own facilities. */
-export const anyParties = (sheet: Sheet, asked: Asked): Input<readonly string[]> =>
-  ticks(
+export const anyPartiesInput = (sheet: Sheet, asked: FieldSpec): Input<readonly string[]> =>
+  checkboxListInput(
     sheet,
     { ...asked, isOptional: true },
-    { of: [...partiesNamed(sheet.visit, 'facility'), ...sheet.choices.outsiders], adding: 'external' },
+    { of: [...listActiveParties(sheet.visit, 'facility'), ...sheet.choices.outsiders], adding: 'external' },
   );
 
 /** The parties that a rule applies to. Ticking none means all outsiders. */
-export function bound(sheet: Sheet): Input<readonly string[] | 'all-external'> {
-  const some = outsiders(sheet, sheet.words.bound);
+export function boundPartiesInput(sheet: Sheet): Input<readonly string[] | 'all-external'> {
+  const some = outsidersInput(sheet, sheet.words.bound);
   return {
     fill: (value, at) => (value === 'all-external' ? [] : some.fill(value, at)),
     read: (at, before) => some.read(at, before === 'all-external' ? [] : before) ?? 'all-external',
@@ -103,18 +111,18 @@ export function bound(sheet: Sheet): Input<readonly string[] | 'all-external'> {
 }
 
 /** Chooses one outside party. A newly typed name overrides the selection in the list. */
-export function outsider(sheet: Sheet, { label }: Asked): Input<string> {
-  const chosen = (at: string): string => added(sheet, at, 'external') ?? sheet.get(join(at, 'id'));
+export function outsiderInput(sheet: Sheet, { label }: FieldSpec): Input<string> {
+  const chosen = (at: string): string => findAddedId(sheet, at, 'external') ?? sheet.get(fieldPath(at, 'id'));
   return {
-    fill: (id, at) => [[join(at, 'id'), id]],
-    read: (at) => (isUuid(chosen(at)) ? chosen(at) : sheet.fault(join(at, 'id'), label, 'isIn')),
+    fill: (id, at) => [[fieldPath(at, 'id'), id]],
+    read: (at) => (isUuid(chosen(at)) ? chosen(at) : sheet.addError(fieldPath(at, 'id'), label, 'isIn')),
     show(at, before) {
       const ids = new Set([...sheet.choices.outsiders.map(({ id }) => id), ...(before ? [before] : [])]);
       const options = [['', sheet.words.choose] as const, ...[...ids].map((id) => [id, sheet.visit.name(id)] as const)];
       return (
         <>
-          <Select visit={sheet.visit} name={join(at, 'id')} label={label} value={chosen(at)} options={options} />
-          <AddOne sheet={sheet} at={at} what="external" />
+          <Select visit={sheet.visit} name={fieldPath(at, 'id')} label={label} value={chosen(at)} options={options} />
+          <AdditionFields sheet={sheet} at={at} what="external" />
         </>
       );
     },
@@ -139,10 +147,10 @@ const PENDING: readonly ProposalState[] = [
   'passed',
 ];
 const NEWEST = { order: 'newest', limit: 50 } as const;
-const MOST_REQUIRED = 10;
+const MAX_REQUIREMENTS = 10;
 
 /** Chooses the proposals that this one depends on. Hidden if there are none to choose from. */
-export function requirements(sheet: Sheet): Input<readonly string[]> {
+export function requirementsInput(sheet: Sheet): Input<readonly string[]> {
   const {
     visit: { viewer, params },
     choices: { governance },
@@ -157,20 +165,20 @@ export function requirements(sheet: Sheet): Input<readonly string[]> {
     }).rows;
     const ids = new Set([...[...pending, ...drafts].map(({ key }) => key), ...sheet.keysUnder(at)]);
     return [...ids].flatMap((id) => {
-      const row = id === params['proposal'] ? undefined : proposalFor(governance, viewer, id);
+      const row = id === params['proposal'] ? undefined : findVisibleProposal(governance, viewer, id);
       return row ? [{ id, name: row.title }] : [];
     });
   };
-  const boxes = ticks(sheet, asked, { of: [] });
+  const boxes = checkboxListInput(sheet, asked, { of: [] });
   return {
     ...boxes,
     read(at, before) {
       const ids = boxes.read(at, before);
-      return ids && ids.length > MOST_REQUIRED ? sheet.fault(at, asked.label, 'max', MOST_REQUIRED) : ids;
+      return ids && ids.length > MAX_REQUIREMENTS ? sheet.addError(at, asked.label, 'max', MAX_REQUIREMENTS) : ids;
     },
     show(at) {
       const of = offered(at);
-      return of.length > 0 && ticks(sheet, asked, { of }).show(at);
+      return of.length > 0 && checkboxListInput(sheet, asked, { of }).show(at);
     },
   };
 }
@@ -179,9 +187,9 @@ export function requirements(sheet: Sheet): Input<readonly string[]> {
 export const roleOptions = ({ words }: Sheet, before: readonly Role[] = []): Options<Role> =>
   ROLES.filter((role) => role !== 'chronicler' || before.includes(role)).map((role) => [role, ...words.roles[role]]);
 
-export function roles(sheet: Sheet, asked: Asked): Input<readonly Role[]> {
+export function rolesInput(sheet: Sheet, asked: FieldSpec): Input<readonly Role[]> {
   const some = (before?: readonly Role[]) =>
-    ticks(sheet, asked, { of: roleOptions(sheet, before).map(([id, name]) => ({ id, name })) }) as Input<
+    checkboxListInput(sheet, asked, { of: roleOptions(sheet, before).map(([id, name]) => ({ id, name })) }) as Input<
       readonly Role[]
     >;
   return { ...some(), show: (at, before) => some(before).show(at) };

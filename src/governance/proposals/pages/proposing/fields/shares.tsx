@@ -1,45 +1,45 @@
 // The shares of an allocation clause: a percentage for each party, and numbered lines for purposes.
 import type { Allocation } from '#community';
 import { isUuid } from '#kernel';
-import { materialWord } from '#web/kit/clause.ts';
-import { codeOf } from '#web/kit/code.ts';
-import { faultIn, Field } from '#web/kit/form.tsx';
-import { partiesNamed } from '#web/kit/members.ts';
+import { humaniseCode } from '#web/kit/clause.ts';
+import { slugify } from '#web/kit/slugify.ts';
+import { fieldErrorOf, Field } from '#web/kit/form.tsx';
+import { listActiveParties } from '#web/kit/members.ts';
 import { EditButton } from './groups.tsx';
-import { join, type Entry, type Input, type Sheet } from './sheet.ts';
+import { fieldPath, type Entry, type Input, type Sheet } from './sheet.ts';
 
 type Shares = Allocation['shares'];
 type Share = Shares[number];
 
-const MOST_SHARES = 100;
+const MAX_SHARES = 100;
 const SPARE_LINES = 2;
 /** 100%, in basis points. */
 const WHOLE = 10_000;
 
-const pointsIn = (percent: string): number =>
+const parseBasisPoints = (percent: string): number =>
   /^\d*[.,]?\d{1,2}$/.test(percent) ? Math.round(100 * Number(percent.replace(',', '.'))) : NaN;
-const pointsOf = ({ share: { n, d } }: Share): number => Math.floor((WHOLE * n) / d);
+const basisPointsOf = ({ share: { n, d } }: Share): number => Math.floor((WHOLE * n) / d);
 
 /** A share of 0% is ignored, like an empty line. */
 const typedShares = (sheet: Sheet, at: string) =>
   sheet
     .keysUnder(at)
-    .filter((key) => !sheet.isBlank(join(at, key)))
+    .filter((key) => !sheet.isBlank(fieldPath(at, key)))
     .map((key) => ({
-      to: isUuid(key) ? key : codeOf(sheet.get(`${at}.${key}.name`)),
-      points: pointsIn(sheet.get(`${at}.${key}.percent`).trim()),
+      to: isUuid(key) ? key : slugify(sheet.get(`${at}.${key}.name`)),
+      points: parseBasisPoints(sheet.get(`${at}.${key}.percent`).trim()),
     }))
     .filter(({ points }) => points !== 0);
 
 /** A purpose is stored as a code, which would truncate a longer name. */
-const LONGEST_PURPOSE = 50;
+const MAX_PURPOSE_LENGTH = 50;
 
-function faultOf(sheet: Sheet, at: string): string | undefined {
+function validateShares(sheet: Sheet, at: string): string | undefined {
   const typed = typedShares(sheet, at);
   const names = sheet.keysUnder(at).map((key) => sheet.get(`${at}.${key}.name`).trim());
-  if (names.some(({ length }) => length > LONGEST_PURPOSE)) return 'sharesShort';
+  if (names.some(({ length }) => length > MAX_PURPOSE_LENGTH)) return 'sharesShort';
   if (typed.length === 0) return 'sharesGiven';
-  if (typed.length > MOST_SHARES) return 'maxLength';
+  if (typed.length > MAX_SHARES) return 'maxLength';
   if (typed.some(({ points }) => Number.isNaN(points))) return 'sharesInPercent';
   if (typed.some(({ to }) => to === '')) return 'sharesNamed';
   if (new Set(typed.map(({ to }) => to)).size < typed.length) return 'sharesDistinct';
@@ -50,11 +50,11 @@ function ShareLines({ sheet, at }: { readonly sheet: Sheet; readonly at: string 
   const { visit } = sheet;
   const words = sheet.words.clauses.shares;
   const keys = sheet.keysUnder(at);
-  const parties = new Set([...partiesNamed(visit, 'facility').map(({ id }) => id), ...keys.filter(isUuid)]);
-  const typed = keys.filter((key) => /^\d{1,3}$/.test(key) && !sheet.isBlank(join(at, key)));
+  const parties = new Set([...listActiveParties(visit, 'facility').map(({ id }) => id), ...keys.filter(isUuid)]);
+  const typed = keys.filter((key) => /^\d{1,3}$/.test(key) && !sheet.isBlank(fieldPath(at, key)));
   const next = Number(typed.at(-1) ?? -1) + 1;
   const lines = [...typed, ...Array.from({ length: SPARE_LINES }, (_, n) => String(next + n))];
-  const fault = faultIn(visit, at);
+  const fault = fieldErrorOf(visit, at);
   const field = (key: string, part: string) => {
     const name = `${at}.${key}.${part}`;
     return { visit, name, value: sheet.get(name) };
@@ -83,29 +83,29 @@ function ShareLines({ sheet, at }: { readonly sheet: Sheet; readonly at: string 
         </fieldset>
       ))}
       <div class="acts">
-        <EditButton edit={[[join(at, '_more'), '']]}>{words.more}</EditButton>
+        <EditButton edit={[[fieldPath(at, '_more'), '']]}>{words.more}</EditButton>
       </div>
     </fieldset>
   );
 }
 
-export const shares = (sheet: Sheet): Input<Shares> => ({
+export const sharesInput = (sheet: Sheet): Input<Shares> => ({
   fill: (value, at) =>
     value.flatMap((one, n): Entry[] => {
-      const percent = String(pointsOf(one) / 100);
+      const percent = String(basisPointsOf(one) / 100);
       if (isUuid(one.to)) return [[`${at}.${one.to}.percent`, percent]];
       return [
-        [`${at}.${n}.name`, materialWord(one.to)],
+        [`${at}.${n}.name`, humaniseCode(one.to)],
         [`${at}.${n}.percent`, percent],
       ];
     }),
   /** Shares keep their order. An unchanged share keeps its exact fraction, so that a third does not become 33.33%. */
   read(at, before = []) {
     const typed = typedShares(sheet, at);
-    const fault = faultOf(sheet, at);
-    if (fault) return sheet.fault(at, sheet.words.clauses.shares.title, fault);
+    const fault = validateShares(sheet, at);
+    if (fault) return sheet.addError(at, sheet.words.clauses.shares.title, fault);
     const all = typed.map(({ to, points }): Share => {
-      const unchanged = before.find((one) => one.to === to && pointsOf(one) === points);
+      const unchanged = before.find((one) => one.to === to && basisPointsOf(one) === points);
       return unchanged ?? { to, share: points % 100 === 0 ? { n: points / 100, d: 100 } : { n: points, d: WHOLE } };
     });
     const order = [...before, ...all].map(({ to }) => to);

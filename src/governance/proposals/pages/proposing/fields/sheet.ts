@@ -26,7 +26,7 @@ export interface Problem {
   readonly label?: string;
 }
 
-export const join = (at: string, name: string | number): string => (at === '' ? String(name) : `${at}.${name}`);
+export const fieldPath = (at: string, name: string | number): string => (at === '' ? String(name) : `${at}.${name}`);
 
 const isUnder = (name: string, at: string): boolean => name === at || name.startsWith(`${at}.`);
 
@@ -37,7 +37,7 @@ const isUnder = (name: string, at: string): boolean => name === at || name.start
  */
 export const EDIT = 'edit';
 
-export function edited(typed: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
+export function applyEdit(typed: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const edit = new URLSearchParams(typed.get(EDIT));
   const removed = edit.get('remove');
   const kept = [...typed].filter(([name]) => removed === null || !isUnder(name, removed));
@@ -93,7 +93,7 @@ export class Sheet {
   }
 
   /** Whether the fields under `at` contain exactly these entries. */
-  holds(at: string, entries: readonly Entry[]): boolean {
+  hasExactly(at: string, entries: readonly Entry[]): boolean {
     const filled = [...this.typed].filter(([name, text]) => isUnder(name, at) && text !== '');
     return filled.length === entries.length && entries.every(([name, text]) => this.get(name) === text);
   }
@@ -104,7 +104,7 @@ export class Sheet {
   }
 
   /** Records a validation error for a field. `limit` goes with the codes `min`, `max` and `maxLength`. */
-  fault(property: string, label: string, code: string, limit?: number): undefined {
+  addError(property: string, label: string, code: string, limit?: number): undefined {
     this.problems.push({ property, label, code, problem: `${code} ${limit ?? ''}`.trim() });
     return undefined;
   }
@@ -114,7 +114,7 @@ export class Sheet {
   }
 
   /** @throws Rejection with all the errors recorded while reading the form */
-  assertSound(): void {
+  assertValid(): void {
     if (!this.isSound) throw edgeRejections.MalformedRequest({ problems: this.problems });
   }
 }

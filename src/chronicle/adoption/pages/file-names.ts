@@ -1,0 +1,19 @@
+// Describes a protocol file using the file's own names. Our names would be wrong, or could reveal a location.
+import type { FileParty, ProtocolFile } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+
+/** An unnamed party is numbered within its kind, as in `Facility 2`. */
+export function partyName({ words }: Visit, { parties }: ProtocolFile, party: FileParty): string {
+  const unnamed = parties.filter(({ kind, name }) => kind === party.kind && name === undefined);
+  return party.name ?? words.adoption.unnamed[party.kind](unnamed.indexOf(party) + 1);
+}
+
+/** A copy of the visit that uses the file's names, for passing to `clauseInWords`. */
+export function withFileNames(visit: Visit, file: ProtocolFile): Visit {
+  const parties = new Map(file.parties.map((one) => [one.party, partyName(visit, file, one)]));
+  const materials = new Map(file.materials.map(({ material, name }) => [material, name]));
+  return visit.naming(
+    (id) => parties.get(id) ?? '',
+    (code) => materials.get(code),
+  );
+}

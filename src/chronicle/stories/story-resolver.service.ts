@@ -1,0 +1,83 @@
+// Resolves a story's quotes and media. The current charter decides what is public, even when reading a past position.
+import { Injectable } from '@nestjs/common';
+import { readCommunity, communityView, PUBLIC, publicityOf, type NoticeLanguage, type Publicity } from '#community';
+import { LogReader, timeOfPosition, Views } from '#http';
+import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
+import type { ShownMedium } from '../media/index.ts';
+import { MediaLibrary } from '../media/services/index.ts';
+import { PRESENT } from '#runtime';
+import { resolveQuote, type Quoted } from './quotes.ts';
+import { storyRejections } from './rejections.ts';
+import type { PublishedStory, StoryDraft } from './stories.queries.ts';
+import type { Items, Quote } from './story.events.ts';
+import { computeTotals, type ReadView, type Totals } from './totals.ts';
+
+export interface ResolvedQuote extends Quote {
+  /** The time of the quoted position. */
+  readonly at: Instant;
+  /** The facts at the quoted position. Null if the charter does not make them public. */
+  readonly original: Quoted | null;
+  /**
+   * The same facts at the position being read. Null if they are not public or no longer exist, as with a repealed
+   * protocol.
+   */
+  readonly latest: Quoted | null;
+}
+
+export type ResolvedMedium = ShownMedium & { readonly number: number };
+
+export type Resolved<S extends Items = PublishedStory | StoryDraft> = Omit<S, keyof Items> & {
+  readonly quotes: readonly ResolvedQuote[];
+  readonly media: readonly ResolvedMedium[];
+  /** Whether outside parties may be named. */
+  readonly namesParties: boolean;
+};
+
+@Injectable()
+export class StoryResolver {
+  constructor(
+    private readonly views: Views,
+    private readonly log: LogReader,
+    private readonly library: MediaLibrary,
+  ) {}
+
+  async publicity(): Promise<Publicity> {
+    const { tables } = await this.views.read(communityView, PRESENT);
+    return publicityOf(readCommunity(tables));
+  }
+
+  /** @throws Rejection TotalsNotPublic */
+  async totals(viewer: Viewer, position: number): Promise<Totals> {
+    if (!maySee(viewer, ['community']) && !(await this.publicity()).totals) throw storyRejections.TotalsNotPublic();
+    return computeTotals(this.readerAt(position));
+  }
+
+  /** @param viewer needed only for a draft, whose media are not public yet */
+  async resolve<S extends Items>(
+    story: S,
+    position: number,
+    language?: NoticeLanguage,
+    viewer = PUBLIC,
+  ): Promise<Resolved<S>> {
+    const publicity = await this.publicity();
+    const moments = [position, ...story.quotes.map((quote) => quote.position)];
+    const readers = new Map(moments.map((moment) => [moment, this.readerAt(moment)]));
+    const quotedAt = async (quote: Quote, moment: number) =>
+      (await resolveQuote(quote, readers.get(moment) as ReadView, publicity, language)) ?? null;
+    const quotes = story.quotes.map(async (quote) => ({
+      ...quote,
+      original: await quotedAt(quote, quote.position),
+      latest: await quotedAt(quote, position),
+      at: instantOf(timeOfPosition(this.log)(quote.position)),
+    }));
+    const told = await Promise.all(quotes);
+    const ids = story.media.map(({ medium }) => medium);
+    const shown = await this.library.find(ids, viewer);
+    const media = story.media.map(({ number, medium }) => ({ number, ...(shown.get(medium) as ShownMedium) }));
+    return { ...story, quotes: told, media, namesParties: publicity.names };
+  }
+
+  private readerAt(position: number): ReadView {
+    return async (view) => (await this.views.read(view, { asOf: position, waitFor: position })).tables;
+  }
+}

@@ -1,0 +1,106 @@
+// Works out which actions on a member to offer a viewer. It only chooses the forms to show: the deciders have the last
+// word.
+import type { Viewer, Instant } from '#kernel';
+import type { CommunityTables } from '../directory/community.queries.ts';
+import type { MembershipState, Office } from './membership.ts';
+import type { MotionShown, RelinkingShown, StrikingShown, SuspensionShown } from './standing.queries.ts';
+import { BY_VOTE_ONLY } from './suspending.ts';
+
+export interface AvailableMemberActions {
+  /** Decide on the application. */
+  readonly admit: boolean;
+  /** Propose a vote on a role, or on the membership. */
+  readonly propose: boolean;
+  /** Propose a suspension, which another steward must confirm. */
+  readonly suspend: boolean;
+  /** Report that the member has died or moved away. The next two confirm and stop such a report. */
+  readonly strike: boolean;
+  readonly confirmStriking: boolean;
+  readonly stopStriking: boolean;
+  /** Restore access for a member who has lost every device. */
+  readonly relink: boolean;
+}
+
+const BELONGING: readonly string[] = ['member', 'suspended'] satisfies MembershipState[];
+
+export function availableMemberActions(
+  tables: CommunityTables,
+  { person: actor, member, roles }: Viewer,
+  person: string,
+  striking: StrikingShown | undefined,
+): AvailableMemberActions {
+  const row = tables.member.get(person);
+  const isSteward = roles.includes('steward');
+  const isOthers = actor !== person;
+  const belongs = row !== undefined && BELONGING.includes(row.status);
+  const holds = (row?.roles ?? []) as readonly Office[];
+  const isConfirmed = striking?.endsAt != null;
+  return {
+    admit: isSteward && isOthers && row?.status === 'applied',
+    propose: member && belongs,
+    suspend:
+      isSteward &&
+      isOthers &&
+      row?.status === 'member' &&
+      !BY_VOTE_ONLY.some((role) => holds.includes(role)) &&
+      tables.suspension.get(person) === undefined,
+    strike: isSteward && isOthers && belongs && !striking,
+    confirmStriking: isSteward && isOthers && striking !== undefined && !isConfirmed && striking.by !== actor,
+    stopStriking: striking !== undefined && (isSteward || !isOthers),
+    relink: isSteward && isOthers && belongs && (tables.relinking.get(person)?.identity ?? null) === null,
+  };
+}
+
+/** Whether the viewer can confirm a suspension that another steward proposed. */
+export const mayConfirmSuspension = (
+  { person: actor, roles }: Viewer,
+  { person }: Pick<SuspensionShown, 'person'>,
+  { by, nextUntil }: MotionShown,
+  now: Instant,
+): boolean => roles.includes('steward') && actor !== person && actor !== by && now < nextUntil;
+
+export interface AvailableSuspensionActions {
+  readonly lift: boolean;
+  readonly judge: boolean;
+  readonly appeal: boolean;
+}
+
+export function availableSuspensionActions(
+  { person: actor = '', roles, member }: Viewer,
+  { person, state, by, lot, opinions, nextUntil }: SuspensionShown,
+  now: Instant,
+): AvailableSuspensionActions {
+  const isInTime = nextUntil !== null && now < nextUntil;
+  return {
+    lift: state !== 'moved' && roles.includes('steward') && by.includes(actor),
+    judge:
+      state === 'appealed' &&
+      isInTime &&
+      member &&
+      (lot?.judges.includes(actor) ?? false) &&
+      !opinions.some(({ judge }) => judge === actor),
+    appeal: state === 'suspended' && isInTime && actor === person,
+  };
+}
+
+export interface AvailableRelinkingActions {
+  /** Show the person's relinking link again. */
+  readonly show: boolean;
+  /** Confirm which of the claiming identities is the person. */
+  readonly confirm: boolean;
+  readonly stop: boolean;
+}
+
+export function availableRelinkingActions(
+  { person: actor, roles }: Viewer,
+  { person, movedBy, expiresAt, claimedBy, identity }: RelinkingShown,
+  now: Instant,
+): AvailableRelinkingActions {
+  const isSteward = roles.includes('steward');
+  const isOpen = identity === null && now < expiresAt;
+  return {
+    show: isSteward && isOpen && movedBy === actor,
+    confirm: isSteward && isOpen && movedBy !== actor && person !== actor && claimedBy.length > 0,
+    stop: isSteward || person === actor,
+  };
+}

@@ -1,0 +1,97 @@
+// Emails a sign-in link to whoever has confirmed the given address. The requester never learns whose address it is.
+import { Injectable } from '@nestjs/common';
+import { randomUUID } from 'node:crypto';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { readCommunity, communityView, CONTACT_KEY, pickNoticeLanguage, signInPath, type SignInLink } from '#community';
+import { Post, PublicUrl, Secrets, ServiceClock, Views } from '#http';
+import { after, deadlineInWords, instantOf, SIGN_IN_KEY } from '#kernel';
+import { Mailboxes, noticesView, signInLetter } from '#personal/notices';
+import { MailUnavailable, type Letter } from '#runtime';
+import { returnToQuery } from './account.ts';
+
+/** How long a sign-in link stays valid, whether it is emailed or passed to another device. */
+export const SIGN_IN_LINK_LIFETIME = { minutes: 10 };
+
+/**
+ * Delays in ms before retrying an email that the server deferred. Greylisting accepts the second attempt. The link
+ * would expire before any later retry.
+ */
+const RETRY_DELAYS_MS = [30_000, 120_000];
+
+@Injectable()
+export class SignInMailer {
+  private readonly mailboxes: Mailboxes;
+
+  constructor(
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly post: Post,
+    private readonly site: PublicUrl,
+    private readonly clock: ServiceClock,
+  ) {
+    this.mailboxes = new Mailboxes(
+      (sealed) => secrets.open(sealed),
+      () => secrets.key(CONTACT_KEY),
+    );
+  }
+
+  /** Creates a sign-in link that is valid for ten minutes. */
+  createLink(person: string): SignInLink {
+    return { person, link: randomUUID(), until: after(instantOf(this.clock.now()), SIGN_IN_LINK_LIFETIME) };
+  }
+
+  pathOf(link: SignInLink): string {
+    return signInPath(this.secrets.key(SIGN_IN_KEY), link);
+  }
+
+  /** The key under which requests for this address are counted. */
+  rateLimitKeyOf(address: string): string {
+    return this.mailboxes.hashAddress(address);
+  }
+
+  /** @param wanted the page to open after signing in */
+  async sendLinkTo(address: string, wanted?: string): Promise<void> {
+    const { tables } = await this.views.read(noticesView);
+    const owners = await this.mailboxes.ownersOf(address, tables);
+    await Promise.all(owners.map(async (person) => this.deliver(await this.composeLetter(person, wanted))));
+  }
+
+  /**
+   * Uses the recipient's stored address rather than the typed one, and the service's configured URL, because a request
+   * could forge its host.
+   */
+  private async composeLetter(person: string, wanted?: string): Promise<Letter | undefined> {
+    const [
+      {
+        tables: { contact },
+      },
+      { tables: people },
+    ] = await Promise.all([this.views.read(noticesView), this.views.read(communityView)]);
+    const [row, community, known] = [contact.get(person), readCommunity(people), people.person.get(person)];
+    const to = row?.address ? this.secrets.open(row.address) : undefined;
+    if (to === undefined || !community || !known) return undefined;
+    const language = pickNoticeLanguage(row?.language ?? null, community.language);
+    const link = this.createLink(person);
+    const until = `${deadlineInWords(link.until, community.timeZone, language)} (${community.timeZone})`;
+    const said = signInLetter(language, {
+      community: community.name,
+      name: this.secrets.open(known.name) ?? '',
+      url: this.site.url + this.pathOf(link).replace('#', `${returnToQuery(wanted)}#`),
+      until,
+    });
+    return { id: `sign-in-${link.link}`, to, language, ...said };
+  }
+
+  private async deliver(letter: Letter | undefined): Promise<void> {
+    for (const wait of letter ? [...RETRY_DELAYS_MS, 0] : []) {
+      const { outcome } = await this.post.send(letter as Letter).catch(deferIfMailUnavailable);
+      if (outcome !== 'deferred' || wait === 0) return;
+      await sleep(wait, undefined, { ref: false });
+    }
+  }
+}
+
+function deferIfMailUnavailable(error: unknown): { readonly outcome: 'deferred' } {
+  if (!(error instanceof MailUnavailable)) throw error;
+  return { outcome: 'deferred' };
+}

@@ -1,0 +1,268 @@
+// Imports a register, for both routes and pages. It reads the file and compares it with the current members, then does
+// a dry run or stages and proposes the import.
+import { setImmediate as turn } from 'node:timers/promises';
+import { Injectable } from '@nestjs/common';
+import { Commands, Inquiries, runInSteps, LogReader, notFound, Secrets, ServiceClock, Views, type Acting } from '#http';
+import { Disclosures } from '../people/disclosures.service.ts';
+import { defined, derivedId, Rejection, type Viewer } from '#kernel';
+import type { CommunityTables } from '../directory/community.queries.ts';
+import { communityView, SELF } from '../directory/community.view.ts';
+import { communityRejections } from '../rejections.ts';
+import type { Somebody } from '../directory/viewer.ts';
+import { computeImportEffect, findPendingImport, type ImportCounts } from './import.queries.ts';
+import { registerLayoutsView } from './layouts.view.ts';
+import { openRegister, type RegisterTable } from './register-table.ts';
+import { retryWhileLagging, type Layout } from '../sheets/index.ts';
+import type { TableAnswers } from '../sheets/table.commands.ts';
+import { Namesakes } from './namesakes.ts';
+import {
+  findRegisterChanges,
+  countChanges,
+  findFormerMembers,
+  isVisibleChange,
+  type Change,
+  type ChangeKind,
+} from './register-changes.ts';
+import { BeginImport, ProposeImport, StageRows } from './register.commands.ts';
+import {
+  MAX_FAULTS_REPORTED,
+  readRegister,
+  type NamesakeAnswers,
+  type RegisterRow,
+  type RowFault,
+} from './register-file.ts';
+import { MOST_NAMED, type ImportResult, type AffectedPerson } from './register.schemas.ts';
+import { IMPORT_PART_SIZE, REGISTER_KEY, registerRejections, type ImportEvent, type StagedRow } from './register.ts';
+import { stagedPersonsInquiry } from './staged-persons.ts';
+
+/** How many parts are staged in one commit of the log. */
+const PARTS_PER_COMMIT = 4;
+
+export interface RegisterUpload {
+  readonly table: RegisterTable;
+  /** True if the file lists everybody, so that missing members are struck off. */
+  readonly isWhole: boolean;
+  /** The steward's answers, by line, about which people are existing members. */
+  readonly answers?: NamesakeAnswers;
+}
+
+type Comparison = Pick<ImportResult, 'known' | 'former'> & { readonly changes: readonly Change[] };
+
+export function assertSteward(viewer: Viewer): asserts viewer is Somebody {
+  if (!viewer.roles.includes('steward')) throw communityRejections.StewardRequired();
+}
+
+@Injectable()
+export class RegisterImports {
+  constructor(
+    private readonly commands: Commands,
+    private readonly views: Views,
+    private readonly secrets: Secrets,
+    private readonly log: LogReader,
+    private readonly clock: ServiceClock,
+    private readonly inquiries: Inquiries,
+    private readonly disclosures: Disclosures,
+    private readonly namesakes: Namesakes,
+  ) {}
+
+  /** Finds the table in the file and identifies its columns. @throws Rejection InvalidRegister, EmptyRegister */
+  async openFile(bytes: Buffer, answers: TableAnswers): Promise<RegisterTable> {
+    const { tables } = await this.views.read(registerLayoutsView, { waitFor: this.log.head().position });
+    const layouts = {
+      hashKey: this.secrets.key(REGISTER_KEY),
+      recall: (key: string) => tables.layout.get(key)?.layout as Layout | undefined,
+    };
+    const timeZone = (await this.views.read(communityView)).tables.community.get(SELF)?.timeZone ?? 'UTC';
+    // The Swedish locale formats dates as 2026-05-20.
+    const today = new Intl.DateTimeFormat('sv', { timeZone }).format(this.clock.now());
+    return openRegister(bytes, answers, { layouts, today });
+  }
+
+  /**
+   * Lists what the import would change, with names, and records nothing. @throws Rejection InvalidRegister, NobodyNew,
+   * ImportUnderWay …
+   */
+  async dryRun({ table, isWhole, answers }: RegisterUpload, viewer: Viewer): Promise<ImportResult> {
+    assertSteward(viewer);
+    const { rows, skipped } = await readRegister(table, this.secrets.key(REGISTER_KEY), {
+      unclearIn: (some) => this.findAmbiguousLines(some),
+      answers,
+    });
+    const { position, tables } = await this.views.read(communityView);
+    const barred = whyCannotBeginImport(tables);
+    if (barred) throw barred;
+    const { changes, known, former } = await this.compare(rows, tables, isWhole);
+    const changed = countsOf(changes);
+    const of = (kind: ChangeKind): readonly Change[] => changes.filter((one) => one.kind === kind).slice(0, MOST_NAMED);
+    const names = {
+      new: of('new').map(({ name }) => name),
+      renamed: of('renamed').map(({ before = '', name }) => ({ from: before, to: name })),
+      missing: of('missing').map(({ name }) => name),
+    };
+    return {
+      import: null,
+      known,
+      former,
+      position,
+      ...changed,
+      ...computeImportEffect(tables, changed),
+      names,
+      skipped,
+      columns: table.step.report.columns,
+    };
+  }
+
+  /** Stages the import and proposes it to the other stewards. A retry resumes where it stopped. */
+  async stageAndPropose(
+    { table, isWhole, answers }: RegisterUpload,
+    acting: Acting,
+    viewer: Viewer,
+  ): Promise<ImportResult> {
+    // Fail early, before reading the file. The deciders check again.
+    assertSteward(viewer);
+    const proposing = withStepId(acting, 'proposed');
+    // Skip the namesake check on a retry of an import that was already proposed.
+    const isProposed = this.log.findCommand(proposing.commandId) !== undefined;
+    const unclearIn = async (some: readonly RegisterRow[]): Promise<readonly RowFault[]> =>
+      isProposed ? [] : this.findAmbiguousLines(some);
+    const { rows, digest, skipped } = await readRegister(table, this.secrets.key(REGISTER_KEY), { unclearIn, answers });
+    const begun = await this.commands.run(
+      Object.assign(new BeginImport(), {
+        digest: isWhole ? `${digest} whole` : digest,
+        ...defined({ layout: table.step.layout, skipped: skipped || undefined }),
+      }),
+      acting,
+    );
+    const { import: id } = begun.dataOf<Extract<ImportEvent, { type: 'ImportBegun' }>>('ImportBegun');
+    // Read as of the import's start, so that a retry computes the same changes.
+    const { tables } = await retryWhileLagging(() =>
+      this.views.read(communityView, { asOf: begun.position, waitFor: begun.position }),
+    );
+    const { changes, known, former } = await this.compare(rows, tables, isWhole);
+    const parts = Math.ceil(changes.length / IMPORT_PART_SIZE);
+    const staging: Promise<void>[] = [];
+    for (let part = 0; part < parts; part += 1) {
+      const staged = this.stage(
+        id,
+        part,
+        changes.slice(part * IMPORT_PART_SIZE, (part + 1) * IMPORT_PART_SIZE),
+        acting,
+      );
+      // Avoid an unhandled rejection. The error is thrown when the promise is awaited below.
+      staged.catch(() => {});
+      staging.push(staged);
+      // Encrypting is slow, so yield to the event loop between parts.
+      await (staging.length === PARTS_PER_COMMIT ? Promise.all(staging.splice(0)) : turn());
+    }
+    await Promise.all(staging);
+    // Check again, because people may have joined meanwhile. Later applicants are checked at their admission.
+    const faults = await unclearIn(rows);
+    if (faults.length > 0)
+      throw registerRejections.InvalidRegister({ faults: faults.slice(0, MAX_FAULTS_REPORTED), total: faults.length });
+    const changed = countsOf(changes);
+    const proposed = await this.commands.run(
+      Object.assign(new ProposeImport(), { import: id, parts, ...changed }),
+      proposing,
+    );
+    return {
+      import: id,
+      known,
+      former,
+      position: proposed.position,
+      ...changed,
+      ...computeImportEffect(tables, changed),
+      names: null,
+    };
+  }
+
+  /** Lists the people that one part of an import affects, and records the disclosure. */
+  async listAffectedPeople(
+    id: string,
+    part: number,
+    viewer: Viewer,
+    asOf: number,
+  ): Promise<{ readonly rows: readonly AffectedPerson[]; readonly next: number | null }> {
+    assertSteward(viewer);
+    const { tables } = await this.views.read(communityView, { asOf, waitFor: asOf });
+    const found =
+      (await this.inquiries.answer(stagedPersonsInquiry, { import: id, part }, { by: viewer.person, asOf })) ??
+      notFound('import', id);
+    await this.disclosures.record(viewer, 'register');
+    const rows = found.rows.flatMap((row): AffectedPerson[] => {
+      const { person, name, member, change = member === undefined ? 'new' : 'number' } = row;
+      if (change === 'plain') return [];
+      const before = change === 'renamed' ? this.open(tables.person.get(person)?.name ?? '') : undefined;
+      return [{ person: member ?? person, name: this.open(name) ?? null, change, before: before ?? null }];
+    });
+    return { rows, next: found.next };
+  }
+
+  private readonly open = (sealed: string): string | undefined => this.secrets.open(sealed);
+
+  /** @throws Rejection NobodyNew */
+  private async compare(rows: readonly RegisterRow[], tables: CommunityTables, isWhole: boolean): Promise<Comparison> {
+    const changes = await runInSteps(findRegisterChanges(rows, tables, this.open, isWhole));
+    const former = await runInSteps(findFormerMembers(rows, tables));
+    const found = {
+      known: rows.length - countChanges(changes, 'new') - former.length,
+      former: former.slice(0, MOST_NAMED),
+    };
+    if (!changes.some(isVisibleChange))
+      throw registerRejections.NobodyNew(former.length > 0 ? found : { known: found.known });
+    return { changes, ...found };
+  }
+
+  /** Finds lines that may refer to a current member. */
+  private async findAmbiguousLines(rows: readonly RegisterRow[]): Promise<readonly RowFault[]> {
+    const now = { waitFor: this.log.head().position };
+    return this.namesakes.findAmbiguousLines(rows, await retryWhileLagging(() => this.views.read(communityView, now)));
+  }
+
+  /** Skips a part that an earlier request already staged. */
+  private async stage(id: string, part: number, changes: readonly Change[], acting: Acting): Promise<void> {
+    const step = withStepId(acting, `part ${part}`);
+    if (this.log.findCommand(step.commandId)?.events.some((event) => !event.void)) return;
+    const names = this.secrets.sealAll(
+      changes.map(({ person, member, name }) => ({ person: member ?? person, text: name })),
+    );
+    const rows = changes.flatMap(({ kind, person, member, plain }, at): StagedRow[] => {
+      const name = names[at];
+      if (name === undefined) return [];
+      const change = kind === 'new' || kind === 'number' ? {} : { change: kind };
+      return [
+        {
+          person,
+          name,
+          ...(member === undefined ? {} : { member }),
+          ...(plain === undefined ? {} : { plain }),
+          ...change,
+        },
+      ];
+    });
+    try {
+      await this.commands.run(Object.assign(new StageRows(), { import: id, part, rows }), step);
+    } catch (error) {
+      // The same file is being uploaded twice at once.
+      if (!(error instanceof Rejection && error.name === 'IdempotencyKeyReused')) throw error;
+    }
+  }
+}
+
+const countsOf = (changes: readonly Change[]): ImportCounts => ({
+  persons: countChanges(changes, 'new'),
+  renamed: countChanges(changes, 'renamed'),
+  missing: countChanges(changes, 'missing'),
+});
+
+/** Gives one step of the request its own derived command id. */
+const withStepId = (acting: Acting, step: string): Acting => ({
+  ...acting,
+  commandId: derivedId(acting.commandId, step),
+});
+
+/** Mirrors the checks of `BeginImport`, for a dry run. */
+function whyCannotBeginImport(tables: CommunityTables): Rejection | undefined {
+  if (tables.community.get(SELF)?.status !== 'in-force') return communityRejections.CommunityNotInForce();
+  const underWay = findPendingImport(tables);
+  return underWay && registerRejections.ImportUnderWay({ import: underWay.import });
+}

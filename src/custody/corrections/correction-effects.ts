@@ -1,0 +1,188 @@
+// Works out the effects of correcting an entry: the bookings, the quota changes, and the later steps that block it.
+import {
+  add,
+  compare,
+  defined,
+  isNegative,
+  isPositive,
+  massOf,
+  negated,
+  subtract,
+  type Instant,
+  type Quantity,
+} from '#kernel';
+import type { AccountEvent } from '../limits/account.events.ts';
+import type { LotId } from '../lots/lot.events.ts';
+import type { HeldLot } from '../lots/lot.ts';
+import { explainedPartOf } from '../movements/late-entry.ts';
+import type { Booking } from '../movements/movement.events.ts';
+import type { EntryCause } from './correction.events.ts';
+import { arrivalOf, correctedChanges, type Entry, type Step, type Trail } from './history.ts';
+
+export const absoluteQuantity = (change: Quantity): Quantity => (isNegative(change) ? negated(change) : change);
+
+export const entryCauseOf = ({ cause, change }: Pick<Booking, 'cause' | 'change'>): EntryCause =>
+  cause === 'taken' && isPositive(change) ? 'recovered' : cause;
+
+const negativePartOf = (difference: Quantity): Quantity =>
+  isNegative(difference) ? difference : { ...difference, amount: '0' };
+
+/**
+ * The bookings that adjust the difference found by a count or weighing. A loss can turn into a find, or the reverse.
+ */
+function lostAndFoundBookings(trail: Trail, measurement: Entry, change: Quantity): Booking[] {
+  const difference = correctedChanges(trail).get(measurement.position) ?? measurement.change;
+  const lost = subtract(negativePartOf(add(difference, change)), negativePartOf(difference));
+  const both = [
+    { cause: 'lost', change: lost },
+    { cause: 'found', change: subtract(change, lost) },
+  ] as const;
+  return both.filter((one) => one.change.amount !== '0');
+}
+
+function bookingsForEntry(trail: Trail, change: Quantity): Booking[] {
+  const arrival = arrivalOf(trail);
+  if (!arrival) return [{ cause: trail.entry.cause, change }];
+  const reweighed = { transfer: arrival.transfer, arrived: add(arrival.arrived, change) };
+  return lostAndFoundBookings(trail, trail.entry, change).map((one) => ({ ...one, reweighed }));
+}
+
+/** When a late entry is corrected, returns the change in how much of a count's difference that entry explains. */
+function changeInExplainedAmount(trail: Trail, change: Quantity): Quantity {
+  const { entry, explained } = trail;
+  if (!explained) return { ...change, amount: '0' };
+  const grows = isNegative(change) === isNegative(entry.change);
+  // The count's difference reappears only once the late entries' total no longer exceeds it.
+  return grows
+    ? explainedPartOf(explained.rest, change)
+    : add(change, explainedPartOf(explained.excess, negated(change)));
+}
+
+/** The part of a correction that affects the lot's later amounts. The rest only re-explains a count's difference. */
+export const amountCarriedForward = (trail: Trail, change: Quantity): Quantity =>
+  subtract(change, changeInExplainedAmount(trail, change));
+
+/** The handovers between the entry and the next measurement. These passed on the wrong amount. */
+const affectedHandovers = ({ since, measurement }: Trail) =>
+  since
+    .filter((step) => step.kind === 'handed-over')
+    .filter(({ position }) => position < (measurement?.position ?? Infinity));
+
+/**
+ * The bookings that carry out a correction. If the lot has been measured since the entry, its amount stays the same,
+ * and the loss or find at that measurement changes instead.
+ */
+export function correctionBookings(trail: Trail, change: Quantity): Booking[] {
+  const { entry, measurement, explained, end } = trail;
+  const correcting = ({ lot, position }: Pick<Entry, 'lot' | 'position'>) => ({
+    corrects: position,
+    ...(lot === end ? {} : { load: lot }),
+  });
+  const passedOn = affectedHandovers(trail)
+    .map(({ position }) => position)
+    .filter((position) => position > entry.position);
+  const passed = passedOn.length > 0 ? { passedOn } : {};
+  const more = changeInExplainedAmount(trail, change);
+  const explains = explained && { position: explained.position, change: more };
+  const own = bookingsForEntry(trail, change).map((one) => ({
+    ...one,
+    ...correcting(entry),
+    ...passed,
+    ...defined({ explains }),
+  }));
+  const others: Booking[] = measurement
+    ? lostAndFoundBookings(trail, measurement, subtract(more, change)).map((one) => ({
+        ...one,
+        ...correcting(measurement),
+      }))
+    : [];
+  if (explained && more.amount !== '0') {
+    others.push({
+      cause: isNegative(entry.change) ? 'lost' : 'found',
+      change: negated(more),
+      ...correcting(explained),
+      ...passed,
+    });
+  }
+  // Book additions first, so that the lot's amount never drops below zero.
+  return isNegative(change) ? [...others, ...own] : [...own, ...others];
+}
+
+/** Whether the receiver still holds the lot, and the corrected arrival is no more than was offered. */
+export function isWithinOffer(trail: Trail, lot: HeldLot, change: Quantity): boolean {
+  const arrival = arrivalOf(trail);
+  if (!trail.entry.weighed || arrival?.receiver !== lot.custodian) return false;
+  const offered = subtract(trail.entry.weighed.arrived, trail.entry.change);
+  return compare(add(arrival.arrived, change), offered) <= 0;
+}
+
+/** Lists each affected handover once for every quota or share account that it counted against. */
+export const affectedTakings = (trail: Trail) =>
+  affectedHandovers(trail).flatMap(({ lot, transfer, accounts }) =>
+    accounts.map((party) => ({ party, lot, transfer })),
+  );
+
+export function takingCorrectionEvents(trail: Trail, change: Quantity): AccountEvent[] {
+  const mass = massOf(amountCarriedForward(trail, change));
+  return mass
+    ? affectedTakings(trail).map((taking) => ({ type: 'TakingCorrected', data: { ...taking, change: mass } }))
+    : [];
+}
+
+/** The steps that have taken material out of the lot since the entry, except those that were struck out. */
+export function outflowsSinceEntry(trail: Trail): Step[] {
+  const changes = correctedChanges(trail);
+  return trail.since.flatMap((step) => {
+    const change = 'change' in step && changes.get(step.position);
+    return change && isNegative(change) ? [{ ...step, change }] : [];
+  });
+}
+
+/** The recoveries that block reducing a theft: more material cannot have come back than was taken. */
+function findBlockingRecoveries({ entry, since }: Trail, change: Quantity): Step[] {
+  if (entryCauseOf(entry) !== 'taken' || isNegative(change)) return [];
+  const bookings = [entry, ...since].filter((step) => 'cause' in step).filter(({ cause }) => cause === 'taken');
+  const surplus = bookings.map((step) => step.change).reduce(add, change);
+  return isPositive(surplus) ? bookings.filter((step) => step.corrects === undefined && isPositive(step.change)) : [];
+}
+
+/** The later steps that block the correction, or undefined if it can be made. */
+export function findBlockingSteps(trail: Trail, lot: HeldLot, change: Quantity): readonly Step[] | undefined {
+  const latest = (kind: Step['kind']) => trail.since.filter((step) => step.kind === kind).slice(-1);
+  if (lot.offer) return latest('offered');
+  if (lot.container !== undefined) return latest('packed');
+  const recoveries = findBlockingRecoveries(trail, change);
+  if (recoveries.length > 0) return recoveries;
+  return !trail.measurement && isNegative(add(lot.quantity, amountCarriedForward(trail, change)))
+    ? outflowsSinceEntry(trail)
+    : undefined;
+}
+
+/** A step that blocks a correction, as listed in the `CorrectionBlocked` rejection. */
+export interface BlockingAct {
+  readonly act: Exclude<Step['kind'], Entry['kind']> | EntryCause;
+  readonly position: number;
+  readonly at: Instant;
+  readonly by: string;
+  /** The lot on which the step can be undone. For a split, this is the part that was split off. */
+  readonly lot: LotId;
+  readonly quantity?: Quantity;
+  readonly partOf?: Booking['partOf'];
+}
+
+export function toBlockingAct(step: Step): BlockingAct {
+  const { position, at, by, lot } = step;
+  const signed = { position, at, by, lot };
+  if ('cause' in step)
+    return {
+      ...signed,
+      act: entryCauseOf(step),
+      quantity: absoluteQuantity(step.change),
+      ...defined({ partOf: step.partOf }),
+    };
+  return {
+    ...signed,
+    act: step.kind,
+    ...(step.kind === 'split' ? { lot: step.part, quantity: absoluteQuantity(step.change) } : {}),
+  };
+}

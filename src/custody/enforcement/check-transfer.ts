@@ -1,0 +1,275 @@
+// Checks a transfer against the protocols and barriers in force. For a forbidden transfer, builds the rejection and the
+// event that records it.
+import {
+  coversMaterialOrInputs,
+  barriersRaised,
+  bindingsOf,
+  bindsProducts,
+  evaluateClauses,
+  holdsRole,
+  findProtocolInForce,
+  coversMaterial,
+  barrierCoversMaterial,
+  materialAndInputs,
+  barrierBlocks,
+  describeBarrier,
+  type AllocationUsage,
+  type BarrierResponse,
+  type Binding,
+  type Charter,
+  type Clause,
+  type ClauseKind,
+  type Closure,
+  type Denial,
+  type Membership,
+  type Movement,
+  type Takings,
+} from '#community';
+import type { AttemptEvent, DecidingBarrier } from './attempt.events.ts';
+import { massOf, ROLES, type Act, type Instant, type Quantity, type Rejection, type Role } from '#kernel';
+import { isOutside, type Holder } from '../lots/holder.ts';
+import type { Passes } from '../lots/lot.events.ts';
+import type { HeldLot } from '../lots/lot.ts';
+import { custodyRejections } from '../rejections.ts';
+
+export interface Violations {
+  /** Every clause that forbids the transfer, with its wording. */
+  readonly clauses: readonly Denial[];
+  /** Every barrier that blocks the transfer. Left out if there are none. */
+  readonly barriers?: readonly DecidingBarrier[];
+  /** The charter revision in force at the time of the check. */
+  readonly charterRevision: number;
+}
+
+/** A transfer to check: the material, the party that would receive it, and the people involved. */
+export interface TransferCheck extends Pick<Movement, 'act' | 'material' | 'madeOf' | 'gets'> {
+  readonly holder: Holder;
+  /** The membership of the person who takes the material over. */
+  readonly taker?: Membership;
+  /** The membership of each other person who has confirmed the transfer. */
+  readonly seconds?: readonly Membership[];
+  /** The amount, if a quota or share could apply. */
+  readonly quantity?: Quantity;
+  /** The amounts already taken under the quotas that the receiver can use. */
+  readonly takings?: Takings;
+  /** The clauses under which the receiver has an overdue report or lot. */
+  readonly overdue?: readonly string[];
+  /** The times of the receiver's earlier siphon attempts, if a clause counts them. */
+  readonly attempts?: readonly Instant[];
+  /** The share that the transfer would use, if the community is giving the material away. */
+  readonly allotted?: AllocationUsage | undefined;
+  /**
+   * Set only if the material would leave the community. `inTransitSince` is the log position at which a carrier took it
+   * over.
+   */
+  readonly leaves?: { readonly inTransitSince?: number };
+}
+
+/**
+ * Returns the `leaves` field of a check. It is set if a lot that is owned or held inside the community would go to an
+ * outside party.
+ */
+export function leavesCommunity(
+  { heldSince }: HeldLot,
+  { custodian, owner }: { readonly custodian: Holder; readonly owner: Holder },
+  to: Holder,
+): Pick<TransferCheck, 'leaves'> {
+  if (!isOutside(to) || (isOutside(custodian) && isOutside(owner))) return {};
+  return { leaves: custodian.kind === 'carrier' && custodian.id !== to.id ? { inTransitSince: heldSince } : {} };
+}
+
+const rolesOf = (membership: Membership | undefined): readonly Role[] =>
+  membership ? ROLES.filter((role) => holdsRole(membership, role)) : [];
+
+/** Converts a check into the input that clauses are evaluated against. */
+export function toClauseInput(
+  {
+    act,
+    material,
+    madeOf,
+    gets,
+    holder,
+    taker,
+    seconds = [],
+    quantity,
+    takings,
+    overdue,
+    attempts = [],
+    allotted,
+  }: TransferCheck,
+  at: Instant,
+  keptIn = false,
+): Movement {
+  const mass = quantity && massOf(quantity);
+  const limited = {
+    ...(mass ? { mass } : {}),
+    ...(takings ? { takings } : {}),
+    ...(overdue ? { overdue } : {}),
+    ...(allotted ? { allotted } : {}),
+  };
+  return {
+    act,
+    material,
+    madeOf,
+    gets,
+    party: holder.id,
+    external: isOutside(holder),
+    roles: rolesOf(taker),
+    seconded: seconds.map(rolesOf),
+    attempts,
+    ...(keptIn ? { keptIn } : {}),
+    ...limited,
+    at,
+  };
+}
+
+function findViolations(
+  bindings: readonly Binding[],
+  charter: Charter,
+  at: Instant,
+  checks: readonly TransferCheck[],
+): Violations | undefined {
+  if (charter.status === 'absent') return undefined;
+  const brokenClauses = new Map<string, Denial>();
+  const raised = barriersRaised(charter, at);
+  for (const check of checks) {
+    const keptIn = raised.some((barrier) =>
+      materialAndInputs(check).some((material) => barrierCoversMaterial(barrier, material)),
+    );
+    const verdict = evaluateClauses(bindings, toClauseInput(check, at, keptIn));
+    if (!verdict.allowed)
+      for (const denial of verdict.denied) brokenClauses.set(`${denial.protocol} ${denial.clause}`, denial);
+  }
+  const barriers = raised.filter((barrier) =>
+    checks.some(
+      (check) =>
+        check.leaves &&
+        materialAndInputs(check).some((material) =>
+          barrierBlocks(barrier, { material, party: check.holder.id, ...check.leaves }),
+        ),
+    ),
+  );
+  if (brokenClauses.size === 0 && barriers.length === 0) return undefined;
+  const blockingBarriers = barriers.map((one) => ({ barrier: one.barrier, words: describeBarrier(one) }));
+  return {
+    clauses: [...brokenClauses.values()],
+    ...(blockingBarriers.length > 0 ? { barriers: blockingBarriers } : {}),
+    charterRevision: charter.revision,
+  };
+}
+
+/**
+ * Returns each clause and barrier that forbids any of the transfers, without duplicates. Undefined if all are allowed.
+ */
+export const checkTransfer = (
+  charter: Charter,
+  at: Instant,
+  ...checks: readonly TransferCheck[]
+): Violations | undefined => findViolations(bindingsOf(charter, at), charter, at, checks);
+
+/** The kinds of clause that limit how much a party may take. */
+const LIMITING_CLAUSE_KINDS: readonly ClauseKind[] = ['untouchable', 'allocation'];
+
+/** Like `checkTransfer`, but applies only the clauses that limit how much a party may take. Barriers still apply. */
+export const checkTransferLimits = (charter: Charter, at: Instant, check: TransferCheck): Violations | undefined =>
+  findViolations(
+    bindingsOf(charter, at).map((one) => ({
+      ...one,
+      clauses: one.clauses.filter(({ kind }) => LIMITING_CLAUSE_KINDS.includes(kind)),
+    })),
+    charter,
+    at,
+    [check],
+  );
+
+/**
+ * Whether a clause bars certain parties from a material. Other clauses only regulate how it moves, whoever receives it.
+ */
+const barsParties = (clause: Clause): boolean =>
+  clause.kind === 'untouchable' || (clause.kind === 'barrier-response' && clause.closes !== undefined);
+
+/** Whether a barrier or clause barred the party from the material. Only then is the refusal a siphon attempt. */
+export const isPartyBarred = (charter: Charter, { clauses, barriers }: Violations): boolean =>
+  barriers !== undefined ||
+  clauses.some(({ protocol, clause: id }) =>
+    findProtocolInForce(charter, protocol)?.clauses.some((clause) => clause.id === id && barsParties(clause)),
+  );
+
+/** Builds the rejection for a forbidden transfer. `attempt` is the id under which the refusal is recorded, if it is. */
+export const toRejection = (violations: Violations, attempt?: string): Rejection =>
+  custodyRejections[violations.clauses.length > 0 ? 'DeniedByProtocol' : 'DeniedByBarrier'](
+    attempt === undefined ? { ...violations } : { ...violations, attempt },
+  );
+
+const refusalFields = ({ lot, material, quantity }: HeldLot, violations: Violations, { commandId, actor }: Act) => ({
+  attempt: commandId,
+  lot,
+  material,
+  quantity,
+  ...violations,
+  actor,
+});
+
+const clausesThatCountAttempts = (charter: Charter): readonly BarrierResponse[] =>
+  (charter.status === 'absent' ? [] : charter.protocols).flatMap(({ clauses }) =>
+    clauses.flatMap((clause) => (clause.kind === 'barrier-response' && clause.closes ? clause : [])),
+  );
+
+export const countsAttempts = (charter: Charter, material: string, madeOf?: readonly string[]): boolean =>
+  clausesThatCountAttempts(charter).some((clause) => coversMaterialOrInputs(clause, { material, madeOf }));
+
+/**
+ * Whether repeated siphon attempts could bar a party from a lot of this material, directly or through its ingredients.
+ */
+export const canCloseAfterAttempts = (charter: Charter, material: string): boolean =>
+  clausesThatCountAttempts(charter).some((clause) => coversMaterial(clause, material) || bindsProducts(clause));
+
+/** The rules in force for barring a party after repeated siphon attempts. */
+export const closuresIn = (charter: Charter): readonly Closure[] =>
+  clausesThatCountAttempts(charter).flatMap(({ closes }) => closes ?? []);
+
+/** The fields that all siphon attempts share. */
+const siphonAttemptFields = (lot: HeldLot, violations: Violations, act: Act & { readonly charter: Charter }) => ({
+  ...refusalFields(lot, violations, act),
+  ...(countsAttempts(act.charter, lot.material, lot.madeOf) ? { counts: true as const } : {}),
+  kind: 'automatic' as const,
+});
+
+/** The siphon attempt recorded when a party requests material that it may not have. */
+export const siphonAttemptByRequest = (
+  lot: HeldLot,
+  party: string,
+  violations: Violations,
+  act: Act & { readonly charter: Charter },
+): AttemptEvent => ({
+  type: 'SiphonAttempted',
+  data: { ...siphonAttemptFields(lot, violations, act), act: 'request', party },
+});
+
+/** The siphon attempt recorded when a party tries to accept an offer that has become forbidden since it was made. */
+export const siphonAttemptByAcceptance = (
+  lot: HeldLot,
+  { to, transfer, passes }: { readonly to: string; readonly transfer: string; readonly passes: Passes },
+  violations: Violations,
+  act: Act & { readonly charter: Charter },
+): AttemptEvent => ({
+  type: 'SiphonAttempted',
+  data: { ...siphonAttemptFields(lot, violations, act), act: 'acceptance', party: to, transfer, passes },
+});
+
+/** The event recorded when a holder makes a forbidden offer. It does not count against the intended receiver. */
+export const offerDeniedEvent = (
+  lot: HeldLot,
+  { to, passes, request }: { readonly to: string; readonly passes: Passes; readonly request?: string | undefined },
+  violations: Violations,
+  act: Act,
+): AttemptEvent => ({
+  type: 'OfferDenied',
+  data: {
+    ...refusalFields(lot, violations, act),
+    from: lot.custodian,
+    intendedReceiver: to,
+    passes,
+    ...(request === undefined ? {} : { request }),
+  },
+});

@@ -1,0 +1,68 @@
+// Lists the materials that no protocol or barrier forbids an outside party to request. Quotas and overdue duties are
+// not checked here, only when the party makes a request.
+import {
+  evaluateClauses,
+  barrierBlocks,
+  type Barrier,
+  type BarrierScope,
+  type Binding,
+  type Clause,
+  type Transit,
+} from '#community';
+import type { GovernanceTables, mandatesView, SuspendedClause } from '#governance';
+import type { Instant } from '#kernel';
+import type { ReaderOf } from '#runtime';
+
+/** The most protocols and barriers to read. A community never has this many. */
+const MAX_ROWS = 500;
+
+const readProtocolsInForce = ({ protocol }: Pick<GovernanceTables, 'protocol'>, now: Instant): Binding[] =>
+  protocol.list({ limit: MAX_ROWS }).rows.map(({ key, title, clauses, suspended }) => ({
+    protocol: key,
+    title,
+    clauses: clauses as readonly Clause[],
+    suspended: (suspended as readonly SuspendedClause[]).filter(({ until }) => now < until).map(({ clause }) => clause),
+  }));
+
+const readRaisedBarriers = (
+  { barrier }: Pick<ReaderOf<typeof mandatesView.tables>, 'barrier'>,
+  now: Instant,
+): Barrier[] =>
+  barrier
+    .list({ where: { state: 'raised' }, limit: MAX_ROWS })
+    .rows.filter(({ until }) => now < until)
+    .map(({ key, title, scope, transit, until, since }) => ({
+      barrier: key,
+      title,
+      scope: scope as BarrierScope,
+      transit: transit as Transit,
+      until,
+      since,
+    }));
+
+export function requestableMaterials(
+  party: string,
+  materials: readonly string[],
+  governance: Pick<GovernanceTables, 'protocol'>,
+  mandates: Pick<ReaderOf<typeof mandatesView.tables>, 'barrier'>,
+  now: Instant,
+): readonly string[] {
+  const [bindings, barriers] = [readProtocolsInForce(governance, now), readRaisedBarriers(mandates, now)];
+  return materials.filter((material) => {
+    const input = {
+      act: 'request',
+      material,
+      party,
+      external: true,
+      gets: 'custody',
+      roles: [],
+      seconded: [],
+      attempts: [],
+      at: now,
+    } as const;
+    return (
+      !barriers.some((barrier) => barrierBlocks(barrier, { material, party })) &&
+      evaluateClauses(bindings, input).allowed
+    );
+  });
+}

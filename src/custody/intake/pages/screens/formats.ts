@@ -1,0 +1,45 @@
+// Formats the yard's texts and numbers in the keeper's language.
+import type { Quantity, Unit } from '#kernel';
+import { parseAmount } from '#web/kit/typed-amount.ts';
+import type { intake } from '../../texts.ts';
+import { TEMPORARY_LOT_PREFIX, type Yard, type YardLot } from './yard.ts';
+
+export type YardWords = typeof intake;
+export type YardFormats = ReturnType<typeof createYardFormats>;
+
+export interface Screen {
+  readonly yard: Yard;
+  readonly say: YardFormats;
+}
+
+export function createYardFormats({ timeZone, units, materials, recipients }: Yard, words: YardWords) {
+  const { locale } = words;
+  const numbers = new Intl.NumberFormat(locale, { maximumFractionDigits: 9 });
+  const number = ({ amount }: Quantity): string => numbers.format(Number(amount));
+  const unit = (code: Unit, many = true): string => units[code]?.[many ? 1 : 0] ?? code;
+  const amount = (quantity: Quantity): string =>
+    `${number(quantity)}\u00a0${unit(quantity.unit, quantity.amount !== '1')}`;
+  return {
+    words,
+    number,
+    unit,
+    amount,
+    what: ({ quantity, material }: Pick<YardLot, 'quantity' | 'material'>): string =>
+      words.of(amount(quantity), materials.find(({ id }) => id === material)?.stuff ?? material),
+    label: (lot: string): string =>
+      lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
+    name: (party: string | undefined, otherwise = words.somebody): string =>
+      recipients.flatMap((group) => group.recipients).find(({ id }) => id === party)?.name ?? otherwise,
+    time: (ms: number): string => new Date(ms).toLocaleTimeString(locale, { timeZone, timeStyle: 'short' }),
+    /** Formats a typed date and time. It is already local, so no time zone is applied. */
+    moment: (when: string): string =>
+      new Date(`${when}Z`).toLocaleString(locale, { timeZone: 'UTC', dateStyle: 'medium', timeStyle: 'short' }),
+    /** Parses a typed amount. Returns undefined unless it is positive, and a whole number when counting pieces. */
+    read(typed: string | undefined, as: Unit): Quantity | undefined {
+      const plain = parseAmount(typed ?? '', locale);
+      const fits = Number(plain) > 0 && (as !== 'H87' || Number.isInteger(Number(plain)));
+      return plain !== undefined && fits ? { amount: plain, unit: as } : undefined;
+    },
+    noAmount: (as: Unit): string => (as === 'H87' ? words.faults.pieces : words.faults.amount),
+  };
+}

@@ -1,0 +1,45 @@
+// Separates the community's stock from sold material, which stays on the books under its buyer's name.
+import type { Balance, Balances, CustodyTables, LotSearch } from '#custody';
+import { add, massOf, quantityOf, subtract } from '#kernel';
+import type { Visit } from '#web/visit.ts';
+
+export const isOutsider = ({ people }: Visit, party: string): boolean =>
+  (people.party.get(party)?.kind ?? 'facility') !== 'facility';
+
+/** Whether a member is viewing the stock with no filter other than material. */
+const isOverview = ({ viewer }: Visit, asked: LotSearch): boolean =>
+  viewer.member && Object.entries(asked).every(([filter, value]) => filter === 'material' || value === undefined);
+
+const outsiderStockRows = (tables: CustodyTables, { material }: LotSearch, claim: 'owned' | 'held') =>
+  [...tables.outside.scan({ claim })].filter((row) => (material ?? row.material) === row.material);
+
+/** In an overview, subtracts the material that outside parties own from the totals. */
+export function withoutOutsiders(visit: Visit, tables: CustodyTables, asked: LotSearch, all: Balances): Balances {
+  if (!isOverview(visit, asked)) return all;
+  const owned = new Map(outsiderStockRows(tables, asked, 'owned').map((row) => [`${row.material} ${row.unit}`, row]));
+  const ours = (sum: Balance): Balance[] => {
+    const theirs = owned.get(`${sum.material} ${sum.quantity.unit}`);
+    if (!theirs) return [sum];
+    const lots = sum.lots - theirs.lots;
+    return lots === 0 ? [] : [{ ...sum, lots, quantity: subtract(sum.quantity, quantityOf(theirs)) }];
+  };
+  return { balanced: all.balanced.flatMap(ours), unbalanced: all.unbalanced.flatMap(ours) };
+}
+
+/** The opening words of the stock heading. Once outsiders own anything, only an overview may say "we have". */
+export function stockHeadingPrefix(visit: Visit, tables: CustodyTables, asked: LotSearch): string {
+  const { has, booked } = visit.words.materials.stock;
+  if (!visit.viewer.member) return has.you();
+  return isOverview(visit, asked) || outsiderStockRows(tables, asked, 'owned').length === 0 ? has.us() : booked;
+}
+
+/** The sentences after an overview's heading: how much of our material outsiders hold, and how much they own. */
+export function describeOutsiderStock(visit: Visit, tables: CustodyTables, asked: LotSearch): string[] {
+  if (!isOverview(visit, asked)) return [];
+  return (['held', 'owned'] as const).flatMap((claim) => {
+    const masses = outsiderStockRows(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
+    return masses.length === 0
+      ? []
+      : ` ${visit.words.materials.stock[`${claim}Outside`](visit.amount(masses.reduce(add)))}`;
+  });
+}

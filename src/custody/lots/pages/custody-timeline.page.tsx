@@ -1,0 +1,220 @@
+import type { LinkRow } from '#custody';
+import type { BindingProtocol } from '#governance';
+import { msOf } from '#kernel';
+import { toTimeLeft } from '#web/formats.ts';
+import type { Visit } from '#web/visit.ts';
+import { placeLabels, staysOf, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
+import { partyRelativeToReader, partyAsObject } from './naming.ts';
+
+const percent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
+
+const MINUTE = 60_000;
+
+/** Formats the length of a stay in its largest unit, such as `132 days` or `2 hours`. */
+function formatStayLength({ words: { time } }: Visit, { from, to }: Stay): string {
+  const { days, hours, minutes } = toTimeLeft(to - from);
+  return time.lasting([days > 0 ? [days, 'days'] : hours > 0 ? [hours, 'hours'] : [minutes, 'minutes']]);
+}
+
+function describeStayLength(visit: Visit, stay: Stay, isLast: boolean): string {
+  const { hands } = visit.words.materials;
+  if (isLast && stay.to - stay.from < MINUTE) return hands.just;
+  return isLast
+    ? (visit.isPast ? hands.untilThen : hands.untilNow)(formatStayLength(visit, stay))
+    : formatStayLength(visit, stay);
+}
+
+/** A stay that is a smaller share of the timeline than this is too narrow to draw. */
+const MIN_VISIBLE_SHARE = 0.004;
+
+/** Draws the stays as a bar. Every second segment is paler, so that neighbours can be told apart. */
+const Band = ({
+  stays,
+  kind,
+  height,
+}: {
+  readonly stays: readonly Stay[];
+  readonly kind: 'custody' | 'community';
+  readonly height: number;
+}) => (
+  <svg class="band" width="100%" height={height} aria-hidden="true">
+    {stays
+      .filter(({ part }) => part >= MIN_VISIBLE_SHARE)
+      .map(({ at, part }, i) => {
+        const box = { x: percent(at), width: percent(part), height };
+        return (
+          <g class={i % 2 === 1 ? 'pale' : undefined}>
+            <rect {...box} class={`k-${kind}`} />
+            <rect {...box} fill={`url(#c-${kind})`} />
+          </g>
+        );
+      })}
+    {stays.slice(1).map(({ at }) => (
+      <line x1={percent(at)} x2={percent(at)} y2={height} class="cut" />
+    ))}
+  </svg>
+);
+
+const LINE_HEIGHT = 26;
+
+function LabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) {
+  const below = placed.filter(({ label }) => label !== 'above');
+  if (below.length === 0) return null;
+  const height = (Math.max(...below.map(({ label }) => label as number)) + 1) * LINE_HEIGHT + 4;
+  return (
+    <svg class="names" width="100%" height={height} aria-hidden="true">
+      {below.map((one) => {
+        const [x, y] = [percent(one.at + one.part / 2), (one.label as number) * LINE_HEIGHT + 20];
+        const side = one.at < 0.5 ? { dx: 9 } : { dx: -9, 'text-anchor': 'end' as const };
+        return (
+          <>
+            <line x1={x} x2={x} y1="-62" y2={y + 3} />
+            <text x={x} y={y} {...side}>
+              <tspan class="strong">{one.name}</tspan>{' '}
+              {one === placed.at(-1)
+                ? describeStayLength(visit, one, true)
+                : visit.words.materials.hands.short(formatStayLength(visit, one))}
+            </text>
+          </>
+        );
+      })}
+    </svg>
+  );
+}
+
+const LabelsAbove = ({ visit, placed }: { readonly visit: Visit; readonly placed: readonly LabelledStay[] }) => (
+  <svg class="names" width="100%" height="46" aria-hidden="true">
+    {placed.map(
+      (one, i) =>
+        one.label === 'above' && (
+          <>
+            <text x={percent(one.at)} y="17" class="strong">
+              {one.name}
+            </text>
+            <text x={percent(one.at)} y="37" class="pale">
+              {describeStayLength(visit, one, i === placed.length - 1)}
+            </text>
+          </>
+        ),
+    )}
+  </svg>
+);
+
+/** Ticks are at midnight UTC. Adding half a day gives the same date in the community's time zone. */
+const NOON = 43_200_000;
+
+function Axis({ visit: { say }, from, to }: { readonly visit: Visit; readonly from: number; readonly to: number }) {
+  return (
+    <svg class="axis" width="100%" height="24" aria-hidden="true">
+      {axisTicks(from, to).map(
+        ({ at, ms, by }, i) =>
+          at < 0.97 && (
+            <text x={percent(at)} y="18" class={i % 2 === 1 || at > 0.85 ? 'odd' : undefined}>
+              {(by === 'year' ? say.year : by === 'month' ? say.month : say.short)(ms + NOON)}
+            </text>
+          ),
+      )}
+    </svg>
+  );
+}
+
+/**
+ * For a rule that starts beyond this share of the timeline, the label fits better to the left of its bar than above.
+ */
+const LATE = 0.5;
+
+/** Draws a bar for each protocol that binds the lot, starting when the protocol came into force. */
+function ProtocolBands({
+  visit,
+  bindings,
+  from,
+  to,
+}: {
+  readonly visit: Visit;
+  readonly bindings: readonly BindingProtocol[];
+  readonly from: number;
+  readonly to: number;
+}) {
+  const {
+    words: {
+      materials: { hands },
+    },
+    say,
+  } = visit;
+  return (
+    <>
+      {bindings.map(({ protocol, title, enactedAt }) => {
+        const at = Math.max(0, (msOf(enactedAt) - from) / (to - from));
+        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since(say.day(enactedAt))];
+        return (
+          <div class={at > LATE ? 'late' : undefined}>
+            <p>
+              {hands.under}{' '}
+              <a href={href}>
+                <b>{title}</b>
+              </a>{' '}
+              {since}
+            </p>
+            <svg class="band" width="100%" height="20">
+              <text class="beside" x={percent(at)} dx="-10" y="16" text-anchor="end">
+                {hands.under}{' '}
+                <a href={href}>
+                  <tspan class="strong">{title}</tspan>
+                </a>{' '}
+                {since}
+              </text>
+              <rect x={percent(at)} width={percent(1 - at)} height="20" class="k-defence" />
+              <rect x={percent(at)} width={percent(1 - at)} height="20" fill="url(#c-defence)" />
+            </svg>
+          </div>
+        );
+      })}
+    </>
+  );
+}
+
+export function CustodyTimeline({
+  visit,
+  chain,
+  bindings,
+}: {
+  readonly visit: Visit;
+  readonly chain: readonly LinkRow[];
+  readonly bindings: readonly BindingProtocol[];
+}) {
+  const {
+    words: {
+      materials: { hands },
+    },
+    say,
+  } = visit;
+  const first = chain[0];
+  if (!first) return null;
+  const nameOf = (party: string): string => visit.words.materials.who(partyRelativeToReader(visit, party));
+  const [stays, owners] = [staysOf(chain, 'custodian', say.now), staysOf(chain, 'owner', say.now)];
+  const placed = placeLabels(stays, nameOf);
+  const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
+  return (
+    <section class={placed ? 'hands drawn' : 'hands'}>
+      <h2>{hands.title}</h2>
+      {placed && <LabelsAbove visit={visit} placed={placed} />}
+      <Band stays={stays} kind="custody" height={56} />
+      {placed && <LabelsBelow visit={visit} placed={placed} />}
+      <ol>
+        {stays.map((stay, i) => (
+          <li>
+            <b>{nameOf(stay.party)}</b> <span>{describeStayLength(visit, stay, i === stays.length - 1)}</span>
+          </li>
+        ))}
+      </ol>
+      <p>
+        {hands.owned(
+          owners.map(({ party, from }, i) => [partyAsObject(visit, party), i === 0 ? undefined : say.day(from)]),
+        )}
+      </p>
+      <Band stays={owners} kind="community" height={20} />
+      <ProtocolBands visit={visit} bindings={bindings} {...span} />
+      <Axis visit={visit} {...span} />
+    </section>
+  );
+}

@@ -1,0 +1,128 @@
+// Adding a material, a place, a facility or a buyer from within another form.
+import { applyDecorators, Injectable } from '@nestjs/common';
+import { IsUUID, ValidateIf } from 'class-validator';
+import { RegisterParty } from '#community/commands';
+import { pickNoticeLanguage } from '#community';
+import { RegisterPlace } from '../../commands/index.ts';
+import { materialCustodyView } from '#custody';
+import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
+import { defined, derivedId } from '#kernel';
+import { IsText, Optional } from '#validation';
+import { NEW_OPTION } from '#web/kit/form.tsx';
+import { listActiveParties, type Named } from '#web/kit/members.ts';
+import { sortByName } from '#web/kit/order.ts';
+import type { Visit } from '#web/visit.ts';
+import { Visits } from '#web/visits.ts';
+import { WORDS } from '#web/words';
+import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
+import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
+import { privateBuyersPartyId, privateBuyersCommandId } from '../../sales/pages/sale-options.ts';
+
+/** The "add a facility" option in a list of recipients. `NEW_OPTION` adds an outside party there. */
+export const NEW_FACILITY = ':facility';
+
+export const IsIdOrNew = (...others: readonly string[]) =>
+  applyDecorators(
+    ValidateIf((_, value: string) => ![NEW_OPTION, ...others].includes(value)),
+    IsUUID(),
+  );
+
+/** What a `PlaceField` sends. */
+export class ChosenPlace {
+  @IsIdOrNew()
+  readonly place!: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newPlace?: string;
+}
+
+export class ChosenRecipient {
+  @IsIdOrNew(NEW_FACILITY)
+  readonly to!: string;
+
+  @Optional()
+  @IsText(200)
+  readonly newParty?: string;
+}
+
+export const mayEditCatalogue = ({ viewer: { roles } }: Visit): boolean =>
+  roles.includes('keeper') || roles.includes('steward');
+
+export const loadCatalogue = async (visit: Visit): Promise<Named[]> =>
+  sortByName((await visit.read(materialCustodyView)).material.scan()).map(({ key, name }) => ({ id: key, name }));
+
+/**
+ * The party that a new place will belong to. An officer who holds community material stores it at a community place,
+ * not at their own.
+ */
+export const ownerOfNewPlace = (
+  visit: Visit,
+  { custodian, owner }: { readonly custodian: string; readonly owner: string },
+): string =>
+  custodian === visit.viewer.person && owner === visit.community?.community && mayEditCatalogue(visit)
+    ? owner
+    : custodian;
+
+/** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
+function requireName(property: string, name: string | undefined): string {
+  if (name?.trim()) return name.trim();
+  throw edgeRejections.MalformedRequest({
+    problems: [{ property, problem: `${property} is missing`, code: 'missing' }],
+  });
+}
+
+/** Each method returns an id or a code. An existing name is reused, so a rejected form can safely be resubmitted. */
+@Injectable()
+export class InlineRegistration {
+  constructor(
+    private readonly commands: Commands,
+    private readonly visits: Visits,
+  ) {}
+
+  async findOrAddMaterial(visit: Visit, acting: Acting, typed: NonNullable<Draft['newMaterial']>): Promise<string> {
+    const filled = (await createValidationPipe(FilledMaterial).transform(defined({ ...typed }), {
+      type: 'custom',
+    })) as FilledMaterial;
+    const catalogue = await loadCatalogue(visit);
+    const material = materialCodeOf(filled.name, catalogue);
+    if (!catalogue.some(({ id }) => id === material))
+      await this.run(
+        toRegisterMaterialCommand(filled, catalogue),
+        acting,
+        derivedId(acting.commandId, `material ${material}`),
+      );
+    return material;
+  }
+
+  async findOrAddPlace(visit: Visit, acting: Acting, name: string, party: string): Promise<string> {
+    const { place } = await visit.read(materialCustodyView);
+    const known = [...place.scan({ party })].find((one) => isSameName(one.name, name));
+    const command = Object.assign(new RegisterPlace(), { name, party });
+    return known?.key ?? this.run(command, acting, derivedId(acting.commandId, 'place'));
+  }
+
+  async resolvePlace(visit: Visit, acting: Acting, { place, newPlace }: ChosenPlace, host: string): Promise<string> {
+    return place === NEW_OPTION ? this.findOrAddPlace(visit, acting, requireName('newPlace', newPlace), host) : place;
+  }
+
+  /** Registers the shared party for private buyers the first time it is chosen. */
+  async resolveRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
+    if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
+      const name = WORDS[pickNoticeLanguage(visit.community?.language ?? null)].custody.sales.privateBuyers;
+      const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
+      return this.run(shared, acting, privateBuyersCommandId(visit));
+    }
+    if (to !== NEW_OPTION && to !== NEW_FACILITY) return to;
+    const [kind, name] = [to === NEW_OPTION ? 'external' : 'facility', requireName('newParty', newParty)] as const;
+    const known = listActiveParties(visit, kind).find((one) => isSameName(one.name, name));
+    const command = Object.assign(new RegisterParty(), { kind, name });
+    return known?.id ?? this.run(command, acting, derivedId(acting.commandId, 'party'));
+  }
+
+  /** Runs the command in the actor's own name, even if the form acts on behalf of a party. */
+  private async run(command: object, { actor, dryRun }: Acting, commandId: string): Promise<string> {
+    await this.visits.waitForViews(await this.commands.run(command, { actor, commandId, ...defined({ dryRun }) }));
+    return derivedId(commandId);
+  }
+}

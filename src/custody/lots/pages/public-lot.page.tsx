@@ -1,0 +1,53 @@
+// The page for somebody who scans a label but may not see the lot. It says who owns the lot and whom to contact.
+import type { LinkRow, PublicLotFacts } from '#custody';
+import { Phrase } from '#web/kit/phrase.tsx';
+import type { Visit } from '#web/visit.ts';
+import type { LotActionData } from './acts.ts';
+import { RequestLotSection } from './acts.page.tsx';
+import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
+import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
+
+export interface PublicLotPageProps {
+  readonly visit: Visit;
+  readonly lot: string;
+  readonly told: PublicLotFacts;
+  readonly acts: LotActionData | undefined;
+  readonly refusal: RefusalExplained | undefined;
+}
+
+export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPageProps) {
+  const {
+    words: { materials },
+    community,
+  } = visit;
+  const name = community?.name ?? '';
+  return (
+    <>
+      <h1>
+        <Phrase of={materials.told.title(visit.nameOf(told.owner), name)} />
+      </h1>
+      <p class="big">{materials.told.holder(visit.nameOf(told.custodian), name)}</p>
+      <Refusal visit={visit} refusal={refusal} />
+      {acts && (
+        <div class="lead slim">
+          <RequestLotSection visit={visit} lot={lot} acts={acts} />
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Shown when viewing a moment before the lot was taken in. */
+export function NotYetPage({ visit, intake }: { readonly visit: Visit; readonly intake: LinkRow }) {
+  const { lot } = visit.words.materials;
+  return (
+    <>
+      <h1>
+        <b>{lot.notYet}</b>
+      </h1>
+      <p class="big">
+        <a href={`${visit.path}?asOf=${intake.since}`}>{lot.first}</a>
+      </p>
+    </>
+  );
+}

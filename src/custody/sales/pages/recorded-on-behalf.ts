@@ -1,0 +1,10 @@
+// Describes a handover that a keeper recorded on behalf of somebody without an account.
+import type { TransferRow } from '#custody';
+import type { Visit } from '#web/visit.ts';
+
+/** Returns undefined if both sides acted for themselves. */
+export function describeRecordedOnBehalf(visit: Visit, transfer: TransferRow | undefined): string | undefined {
+  if (!transfer?.enteredBy) return undefined;
+  const absent = (transfer.enteredFor as readonly string[]).map((party) => visit.name(party));
+  return visit.words.custody.sales.entered(visit.nameOf(transfer.enteredBy), visit.say.list(absent));
+}

@@ -1,0 +1,232 @@
+// Decides on sales, gifts and returns involving an outside party with no representative. A keeper records both sides,
+// as an ordinary offer and acceptance marked `entered`, so every clause, quota and view still applies.
+import { holdsRole, findProtocolInForce, memberStream, membership, type Charter, type Membership } from '#community';
+import { accept, decider, defined, refuse, type Act, type Decision, type Rejection } from '#kernel';
+import type { Load } from '#runtime';
+import {
+  toRejection,
+  checkTransfer,
+  offerDeniedEvent,
+  type TransferCheck,
+  type Violations,
+} from '../enforcement/check-transfer.ts';
+import { requireAllowedPlace, type Destination } from '../heaps/destination.ts';
+import { actsFor, isInNameOf, isUnrepresented, type Holder } from '../lots/holder.ts';
+import type { OnOffer } from '../lots/lot.commands.ts';
+import type { KeeperEntry, Passes } from '../lots/lot.events.ts';
+import { lotFold, type AnyLotEvent, type Lot } from '../lots/lot.ts';
+import {
+  completeHandover,
+  buildOnwardTransferChecks,
+  buildRecipientCheck,
+  type LotWithOffer,
+} from '../lots/receiving.ts';
+import {
+  loadAnswerContext,
+  type AnswerContext,
+  type OfferContext,
+  type TransferContext,
+} from '../lots/transfer.context.ts';
+import {
+  isOpen,
+  decideAuthorisedOffer,
+  findOpenOffer,
+  refuseIfPacked,
+  whyOfferCannotBeAccepted,
+} from '../lots/transfer.ts';
+import { Movement } from '../movements/movement.ts';
+import { placeFieldsOf } from '../movements/place.ts';
+import { custodyRejections } from '../rejections.ts';
+import { saleRejections as rejections } from './rejections.ts';
+import type { RecordAcceptance, RecordHandover } from './sale.commands.ts';
+
+export interface RecordedHandoverContext extends AnswerContext {
+  /** The current membership of the keeper who recorded the open offer. */
+  readonly keeper: Membership | undefined;
+}
+
+export function loadRecordedHandoverContext(
+  lot: Lot,
+  { transfer }: OnOffer,
+  load: Load,
+  act: Act,
+): Omit<RecordedHandoverContext, keyof Act> {
+  const entered = lot.status === 'held' ? lot.offer?.entered : undefined;
+  return {
+    ...loadAnswerContext(lot, { transfer, ...defined({ place: entered?.place }) }, load, act),
+    keeper: entered && load(membership, memberStream(entered.by)),
+  };
+}
+
+/** The parties whose consent a handover needs. */
+const consentingParties = (passes: Passes, { custodian, owner, recipient }: TransferContext): readonly Holder[] =>
+  passes === 'custody' ? [custodian, recipient] : [custodian, owner, recipient];
+
+/**
+ * A keeper may record a handover only for parties that they act for or that have no representative. They must act for
+ * the lot's holder, owner or recipient.
+ */
+function whyKeeperCannotRecord(passes: Passes, context: TransferContext): Rejection | undefined {
+  const { custodian, owner, recipient, membership: standing, now } = context;
+  if (!holdsRole(standing, 'keeper')) return rejections.OnlyKeepersRecord();
+  const isOwn = (side: Holder) => actsFor(side, { act: context, membership: standing }, 'transfers');
+  const others = consentingParties(passes, context).filter((side) => !isOwn(side));
+  const unknown = others.find(({ kind }) => kind === 'unknown');
+  if (unknown) return custodyRejections.CannotHold({ party: unknown.id });
+  const represented = others.find((side) => !isUnrepresented(side, now));
+  if (represented) return rejections.AnswersForItself({ party: represented.id });
+  if (others.length === 0) return rejections.AnswersForItself({ party: recipient.id });
+  const own = [custodian, owner, recipient].filter(isOwn);
+  if (own.length === 0) return rejections.NotOurHandover();
+  // If the owner has no representative, a keeper can record their lot as given to the community, but not to anybody
+  // else.
+  const isForUs = recipient.kind === 'community' || recipient.kind === 'facility';
+  if (passes !== 'custody' && !isOwn(owner) && !isForUs && recipient.id !== owner.id)
+    return custodyRejections.NotTheOwner();
+  return isInNameOf(context, ...own) ? undefined : custodyRejections.InAnotherName();
+}
+
+/**
+ * Checks a recorded handover against the protocols. An outside recipient has no roles. For returned material, the
+ * keeper's roles count.
+ */
+function checkRecordedHandover(
+  { lot, offer }: LotWithOffer,
+  keeper: Membership | undefined,
+  seconds: readonly Membership[],
+  context: TransferContext,
+) {
+  const { charter, recipient, now } = context;
+  const taker = isUnrepresented(recipient, now) ? undefined : keeper;
+  const check: TransferCheck = {
+    ...buildRecipientCheck(lot, offer.passes, context),
+    act: 'acceptance',
+    seconds,
+    ...defined({ taker }),
+  };
+  return {
+    asked: check,
+    by: checkTransfer(charter, now, check, ...buildOnwardTransferChecks(lot, offer.passes, context)),
+  };
+}
+
+/**
+ * Drops the two-person clauses from the violations. Returns undefined if only a second person's confirmation is
+ * missing.
+ */
+function withoutTwoPersonClauses(charter: Charter, violations: Violations | undefined): Violations | undefined {
+  const clauses = (violations?.clauses ?? []).filter(
+    ({ protocol, clause }) =>
+      findProtocolInForce(charter, protocol)?.clauses.find(({ id }) => id === clause)?.kind !== 'two-person',
+  );
+  return violations && (clauses.length > 0 || violations.barriers) ? { ...violations, clauses } : undefined;
+}
+
+const confirmerMemberships = ({ seconds }: AnswerContext, except?: string): Membership[] =>
+  seconds.filter(({ person }) => person !== except).map(({ standing }) => standing);
+
+/**
+ * Completes a recorded handover once it is confirmed. Returns undefined if it still waits for another role, or for a
+ * newly appointed representative to accept.
+ */
+export function completeRecordedHandover(
+  open: LotWithOffer,
+  confirmed: AnyLotEvent,
+  context: RecordedHandoverContext,
+): Decision<AnyLotEvent> | undefined {
+  const { lot, offer } = open;
+  const { charter, recipient, keeper, now } = context;
+  if (!offer.entered || (offer.entered.for.includes(recipient.id) && !isUnrepresented(recipient, now)))
+    return undefined;
+  const unfit = whyOfferCannotBeAccepted(open, context);
+  if (unfit) return refuse(unfit);
+  const { asked, by } = checkRecordedHandover(
+    open,
+    keeper,
+    [...confirmerMemberships(context), context.membership],
+    context,
+  );
+  const forbidden = withoutTwoPersonClauses(charter, by);
+  if (forbidden)
+    return refuse(toRejection(forbidden, context.commandId), offerDeniedEvent(lot, offer, forbidden, context));
+  if (by) return undefined;
+  const entered = { by: offer.entered.by, for: offer.entered.for };
+  return completeHandover(
+    { ...open, terms: { transfer: offer.transfer }, asked, before: [confirmed], entered },
+    context,
+  );
+}
+
+type HandoverContext = OfferContext & { readonly destination: Destination | undefined };
+
+export const recordHandoverDecider = decider<AnyLotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    RecordHandover(command: RecordHandover, state: Lot, context: HandoverContext): Decision<AnyLotEvent> {
+      if (state.status === 'absent') return refuse(custodyRejections.NoSuchLot());
+      const { to, passes, purpose, occurredAt } = command;
+      const { charter, actor, recipient, destination, now } = context;
+      const unfit = whyKeeperCannotRecord(passes, context);
+      if (unfit) return refuse(unfit);
+      const place = destination && requireAllowedPlace(recipient, destination);
+      const transfer = context.newId();
+      const offering = refuseIfPacked(state) ?? decideAuthorisedOffer(state, command, context, transfer);
+      if (!offering.accepted) return offering;
+
+      const absent = consentingParties(passes, context).filter((side) => isUnrepresented(side, now));
+      const entered: KeeperEntry = { by: actor, for: [...new Set(absent.map(({ id }) => id))] };
+      const waiting = { ...entered, ...defined({ place: place && placeFieldsOf(place).place }) };
+      const movement = new Movement(context, [state]);
+      for (const event of offering.events)
+        movement.add(event.type === 'CustodyOffered' ? { ...event, data: { ...event.data, entered: waiting } } : event);
+      const open = findOpenOffer(movement.lot(movement.events.at(-1)?.data.lot ?? state.lot), transfer);
+      if (!isOpen(open)) return refuse(open);
+
+      const { asked, by } = checkRecordedHandover(open, context.membership, [], context);
+      const forbidden = withoutTwoPersonClauses(charter, by);
+      if (forbidden) {
+        // A refused handover splits nothing off, so the record names the original lot.
+        const record = offerDeniedEvent({ ...state, quantity: open.lot.quantity }, command, forbidden, context);
+        return refuse(toRejection(forbidden, context.commandId), record);
+      }
+      if (by) return accept(...movement.events);
+      const terms = { transfer, ...defined({ occurredAt }) };
+      const unoffered = { source: state.lot, to, passes, ...defined({ purpose }) };
+      return completeHandover(
+        { ...open, terms, asked, before: movement.events, entered, unoffered },
+        { ...context, place },
+      );
+    },
+  },
+});
+
+export const recordAcceptanceDecider = decider<AnyLotEvent, Lot>()({
+  ...lotFold,
+  decide: {
+    RecordAcceptance(
+      { transfer }: RecordAcceptance,
+      state: Lot,
+      context: RecordedHandoverContext,
+    ): Decision<AnyLotEvent> {
+      const open = findOpenOffer(state, transfer);
+      if (!isOpen(open)) return refuse(open);
+      const { charter, actor, recipient, now } = context;
+      if (!holdsRole(context.membership, 'keeper')) return refuse(rejections.OnlyKeepersRecord());
+      if (!isUnrepresented(recipient, now)) return refuse(rejections.AnswersForItself({ party: recipient.id }));
+      const unfit = whyOfferCannotBeAccepted(open, context);
+      if (unfit) return refuse(unfit);
+      const { asked, by } = checkRecordedHandover(open, undefined, confirmerMemberships(context, actor), context);
+      const forbidden = withoutTwoPersonClauses(charter, by);
+      if (forbidden)
+        return refuse(
+          toRejection(forbidden, context.commandId),
+          offerDeniedEvent(open.lot, open.offer, forbidden, context),
+        );
+      if (by) return refuse(toRejection(by));
+      const entered = { by: actor, for: open.offer.entered?.for ?? [recipient.id] };
+      return (
+        refuseIfPacked(state) ?? completeHandover({ ...open, terms: { transfer }, asked, before: [], entered }, context)
+      );
+    },
+  },
+});

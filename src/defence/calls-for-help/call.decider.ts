@@ -1,0 +1,126 @@
+// Deciders for organisers: opening, changing and ending a call for help, and marking or removing its pledges.
+import { gatheringRejections, isOrganiser } from '../gatherings/index.ts';
+import {
+  accept,
+  decider,
+  defined,
+  instantOf,
+  msOf,
+  refuse,
+  type Act,
+  type Decision,
+  type Rejection,
+  type Viewer,
+} from '#kernel';
+import type {
+  ChangeCallForHelp,
+  EndCallForHelp,
+  MarkPledgeArrived,
+  OpenCallForHelp,
+  RemovePledge,
+  WrittenAppeal,
+} from './call.commands.ts';
+import type { Appeal, CallEvent } from './call.events.ts';
+import { callFold, type Call, type KnownCall } from './call.ts';
+import { callRejections as rejections } from './rejections.ts';
+
+interface OrganiserContext extends Act {
+  readonly viewer: Viewer;
+  readonly isCalledOff: boolean;
+}
+
+type PreviousCall = Pick<KnownCall, 'needs' | 'lastNeed' | 'pledges'>;
+
+/** Builds the appeal to store, and numbers any new needs. */
+function toAppeal({ title, message, where, until, needs }: WrittenAppeal, lastNeed: number): Appeal {
+  let last = lastNeed;
+  return {
+    title,
+    ...defined({ message }),
+    where,
+    until: instantOf(msOf(until)),
+    needs: needs.map(({ need, kind, what, amount, unit }) => ({
+      need: need ?? ++last,
+      kind,
+      what,
+      amount,
+      ...defined({ unit }),
+    })),
+  };
+}
+
+function checkAppeal({ until, needs }: WrittenAppeal, before: PreviousCall, { now }: Act): Rejection | undefined {
+  if (msOf(until) <= msOf(now)) return rejections.CallEndsTooEarly();
+  const kept = needs.flatMap(({ need }) => need ?? []);
+  // This check also rejects a need number that appears twice.
+  if (before.needs.filter(({ need }) => kept.includes(need)).length < kept.length) return rejections.NoSuchNeed();
+  return Object.values(before.pledges).every(({ need }) => kept.includes(need))
+    ? undefined
+    : rejections.NeedHasPledges();
+}
+
+export const openCallDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    OpenCallForHelp(
+      command: OpenCallForHelp,
+      _,
+      context: Act & { readonly obstacle: Rejection | undefined },
+    ): Decision<CallEvent> {
+      const fault = context.obstacle ?? checkAppeal(command, { needs: [], lastNeed: 0, pledges: {} }, context);
+      if (fault) return refuse(fault);
+      const { occasion, subject } = command;
+      const data = { call: context.newId(), occasion, subject, by: context.actor, ...toAppeal(command, 0) };
+      return accept({ type: 'CallForHelpOpened', data });
+    },
+  },
+});
+
+function asOrganiser(
+  state: Call,
+  { viewer }: OrganiserContext,
+  decide: (call: KnownCall) => Decision<CallEvent>,
+): Decision<CallEvent> {
+  if (state.status === 'absent') return refuse(rejections.NoSuchCall());
+  return isOrganiser(viewer, state) ? decide(state) : refuse(gatheringRejections.NotAnOrganiser());
+}
+
+const isEnded = ({ status }: KnownCall, { isCalledOff }: OrganiserContext): boolean =>
+  status === 'ended' || isCalledOff;
+
+export const organiseCallDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    /** A call whose deadline has passed can still be extended, unless it was ended or called off. */
+    ChangeCallForHelp: (command: ChangeCallForHelp, state, context: OrganiserContext) =>
+      asOrganiser(state, context, (before) => {
+        const fault = isEnded(before, context) ? rejections.CallEnded() : checkAppeal(command, before, context);
+        if (fault) return refuse(fault);
+        const data = { call: command.call, by: context.actor, ...toAppeal(command, before.lastNeed) };
+        return accept({ type: 'CallForHelpChanged', data });
+      }),
+
+    EndCallForHelp: ({ call }: EndCallForHelp, state, context: OrganiserContext) =>
+      asOrganiser(state, context, (known) =>
+        isEnded(known, context)
+          ? refuse(rejections.CallEnded())
+          : accept({ type: 'CallForHelpEnded', data: { call, by: context.actor } }),
+      ),
+
+    /** Allowed even if the pledge is late or the call has ended, because the help did arrive. */
+    MarkPledgeArrived: ({ call, pledge, amount }: MarkPledgeArrived, state, context: OrganiserContext) =>
+      asOrganiser(state, context, ({ pledges: { [pledge]: pledged } }) => {
+        if (!pledged) return refuse(rejections.NoSuchPledge());
+        if (pledged.state === 'here') return refuse(rejections.PledgeArrivedAlready());
+        const data = { call, pledge, amount: amount ?? pledged.amount, by: context.actor };
+        return accept({ type: 'PledgeArrived', data });
+      }),
+
+    RemovePledge: ({ call, pledge }: RemovePledge, state, context: OrganiserContext) =>
+      asOrganiser(state, context, ({ pledges }) =>
+        pledges[pledge]
+          ? accept({ type: 'PledgeRemoved', data: { call, pledge, by: context.actor } })
+          : refuse(rejections.NoSuchPledge()),
+      ),
+  },
+});

@@ -1,0 +1,55 @@
+// Deciders for helpers: making and withdrawing pledges. A helper needs only the call's link.
+import { accept, decider, defined, instantOf, msOf, refuse, type Act, type Decision } from '#kernel';
+import type { PledgeHelp, WithdrawPledge } from './call.commands.ts';
+import type { CallEvent } from './call.events.ts';
+import { callFold, tallyNeed, type Call } from './call.ts';
+import { callRejections as rejections, MOST_PLEDGES } from './rejections.ts';
+
+interface LinkContext extends Act {
+  /** Whether the command carries the correct link code for the call. */
+  readonly hasLink: boolean;
+}
+
+interface PledgeContext extends LinkContext {
+  readonly hasAccount: boolean;
+  readonly isCalledOff: boolean;
+}
+
+export const pledgeDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    PledgeHelp(command: PledgeHelp, state, context: PledgeContext): Decision<CallEvent> {
+      const { hasLink, hasAccount, isCalledOff, now } = context;
+      if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
+      if (state.status === 'ended' || isCalledOff || now >= state.until) return refuse(rejections.CallEnded());
+      const { call, need, amount, name } = command;
+      const [needed, pledges] = [state.needs.find((one) => one.need === need), Object.values(state.pledges)];
+      if (!needed) return refuse(rejections.NoSuchNeed());
+      if (tallyNeed(needed, pledges, now).missing === 0) return refuse(rejections.EnoughPledged());
+      if (amount > needed.amount) return refuse(rejections.PledgeTooLarge());
+      const dueAt = instantOf(msOf(command.dueAt));
+      if (dueAt < now || dueAt > state.until) return refuse(rejections.PledgeNotInTime());
+      if (!hasAccount && name === undefined) return refuse(rejections.HelperNeedsName());
+      if (pledges.length >= MOST_PLEDGES) return refuse(rejections.TooManyPledges());
+      const helper = defined({ by: hasAccount ? context.actor : undefined, name });
+      return accept({ type: 'HelpPledged', data: { call, pledge: context.newId(), need, amount, dueAt, ...helper } });
+    },
+  },
+});
+
+export const withdrawPledgeDecider = decider<CallEvent, Call>()({
+  ...callFold,
+  decide: {
+    /** `pledge` is the id from the command's receipt, or undefined if the receipt is not genuine. */
+    WithdrawPledge(
+      { call }: WithdrawPledge,
+      state,
+      { hasLink, pledge }: LinkContext & { readonly pledge: string | undefined },
+    ): Decision<CallEvent> {
+      if (state.status === 'absent' || !hasLink) return refuse(rejections.NoSuchCall());
+      if (pledge === undefined || !state.pledges[pledge]) return refuse(rejections.NoSuchPledge());
+      if (state.pledges[pledge].state === 'here') return refuse(rejections.PledgeArrivedAlready());
+      return accept({ type: 'PledgeWithdrawn', data: { call, pledge } });
+    },
+  },
+});

@@ -1,0 +1,58 @@
+// The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
+import { Controller } from '@nestjs/common';
+import { ArrayMaxSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
+import { ReportSabotage } from '../commands/index.ts';
+import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
+import { IsText, Optional } from '#validation';
+import { listActiveParties } from '#web/kit/members.ts';
+import { Forms } from '#web/forms.ts';
+import { Pages } from '#web/pages.ts';
+import { Form, Page, Visiting } from '#web/routing.ts';
+import type { Visit } from '#web/visit.ts';
+import { ReportSabotagePage } from './report-sabotage.page.tsx';
+
+/** Like `ReportSabotage`, but the evidence is optional, because there is not always a photo. */
+class FilledReport {
+  @IsUUID()
+  readonly facility!: string;
+
+  @IsText(10_000)
+  readonly statement!: string;
+
+  @Optional()
+  @IsArray()
+  @ArrayMaxSize(50)
+  @ArrayUnique()
+  @Matches(/^[0-9a-f]{64}$/, { each: true })
+  readonly evidence: readonly string[] = [];
+}
+
+@Controller('sabotage')
+export class TellingPages {
+  constructor(
+    private readonly forms: Forms,
+    private readonly pages: Pages,
+  ) {}
+
+  @Page('new')
+  async fresh(@Visiting() visit: Visit): Promise<Html> {
+    const { words } = visit;
+    return this.pages.show(visit, {
+      title: words.defence.telling.title,
+      section: 'defence',
+      alone: true,
+      main: ReportSabotagePage({ visit, facilities: listActiveParties(visit, 'facility') }),
+    });
+  }
+
+  @Form('', 'fresh')
+  @ForLinkedPersons()
+  tell(@Command(FilledReport) filled: FilledReport, @Acting() acting: Acting): Promise<SeeOther> {
+    const { facility, statement, evidence } = filled;
+    return this.forms.carryOut(
+      Object.assign(new ReportSabotage(), { facility, statement, evidence }),
+      acting,
+      ({ id }) => `/sabotage/${id as string}`,
+    );
+  }
+}

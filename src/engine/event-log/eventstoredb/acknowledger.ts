@@ -1,0 +1,174 @@
+// Acknowledges an append once the cluster has stored it and this replica's local copy has found it to be in effect.
+import type { Clock } from '#kernel';
+import type { EncodedAppend } from '../append-encoding.ts';
+import { CommandAlreadyAppended, LogUnavailable, RevisionConflict } from '../errors.ts';
+import type { Appended, AppendRequest, StoredEvent } from '../event-log.ts';
+import { findBrokenGuard } from '../guards.ts';
+import type { LocalCopy } from '../sqlite/local-copy.ts';
+import type { Appender, SendResult } from './appender.ts';
+import type { Progress } from './progress.ts';
+
+type Refusal = Exclude<SendResult, { kind: 'written' }>;
+
+/** The abort reason once an append's outcome is known. Without a reason, every abort would allocate an exception. */
+const KNOWN = 'known';
+
+export class Acknowledger {
+  private readonly copy: LocalCopy;
+  private readonly appender: Appender;
+  private readonly progress: Progress;
+  private readonly clock: Clock;
+  private readonly onShorter: () => void;
+  private readonly onAcknowledged: (at: number) => void;
+  /** The reject functions of appends whose outcome is not known yet. */
+  private readonly abandoning = new Set<(error: Error) => void>();
+
+  /**
+   * @param onShorter called when a stream is shorter in the cluster than in the local copy
+   * @param onAcknowledged called when an append reaches the local copy, with the monotonic time at which it was sent
+   */
+  constructor(
+    copy: LocalCopy,
+    appender: Appender,
+    progress: Progress,
+    clock: Clock,
+    onShorter: () => void,
+    onAcknowledged: (at: number) => void,
+  ) {
+    this.copy = copy;
+    this.appender = appender;
+    this.progress = progress;
+    this.clock = clock;
+    this.onShorter = onShorter;
+    this.onAcknowledged = onAcknowledged;
+  }
+
+  /**
+   * @param until the deadline, in monotonic time
+   * @throws the same errors as EventLog.append
+   */
+  async append(request: AppendRequest, encoded: EncodedAppend, until: number): Promise<Appended> {
+    const before = this.isArriving(encoded) ? undefined : this.findEarlierResult(request, encoded);
+    if (before) return before;
+    const at = this.clock.monotonic();
+    const outcome = await this.sendAndAwaitOutcome(encoded, until);
+    if (outcome !== 'numbered') return this.handleRefusal(request, encoded, outcome, until);
+    const appended = this.findEarlierResult(request, encoded);
+    if (!appended) throw this.voidConflict(request);
+    this.onAcknowledged(at);
+    return appended;
+  }
+
+  /** Fails all pending appends with an unknown outcome. Called when the local copy stops following the cluster. */
+  abandon(reason: string): void {
+    for (const reject of this.abandoning) reject(new LogUnavailable(reason, 'unknown'));
+  }
+
+  /** The cluster delivers events one by one, so a resend may find only the first events of its own append in the copy. */
+  private isArriving({ commandId, attempt, stream, expected, types }: EncodedAppend): boolean {
+    const copied = this.copy.reader.findCommand(commandId)?.events.filter((event) => event.attempt === attempt) ?? [];
+    const [first] = copied;
+    return (
+      first?.stream === stream && first.revision === toRevisionNumber(expected) + 1 && copied.length < types.length
+    );
+  }
+
+  /**
+   * Waits until the cluster refuses the append or the append reaches the local copy. The latter works even if the
+   * cluster's reply is lost.
+   */
+  private async sendAndAwaitOutcome(encoded: EncodedAppend, until: number): Promise<'numbered' | Refusal> {
+    const { promise, resolve, reject } = Promise.withResolvers<'numbered' | Refusal>();
+    const numbered = this.copy.whenNumbered(encoded.commandId, encoded.attempt, encoded.types.length);
+    const known = new AbortController();
+    let timer: NodeJS.Timeout | undefined;
+    this.abandoning.add(reject);
+    numbered.verdict.then(() => resolve('numbered'), reject);
+    this.appender.send(encoded, until, known.signal).then((sent) => {
+      if (sent.kind !== 'written') return resolve(sent);
+      if (known.signal.aborted) return;
+      timer = setTimeout(
+        () => {
+          reject(new LogUnavailable('the append was written, but the local copy has not got it in time', 'unknown'));
+        },
+        Math.max(until - this.clock.monotonic(), 0),
+      );
+    }, reject);
+    try {
+      return await promise;
+    } finally {
+      known.abort(KNOWN);
+      clearTimeout(timer);
+      numbered.cancel();
+      this.abandoning.delete(reject);
+    }
+  }
+
+  /**
+   * Returns the original result if this exact request is already in the log. The data must be compared here, because
+   * the cluster compares only event ids, and another replica or an earlier try may have decided the same command
+   * differently.
+   * @throws CommandAlreadyAppended, RevisionConflict
+   */
+  private findEarlierResult(request: AppendRequest, encoded: EncodedAppend): Appended | undefined {
+    const found = this.copy.reader.findCommand(request.commandId)?.events ?? [];
+    const inEffect = found.filter((event) => !event.void);
+    const [first] = inEffect;
+    const last = inEffect.at(-1);
+    if (first && last) {
+      const same = first.stream === request.stream && first.attempt === request.attempt;
+      if (!same || first.revision !== toRevisionNumber(request.expected) + 1 || !hasSameContent(inEffect, encoded)) {
+        throw new CommandAlreadyAppended(request.commandId);
+      }
+      return { firstPosition: first.position, lastPosition: last.position, revision: last.revision, time: last.time };
+    }
+    if (found.some((event) => event.attempt === request.attempt)) throw this.voidConflict(request);
+    return undefined;
+  }
+
+  /** Reports a void append as a conflict on the guard that failed, so that the executor decides again. */
+  private voidConflict(request: AppendRequest): RevisionConflict {
+    return (
+      findBrokenGuard(this.copy.reader, request) ??
+      new RevisionConflict(request.stream, request.expected, this.headOf(request.stream), 'stream')
+    );
+  }
+
+  /** After the cluster refuses an append, waits for the local copy to catch up before reporting the conflict. */
+  private async handleRefusal(
+    request: AppendRequest,
+    encoded: EncodedAppend,
+    refusal: Refusal,
+    until: number,
+  ): Promise<Appended> {
+    const { stream, expected } = request;
+    const actual = refusal.kind === 'conflict' ? toRevisionNumber(refusal.actual) : -1;
+    const head = (): number => toRevisionNumber(this.headOf(stream));
+    if (refusal.kind === 'deleted' || (actual < toRevisionNumber(expected) && actual < head())) {
+      this.onShorter();
+      throw new LogUnavailable(`stream ${stream} is deleted or shorter in the cluster than in the local copy`, 'none');
+    }
+    if (!(await this.progress.when(() => head() >= actual, until))) {
+      throw new LogUnavailable('the stream has moved on, but the local copy has not got there in time', 'none');
+    }
+    const before = this.findEarlierResult(request, encoded);
+    if (before) return before;
+    throw new RevisionConflict(stream, expected, this.headOf(stream), 'stream');
+  }
+
+  private headOf(stream: string): number | 'none' {
+    return this.copy.reader.streamHead(stream)?.revision ?? 'none';
+  }
+}
+
+const hasSameContent = (found: readonly StoredEvent[], { types, datas, metadatas }: EncodedAppend): boolean =>
+  found.length === types.length &&
+  found.every(
+    (event, i) =>
+      event.type === types[i] &&
+      JSON.stringify(event.data) === datas[i] &&
+      JSON.stringify(event.metadata) === metadatas[i],
+  );
+
+/** Maps 'none' to -1. */
+const toRevisionNumber = (revision: number | 'none'): number => (revision === 'none' ? -1 : revision);

@@ -1,0 +1,369 @@
+// Supervises the view files: hands them to the projection worker, starts rebuilds, and chooses which file serves reads.
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { followWithRetry, type EventLog, type Following } from '#event-log';
+import type { BuildProgress } from './build.ts';
+import { startBuild, type FailedBuild, type RunningBuild } from './build-thread.ts';
+import { Pace } from './pace.ts';
+import {
+  SharedPositions,
+  SLOT_COUNT,
+  type FromProjection,
+  type OpenedFile,
+  type ProjectionWorkerData,
+  type ToProjection,
+} from './protocol.ts';
+import { viewsOf, type Registry } from './registry.ts';
+import { ServingView } from './serving.ts';
+import type { ViewDirectory } from './view-directory.ts';
+import { ViewFileUnusable } from './view-file.ts';
+
+export interface ViewSupervisorParts {
+  readonly log: EventLog;
+  readonly registry: Registry;
+  /** The URL of a module that exports a Registry, for workers to load. */
+  readonly registryUrl: string;
+  /** Called when a view fails. Its status also shows the failure. */
+  readonly onFailed?: (view: string, reason: string) => void;
+}
+
+/** Rebuilding these views failed. Their previous files stay in use. */
+export class RebuildFailed extends Error {
+  readonly failures: readonly FailedBuild[];
+
+  constructor(failures: readonly FailedBuild[]) {
+    super(failures.map(({ view, reason }) => `${view}: ${reason}`).join('; '));
+    this.name = 'RebuildFailed';
+    this.failures = failures;
+  }
+}
+
+/** The outcome of handing a file to the projection worker. */
+type HandoverResult = 'serving' | { readonly unusable: string } | { readonly paused: string };
+
+/** A log of up to this many events is projected live from the start, which is faster than starting a build thread. */
+const SHORT_LOG_EVENTS = 2_000;
+/** The delay before retrying a failed build of a missing view, in ms. */
+const RETRY_BUILD = 5_000;
+/** Nothing outlives a batch, so a larger young generation would only waste memory. */
+const LIMITS = { maxYoungGenerationSizeMb: 12 };
+const CLOSING = 'the views are closing';
+
+export class ViewSupervisor {
+  /** Resolves once all existing view files have been checked. */
+  readonly opened: Promise<void>;
+  /** Each view's serving state, by name. */
+  readonly serving: ReadonlyMap<string, ServingView>;
+  /** Set while no view can be projected at all. */
+  trouble: { readonly reason: string; readonly lasting: boolean } | undefined;
+  private readonly parts: ViewSupervisorParts;
+  private readonly directory: ViewDirectory;
+  private readonly positions = new SharedPositions();
+  private readonly pace = new Pace((head) => {
+    if (this.positions.setHead(head)) this.send({ kind: 'wake' });
+  });
+  private readonly freeSlots = Array.from({ length: SLOT_COUNT }, (_, i) => SLOT_COUNT - 1 - i);
+  private readonly worker: Worker;
+  private readonly following: Following;
+  /** The files handed to the projection worker that await its reply, by path. */
+  private readonly given = new Map<string, OpenedFile & { readonly settle: (given: HandoverResult) => void }>();
+  /** For each view, the file that is known or suspected to be damaged. */
+  private readonly condemned = new Map<string, string>();
+  private readonly timers = new Set<NodeJS.Timeout>();
+  private builds: Promise<unknown> = Promise.resolve();
+  private building: RunningBuild | undefined;
+  private closing = false;
+
+  constructor(parts: ViewSupervisorParts, directory: ViewDirectory) {
+    this.parts = parts;
+    this.directory = directory;
+    this.serving = new Map(viewsOf(parts.registry).map((view) => [view.name, new ServingView(view, this.positions)]));
+    const head = parts.log.head().position;
+    this.positions.setHead(head);
+    this.worker = this.startWorker();
+    this.following = followWithRetry(parts.log, head, (events) => {
+      const last = events.at(-1);
+      if (last) this.pace.grown(last.position);
+    });
+    this.opened = this.open(head);
+  }
+
+  named(name: string): ServingView {
+    const serving = this.serving.get(name);
+    if (!serving) throw new Error(`there is no view ${name}`);
+    return serving;
+  }
+
+  /** Resolves to true once the view reaches the position, or to false if it stops or `ms` pass. */
+  reached(serving: ServingView, position: number, ms: number): Promise<boolean> {
+    return this.pace.hurried(serving.reached(position, ms));
+  }
+
+  /** Resolves once no build is running. */
+  async settled(): Promise<void> {
+    for (let builds; builds !== this.builds;) await (builds = this.builds);
+  }
+
+  /**
+   * Rebuilds views in one pass while the current ones keep serving, and swaps each in once it has caught up.
+   * @throws RebuildFailed for the views that could not be built; the others are still swapped in
+   */
+  rebuild(
+    names: readonly string[] = [...this.serving.keys()],
+    onProgress?: (progress: BuildProgress) => void,
+  ): Promise<void> {
+    const chosen = names.map((name) => this.named(name));
+    const built = this.builds.then(async () => {
+      const failures = await this.build(chosen, onProgress);
+      if (failures.length > 0) throw new RebuildFailed(failures);
+    });
+    this.builds = built.catch(() => undefined);
+    return built;
+  }
+
+  /** Rebuilds a view whose file a read has found to be damaged. */
+  rebuildDamaged(serving: ServingView, reason: string): void {
+    const { view, path } = serving;
+    if (path === undefined || this.condemned.get(view.name) === path) return;
+    this.condemned.set(view.name, path);
+    this.fail(view.name, reason, false);
+    this.keepBuilding([serving]);
+  }
+
+  /** Stops any build, lets the worker save its checkpoints, and closes. */
+  async close(): Promise<void> {
+    this.closing = true;
+    this.following.close();
+    for (const timer of this.timers) clearTimeout(timer);
+    // A file that still awaits the worker's reply is checked again at the next start.
+    for (const { settle } of this.given.values()) settle({ paused: CLOSING });
+    await this.building?.stop();
+    await this.builds;
+    await this.opened.catch(() => undefined);
+    // Close the readers first, so that the worker's connections close last and remove the write-ahead logs.
+    for (const serving of this.serving.values()) serving.close();
+    if (this.worker.threadId !== -1) {
+      const exited = once(this.worker, 'exit');
+      this.send({ kind: 'stop' });
+      await exited;
+    }
+    this.directory.release();
+  }
+
+  private startWorker(): Worker {
+    const { log, registryUrl } = this.parts;
+    const extension = import.meta.url.endsWith('.ts') ? 'ts' : 'js';
+    const workerData: ProjectionWorkerData = { logFile: log.location.file, registryUrl, shared: this.positions.buffer };
+    const worker = new Worker(new URL(`./projection-worker.${extension}`, import.meta.url), {
+      workerData,
+      resourceLimits: LIMITS,
+    });
+    worker.on('message', (message: FromProjection) => this.handleMessage(message));
+    worker.on('error', (error) => {
+      // The worker crashed, from an engine bug or a registry that cannot be loaded. Mark every view as failed.
+      this.trouble = { reason: `the projection has ended: ${error.message}`, lasting: true };
+      for (const { view } of this.serving.values()) this.fail(view.name, this.trouble.reason, true);
+      for (const { settle } of this.given.values()) settle({ paused: this.trouble.reason });
+    });
+    return worker;
+  }
+
+  private send(message: ToProjection): void {
+    this.worker.postMessage(message);
+  }
+
+  private async open(head: number): Promise<void> {
+    const missing: ServingView[] = [];
+    const names = new Set(this.serving.keys());
+    await Promise.all(
+      [...names].map(async (name) => {
+        const serving = this.named(name);
+        const own = this.directory.filesOf(name).filter(({ version }) => version === serving.view.version);
+        for (const { path } of own) {
+          if (serving.isOwn || serving.reason !== undefined) break;
+          const given = await this.handToWorker(name, path, 'adopt');
+          if (given !== 'serving' && 'unusable' in given) this.directory.remove(path);
+        }
+        if (serving.isOwn || serving.reason !== undefined) this.removeOtherFiles(serving);
+        else missing.push(serving);
+      }),
+    );
+    if (missing.length === 0) return;
+    if (head <= SHORT_LOG_EVENTS) {
+      await Promise.all(
+        missing.map((serving) => this.handToWorker(serving.view.name, this.newPath(serving), 'create')),
+      );
+      for (const serving of missing) this.removeOtherFiles(serving);
+      return;
+    }
+    for (const serving of missing) this.serveOlder(serving);
+    this.keepBuilding(missing);
+  }
+
+  /** Serves reads from an older version's file, if one is compatible, until the new one is built. */
+  private serveOlder(serving: ServingView): void {
+    for (const { path } of this.directory.filesOf(serving.view.name)) {
+      try {
+        serving.serve(path, undefined, this.parts.log);
+        return;
+      } catch (error) {
+        if (!(error instanceof ViewFileUnusable)) throw error;
+      }
+    }
+  }
+
+  /** Builds missing views, and retries until they succeed or fail because of a bug. */
+  private keepBuilding(missing: readonly ServingView[]): void {
+    this.builds = this.builds.then(async () => {
+      if (this.closing) return;
+      const failures = await this.build(missing);
+      if (failures.length === 0 || this.closing) return;
+      for (const { view, reason, lasting = false } of failures) this.fail(view, reason, lasting);
+      const again = missing.filter(({ view }) =>
+        failures.some((failed) => failed.view === view.name && !failed.lasting),
+      );
+      if (again.length === 0) return;
+      const timer = setTimeout(() => {
+        this.timers.delete(timer);
+        this.keepBuilding(again);
+      }, RETRY_BUILD);
+      this.timers.add(timer);
+    });
+  }
+
+  private async build(
+    chosen: readonly ServingView[],
+    onProgress?: (progress: BuildProgress) => void,
+  ): Promise<FailedBuild[]> {
+    if (this.closing) return chosen.map(({ view }) => ({ view: view.name, reason: CLOSING }));
+    const requests = chosen.map((serving) => ({ view: serving.view.name, path: this.newPath(serving) }));
+    const { log, registry, registryUrl } = this.parts;
+    this.building = startBuild(
+      { log, logFile: log.location.file, registry, registryUrl, coresLeft: 1, requests },
+      (progress) => {
+        for (const serving of chosen) serving.progress = progress;
+        onProgress?.(progress);
+      },
+    );
+    const failures: FailedBuild[] = [];
+    for (const outcome of await this.building.outcomes) {
+      const { view } = outcome;
+      if ('reason' in outcome) {
+        failures.push(outcome);
+        continue;
+      }
+      const given = await this.handToWorker(view, outcome.path, 'adopt');
+      if (given === 'serving') this.removeOtherFiles(this.named(view));
+      else failures.push({ view, reason: 'paused' in given ? given.paused : given.unusable });
+    }
+    this.building = undefined;
+    for (const serving of chosen) serving.progress = undefined;
+    return failures;
+  }
+
+  /** Hands a file to the projection worker. Resolves when it serves reads, or with the reason why it cannot. */
+  private handToWorker(view: string, path: string, kind: 'adopt' | 'create'): Promise<HandoverResult> {
+    if (this.closing) return Promise.resolve({ paused: CLOSING });
+    if (this.trouble?.lasting) return Promise.resolve({ paused: this.trouble.reason });
+    const slot = this.freeSlots.pop();
+    if (slot === undefined) return Promise.resolve({ paused: 'too many view files are open' });
+    this.positions.clear(slot);
+    return new Promise((resolve) => {
+      const settle = (given: HandoverResult): void => {
+        if (!this.given.delete(path)) return;
+        if (given !== 'serving' && 'unusable' in given) this.freeSlots.push(slot);
+        resolve(given);
+      };
+      this.given.set(path, { view, path, slot, settle });
+      this.send({ kind, view, path, slot });
+    });
+  }
+
+  private handleMessage(message: FromProjection): void {
+    switch (message.kind) {
+      case 'applied':
+        for (const serving of this.serving.values()) serving.advanced();
+        return;
+      case 'serving':
+        this.swapIn(message);
+        return;
+      case 'unusable':
+        this.discard(message, message.reason);
+        return;
+      case 'failed':
+        // If the failed file is a rebuild of a live view, only the rebuild fails.
+        if (this.hasNoOtherFile(message)) this.handleViewFailure(message);
+        this.given.get(message.path)?.settle({ paused: message.reason });
+        return;
+      case 'recovered':
+        this.named(message.view).recover();
+        return;
+      case 'log-trouble':
+        this.trouble =
+          message.reason === undefined
+            ? undefined
+            : { reason: `the log cannot be read: ${message.reason}`, lasting: false };
+    }
+  }
+
+  /** A projection error may come from a damaged file or from a bug. One rebuild shows which. */
+  private handleViewFailure({ view, path, reason, lasting }: Extract<FromProjection, { kind: 'failed' }>): void {
+    this.fail(view, reason, lasting);
+    if (!lasting || this.condemned.get(view) === path) return;
+    this.condemned.set(view, path);
+    this.builds = this.builds.then(() => this.build([this.named(view)]));
+  }
+
+  /** Discards an unusable file. If it was already in use, rebuilds the view. */
+  private discard({ view, path, slot }: OpenedFile, reason: string): void {
+    const given = this.given.get(path);
+    if (given) {
+      given.settle({ unusable: reason });
+      return;
+    }
+    this.freeSlots.push(slot);
+    const serving = this.named(view);
+    const broken = this.hasNoOtherFile({ view, path });
+    serving.leave(path);
+    this.directory.remove(path);
+    if (!broken) return;
+    this.fail(view, reason, false);
+    this.keepBuilding([serving]);
+  }
+
+  /** Whether the view has no other current file to serve reads from. */
+  private hasNoOtherFile({ view, path }: Pick<OpenedFile, 'view' | 'path'>): boolean {
+    const serving = this.named(view);
+    return serving.path === path || !serving.isOwn;
+  }
+
+  private swapIn({ view, path, slot }: OpenedFile): void {
+    const serving = this.named(view);
+    const before = serving.slot;
+    try {
+      serving.serve(path, slot, this.parts.log);
+      if (before !== undefined && before !== slot) this.freeSlots.push(before);
+      this.given.get(path)?.settle('serving');
+    } catch (error) {
+      const reason = error instanceof Error ? error.message : String(error);
+      this.fail(view, reason, false);
+      this.given.get(path)?.settle({ paused: reason });
+    }
+  }
+
+  private fail(view: string, reason: string, lasting: boolean): void {
+    const serving = this.named(view);
+    serving.fail(reason, lasting);
+    this.parts.onFailed?.(view, reason);
+  }
+
+  private newPath({ view }: ServingView): string {
+    return this.directory.newFile(view.name, view.version).path;
+  }
+
+  private removeOtherFiles(serving: ServingView): void {
+    if (!serving.isOwn) return;
+    for (const { path } of this.directory.filesOf(serving.view.name))
+      if (path !== serving.path) this.directory.remove(path);
+  }
+}

@@ -1,0 +1,37 @@
+// Accepts an amendment, which becomes the proposal's next revision and is credited to its author.
+import { accept, decider, refuse, type Act, type Decision } from '#kernel';
+import { isMember } from '#community';
+import type { AcceptAmendment } from './amendment.commands.ts';
+import { requireOpenAmendment, type Amendment } from './amendment.ts';
+import type { DeliberationContext } from '../proposals/deliberation.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { proposalFold, type Proposal } from '../proposals/proposal.ts';
+import { proposalRejections } from '../proposals/rejections.ts';
+import { checkRevision, nextRevisionOf } from '../proposals/revising.ts';
+
+export const acceptAmendmentDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    AcceptAmendment(
+      { proposal: id }: AcceptAmendment,
+      state,
+      context: DeliberationContext & { readonly amendment: Amendment } & Act,
+    ): Decision<ProposalEvent> {
+      const open = requireOpenAmendment(context.amendment, state, id);
+      if ('refused' in open) return open.refused;
+      const {
+        found: { amendment, author, text },
+        present,
+      } = open;
+      if (present.proposer !== context.actor) return refuse(proposalRejections.NotTheProposer());
+      if (!isMember(context.membership)) return refuse(proposalRejections.MembersOnly());
+      // The charter may have changed since the amendment was proposed.
+      const fault = checkRevision(present, text, context);
+      if (fault) return refuse(fault);
+      return accept({
+        type: 'ProposalRevised',
+        data: { ...nextRevisionOf(present, text), amendment: { amendment, author } },
+      });
+    },
+  },
+});

@@ -1,0 +1,286 @@
+// Enacts a passed proposal on the charter, or refuses it if the text it was written against has changed. Both happen on
+// the charter's stream, so only one of two rival proposals can win.
+import {
+  accept,
+  after,
+  decider,
+  defineRejections,
+  refuse,
+  Rejection,
+  type Act,
+  type Decision,
+  type Duration,
+} from '#kernel';
+import {
+  applyRulesChange,
+  charter,
+  capByEmergencyLimit,
+  findHoldToRepeat,
+  findProtocolInForce,
+  isInForce,
+  isBarrierLiftable,
+  LONGEST_HOLD_HOURS,
+  findRemainingEffect,
+  suspensionOf,
+  type Charter,
+  type CharterEvent,
+  type CharterInForce,
+  type Order,
+  type ProtocolInForce,
+  type CharterPart,
+} from '#community';
+import type { OrderOutcome } from './orders.ts';
+import { expiresBy } from '../proposals/text-checks.ts';
+import { decidedTextOf, type ProposedText, type SingleMeasure } from '../proposals/measure.ts';
+import { findCharterConflict } from '../proposals/overtaken.ts';
+import type { ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
+import type { ProposalEvent } from '../proposals/proposal.events.ts';
+import { electedOptionOf, proposalFold, type Proposal } from '../proposals/proposal.ts';
+import { inPhase, proposalRejections } from '../proposals/rejections.ts';
+import { requirementStatusOf, type RequiredProposals } from '../proposals/requirements.ts';
+import { checkEmergencyMeasure } from '../sessions/limits.ts';
+
+export const enactmentRejections = defineRejections({
+  NotPassed: [
+    409,
+    'this proposal is not ready to be enacted',
+    'It must first be certified as passed. Reload to see where things stand.',
+  ],
+  AwaitsAnother: [
+    409,
+    'this proposal depends on another that has not been enacted yet',
+    'Wait for the outcome of that one.',
+  ],
+  AlreadyConcluded: [409, 'this proposal has already been dealt with', 'Reload to see where things stand.'],
+});
+
+const NOT_IN_TIME = 'NotEnactedInTime';
+
+/** What happened when the charter enacted a proposal and its order was carried out. Empty while still pending. */
+export interface MeasureEnactmentResult {
+  readonly enacted?: { readonly charterRevision: number };
+  readonly refused?: { readonly touched: CharterPart; readonly movedTo: number; readonly clauses?: readonly string[] };
+  /** Other changes have left the proposal with nothing to do. */
+  readonly superseded?: { readonly touched: CharterPart; readonly movedTo: number; readonly by?: string };
+  /** The measure or its order cannot be carried out. */
+  readonly failed?: { readonly cause: string };
+}
+
+/**
+ * Reads a proposal's enactment result from the charter. If it produced an order, `outcomeOf` gives that order's status.
+ */
+export function enactmentResultOf(
+  state: Charter,
+  proposal: string,
+  outcomeOf: (order: Order) => OrderOutcome,
+): MeasureEnactmentResult {
+  const settled = state.status === 'absent' ? undefined : state.settled[proposal];
+  if (!settled) return {};
+  if (settled.cause !== undefined) return { failed: { cause: settled.cause } };
+  if (settled.ordered) {
+    const outcome = outcomeOf(settled.ordered);
+    if (outcome === 'carried-out') return { enacted: { charterRevision: settled.charterRevision } };
+    return outcome === 'pending' ? {} : { failed: { cause: outcome.name } };
+  }
+  const { refused: touched, charterRevision, superseded, clauses, by } = settled;
+  if (touched === undefined) return { enacted: { charterRevision } };
+  const moved = { touched, movedTo: charterRevision };
+  return superseded
+    ? { superseded: { ...moved, ...(by === undefined ? {} : { by }) } }
+    : { refused: { ...moved, ...(clauses ? { clauses } : {}) } };
+}
+
+function ratifyEmergency(id: string, proposal: string, state: CharterInForce, now: string): CharterEvent {
+  const decision = state.emergencies.find((one) => one.proposal === id);
+  if (!decision) return { type: 'MeasureRefused', data: { proposal, cause: 'NothingToRatify' } };
+  const stands = findRemainingEffect(state, decision, now);
+  return { type: 'EmergencyRatified', data: { proposal, decision: id, ...(stands ? { stands } : {}) } };
+}
+
+function repeatHold(id: string, proposal: string, state: CharterInForce, now: string): CharterEvent {
+  const found = findHoldToRepeat(state, id);
+  if (found instanceof Rejection) return { type: 'MeasureRefused', data: { proposal, cause: found.name } };
+  const { hold, incident, location } = found;
+  const until = after(now, { hours: LONGEST_HOLD_HOURS });
+  return { type: 'HoldRepeated', data: { proposal, hold, incident, location, until } };
+}
+
+/**
+ * Builds the charter event that enacts a measure. For an emergency decision, `effect` is the longest it lasts without
+ * ratification.
+ */
+function toCharterEvent(
+  { title, prose, measure }: ProposedText<SingleMeasure>,
+  proposal: string,
+  state: CharterInForce,
+  { newId, now }: Act,
+  effect: Duration | undefined,
+): CharterEvent {
+  const charterRevision = state.revision + 1;
+  switch (measure.kind) {
+    case 'adopt-protocol':
+      return {
+        type: 'ProtocolEnacted',
+        data: {
+          proposal,
+          protocol: measure.protocol,
+          title,
+          prose,
+          clauses: measure.clauses,
+          ...(measure.origin ? { origin: measure.origin } : {}),
+          ...(measure.until === undefined ? {} : capByEmergencyLimit(measure.until, now, effect)),
+          charterRevision,
+        },
+      };
+    case 'repeal-protocol':
+      return { type: 'ProtocolRepealed', data: { proposal, protocol: measure.protocol, charterRevision } };
+    case 'change-rules':
+      return {
+        type: 'RulesChanged',
+        data: { proposal, rules: applyRulesChange(state.rules, measure.rules), charterRevision },
+      };
+    case 'raise-barrier': {
+      const { kind: _, until, ...barrier } = measure;
+      return {
+        type: 'BarrierRaised',
+        data: { proposal, title, ...barrier, ...capByEmergencyLimit(until, now, effect), charterRevision },
+      };
+    }
+    case 'lift-barrier': {
+      const { barrier } = measure;
+      // If an unratified emergency decision raised the barrier, an emergency lifts it for the rest of its term.
+      const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
+      return {
+        type: 'BarrierLifted',
+        data: {
+          proposal,
+          barrier,
+          ...(effect ? { until: unratified?.until ?? after(now, effect) } : {}),
+          charterRevision,
+        },
+      };
+    }
+    case 'mandate-rally': {
+      const { purpose, place, until } = measure;
+      return {
+        type: 'RallyMandated',
+        data: { proposal, title, purpose, place, ...capByEmergencyLimit(until, now, effect) },
+      };
+    }
+    case 'ratify-emergency':
+      return ratifyEmergency(measure.decision, proposal, state, now);
+    case 'ratify-suspension': {
+      const { kind: _, until, ...suspended } = measure;
+      // A suspension applies to one revision of the protocol: the one now in force.
+      const { charterRevision: textFrom } = findProtocolInForce(state, measure.protocol) as ProtocolInForce;
+      return {
+        type: 'SuspensionRatified',
+        data: {
+          proposal,
+          ...suspended,
+          charterRevision: textFrom,
+          until: capByEmergencyLimit(until, now, effect).until,
+        },
+      };
+    }
+    case 'repeat-hold':
+      return repeatHold(measure.hold, proposal, state, now);
+    case 'register-party':
+      return { type: 'MeasureOrdered', data: { proposal, order: { ...measure, party: newId('party') } } };
+    case 'grant-role':
+    case 'recall-role':
+    case 'expel-member':
+    case 'ally-party':
+    case 'expel-party':
+      return { type: 'MeasureOrdered', data: { proposal, order: measure } };
+    case 'resolution':
+      return { type: 'ResolutionAdopted', data: { proposal, title, prose } };
+  }
+}
+
+/** How long a passed proposal waits for the proposals it requires before it expires. */
+const LONGEST_WAIT = { days: 365 };
+
+export const enactMeasureDecider = decider<CharterEvent, Charter>()({
+  ...charter,
+  name: 'enactment',
+  decide: {
+    EnactMeasure(
+      _: EnactMeasure,
+      state,
+      { proposal, required = {}, ...act }: { readonly proposal: Proposal; readonly required?: RequiredProposals } & Act,
+    ): Decision<CharterEvent> {
+      if (!isInForce(state) || proposal.status !== 'passed' || !proposal.frozen)
+        return refuse(enactmentRejections.NotPassed());
+      const { proposal: id, frozen } = proposal;
+      const before = state.settled[id];
+      // A proposal that was refused, rebased and passed again is judged anew.
+      if (before && (before.refused === undefined || before.frozenAt === frozen.charterRevision))
+        return refuse(enactmentRejections.AlreadyConcluded());
+      const { now } = act;
+      const giveUp = (cause: string) => accept<CharterEvent>({ type: 'MeasureRefused', data: { proposal: id, cause } });
+      const others = requirementStatusOf(proposal.text, required, now);
+      if (others === 'failed') return giveUp('CannotBeRequired');
+      if (others === 'pending') {
+        if (proposal.passedAt !== undefined && now >= after(proposal.passedAt, LONGEST_WAIT))
+          return giveUp(NOT_IN_TIME);
+        return refuse(enactmentRejections.AwaitsAnother({ requires: proposal.text.requires }));
+      }
+      const decided = decidedTextOf(proposal.text, electedOptionOf(proposal));
+      const { measure } = decided;
+      const overtaken = findCharterConflict(state, decided, frozen, now);
+      if (overtaken) {
+        const { superseded, ...moved } = overtaken;
+        return accept({
+          type: 'EnactmentRefused',
+          data: {
+            proposal: id,
+            ...moved,
+            frozenAt: frozen.charterRevision,
+            reason: superseded ? 'Superseded' : 'NeedsRebase',
+          },
+        });
+      }
+      if (expiresBy(measure, now)) return giveUp('SunsetTooEarly');
+      // An emergency protocol expires without changing the charter's revision, so the conflict check above misses it.
+      if (measure.kind === 'repeal-protocol' && !findProtocolInForce(state, measure.protocol))
+        return giveUp('ProtocolNotInForce');
+      if (measure.kind === 'lift-barrier' && !isBarrierLiftable(state, measure.barrier, now))
+        return giveUp('BarrierNotRaised');
+      if (measure.kind === 'ratify-suspension' && !suspensionOf(state, measure, now))
+        return giveUp('ClauseNotSuspended');
+      // Two emergency sessions may have passed the same measure. The first to reach the charter wins.
+      const fault = frozen.emergency && checkEmergencyMeasure(measure, state);
+      if (fault) return giveUp(fault.name);
+      return accept(toCharterEvent(decided, id, state, act, frozen.emergency?.effect));
+    },
+  },
+});
+
+/** Records the result of enactment on the proposal's own stream. */
+export const enactmentConclusionDecider = decider<ProposalEvent, Proposal>()({
+  ...proposalFold,
+  decide: {
+    ConcludeEnactment(
+      _: ConcludeEnactment,
+      state,
+      { found }: { readonly found: MeasureEnactmentResult } & Act,
+    ): Decision<ProposalEvent> {
+      return inPhase(state, 'passed', ({ proposal: id }) => {
+        if (found.enacted) {
+          return accept({
+            type: 'ProposalEnacted',
+            data: { proposal: id, charterRevision: found.enacted.charterRevision },
+          });
+        }
+        if (found.failed?.cause === NOT_IN_TIME)
+          return accept({ type: 'ProposalExpired', data: { proposal: id, reason: NOT_IN_TIME, admitted: true } });
+        if (found.failed) return accept({ type: 'EnactmentFailed', data: { proposal: id, ...found.failed } });
+        if (found.superseded)
+          return accept({ type: 'ProposalSuperseded', data: { proposal: id, ...found.superseded } });
+        if (found.refused) return accept({ type: 'ProposalNeedsRebase', data: { proposal: id, ...found.refused } });
+        return refuse(proposalRejections.NotYetDue({ due: 'its enactment' }));
+      });
+    },
+  },
+});

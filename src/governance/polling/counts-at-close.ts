@@ -1,0 +1,18 @@
+// Loads a vote's polling figures as of the close of the polls. They cannot change after that.
+import type { Load } from '#runtime';
+import type { ExistingProposal, Proposal } from '../proposals/proposal.ts';
+import { protocolStatusView } from '../proposals/protocol-status.view.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
+import { pollingView } from './polling.view.ts';
+
+/** The number of voters marked at a polling station by the close of the polls. */
+export const countMarkedVoters = (state: Proposal, station: string, load: Load): Promise<number> | number =>
+  state.status === 'absent' || state.pollsClosedAt === undefined
+    ? 0
+    : load.closedSet(protocolStatusView, state.pollsClosedAt, ({ onPaper }) =>
+        onPaper.count({ vote: voteKey(state.proposal, state.round), station }),
+      );
+
+/** The number of provisional ballots cast by the close of the polls. None are accepted later. */
+export const countClaims = ({ proposal: id, round, pollsClosedAt }: ExistingProposal, load: Load): Promise<number> =>
+  load.closedSet(pollingView, pollsClosedAt as number, ({ claim }) => claim.count({ vote: voteKey(id, round) }));

@@ -1,0 +1,52 @@
+// Reads a vote's provisional ballots from the log for counting: how many there were, and which were upheld.
+import type { WholeLog } from '#runtime';
+import type { ClaimEvent } from './claim.ts';
+import type { ProvisionalEvent } from './provisional.ts';
+import type { ProvisionalVotes } from '../voting/certificate.ts';
+
+type ClaimSettled = Extract<ClaimEvent, { type: 'ClaimSettled' }>;
+
+interface UpheldBallot {
+  readonly voter: string;
+  readonly choice: string;
+  /** The log position of the decision, or of a later ballot that replaced this one. */
+  readonly position: number;
+}
+
+export interface ProvisionalBallots {
+  readonly votes: ProvisionalVotes;
+  readonly upheld: readonly UpheldBallot[];
+}
+
+interface Canvassed {
+  readonly proposal: string;
+  readonly round: number;
+  /** The range of log positions, from the freeze to the end of the canvass. */
+  readonly from: number;
+  readonly upTo: number;
+}
+
+/** Reads a vote's provisional ballots. Returns undefined if there were none. */
+export function readProvisionalBallots(
+  { proposal, round, from, upTo }: Canvassed,
+  log: WholeLog,
+): ProvisionalBallots | undefined {
+  const claimed = new Set<string>();
+  const upheld = new Map<string, UpheldBallot>();
+  let rejected = 0;
+  for (const { type, data, position } of log.events<ProvisionalEvent | ClaimSettled>(
+    ['ProvisionalBallotCast', 'ClaimSettled'],
+    from,
+    upTo,
+  )) {
+    if (data.proposal !== proposal || data.round !== round) continue;
+    const { voter, choice } = data;
+    // Count both event types, because a case file includes the settled claim but not the concealed ballot before it.
+    claimed.add(voter);
+    if (choice === undefined) rejected += 1;
+    else if (type === 'ClaimSettled' || upheld.has(voter)) upheld.set(voter, { voter, choice, position });
+  }
+  return claimed.size === 0
+    ? undefined
+    : { votes: { claimed: claimed.size, upheld: upheld.size, rejected }, upheld: [...upheld.values()] };
+}

@@ -1,0 +1,158 @@
+// The actions on a proposal's page that move it towards a vote. If the reader cannot take one, the page says who can.
+import { requiredSponsors } from '#community';
+import {
+  measureConcerns,
+  proposerMayFreezeFrom,
+  TAKEOVER_STATES,
+  type Measure,
+  type ProposalRow,
+  type ProposalState,
+} from '#governance';
+import { PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
+import { CallVoteForm } from './freeze.page.tsx';
+import type { ProposalProps } from './proposal.ts';
+import { isAboutReader } from './state.ts';
+
+/** The active stewards, except any whom the proposal is about. */
+const impartialStewardsOf = ({ people }: Visit, { measure }: ProposalRow): string[] =>
+  [...people.role.scan({ role: 'steward' })]
+    .filter(({ person, resting }) => !resting && !measureConcerns(measure as Measure, person, []))
+    .map(({ person }) => person);
+
+function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): string[] {
+  const { viewer, say } = visit;
+  const words = visit.words.decisions.whoCan;
+  const isOwn = row.proposer === viewer.person;
+  const anyOf = (people: readonly string[]): string =>
+    say.list(people.map((one) => visit.name(one)).toSorted(), 'disjunction');
+  if (row.state === 'submitted' && !possible.admit) {
+    const others = impartialStewardsOf(visit, row).filter((one) => one !== row.proposer);
+    return [
+      ...(isOwn && viewer.roles.includes('steward') ? [words.notOwn] : []),
+      others.length === 0 ? words.nobody : words.admit(anyOf(others)),
+    ];
+  }
+  if (row.state !== 'deliberation' || possible.freeze || possible.rebase) return [];
+  const stewards = impartialStewardsOf(visit, row).filter((one) => one !== viewer.person);
+  return [
+    ...(stewards.length === 0 ? [] : [words.call(anyOf(stewards))]),
+    ...(isOwn ? [words.yourself(say.moment(proposerMayFreezeFrom(row.standsSince)))] : []),
+  ];
+}
+
+function WhoCanAct(props: ProposalProps) {
+  const sentences = describeWhoCanAct(props);
+  return sentences.length === 0 ? null : (
+    <section>
+      <p>{sentences.join(' ')}</p>
+    </section>
+  );
+}
+
+function AdmitForm({ visit, seen: { row, possible } }: ProposalProps) {
+  const { decisions } = visit.words;
+  if (!possible.admit) return null;
+  return (
+    <PostForm action={`/proposals/${row.key}/admission`} class="yours">
+      <input type="hidden" name="textRevision:number" value={row.textRevision} />
+      <p>{decisions.admitHint}</p>
+      <div class="acts">
+        <button class="btn">{decisions.admit}</button>
+        <a href={`/proposals/${row.key}/inadmissibility`}>{decisions.forms.decline.submit}</a>
+      </div>
+    </PostForm>
+  );
+}
+
+/** Enough sponsors can admit a proposal without a steward. */
+function Sponsors({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
+  const { community, say, viewer } = visit;
+  const { decisions } = visit.words;
+  const at = `/proposals/${row.key}/sponsorship`;
+  const sponsorList = sponsors.length > 0 && (
+    <p>{decisions.sponsors(say.list(sponsors.map((one) => visit.name(one))))}</p>
+  );
+  if (!community || (!sponsorList && !possible.sponsor)) return null;
+  const isSponsor = sponsors.some((one) => one === viewer.person);
+  return (
+    <section>
+      {sponsorList}
+      <p>{decisions.sponsorHint(requiredSponsors(community.rules))}</p>
+      {isSponsor && (
+        <p class="foot">
+          <a href={`${at}/withdrawal`}>{decisions.forms.unsponsor.title}</a>
+        </p>
+      )}
+      {possible.sponsor && !isSponsor && (
+        <PostForm action={at} class="acts">
+          <input type="hidden" name="textRevision:number" value={row.textRevision} />
+          <button class="btn line">{decisions.sponsor}</button>
+        </PostForm>
+      )}
+    </section>
+  );
+}
+
+function TakeOverOffer({ visit, seen: { row } }: ProposalProps) {
+  const { people } = visit;
+  const { whoCan: words, forms } = visit.words.decisions;
+  const isProposerStillMember = ['member', 'suspended'].includes(people.member.get(row.proposer)?.status ?? '');
+  if (isProposerStillMember || !TAKEOVER_STATES.includes(row.state as ProposalState) || isAboutReader(visit, row))
+    return null;
+  return (
+    <section>
+      <p>{words.orphaned}</p>
+      <div class="acts">
+        <a class="btn line" href={`/proposals/${row.key}/takeover`}>
+          {forms.takeOver.submit}
+        </a>
+      </div>
+    </section>
+  );
+}
+
+export function ProposalActions(props: ProposalProps) {
+  const { visit, seen } = props;
+  const { row, possible } = seen;
+  const { decisions } = visit.words;
+  const at = `/proposals/${row.key}`;
+  if (visit.isPast) return null;
+  return (
+    <>
+      {possible.submit && (
+        <PostForm action={`${at}/submission`} class="yours">
+          <button class="btn wide">{decisions.submit}</button>
+        </PostForm>
+      )}
+      <AdmitForm {...props} />
+      <CallVoteForm {...props} />
+      {possible.rebase && (
+        <section class="yours">
+          <h2>{decisions.rewriting.moved.title}</h2>
+          <p>{decisions.rewriting.moved.rewrite}</p>
+          <a class="btn wide" href={`${at}/rebase`}>
+            {decisions.rewriting.rebase.link}
+          </a>
+        </section>
+      )}
+      {visit.viewer.member && (
+        <>
+          <WhoCanAct {...props} />
+          <Sponsors {...props} />
+          <TakeOverOffer {...props} />
+        </>
+      )}
+      {(possible.revise || possible.withdraw) && (
+        <div class="acts">
+          {possible.revise && (
+            <a class="btn line" href={`${at}/revisions`}>
+              {decisions.revise}
+            </a>
+          )}
+          {possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
+        </div>
+      )}
+    </>
+  );
+}

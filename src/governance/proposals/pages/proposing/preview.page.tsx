@@ -1,0 +1,141 @@
+// Previews what a proposal would do, and whose recent transfers it would have refused. The proposer reads this before
+// submitting.
+import { originOfMeasure } from '#chronicle/adoption';
+import type { Preview } from '#custody';
+import {
+  expiresBy,
+  expectedEnactmentTime,
+  type Measure,
+  type AllowedProposalActions,
+  type ProposalRow,
+} from '#governance';
+import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { PostForm } from '#web/kit/form.tsx';
+import { UserText } from '#web/kit/written.tsx';
+import type { Visit } from '#web/visit.ts';
+
+/** Counts the refusals for each party, highest first. */
+function countRefusalsByParty({ cases }: Preview): readonly (readonly [party: string, times: number])[] {
+  const times = new Map<string, number>();
+  for (const party of cases.flatMap(({ parties }) => parties)) times.set(party, (times.get(party) ?? 0) + 1);
+  return [...times].toSorted(([, a], [, b]) => b - a);
+}
+
+/** How many parties are listed before the rest are collapsed. */
+const MAX_PARTIES_SHOWN = 8;
+
+const sum = (counts: Preview['judged']): number => Object.values(counts).reduce((a, b) => a + b, 0);
+
+function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried: Preview }) {
+  const {
+    words: {
+      decisions: { tried: words },
+    },
+    say,
+  } = visit;
+  const [refused, judged] = [sum(tried.refused), sum(tried.judged)];
+  if (judged === 0) return <p class="soft apart">{words.nothingMoved}</p>;
+  const hit = countRefusalsByParty(tried);
+  const rows = (some: typeof hit) => (
+    <ul class="news">
+      {some.map(([party, times]) => (
+        <li>
+          <b>{visit.name(party)}</b>
+          <span>{words.times(times, say.number(times))}</span>
+        </li>
+      ))}
+    </ul>
+  );
+  return (
+    <section>
+      <h2>{words.title}</h2>
+      <p class="soft">{words.since(say.day(tried.since))}</p>
+      {refused === 0 ? <p class="big">{words.nobody}</p> : rows(hit.slice(0, MAX_PARTIES_SHOWN))}
+      {hit.length > MAX_PARTIES_SHOWN && (
+        <details>
+          <summary>{words.more(hit.length - MAX_PARTIES_SHOWN, say.number(hit.length - MAX_PARTIES_SHOWN))}</summary>
+          {rows(hit.slice(MAX_PARTIES_SHOWN))}
+        </details>
+      )}
+      {judged > refused && <p>{words.others(judged - refused, say.number(judged - refused))}</p>}
+    </section>
+  );
+}
+
+export interface ProposalPreviewProps {
+  readonly visit: Visit;
+  readonly row: ProposalRow;
+  readonly headline: string | undefined;
+  /** One sentence for each effect of the proposal. */
+  readonly says: readonly string[];
+  /** The result of a dry run against recent transfers. Only for a protocol, and only shown to members. */
+  readonly tried: Preview | undefined;
+  readonly possible: AllowedProposalActions;
+}
+
+/**
+ * Warns if the measure would end before it could come into force. This is not an error, because an emergency session
+ * can decide sooner.
+ */
+function EndsTooSoonWarning({ visit, row }: Pick<ProposalPreviewProps, 'visit' | 'row'>) {
+  const { community, now, say, words } = visit;
+  const measure = row.measure as Measure;
+  const earliest = community && expectedEnactmentTime(measure, community.rules, now);
+  if (!earliest || !expiresBy(measure, earliest)) return null;
+  return (
+    <p class="wrong">
+      <b>{words.decisions.tried.endsTooSoon}</b> {words.refused.earliestLastDay(say.date(earliest))}{' '}
+      <a href={`/proposals/${row.key}/revisions`}>{words.decisions.revise}</a>
+    </p>
+  );
+}
+
+export function ProposalPreviewPage({ visit, row, headline, says, tried, possible }: ProposalPreviewProps) {
+  const {
+    words: { decisions },
+  } = visit;
+  const at = `/proposals/${row.key}`;
+  return (
+    <>
+      <a class="back" href={visit.to(headline === undefined ? '/proposals' : at)}>
+        {headline === undefined ? decisions.back : row.title}
+      </a>
+      <h1>
+        {headline === undefined ? (
+          <b>{row.title}</b>
+        ) : (
+          <>
+            {decisions.ifPasses} <b>{headline}</b>
+          </>
+        )}
+      </h1>
+      <section>
+        <h2>{decisions.wouldChange}</h2>
+        {(row.kind === 'resolution' ? [decisions.proposing.unenforced] : says).map((text) => (
+          <p class="big">{text}</p>
+        ))}
+        <UserText class="soft">{row.prose}</UserText>
+        <Origin visit={visit} origin={originOfMeasure(row.measure as Measure)} />
+      </section>
+      {tried && <DryRunResults visit={visit} tried={tried} />}
+      {!tried && row.kind === 'adopt-protocol' && <p class="big">{decisions.tried.membersOnly}</p>}
+      {possible.submit && !visit.isPast && (
+        <>
+          <EndsTooSoonWarning visit={visit} row={row} />
+          <PostForm action={`${at}/submission`}>
+            <div class="acts">
+              <button class="btn">{decisions.submit}</button>
+              <a class="btn line" href={at}>
+                {decisions.later}
+              </a>
+            </div>
+          </PostForm>
+          <p class="soft apart">{decisions.step.admission}</p>
+          <p class="foot">
+            <a href={`${at}/revisions`}>{decisions.revise}</a>
+          </p>
+        </>
+      )}
+    </>
+  );
+}

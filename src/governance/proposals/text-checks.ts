@@ -1,0 +1,160 @@
+// Checks a proposal's text against the charter and whatever else it names.
+import { Rejection, type Act, type Instant } from '#kernel';
+import {
+  applyRulesChange,
+  communityRejections,
+  findRulesFault,
+  findHoldToRepeat,
+  findProtocolInForce,
+  isBarrierLiftable,
+  membership as standing,
+  party,
+  areRulesEquivalent,
+  suspensionOf,
+  type CharterInForce,
+  type Membership,
+  type Party,
+} from '#community';
+import { delegationRejections } from '../delegation/delegation.ts';
+import { checkOrderOnParty, checkOrderOnPerson } from '../enactment/orders.ts';
+import { isElection, singleMeasuresOf, type Measure, type ProposedText, type SingleMeasure } from './measure.ts';
+import { proposalRejections } from './rejections.ts';
+import { checkRequirements, type RequiredProposals } from './requirements.ts';
+import { privacyNotAllowed, privacyOf } from '../privacy/privacy.ts';
+import { sessionRejections } from '../sessions/session.rejections.ts';
+
+/** The state of everything that a text refers to. */
+export interface TextReferences {
+  /** The PartyIds in the text that are not registered. */
+  readonly unregistered: readonly string[];
+  /** The material codes in the text that are not in the catalogue. */
+  readonly uncatalogued: readonly string[];
+  /** The number of parties and materials named. Set only if there are too many to look up. */
+  readonly tooManyNamed?: number;
+  /** The text's direct and indirect requirements, if any. */
+  readonly required?: RequiredProposals;
+  /** The people and parties that the measure is about. */
+  readonly concerned: {
+    readonly persons: Readonly<Record<string, Membership>>;
+    readonly parties: Readonly<Record<string, Party>>;
+  };
+}
+
+type TextCheckContext = TextReferences & Pick<Act, 'now'>;
+
+/** Whether the measure, or any of its options, would have expired by `instant`. */
+export const expiresBy = (measure: Measure, instant: Instant): boolean =>
+  singleMeasuresOf(measure).some((way) => 'until' in way && way.until !== undefined && way.until <= instant);
+
+/**
+ * The most parties and materials that a text can name. Each needs a lookup that blocks other commands. A wider clause
+ * should use `all`.
+ */
+export const MAX_REFERENCES = 1_000;
+
+/** The names of the rejections that `checkProposedText` can return. */
+export const TEXT_REJECTIONS = [
+  'TooManyNamed',
+  'NoSuchTopic',
+  'CannotBeRequired',
+  'RequiredInACircle',
+  'PrivacyNotAllowed',
+  'OptionTwice',
+  'ClauseIdTwice',
+  'SunsetTooEarly',
+  'NotInTheCatalogue',
+  'PartyNotRegistered',
+  'ProtocolNotInForce',
+  'BarrierNotRaised',
+  'NothingToRatify',
+  'ClauseNotSuspended',
+  'NoHolds',
+  'NoSuchHold',
+  'InvalidRules',
+  'RulesUnchanged',
+  'NotAMember',
+  'RoleHeldAlready',
+  'RoleNotHeld',
+  'AlliedAlready',
+] as const;
+
+/** Why a text, or any of its options, could not be enacted under the current charter; undefined if it could. */
+export function checkProposedText(
+  text: ProposedText,
+  charter: CharterInForce,
+  context: TextCheckContext,
+  ownId?: string,
+): Rejection | undefined {
+  const { measure, topic } = text;
+  const { topics = [] } = charter.rules.delegation ?? {};
+  if (context.tooManyNamed !== undefined)
+    return proposalRejections.TooManyNamed({ named: context.tooManyNamed, most: MAX_REFERENCES });
+  if (topic !== undefined && !topics.includes(topic)) return delegationRejections.NoSuchTopic({ topic, topics });
+  if (!privacyOf(text, charter.rules)) return privacyNotAllowed(text, charter.rules);
+  if (isElection(measure) && new Set(measure.options.map(({ option }) => option)).size < measure.options.length)
+    return proposalRejections.OptionTwice();
+  const requirement = checkRequirements(text, context.required ?? {}, context.now, ownId);
+  if (requirement) return requirement;
+  for (const way of singleMeasuresOf(measure)) {
+    const fault = checkSingleMeasure(way, charter, context);
+    if (fault) return fault;
+  }
+  return undefined;
+}
+
+function checkSingleMeasure(
+  measure: SingleMeasure,
+  charter: CharterInForce,
+  { unregistered, uncatalogued, concerned, now }: TextCheckContext,
+): Rejection | undefined {
+  switch (measure.kind) {
+    case 'adopt-protocol':
+    case 'raise-barrier':
+      if ('clauses' in measure && new Set(measure.clauses.map(({ id }) => id)).size < measure.clauses.length)
+        return proposalRejections.ClauseIdTwice();
+      if (expiresBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
+      if (uncatalogued.length > 0) return communityRejections.NotInTheCatalogue({ materials: uncatalogued });
+      return unregistered.length > 0 ? communityRejections.PartyNotRegistered({ parties: unregistered }) : undefined;
+    case 'lift-barrier':
+      return isBarrierLiftable(charter, measure.barrier, now)
+        ? undefined
+        : proposalRejections.BarrierNotRaised({ barrier: measure.barrier });
+    case 'repeal-protocol':
+      return findProtocolInForce(charter, measure.protocol)
+        ? undefined
+        : proposalRejections.ProtocolNotInForce({ protocol: measure.protocol });
+    case 'change-rules': {
+      const rules = applyRulesChange(charter.rules, measure.rules);
+      const fault = findRulesFault(rules, charter.rules);
+      if (fault !== undefined) return communityRejections.InvalidRules({ fault });
+      return areRulesEquivalent(rules, charter.rules) ? proposalRejections.RulesUnchanged() : undefined;
+    }
+    case 'grant-role':
+    case 'recall-role':
+    case 'expel-member':
+      return checkOrderOnPerson(measure, concerned.persons[measure.person] ?? standing.initial, now);
+    case 'ally-party':
+    case 'expel-party':
+      return checkOrderOnParty(measure, concerned.parties[measure.party] ?? party.initial);
+    case 'mandate-rally':
+      return expiresBy(measure, now)
+        ? proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now })
+        : undefined;
+    case 'ratify-suspension':
+      if (expiresBy(measure, now)) return proposalRejections.SunsetTooEarly({ until: measure.until, earliest: now });
+      return suspensionOf(charter, measure, now)
+        ? undefined
+        : proposalRejections.ClauseNotSuspended({ protocol: measure.protocol, clause: measure.clause });
+    case 'ratify-emergency':
+      return charter.emergencies.some(({ proposal: id }) => id === measure.decision)
+        ? undefined
+        : sessionRejections.NothingToRatify();
+    case 'repeat-hold': {
+      const hold = findHoldToRepeat(charter, measure.hold);
+      return hold instanceof Rejection ? hold : undefined;
+    }
+    case 'register-party':
+    case 'resolution':
+      return undefined;
+  }
+}

@@ -1,0 +1,53 @@
+// Presence at a session, from check-in until check-out or the session's end. Each person has their own stream per
+// session, so check-ins do not contend.
+import { describeEvents, type Event, type Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+
+export const presenceStream = (session: string, person: string): string => `presence-${session}-${person}`;
+
+export type PresenceEvent =
+  | Event<'CheckedIn', { readonly session: string; readonly person: string }>
+  | Event<'CheckedOut', { readonly session: string; readonly person: string }>
+  | Event<'MarkedPresent', Marked>
+  /** A correction: unlike somebody who leaves, this person is not in the minutes. */
+  | Event<'MarkedAbsent', Marked>;
+
+/** `by` is the steward who took attendance. */
+type Marked = { readonly session: string; readonly person: string; readonly by: string };
+
+export const presenceEvents = describeEvents<PresenceEvent>({
+  CheckedIn: { wire: 'governance.checked-in.v1', visibility: 'community' },
+  CheckedOut: { wire: 'governance.checked-out.v1', visibility: 'community' },
+  MarkedPresent: { wire: 'governance.marked-present.v1', visibility: 'community' },
+  MarkedAbsent: { wire: 'governance.marked-absent.v1', visibility: 'community' },
+});
+
+/** The log positions of a person's alternating arrivals and departures. */
+export type Presence = readonly number[];
+
+export const isPresent = (turns: Presence): boolean => turns.length % 2 === 1;
+
+/** Whether a person was present just after the event at `position`. */
+export const wasPresentAt = (turns: Presence, position: number): boolean =>
+  isPresent(turns.filter((turn) => turn <= position));
+
+export const presence = {
+  name: 'presence',
+  initial: [] as Presence,
+  evolve: (state: Presence, { position }: Recorded<PresenceEvent>): Presence => [...state, position],
+};
+
+/** Reads from the log who was at a session just after the event at `position`. */
+export function readAttendeesAt(session: string, position: number, log: WholeLog): ReadonlySet<string> {
+  const present = new Set<string>();
+  for (const { type, data } of log.events<PresenceEvent>(
+    ['CheckedIn', 'CheckedOut', 'MarkedPresent', 'MarkedAbsent'],
+    0,
+    position,
+  )) {
+    if (data.session !== session) continue;
+    if (type === 'CheckedIn' || type === 'MarkedPresent') present.add(data.person);
+    else present.delete(data.person);
+  }
+  return present;
+}

@@ -1,0 +1,50 @@
+// Wraps a subset of the log as a `WholeLog`, so that folds and vote counts can run on it.
+import type { Event, EventCatalogue, Fold, Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+
+type Read = (types: readonly string[], after: number, upTo: number) => Iterable<Recorded>;
+
+function createLog(catalogue: EventCatalogue, ofStream: (stream: string) => readonly Recorded[], read: Read): WholeLog {
+  return {
+    catalogue,
+    fold: <E extends Event, S>({ initial, evolve }: Fold<E, S>, stream: string) =>
+      ofStream(stream).reduce((state, event) => evolve(state, event as Recorded<E>), initial),
+    events: read as WholeLog['events'],
+    facts: read as WholeLog['facts'],
+  };
+}
+
+/** A stream's own events and those that touch it, in log order. */
+export function eventsOf<E extends Event = Event>(log: WholeLog, stream: string): Recorded<E>[] {
+  const events: Recorded<E>[] = [];
+  log.fold<E, undefined>({ name: 'events', initial: undefined, evolve: (_, event) => void events.push(event) }, stream);
+  return events;
+}
+
+export const filterLog = (log: WholeLog, keep: (event: Recorded) => boolean): WholeLog =>
+  createLog(
+    log.catalogue,
+    (stream) => eventsOf(log, stream).filter(keep),
+    function* (types, after, upTo) {
+      for (const event of log.events(types, after, upTo)) if (keep(event)) yield event;
+    },
+  );
+
+export const logUpTo = (log: WholeLog, last: number): WholeLog => filterLog(log, ({ position }) => position <= last);
+
+/** `events` must be in log order. */
+export function logFromEvents(catalogue: EventCatalogue, events: readonly Recorded[]): WholeLog {
+  const streams = new Map<string, Recorded[]>();
+  for (const event of events)
+    for (const stream of new Set([event.stream, ...catalogue.touchedBy(event)]))
+      (streams.get(stream) ?? streams.set(stream, []).get(stream))?.push(event);
+  return createLog(
+    catalogue,
+    (stream) => streams.get(stream) ?? [],
+    (types, after, upTo) =>
+      events.filter(({ type, position }) => position > after && position <= upTo && types.includes(type)),
+  );
+}
+
+export const ofType = <E extends Event, T extends E['type']>(events: readonly Recorded<E>[], type: T) =>
+  events.filter((event): event is Recorded<E> & { readonly type: T } => event.type === type);

@@ -1,0 +1,57 @@
+// Types for a case file's subject, and for the facts that the service states alongside the log entries.
+import type { Quantity, Recorded } from '#kernel';
+import type { WholeLog } from '#runtime';
+
+export const FILE_KINDS = ['vote', 'lot', 'handover', 'refusal', 'case'] as const;
+export type FileKind = (typeof FILE_KINDS)[number];
+
+export interface Subject {
+  readonly kind: FileKind;
+  /** The id of the proposal, lot, transfer, refused attempt or case. */
+  readonly id: string;
+  /** The lot's id. Set only for a handover. */
+  readonly lot?: string;
+}
+
+export interface Holding {
+  readonly quantity: Quantity;
+  readonly owner: string;
+  readonly custodian: string;
+}
+
+export interface StatedFacts {
+  /**
+   * A `member` file has every entry that members need to recompute the outcome. A `limited` file was made for a
+   * non-member.
+   */
+  readonly view: 'member' | 'limited';
+  /**
+   * How many votes each delegate carried, keyed by the certificate's log position. The delegations themselves are
+   * private.
+   */
+  readonly loads?: Readonly<Record<string, readonly (readonly [delegate: string, votes: number])[]>>;
+  /** The lot's current quantity, owner and custodian. Omitted if the file has only part of the lot's history. */
+  readonly holding?: Holding;
+  /**
+   * The amount offered in a handover. It is not in the offer's event, and can only be derived from the lot's history.
+   */
+  readonly offered?: Quantity;
+}
+
+/** The context passed to each function that selects a case file's entries. */
+export interface SelectionContext {
+  /** The full log, regardless of the reader's rights. Reading from it adds nothing to the file. */
+  readonly whole: WholeLog;
+  readonly view: StatedFacts['view'];
+  readonly maySee: (event: Recorded) => boolean;
+  /**
+   * Runs `work` on the entries that the reader may see and that pass `concerns`, and adds those it reads to the file.
+   */
+  readonly support: (work: (log: WholeLog) => unknown, concerns: (event: Recorded) => boolean) => void;
+}
+
+export interface ChosenEntries {
+  /** The entries that tell what happened, including those that the reader may not see. */
+  readonly story: readonly Recorded[];
+  readonly stated?: Omit<StatedFacts, 'view'>;
+}

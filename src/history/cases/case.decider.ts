@@ -1,0 +1,150 @@
+// Deciders for the parties to a case: opening it, giving statements, filing evidence and withdrawing it.
+import {
+  evidenceDecider as evidenceFold,
+  evidenceRejections,
+  decideFiling,
+  type DisputeRule,
+  type Evidence,
+  type EvidenceEvent,
+  type PartyId,
+} from '#community';
+import {
+  accept,
+  after,
+  decider,
+  defined,
+  refuse,
+  type Act,
+  type Decision,
+  type Fold,
+  type Instant,
+  type Rejection,
+  type Viewer,
+} from '#kernel';
+import { ruleForCases } from './bench.ts';
+import type { AddCaseStatement, FileCaseEvidence, OpenCase, WithdrawCase } from './case.commands.ts';
+import type { CaseEvent, OfCase } from './case.events.ts';
+import { caseFold, type Case, type Docket, type KnownCase } from './case.ts';
+import type { Matter } from './matter.ts';
+import { caseRejections as rejections, MOST_STATEMENTS } from './rejections.ts';
+
+export interface Speaker {
+  /** The party that the actor speaks for. */
+  readonly side: PartyId | undefined;
+  readonly isMember: boolean;
+  /** For each attached file, the person who first filed it, or null if it has not been filed. */
+  readonly filers: readonly (string | null)[];
+}
+
+interface OpeningContext extends Speaker, Act {
+  readonly matter: Matter | undefined;
+  readonly earlier: Docket;
+  readonly rule: DisputeRule | undefined;
+}
+
+interface StatingContext extends Speaker, Act {
+  readonly acted: readonly string[];
+}
+
+export const evidenceFilerFold: Fold<EvidenceEvent, string | null> = {
+  name: 'evidence-filer',
+  initial: null,
+  evolve: (by, { type, data }) => (type === 'EvidenceFiled' ? data.by : by),
+};
+
+/**
+ * Attaching a file reveals it to the parties, so non-members may attach only files that they filed themselves. Knowing
+ * the hash is not enough.
+ */
+function checkAttachments(
+  hashes: readonly string[],
+  { filers, isMember, actor }: Speaker & Act,
+): Rejection | undefined {
+  const missing = hashes.filter((_, index) => !filers[index]);
+  if (missing.length > 0) return evidenceRejections.EvidenceNotFiled({ missing });
+  return isMember || filers.every((by) => by === actor) ? undefined : rejections.EvidenceOfAnother();
+}
+
+/**
+ * A subject gets only one case, as there are no appeals. A lot can be in use for years, so it may get a new case if it
+ * has changed since the ruling.
+ */
+function checkNotRepeated({ changedAt = 0 }: Matter, earlier: Docket): Rejection | undefined {
+  if (!earlier) return undefined;
+  if (earlier.ruledAt === undefined) return rejections.CaseOpenAlready({ case: earlier.case });
+  return changedAt > earlier.ruledAt ? undefined : rejections.CaseRuledAlready({ case: earlier.case });
+}
+
+export const caseEventFields = ({ case: id, subject, parties }: KnownCase): OfCase => ({ case: id, subject, parties });
+
+export function decideIfOpen(
+  state: Case,
+  now: Instant,
+  decide: (open: KnownCase) => Decision<CaseEvent>,
+): Decision<CaseEvent> {
+  if (state.status === 'absent') return refuse(rejections.NoSuchCase());
+  return state.status === 'open' && now < state.until ? decide(state) : refuse(rejections.CaseClosed());
+}
+
+export const openCaseDecider = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    OpenCase({ statement, evidence = [] }: OpenCase, _, context: OpeningContext): Decision<CaseEvent> {
+      const { matter, side: party, earlier, actor: by, now } = context;
+      if (!matter) return refuse(rejections.NoSuchSubject());
+      if (party === undefined) return refuse(rejections.MayNotOpenCase());
+      const fault = checkNotRepeated(matter, earlier) ?? checkAttachments(evidence, context);
+      if (fault) return refuse(fault);
+      const { about, subject, lot, material, parties } = matter;
+      const { arbiters: panel, ruling } = ruleForCases(context.rule);
+      const terms = { about, subject, ...defined({ lot }), material, parties, panel, until: after(now, ruling) };
+      const acted = about === 'handover' ? matter.acted : undefined;
+      return accept({
+        type: 'CaseOpened',
+        data: { case: context.newId(), ...terms, ...defined({ acted }), party, by, statement, evidence },
+      });
+    },
+  },
+});
+
+export const caseStatementDecider = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    AddCaseStatement: ({ statement, evidence = [] }: AddCaseStatement, state, context: StatingContext) =>
+      decideIfOpen(state, context.now, (open) => {
+        const { side: party, acted, isMember, actor: by } = context;
+        if (open.bench?.judges.includes(by)) return refuse(rejections.JudgeTakesNoSide());
+        if (party === undefined && !(isMember && acted.includes(by))) return refuse(rejections.NotInTheCase());
+        if (open.speakers.filter((one) => one === by).length >= MOST_STATEMENTS)
+          return refuse(rejections.TooManyStatements());
+        const fault = checkAttachments(evidence, context);
+        if (fault) return refuse(fault);
+        return accept({
+          type: 'CaseStatementAdded',
+          data: { ...caseEventFields(open), ...defined({ party }), by, statement, evidence },
+        });
+      }),
+  },
+});
+
+export const withdrawCaseDecider = decider<CaseEvent, Case>()({
+  ...caseFold,
+  decide: {
+    WithdrawCase: (_: WithdrawCase, state, { actor: by, now }: Act) =>
+      decideIfOpen(state, now, (open) =>
+        open.speakers[0] === by
+          ? accept({ type: 'CaseWithdrawn', data: { ...caseEventFields(open), by } })
+          : refuse(rejections.NotYourCase()),
+      ),
+  },
+});
+
+export const mayFileForCases = ({ member, parties }: Viewer): boolean => member || parties.length > 0;
+
+export const caseEvidenceDecider = decider<EvidenceEvent, Evidence>()({
+  ...evidenceFold,
+  decide: {
+    FileCaseEvidence: (command: FileCaseEvidence, state, { viewer, actor }: Act & { readonly viewer: Viewer }) =>
+      mayFileForCases(viewer) ? decideFiling(command, state, actor) : refuse(rejections.MayNotFileCaseEvidence()),
+  },
+});

@@ -1,0 +1,58 @@
+// Looks up names and links for the ids in the record, as far as the reader may see them.
+import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
+import { findVisibleProposal, protocolStatusView, regenerateTitles, type GovernanceTables } from '#governance';
+import type { Marked } from '#web/kit/phrase.tsx';
+import { findRuleLink } from '#web/kit/rules.ts';
+import { lotNumber } from '#custody/lots/pages/naming.ts';
+import type { Visit } from '#web/visit.ts';
+
+export const shortId = (id: string): string => id.slice(0, 8);
+
+export class RecordNames {
+  private constructor(
+    private readonly visit: Visit,
+    readonly governance: GovernanceTables,
+    readonly custody: CustodyTables,
+    /** If true, people appear as short ids instead of names. */
+    private readonly anonymous: boolean,
+  ) {}
+
+  static async of(visit: Visit, anonymous = false): Promise<RecordNames> {
+    return new RecordNames(
+      visit,
+      await visit.read(protocolStatusView),
+      await visit.read(materialCustodyView),
+      anonymous,
+    );
+  }
+
+  /** The name of a person, a party or the community. */
+  name(id: string): string {
+    const { visit } = this;
+    const isPerson = visit.people.party.get(id) === undefined && id !== visit.community?.community;
+    return this.anonymous && isPerson ? shortId(id) : (visit.nameOf(id) ?? visit.words.people.somebody);
+  }
+
+  proposal(id: string): Marked | undefined {
+    const { viewer, words, say } = this.visit;
+    const row = findVisibleProposal(this.governance, viewer, id);
+    if (!row) return undefined;
+    const { title } = this.anonymous ? regenerateTitles(row, shortId, say.language) : row;
+    return { text: words.people.said(title), to: `/proposals/${id}` };
+  }
+
+  /** Also accepts the id of a barrier. */
+  protocol(code: string): Marked | undefined {
+    const rule = findRuleLink(this.governance, code);
+    return rule && { text: this.visit.words.people.said(rule.title), to: rule.to };
+  }
+
+  /** The lot's bare number, as printed on its label. */
+  lot = (id: string): Marked => ({ text: lotNumber(id), to: `/lots/${id}` });
+
+  /** The material's name, in the form used in the middle of a sentence. */
+  material = (code: string): string => this.visit.words.materials.stuff(this.custody.material.get(code)?.name ?? code);
+
+  lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);
+  transferRow = (id: string) => transferById(this.custody, this.visit.viewer, id);
+}

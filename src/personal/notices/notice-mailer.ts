@@ -1,0 +1,381 @@
+// Sends pending notices by email and records the results. It replaces the command executor in an obligation runner of
+// its own, so that a slow mail server cannot delay a vote.
+import { hash } from 'node:crypto';
+import { setImmediate as turn } from 'node:timers/promises';
+import { casesView } from '#history/cases';
+import {
+  readCommunity,
+  communityView,
+  contactCode,
+  CONTACT_KEY,
+  pickNoticeLanguage,
+  type OptionalNotice,
+} from '#community';
+import { materialCustodyView } from '#custody';
+import { delegationsView, disputesView, protocolStatusView, withNamesInTitles } from '#governance';
+import { after, derivedId, instantOf, msOf, SYSTEM_ACTOR, type Clock, type Duration, type Instant } from '#kernel';
+import {
+  MailUnavailable,
+  type CommandExecutor,
+  type Delivery,
+  type Mail,
+  type ReaderOf,
+  type Secrets,
+  type Submission,
+  type Views,
+} from '#runtime';
+import { addressNotice, type AddressedNotice, type NoticeTables } from './addressing.ts';
+import { composeNoticeEmail, type SiteInfo } from './letters.ts';
+import type { HoldPost, RecordNotice } from './notice.commands.ts';
+import {
+  isBindingNotice,
+  isRecordedPerPerson,
+  isSummons,
+  letterIdOf,
+  type NoticeKind,
+  type PendingNotice,
+} from './notice.ts';
+import { noticesView } from './notices.view.ts';
+import { unsubscribeTokenOf } from './unsubscribing.ts';
+
+export interface NoticeMailerParts {
+  readonly executor: Pick<CommandExecutor, 'execute' | 'commandNamed'>;
+  readonly views: Views;
+  readonly log: { head(): { readonly position: number } };
+  readonly secrets: Pick<Secrets, 'open' | 'key'>;
+  readonly mail: Mail;
+  readonly clock: Clock;
+  /** The base URL for links, without a trailing slash. */
+  readonly site: { readonly url: string };
+  /** Called with the outcome of each email. */
+  readonly written?: (outcome: 'sent' | 'refused' | 'deferred' | 'unavailable') => void;
+  /** Id of this run of the service. Absent if there are no other replicas. */
+  readonly replica?: string;
+}
+
+/**
+ * Emails are sent `BATCH` at a time. Progress is recorded after `MAX_PER_ROUND` emails, which limits the duplicates
+ * after a crash.
+ */
+const BATCH = 50;
+const MAX_PER_ROUND = 250;
+/** Progress is also recorded after this long. */
+const MAX_ROUND_MS = 30_000;
+/** The delays before each retry of a deferred email. After the last one, it counts as failed. */
+const RETRY_DELAYS: readonly Duration[] = [{ minutes: 5 }, { minutes: 30 }, { hours: 3 }, { hours: 12 }];
+const OUTAGE_RETRY_DELAY: Duration = { minutes: 1 };
+const LEASE_DURATION: Duration = { minutes: 3 };
+const LEASE_RENEWAL_MARGIN_MS = 90_000;
+
+/** No other event discharges these kinds, so they must be recorded even when they have become obsolete. */
+const NEVER_OTHERWISE_DISCHARGED: readonly NoticeKind[] = [
+  'result',
+  'ruling',
+  'token',
+  'confirmation',
+  'delegate-gone',
+  'session-off',
+  'objection',
+];
+
+interface Tables extends NoticeTables {
+  readonly notices: ReaderOf<(typeof noticesView)['tables']>;
+}
+
+type SendResult =
+  | (Delivery & { readonly letter: string })
+  | { readonly outcome: 'unavailable'; readonly error: MailUnavailable }
+  | { readonly outcome: 'nowhere' };
+
+/** The results of one round of sending. */
+interface Round {
+  sent: number;
+  readonly served: RecordNotice['served'][number][];
+  readonly failed: RecordNotice['failed'][number][];
+  readonly deferred: string[];
+  /** The rest of the notice, starting with the first person not yet emailed. */
+  left?: { readonly owed: PendingNotice; readonly due?: Instant };
+}
+
+const countAttempts = ({ sent, failed, deferred }: Round): number => sent + failed.length + deferred.length;
+const isIdle = (round: Round): boolean => countAttempts(round) === 0;
+
+export class NoticeMailer {
+  private readonly parts: NoticeMailerParts;
+  private stopping = false;
+  private heldUntil = 0;
+  private holds = 0;
+
+  constructor(parts: NoticeMailerParts) {
+    this.parts = parts;
+  }
+
+  /** Passes the process's command body through unchanged. */
+  readonly commandNamed = (_name: string, body: object): object => body;
+
+  /** Lets the current batch finish and be recorded, and starts no more. */
+  stop(): void {
+    this.stopping = true;
+  }
+
+  /**
+   * @returns the log position of the record. It is 0 if there was nobody to email, and the obligation then stays open
+   * until the notice is obsolete.
+   * @throws MailUnavailable if nothing could be sent
+   * @throws Rejection
+   */
+  async execute({
+    command,
+    commandId,
+  }: Pick<Submission, 'command' | 'commandId'>): Promise<{ readonly position: number }> {
+    const { notice, owed } = command as { readonly notice: string; readonly owed: PendingNotice };
+    await this.renewLease();
+    const { clock, mail, executor } = this.parts;
+    const tables = await this.readTables();
+    const about = addressNotice(owed, tables, instantOf(clock.now()));
+    const round: Round = about
+      ? await this.sendRound(owed, about, tables)
+      : { sent: 0, served: [], failed: [], deferred: [] };
+    const isResumed = owed.after !== undefined || owed.tries !== undefined;
+    // A summons is recorded even if it reaches nobody.
+    const unaddressed = about && isSummons(owed.kind) && !isResumed ? await countUnreachable(about, tables) : undefined;
+    if (
+      isIdle(round) &&
+      !round.left &&
+      !isResumed &&
+      !unaddressed &&
+      (about || !NEVER_OTHERWISE_DISCHARGED.includes(owed.kind))
+    )
+      return { position: 0 };
+    const body: RecordNotice = {
+      notice,
+      kind: owed.kind,
+      subject: owed.subject,
+      by: mail.kind,
+      sent: round.sent,
+      served: isRecordedPerPerson(owed.kind) ? round.served : [],
+      failed: round.failed,
+      ...(unaddressed === undefined ? {} : { unaddressed }),
+      rest: this.followUps(notice, owed, round),
+    };
+    return executor.execute({ command: executor.commandNamed('RecordNotice', body), actor: SYSTEM_ACTOR, commandId });
+  }
+
+  private async readTables(): Promise<Tables> {
+    const { views, log } = this.parts;
+    const { position } = log.head();
+    const at = { asOf: position, waitFor: position };
+    const [community, governance, custody, delegations, disputes, cases, notices] = await Promise.all([
+      views.read(communityView, at),
+      views.read(protocolStatusView, at),
+      views.read(materialCustodyView, at),
+      views.read(delegationsView, at),
+      views.read(disputesView, at),
+      views.read(casesView, at),
+      views.read(noticesView, at),
+    ]);
+    return {
+      community: community.tables,
+      // Letters about proposals go to members, so generated titles name the person.
+      governance: withNamesInTitles(governance.tables, (person) => {
+        const name = community.tables.person.get(person)?.name;
+        return name ? this.parts.secrets.open(name) : undefined;
+      }),
+      custody: custody.tables,
+      delegations: delegations.tables,
+      disputes: disputes.tables,
+      cases: cases.tables,
+      notices: notices.tables,
+    };
+  }
+
+  private async sendRound(owed: PendingNotice, about: AddressedNotice, tables: Tables): Promise<Round> {
+    const { clock } = this.parts;
+    const round: Round = { sent: 0, served: [], failed: [], deferred: [] };
+    const began = clock.monotonic();
+    for (const { persons, from } of recipientBatches(owed, about, tables)) {
+      if (this.stopping && isIdle(round)) throw new MailUnavailable('the service stops');
+      if (
+        !isIdle(round) &&
+        (this.stopping || countAttempts(round) >= MAX_PER_ROUND || clock.monotonic() - began > MAX_ROUND_MS)
+      )
+        return { ...round, left: { owed: from } };
+      const written = await Promise.all(persons.map((person) => this.sendTo(person, owed, about, tables)));
+      const tried = written.filter(({ outcome }) => outcome !== 'nowhere');
+      for (const { outcome } of written) if (outcome !== 'nowhere') this.parts.written?.(outcome);
+      const [first] = tried;
+      if (
+        first?.outcome === 'unavailable' &&
+        tried.every(({ outcome }) => outcome === 'unavailable') &&
+        !(await this.parts.mail.works())
+      ) {
+        if (isIdle(round)) throw first.error;
+        return { ...round, left: { owed: from, due: this.fromNow(OUTAGE_RETRY_DELAY) } };
+      }
+      persons.forEach((person, index) => this.tallyResult(round, owed, person, written[index] as SendResult, tables));
+      await turn();
+    }
+    return round;
+  }
+
+  private tallyResult(
+    round: Round,
+    { kind, tries = 0 }: PendingNotice,
+    person: string,
+    written: SendResult,
+    { notices }: Tables,
+  ): void {
+    const row = notices.contact.get(person);
+    const contact = (kind === 'confirmation' ? row?.awaiting : row?.contact) ?? undefined;
+    const fail = (cause: string, of?: string): void =>
+      void round.failed.push({ person, cause, ...(of === undefined ? {} : { contact: of }) });
+    if (written.outcome === 'sent') {
+      round.sent += 1;
+      round.served.push({ person, letter: written.letter });
+    } else if (written.outcome === 'refused') fail(written.cause, contact);
+    else if (written.outcome === 'nowhere') {
+      if (isRecordedPerPerson(kind)) fail(row?.state === 'refused' ? 'AddressRefused' : 'NoAddress');
+    } else if (tries < RETRY_DELAYS.length) round.deferred.push(person);
+    // The retries are used up. Keep the address, because it is not at fault.
+    else fail(written.outcome === 'deferred' ? written.cause : 'Unavailable');
+  }
+
+  private async sendTo(
+    person: string,
+    owed: PendingNotice,
+    { facts }: AddressedNotice,
+    { notices, community }: Tables,
+  ): Promise<SendResult> {
+    const { secrets, mail, site } = this.parts;
+    const row = notices.contact.get(person);
+    const shown = readCommunity(community);
+    const sealed = row && recipientAddressOf(row, owed);
+    if (!row || !shown || sealed === undefined) return { outcome: 'nowhere' };
+    const to = this.decryptAddress(sealed);
+    if (to === undefined) return { outcome: 'nowhere' };
+    if (to instanceof MailUnavailable) return { outcome: 'unavailable', error: to };
+    const place: SiteInfo = { timeZone: shown.timeZone, url: site.url };
+    const language = pickNoticeLanguage(row.language, shown.language);
+    const contact = owed.kind === 'confirmation' ? row.awaiting : row.contact;
+    const key = secrets.key(CONTACT_KEY);
+    const letter = letterIdOf(owed, contact ?? '');
+    const code = owed.kind === 'confirmation' ? contactCode(key, contact ?? '') : '';
+    const leaving =
+      owed.kind === 'confirmation' || isBindingNotice(owed.kind)
+        ? {}
+        : { unsubscribe: `${site.url}/unsubscriptions/${unsubscribeTokenOf(key, letter)}` };
+    try {
+      return {
+        letter,
+        ...(await mail.send({
+          id: letter,
+          to,
+          language,
+          ...leaving,
+          ...composeNoticeEmail(owed.kind, facts, language, place, { code, ...leaving }),
+        })),
+      };
+    } catch (error) {
+      if (error instanceof MailUnavailable) return { outcome: 'unavailable', error };
+      throw error;
+    }
+  }
+
+  /**
+   * Undefined if the key was destroyed. A missing or damaged key is returned as an error, so that it does not block
+   * everybody else's email.
+   */
+  private decryptAddress(sealed: string): string | undefined | MailUnavailable {
+    try {
+      return this.parts.secrets.open(sealed);
+    } catch (error) {
+      return new MailUnavailable((error as Error).name);
+    }
+  }
+
+  /** The follow-up obligations: the unsent rest of the notice, and a retry of the deferred emails. */
+  private followUps(
+    notice: string,
+    { tries = 0, after: _after, ...owed }: PendingNotice,
+    { left, deferred }: Round,
+  ): RecordNotice['rest'] {
+    const again = RETRY_DELAYS[tries];
+    const rest: RecordNotice['rest'][number][] = left ? [{ notice, ...left }] : [];
+    if (deferred.length === 0 || !again) return rest;
+    const key = `${notice}.${hash('sha256', [tries, ...deferred].join(' ')).slice(0, 12)}`;
+    return [...rest, { notice: key, due: this.fromNow(again), owed: { ...owed, persons: deferred, tries: tries + 1 } }];
+  }
+
+  private fromNow(time: Duration): Instant {
+    return after(instantOf(this.parts.clock.now()), time);
+  }
+
+  /** Takes or renews the lease on sending email, if there are other replicas. @throws Rejection PostHeldElsewhere */
+  private async renewLease(): Promise<void> {
+    const { replica, clock, executor } = this.parts;
+    if (replica === undefined || this.heldUntil - clock.now() > LEASE_RENEWAL_MARGIN_MS) return;
+    const body: HoldPost = { by: replica, until: this.fromNow(LEASE_DURATION) };
+    await executor.execute({
+      command: executor.commandNamed('HoldPost', body),
+      actor: SYSTEM_ACTOR,
+      commandId: derivedId(replica, String((this.holds += 1))),
+    });
+    this.heldUntil = msOf(body.until);
+  }
+}
+
+type ContactRow = NonNullable<ReturnType<Tables['notices']['contact']['get']>>;
+
+/**
+ * The encrypted address to send a notice to. For an optional notice, undefined if it is turned off or the address was
+ * confirmed too late.
+ */
+function recipientAddressOf(
+  { state, address, confirmedAt, off, awaiting, awaitingAddress }: ContactRow,
+  { kind, since, facts }: PendingNotice,
+): string | undefined {
+  if (kind === 'confirmation') return awaiting === facts?.['contact'] ? (awaitingAddress ?? undefined) : undefined;
+  if (state !== 'in-use' || address === null || confirmedAt === null) return undefined;
+  if (isBindingNotice(kind)) return address;
+  return confirmedAt <= since && !(off as readonly string[]).includes(kind as OptionalNotice) ? address : undefined;
+}
+
+/** Counts the recipients who have no working address. */
+async function countUnreachable(
+  { concerns = () => true }: AddressedNotice,
+  { community, notices }: Tables,
+): Promise<number> {
+  let [read, number] = [0, 0];
+  for (const { key } of community.member.scan()) {
+    if (++read % 1_000 === 0) await turn();
+    if (concerns(key) && notices.contact.get(key)?.state !== 'in-use') number += 1;
+  }
+  return number;
+}
+
+/** Yields the recipients in batches, each with the pending notice that would resume from that batch. */
+function* recipientBatches(
+  owed: PendingNotice,
+  { persons: named, concerns = () => true }: AddressedNotice,
+  { notices }: Tables,
+): Generator<{ readonly persons: readonly string[]; readonly from: PendingNotice }> {
+  const persons = owed.persons ?? named;
+  if (persons) {
+    for (let at = 0; at < persons.length; at += BATCH)
+      yield { persons: persons.slice(at, at + BATCH).filter(concerns), from: { ...owed, persons: persons.slice(at) } };
+    return;
+  }
+  for (let { after: cursor } = owed; ;) {
+    const { rows, next } = notices.contact.list({
+      where: { state: 'in-use' },
+      limit: BATCH,
+      ...(cursor === undefined ? {} : { after: cursor }),
+    });
+    yield {
+      persons: rows.map(({ key }) => key).filter(concerns),
+      from: cursor === undefined ? owed : { ...owed, after: cursor },
+    };
+    if (next === undefined) return;
+    cursor = next;
+  }
+}

@@ -1,0 +1,177 @@
+// Formats numbers, dates and lists in the reader's language and the community's time zone.
+import type { NoticeLanguage } from '#community';
+import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
+
+const DAY = 86_400_000;
+const HOUR = 3_600_000;
+const MINUTE = 60_000;
+
+type Style = Intl.DateTimeFormatOptions;
+
+const STYLES = {
+  full: { weekday: 'long', day: 'numeric', month: 'long', year: 'numeric' },
+  date: { weekday: 'long', day: 'numeric', month: 'long' },
+  day: { day: 'numeric', month: 'long' },
+  short: { day: 'numeric', month: 'short' },
+  month: { month: 'short' },
+  dayOfMonth: { day: 'numeric' },
+  year: { year: 'numeric' },
+  time: { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' },
+  key: { year: 'numeric', month: '2-digit', day: '2-digit' },
+} as const satisfies Readonly<Record<string, Style>>;
+
+/** British English, which puts the day before the month. */
+const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE', pt: 'pt-PT' };
+
+// Cached because creating a formatter is much slower than using one.
+const dateFormatCache = new Map<string, Intl.DateTimeFormat>();
+
+function dateFormatOf(locale: string, timeZone: string, style: keyof typeof STYLES): Intl.DateTimeFormat {
+  const key = `${locale} ${timeZone} ${style}`;
+  const format = dateFormatCache.get(key) ?? new Intl.DateTimeFormat(locale, { ...STYLES[style], timeZone });
+  if (dateFormatCache.size > 500) dateFormatCache.clear();
+  dateFormatCache.set(key, format);
+  return format;
+}
+
+const numberFormatCache = new Map<string, Intl.NumberFormat>();
+
+/** `digits` is the maximum number of significant digits. Without it, Intl's default applies. */
+function numberFormatOf(locale: string, digits?: number): Intl.NumberFormat {
+  const key = `${locale} ${digits}`;
+  const format =
+    numberFormatCache.get(key) ??
+    new Intl.NumberFormat(locale, digits === undefined ? {} : { maximumSignificantDigits: digits });
+  numberFormatCache.set(key, format);
+  return format;
+}
+
+/** The time remaining, in days, hours and minutes. */
+export interface TimeLeft {
+  readonly days: number;
+  readonly hours: number;
+  readonly minutes: number;
+}
+
+export function toTimeLeft(ms: number): TimeLeft {
+  const left = Math.max(0, ms);
+  return {
+    days: Math.floor(left / DAY),
+    hours: Math.floor((left % DAY) / HOUR),
+    minutes: Math.floor((left % HOUR) / MINUTE),
+  };
+}
+
+export class Formats {
+  readonly language: NoticeLanguage;
+  readonly timeZone: string;
+  /** The server's time, or the past moment being viewed, in epoch ms. */
+  readonly now: number;
+  private readonly locale: string;
+  private thisYear: string | undefined;
+
+  constructor(language: NoticeLanguage, timeZone: string, now: number) {
+    this.language = language;
+    this.timeZone = timeZone;
+    this.now = now;
+    this.locale = LOCALES[language];
+  }
+
+  number(n: number): string {
+    return numberFormatOf(this.locale).format(n);
+  }
+
+  /** Formats a decimal, rounded to at most `digits` significant digits. */
+  decimal(amount: string | number, digits = 3): string {
+    const n = Number(amount);
+    // Never round the integer part. 21 is the most significant digits that Intl allows.
+    return numberFormatOf(this.locale, Math.min(21, Math.max(digits, String(Math.trunc(n)).length))).format(n);
+  }
+
+  /** `Sunday 24 September 2147`. */
+  full = (at: Instant | number): string => this.format(at, 'full');
+  /** `Friday 29 September`, with the year unless it is the current one. */
+  date = (at: Instant | number): string => this.format(at, this.isThisYear(at) ? 'date' : 'full');
+  /** `29 September`. */
+  day = (at: Instant | number): string => this.format(at, 'day') + this.yearOf(at);
+  /** `29 Sep`. Intl's own form for Portugal is `29/09`. */
+  short = (at: Instant | number): string =>
+    this.language === 'pt' ? `${this.dayOfMonth(at)} ${this.month(at)}` : this.format(at, 'short');
+  month = (at: Instant | number): string => this.format(at, 'month');
+  /** `29`, for places where the month is shown separately. */
+  dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
+  year = (at: Instant | number): string => this.format(at, 'year');
+  /** `14:00`, or `02:30 UTC+02:00` in the hour that repeats when the clocks go back. */
+  time = (at: Instant | number): string => this.format(at, 'time') + offsetIfAmbiguous(toEpochMs(at), this.timeZone);
+  /** `Friday 29 September, 14:00`. */
+  moment = (at: Instant | number): string => `${this.date(at)}, ${this.time(at)}`;
+  /** `29 September, 14:00`. */
+  dayAndTime = (at: Instant | number): string => `${this.day(at)}, ${this.time(at)}`;
+
+  /** Formats for deadlines. Midnight is shown as 24:00 of the day before, so that nobody comes a day late. */
+  readonly end = {
+    day: (at: Instant | number): string => this.day(this.lastDay(at)),
+    date: (at: Instant | number): string => this.date(this.lastDay(at)),
+    time: (at: Instant | number): string => (this.lastDay(at) === at ? this.time(at) : '24:00'),
+    moment: (at: Instant | number): string => `${this.end.date(at)}, ${this.end.time(at)}`,
+    dayAndTime: (at: Instant | number): string => `${this.end.day(at)}, ${this.end.time(at)}`,
+    daysFromNow: (at: Instant | number): number => this.daysFromNow(this.lastDay(at)),
+  };
+
+  /** `2147-09-24T13:00`, the format of `datetime-local` inputs. */
+  local = (at: Instant | number): string =>
+    `${this.format(at, 'key', 'en-GB').split('/').toReversed().join('-')}T${this.format(at, 'time')}`;
+
+  /** The number of calendar days from now: 0 for today, 1 for tomorrow, −1 for yesterday. */
+  daysFromNow(at: Instant | number): number {
+    const midnight = (ms: number): number => {
+      const [day, month, year] = dateFormatOf('en-GB', this.timeZone, 'key').format(ms).split('/').map(Number) as [
+        number,
+        number,
+        number,
+      ];
+      return Date.UTC(year, month - 1, day);
+    };
+    return Math.round((midnight(toEpochMs(at)) - midnight(this.now)) / DAY);
+  }
+
+  left = (until: Instant | number): TimeLeft => toTimeLeft(toEpochMs(until) - this.now);
+
+  /** `a, b and c`. */
+  list(items: readonly string[], type: 'conjunction' | 'disjunction' = 'conjunction'): string {
+    return new Intl.ListFormat(this.locale, { type }).format(items);
+  }
+
+  private format(at: Instant | number, style: keyof typeof STYLES, locale = this.locale): string {
+    const text = dateFormatOf(locale, this.timeZone, style).format(toEpochMs(at));
+    // Tidy up Intl's British English, which writes `Sept` and sometimes puts a comma after the weekday.
+    return this.language === 'en' ? text.replace(/Sept\b/, 'Sep').replace(/^(\p{L}+), /u, '$1 ') : text;
+  }
+
+  private lastDay = (at: Instant | number): Instant | number => dayEndedBy(toEpochMs(at), this.timeZone) ?? at;
+  private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
+  private yearOf = (at: Instant | number): string =>
+    this.isThisYear(at) ? '' : `${this.language === 'pt' ? ' de' : ''} ${this.year(at)}`;
+}
+
+const toEpochMs = (at: Instant | number): number => (typeof at === 'number' ? at : msOf(at));
+
+/**
+ * Converts a local time such as `2147-09-24T13:00` to epoch ms, or returns undefined if it is invalid. A date alone
+ * means 23:59 on that day. In the hour that repeats when the clocks go back, it picks one of the two instants.
+ */
+export function parseLocalTime(text: string, timeZone: string): number | undefined {
+  const [, day, time = '23:59'] = /^([12]\d{3}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(?::\d{2})?)?$/.exec(text) ?? [];
+  const wanted = day === undefined ? Number.NaN : Date.parse(`${day}T${time}:00Z`);
+  if (Number.isNaN(wanted)) return undefined;
+  const shown = (ms: number): number => {
+    const [date = '', clock = ''] = [
+      dateFormatOf('en-GB', timeZone, 'key').format(ms),
+      dateFormatOf('en-GB', timeZone, 'time').format(ms),
+    ];
+    return Date.parse(`${date.split('/').toReversed().join('-')}T${clock}:00Z`);
+  };
+  const first = wanted - (shown(wanted) - wanted);
+  const at = first - (shown(first) - wanted);
+  return Number.isNaN(at) ? undefined : at;
+}

@@ -1,0 +1,33 @@
+// A field for backdating an entry. The time is typed in the community's time zone.
+import { edgeRejections } from '#http';
+import { instantOf, type Instant } from '#kernel';
+import { parseLocalTime } from '../formats.ts';
+import type { Visit } from '../visit.ts';
+import { Field } from './form.tsx';
+
+/** Renders the `when` field, collapsed unless it was filled in. */
+export const BackdateField = ({
+  visit,
+  summary,
+  label,
+}: {
+  readonly visit: Visit;
+  readonly summary: string;
+  readonly label: string;
+}) => (
+  <details class="load-earlier" open={Boolean(visit.refused?.typed.get('when'))}>
+    <summary>{summary}</summary>
+    <Field visit={visit} name="when" label={label} type="datetime-local" />
+  </details>
+);
+
+/** @throws Rejection MalformedRequest */
+export function parseTypedTime({ say }: Visit, when: string | undefined): Instant | undefined {
+  if (when === undefined) return undefined;
+  const ms = parseLocalTime(when, say.timeZone);
+  if (ms === undefined)
+    throw edgeRejections.MalformedRequest({
+      problems: [{ property: 'when', problem: 'when must be a date and time' }],
+    });
+  return instantOf(ms);
+}
