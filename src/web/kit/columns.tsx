@@ -13,6 +13,7 @@ import {
 } from '#community/sheets';
 import type { Visit } from '../visit.ts';
 import type { ColumnWords } from '#community/sheets/texts.ts';
+import { Section } from './section.tsx';
 import { PostForm, Radios } from './form.tsx';
 
 export const TABLE_TYPES = '.csv,.tsv,.txt,.xlsx,.xls,.ods,text/csv,text/plain';
@@ -181,12 +182,7 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
       )}
       {Object.entries({ read, leftOut: unused }).map(
         ([group, some]) =>
-          some.length > 0 && (
-            <section>
-              <h2>{group === 'read' ? words.read : words.leftOut}</h2>
-              {list(some)}
-            </section>
-          ),
+          some.length > 0 && <Section title={group === 'read' ? words.read : words.leftOut}>{list(some)}</Section>,
       )}
       <button class="btn wide">{words.goOn}</button>
     </Step>
@@ -210,8 +206,7 @@ export function ColumnMappingSummary({
       )
       .join(' · ');
   return (
-    <section class="read-as">
-      <h2>{words.readAs}</h2>
+    <Section class="read-as" title={words.readAs}>
       {report.remembered && <p>{words.remembered}</p>}
       <dl>
         {[...read, ...unused].map((column) => (
@@ -227,6 +222,6 @@ export function ColumnMappingSummary({
       <button class="btn line" name="show" value="columns" formaction={action} formnovalidate>
         {words.change}
       </button>
-    </section>
+    </Section>
   );
 }

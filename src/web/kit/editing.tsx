@@ -2,6 +2,7 @@
 import { hash } from 'node:crypto';
 import type { ComponentChildren } from 'preact';
 import { OPENED_OVER } from '#http';
+import { Section } from './section.tsx';
 import type { Visit } from '../visit.ts';
 import { UserText } from './written.tsx';
 
@@ -33,11 +34,10 @@ export function EditGuard({ visit, saved, cameBack = true, children }: Props) {
     <>
       <input type="hidden" name={OPENED_OVER} value={isCurrent ? fingerprintOf(saved) : visit.sent(OPENED_OVER)} />
       {hasChanged && (
-        <section class="meanwhile">
-          <h2>{meanwhile.title}</h2>
+        <Section class="meanwhile" title={meanwhile.title}>
           {children}
           <p class="soft">{meanwhile.next}</p>
-        </section>
+        </Section>
       )}
     </>
   );

@@ -1,4 +1,5 @@
 // Asks a user to confirm their email address. They may have given it while the service could not send email.
+import { ButtonLink } from './button-link.tsx';
 import type { Visit } from '../visit.ts';
 
 export function ConfirmEmailPrompt({ visit, address }: { readonly visit: Visit; readonly address: string }) {
@@ -8,9 +9,7 @@ export function ConfirmEmailPrompt({ visit, address }: { readonly visit: Visit; 
       <span>
         <b>{letters.notConfirmed(address)}</b> {letters.confirmFirst}
       </span>
-      <a class="btn" href="/my-page#letters">
-        {letters.confirmIt}
-      </a>
+      <ButtonLink href="/my-page#letters">{letters.confirmIt}</ButtonLink>
     </p>
   );
 }

@@ -4,6 +4,7 @@ import type { Clause } from '#community';
 import { clauseInWords, materialInWords, humaniseCode } from '#web/kit/clause.ts';
 import { FileField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Entry, Sheet } from '#governance/proposals/pages/proposing/fields/sheet.ts';
 import type { TextForm } from '#governance/proposals/pages/proposing/text.fields.tsx';
@@ -64,14 +65,12 @@ export function StartPage({ visit }: { readonly visit: Visit }) {
       <p class="big">{adoption.start.lead}</p>
       <ErrorSummary visit={visit} />
       <div class="two">
-        <section>
-          <h2>{adoption.start.another}</h2>
+        <Section title={adoption.start.another}>
           {mayAdopt(visit) ? <FromAnotherTown visit={visit} /> : <MembersOnly visit={visit} />}
-        </section>
-        <section>
-          <h2>{adoption.models.title}</h2>
+        </Section>
+        <Section title={adoption.models.title}>
           <Models visit={visit} />
-        </section>
+        </Section>
       </div>
     </>
   );
@@ -97,13 +96,12 @@ const Heading = ({ visit, file }: AdoptionProps) => (
 function TheirText({ visit, file }: AdoptionProps) {
   const theirs = withFileNames(visit, file);
   return (
-    <section>
-      <h2>{visit.words.decisions.protocols.says}</h2>
+    <Section title={visit.words.decisions.protocols.says}>
       {file.clauses.map((clause) => (
         <p class="big">{clauseInWords(theirs, clause)}</p>
       ))}
       <UserText class="soft">{file.prose}</UserText>
-    </section>
+    </Section>
   );
 }
 
@@ -142,18 +140,16 @@ export function MatchingPage({ kept, questions, ...props }: AdoptionProps & { ke
         <PostForm action="/adoption/matching">
           <input type="hidden" name="kept" value={kept} />
           {materials.length > 0 && (
-            <section>
-              <h2>{words.materials}</h2>
+            <Section title={words.materials}>
               {!mayAddMaterials(visit) && <p class="soft">{adding.material.whoCan}</p>}
               {materials.map(asked)}
-            </section>
+            </Section>
           )}
           {parties.length > 0 && (
-            <section>
-              <h2>{words.parties}</h2>
+            <Section title={words.parties}>
               <p class="soft">{words.partiesHint}</p>
               {parties.map(asked)}
-            </section>
+            </Section>
           )}
           <div class="acts">
             <button class="btn">{words.act}</button>
@@ -178,8 +174,7 @@ function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly lef
     return whole ? words.whole : words.without(visit.say.list(names));
   };
   return (
-    <section class="left-out">
-      <h2>{words.title}</h2>
+    <Section class="left-out" title={words.title}>
       <ul class="news">
         {leftOut.map((one) => (
           <li>
@@ -195,7 +190,7 @@ function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly lef
           </li>
         )}
       </ul>
-    </section>
+    </Section>
   );
 }
 

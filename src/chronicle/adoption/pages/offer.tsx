@@ -1,5 +1,6 @@
 // Links to adopting a protocol, shown on pages where somebody is about to propose one.
 import { modelProtocols } from '../index.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export function Models({ visit }: { readonly visit: Visit }) {
@@ -19,13 +20,12 @@ export function Models({ visit }: { readonly visit: Visit }) {
 export function AdoptionOffer({ visit, isFirst }: { readonly visit: Visit; readonly isFirst: boolean }) {
   const words = visit.words.adoption;
   return (
-    <section class="adoption-offer">
-      <h2>{isFirst ? words.models.title : words.offer.title}</h2>
+    <Section class="adoption-offer" title={isFirst ? words.models.title : words.offer.title}>
       {isFirst ? <Models visit={visit} /> : <p class="soft">{words.offer.hint}</p>}
       <p class="foot">
         <a href="/adoption">{isFirst ? words.offer.another : words.title}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 

@@ -2,9 +2,11 @@
 // so it reveals no more than that file.
 import type { ProtocolRecord, SharedProtocol } from '../index.ts';
 import type { VoteStanding } from '#governance/proposals/pages/proposal.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Field } from '#web/kit/form.tsx';
 import { Roll } from '#web/kit/roll.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { withFileNames } from './file-names.ts';
@@ -38,30 +40,28 @@ function Effect({ visit, file: { record, clauses } }: Props) {
     );
   const { refused, parties, deniedOffers } = effect;
   return (
-    <section>
-      <h2>{words.effect}</h2>
+    <Section title={words.effect}>
       <p class="big">
         {refused + deniedOffers === 0 && words.noRefusals}
         {refused > 0 && words.refused(refused, say.number(refused), parties, say.number(parties))}{' '}
         {deniedOffers > 0 && words.deniedOffers(deniedOffers, say.number(deniedOffers))}
       </p>
-    </section>
+    </Section>
   );
 }
 
 function HowToAdopt({ visit, file: { source } }: Props) {
   const words = visit.words.adoption.share;
   return (
-    <section>
-      <h2>{words.adopt}</h2>
+    <Section title={words.adopt}>
       <p>{words.how(visit.words.decisions.protocols.title, visit.words.adoption.title)}</p>
       <Field visit={visit} name="address" label={words.address} value={visit.to(source.address ?? '')} readOnly />
       <div class="acts">
-        <a class="btn" href={visit.to(`/protocols/${source.protocol}/file`)} download>
+        <ButtonLink href={visit.to(`/protocols/${source.protocol}/file`)} download>
           {words.download}
-        </a>
+        </ButtonLink>
       </div>
-    </section>
+    </Section>
   );
 }
 
@@ -82,16 +82,14 @@ export function SharePage(props: Props) {
       <Origin visit={visit} origin={file.record.origin} />
       <div class="two">
         <div>
-          <section>
-            <h2>{protocols.says}</h2>
+          <Section title={protocols.says}>
             {file.clauses.length === 0 && <p class="big">{nothingElse}</p>}
             {file.clauses.map((clause) => (
               <p class="big">{clauseInWords(theirs, clause)}</p>
             ))}
             {file.parties.some(({ name }) => name === undefined) && <p class="soft">{words.numbered}</p>}
-          </section>
-          <section>
-            <h2>{protocols.vote}</h2>
+          </Section>
+          <Section title={protocols.vote}>
             {standing?.count && <Roll visit={visit} vote={standing.count} />}
             {standing?.sentences.map((text) => (
               <p>{text}</p>
@@ -99,7 +97,7 @@ export function SharePage(props: Props) {
             <p class="foot">
               <a href={visit.to(`/proposals/${proposal}`)}>{words.seeVote}</a>
             </p>
-          </section>
+          </Section>
           <Effect {...props} />
         </div>
         <div>

@@ -3,6 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { DocumentaryRow } from '../index.ts';
 import type { PublishedStory } from '../../stories/index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Contents, HowToCheck, Introduction } from './documentary.page.tsx';
 import { provenLists } from './proven.ts';
@@ -52,14 +54,13 @@ export function CheckPage({ visit }: OfflineCopy) {
         <HowToCheck visit={visit} />
       </section>
       {provenLists(visit.words, headings.checkable).map(([heading, lines]) => (
-        <section>
-          <h2>{heading}</h2>
+        <Section title={heading}>
           <ul>
             {lines.map((line) => (
               <li>{line}</li>
             ))}
           </ul>
-        </section>
+        </Section>
       ))}
     </>
   );
@@ -92,9 +93,7 @@ export function renderOfflinePage(
           {page.main}
           {next && (
             <p class="acts">
-              <a class="btn" href={next.path}>
-                {isFirst ? copy.start : copy.next(next.title)}
-              </a>
+              <ButtonLink href={next.path}>{isFirst ? copy.start : copy.next(next.title)}</ButtonLink>
             </p>
           )}
         </main>

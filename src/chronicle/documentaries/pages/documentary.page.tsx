@@ -3,6 +3,9 @@ import type { DocumentaryRow } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
 import type { PublishedStory } from '../../stories/index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
 import { Verbatim } from '#history/proofs/pages/key-and-checkpoint.tsx';
@@ -23,8 +26,7 @@ interface Links {
 export function Contents({ visit, documentary: { period }, chapters, links }: Props & { readonly links: Links }) {
   const { copy, report } = visit.words.documentaries;
   return (
-    <section>
-      <h2>{copy.contents}</h2>
+    <Section title={copy.contents}>
       <ol class="news contents">
         {chapters.map((story, index) => (
           <li>
@@ -41,7 +43,7 @@ export function Contents({ visit, documentary: { period }, chapters, links }: Pr
           </li>
         )}
       </ol>
-    </section>
+    </Section>
   );
 }
 
@@ -85,23 +87,21 @@ export function DocumentaryPage(props: Props) {
       <div class="two">
         <Contents {...props} links={links} />
         <div>
-          <section>
-            <h2>{download.title}</h2>
+          <Section title={download.title}>
             <p>{download.how}</p>
             <div class="acts">
-              <a class="btn" href={visit.to(`${path}/zip`)} rel="nofollow">
+              <ButtonLink href={visit.to(`${path}/zip`)} rel="nofollow">
                 {download.button}
-              </a>
+              </ButtonLink>
             </div>
-          </section>
-          <section>
-            <h2>{download.check}</h2>
+          </Section>
+          <Section title={download.check}>
             <p>{download.signed}</p>
             <HowToCheck visit={visit} />
             <p>
               <a href="/verify">{download.key}</a>
             </p>
-          </section>
+          </Section>
           <div class="foot">
             {mayWrite(visit) && !visit.isPast && (
               <>
@@ -133,9 +133,7 @@ export function ListPage({ visit, page }: { readonly visit: Visit; readonly page
       <p class="big">{words.purpose}</p>
       {mayWrite(visit) && !visit.isPast ? (
         <div class="acts">
-          <a class="btn" href="/documentaries/new">
-            {words.publish.title}
-          </a>
+          <ButtonLink href="/documentaries/new">{words.publish.title}</ButtonLink>
         </div>
       ) : (
         <WhoWrites visit={visit} />
@@ -150,11 +148,7 @@ export function ListPage({ visit, page }: { readonly visit: Visit; readonly page
             </li>
           ))}
         </ul>
-        {page.next !== undefined && (
-          <a class="btn line" href={visit.to(`/documentaries?cursor=${encodeURIComponent(page.next)}`)}>
-            {visit.words.readable.next}
-          </a>
-        )}
+        <Pager visit={visit} next={page.next} path="/documentaries" inline button />
       </section>
     </div>
   );

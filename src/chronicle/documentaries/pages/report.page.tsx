@@ -3,6 +3,7 @@ import type { DocumentaryRow } from '../index.ts';
 import { MASSES, TOTALS, type Totals } from '../../stories/index.ts';
 import { sortByName } from '#web/kit/order.ts';
 import { exactFigure, totalName } from '../../stories/pages/wording.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { dayAndYear, periodText, type Report } from './report.ts';
 
@@ -71,8 +72,7 @@ export function ReportPage({ visit, report, link }: Props) {
       </h1>
       <p class="big">{periodText(visit, report.period)}</p>
       {!report.isOver && <p class="soft">{words.soFar(dayAndYear(visit.say, visit.now))}</p>}
-      <section class="lead">
-        <h2>{words.tonnage}</h2>
+      <Section class="lead" title={words.tonnage}>
         {report.totals ? (
           <Tonnage visit={visit} totals={report.totals} />
         ) : (
@@ -81,9 +81,8 @@ export function ReportPage({ visit, report, link }: Props) {
             {visit.viewer.member && <a href={`${link('/charter')}#publicity`}>{visit.words.media.seeRule}</a>}
           </p>
         )}
-      </section>
-      <section>
-        <h2>{words.decisions}</h2>
+      </Section>
+      <Section title={words.decisions}>
         {report.votes.length === 0 && <p class="soft">{words.noVotes}</p>}
         <ul class="news">
           {report.votes.map(({ proposal, at, title, result, fate }) => (
@@ -96,7 +95,7 @@ export function ReportPage({ visit, report, link }: Props) {
             </li>
           ))}
         </ul>
-      </section>
+      </Section>
     </div>
   );
 }

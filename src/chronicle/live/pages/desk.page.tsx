@@ -3,12 +3,16 @@
 import { after } from '#kernel';
 import type { LiveLine } from '../services/index.ts';
 import type { Page } from '#runtime';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { UndelayedPage } from './live.forms.ts';
-import { Lines, OlderLines } from './live.page.tsx';
+import { Lines } from './live.page.tsx';
 import { livePath, newLivePagePath } from './paths.ts';
 
 interface Props {
@@ -39,9 +43,9 @@ function LineActions({ visit, page, line }: Props & { readonly line: LiveLine })
     <div class="acts">
       {publicAt > visit.now && <span class="wait">{words.waits(visit.say.time(publicAt))}</span>}
       {!visit.isPast && (
-        <PostForm action={`${livePath(page.key)}/lines/${line.key}/removal`}>
-          <button class="btn line">{words.takeDown}</button>
-        </PostForm>
+        <ActionButton action={`${livePath(page.key)}/lines/${line.key}/removal`} variant="secondary">
+          {words.takeDown}
+        </ActionButton>
       )}
     </div>
   );
@@ -51,29 +55,26 @@ function PageControls({ visit, page: { key, occasion, isOn, sentence } }: Props)
   const { end, desk } = visit.words.live;
   if (!isOn)
     return (
-      <section>
-        <h2>{visit.words.live.states.ended}</h2>
+      <Section title={visit.words.live.states.ended}>
         <p class="acts">
-          <a class="btn line" href={newLivePagePath(occasion, key)}>
+          <ButtonLink variant="secondary" href={newLivePagePath(occasion, key)}>
             {desk.again}
-          </a>
+          </ButtonLink>
         </p>
-      </section>
+      </Section>
     );
   return (
     <>
-      <section class="share">
-        <h2>{desk.share}</h2>
+      <Section class="share" title={desk.share}>
         <ShareableLink visit={visit} url={visit.origin + livePath(key)} label={desk.code} subject={sentence} />
-      </section>
-      <section>
-        <h2>{end.question}</h2>
+      </Section>
+      <Section title={end.question}>
         <p class="acts">
-          <a class="btn line" href={`${livePath(key)}/end`}>
+          <ButtonLink variant="secondary" href={`${livePath(key)}/end`}>
             {end.title}
-          </a>
+          </ButtonLink>
         </p>
-      </section>
+      </Section>
     </>
   );
 }
@@ -99,16 +100,15 @@ export function DeskPage({ visit, page, lines }: Props & { readonly lines: Page<
         <div>
           {/* If a post was rejected because the page had ended, keep showing the form so that the text is not lost. */}
           {(isWritable || visit.refused?.typed.has('text')) && <PostLineForm visit={visit} page={page} />}
-          <section id="lines">
-            <h2>{words.lines}</h2>
+          <Section id="lines" title={words.lines}>
             {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
             <Lines
               visit={visit}
               lines={lines.rows}
               below={(line) => <LineActions visit={visit} page={page} line={line} />}
             />
-            <OlderLines visit={visit} next={lines.next} />
-          </section>
+            <Pager visit={visit} next={lines.next} label={visit.words.live.older} class="acts" button />
+          </Section>
         </div>
         <div>{!visit.isPast && <PageControls visit={visit} page={page} />}</div>
       </div>

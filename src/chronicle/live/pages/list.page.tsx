@@ -3,6 +3,9 @@ import type { LiveHeading } from '../services/index.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { livePath } from './paths.ts';
 
@@ -20,47 +23,38 @@ function LiveItems({ visit, pages }: { readonly visit: Visit; readonly pages: re
 }
 
 export function ListPage({ visit, pages }: { readonly visit: Visit; readonly pages: Page<LiveHeading> }) {
-  const { live: words, gatherings, incidents, readable } = visit.words;
+  const { live: words, gatherings, incidents } = visit.words;
   const { on = [], ended = [] } = Object.groupBy(pages.rows, ({ state }) => state);
   return (
     <div class="slim">
       <h1>
         <b>{words.title}</b>
       </h1>
-      <section class="lead">
-        <h2>{words.states.on}</h2>
+      <Section class="lead" title={words.states.on}>
         {on.length === 0 ? <p class="soft">{words.list.none}</p> : <LiveItems visit={visit} pages={on} />}
-      </section>
+      </Section>
       {ended.length > 0 && (
-        <section>
-          <h2>{words.list.earlier}</h2>
+        <Section title={words.list.earlier}>
           <LiveItems visit={visit} pages={ended} />
-        </section>
+        </Section>
       )}
-      {pages.next !== undefined && (
-        <p class="acts">
-          <a class="btn line" href={visit.to(`/live?cursor=${encodeURIComponent(pages.next)}`)}>
-            {readable.next}
-          </a>
-        </p>
-      )}
+      <Pager visit={visit} next={pages.next} path="/live" class="acts" button />
       {visit.viewer.member && !visit.isPast && (
-        <section>
-          <h2>{words.open.title}</h2>
+        <Section title={words.open.title}>
           <p>{words.list.how}</p>
           {mayWrite(visit) ? (
             <p class="acts">
-              <a class="btn line" href="/gatherings">
+              <ButtonLink variant="secondary" href="/gatherings">
                 {gatherings.title}
-              </a>
-              <a class="btn line" href="/incidents">
+              </ButtonLink>
+              <ButtonLink variant="secondary" href="/incidents">
                 {incidents.title}
-              </a>
+              </ButtonLink>
             </p>
           ) : (
             <WhoWrites visit={visit} />
           )}
-        </section>
+        </Section>
       )}
     </div>
   );

@@ -5,6 +5,9 @@ import type { LiveFigures } from '../index.ts';
 import type { LiveLine, LiveReport } from '../services/index.ts';
 import { mayWrite } from '../../media/index.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Medium } from '../../media/pages/medium.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -95,15 +98,6 @@ export function Lines({ visit, lines, below }: LinesProps) {
   ));
 }
 
-export const OlderLines = ({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) =>
-  next === undefined ? null : (
-    <p class="acts">
-      <a class="btn line" href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>
-        {visit.words.live.older}
-      </a>
-    </p>
-  );
-
 /**
  * Visitors share one cached copy of this page, so it must contain nothing request-specific, such as a form or `origin`.
  */
@@ -127,20 +121,17 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       </p>
       {mayWrite(visit) && !visit.isPast && (
         <p class="acts no-print">
-          <a class="btn" href={deskPath(key)}>
-            {words.desk.title}
-          </a>
+          <ButtonLink href={deskPath(key)}>{words.desk.title}</ButtonLink>
         </p>
       )}
       {figures && <Figures visit={visit} figures={figures} />}
       {state !== 'starting' && (
-        <section class="lead" id="lines">
-          <h2>{words.lines}</h2>
+        <Section class="lead" id="lines" title={words.lines}>
           {!isLatest && <a href={visit.to(livePath(key))}>{words.latest}</a>}
           {lines.rows.length === 0 && <p class="soft">{words.noLines}</p>}
           <Lines visit={visit} lines={lines.rows} />
-          <OlderLines visit={visit} next={lines.next} />
-        </section>
+          <Pager visit={visit} next={lines.next} label={visit.words.live.older} class="acts" button />
+        </Section>
       )}
     </div>
   );

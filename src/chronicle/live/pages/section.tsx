@@ -5,6 +5,8 @@ import { after } from '#kernel';
 import { liveView, type LiveOccasion } from '../index.ts';
 import { mayWrite } from '../../media/index.ts';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deskPath, livePath, newLivePagePath } from './paths.ts';
 
@@ -22,15 +24,17 @@ export async function livePageSection(visit: Visit, { occasion, page, isAhead }:
   const writes = mayWrite(visit) && !visit.isPast;
   if (!row && !(isAhead && visit.viewer.member && !visit.isPast)) return null;
   return (
-    <section class="no-print">
-      <h2>{words.page}</h2>
+    <Section class="no-print" title={words.page}>
       {!row && <p>{words.about}</p>}
       {!row && !writes && <WhoWrites visit={visit} />}
       <p class="acts">
         {writes && (
-          <a class={row?.isOn ? 'btn' : 'btn line'} href={row ? deskPath(page) : newLivePagePath(occasion, page)}>
+          <ButtonLink
+            variant={row?.isOn ? 'primary' : 'secondary'}
+            href={row ? deskPath(page) : newLivePagePath(occasion, page)}
+          >
             {row ? words.desk.title : words.open.title}
-          </a>
+          </ButtonLink>
         )}
         {row && (
           <a class={writes ? undefined : 'btn'} href={visit.to(livePath(page))}>
@@ -38,7 +42,7 @@ export async function livePageSection(visit: Visit, { occasion, page, isAhead }:
           </a>
         )}
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -57,18 +61,15 @@ export async function runningLivePagesSection(visit: Visit): Promise<VNode | nul
   if (running.length === 0) return null;
   const { gathering } = await visit.read(gatheringsView);
   return (
-    <section>
-      <h2>{words.states.on}</h2>
+    <Section title={words.states.on}>
       <p class="acts">
         {running.map(({ key }) => (
-          <a class="btn" href={visit.to(livePath(key))}>
-            {gathering.get(key)?.title ?? words.incident}
-          </a>
+          <ButtonLink href={visit.to(livePath(key))}>{gathering.get(key)?.title ?? words.incident}</ButtonLink>
         ))}
       </p>
       <p class="foot">
         <a href={visit.to('/live')}>{words.list.all}</a>
       </p>
-    </section>
+    </Section>
   );
 }

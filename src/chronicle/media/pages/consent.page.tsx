@@ -1,5 +1,6 @@
 // A medium's page, where a chronicler shares the withdrawal link, and the withdrawal page that the link opens.
 import type { AvailableMedium, ShownMedium } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -37,9 +38,9 @@ export function MediumPage({ visit, shown, link }: ConsentProps) {
       {shown.kind === 'picture' && <p class="soft">{shown.description}</p>}
       {link && (
         <p class="acts">
-          <a class="btn line" href={`/media/${shown.medium}/description`}>
+          <ButtonLink variant="secondary" href={`/media/${shown.medium}/description`}>
             {describe.title}
-          </a>
+          </ButtonLink>
           <a href={link.pathname}>{handOver.forThem}</a>
         </p>
       )}

@@ -1,4 +1,6 @@
 // The page of one neighbour: its key, its last checkpoint, and the evidence if it rewrote its history.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { mayChooseNeighbours } from '../index.ts';
 import { Breach, hostOf, NeighbourStatus, NeighbourLink, type NeighbourProps } from './parts.tsx';
 
@@ -32,8 +34,7 @@ export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
           <SignedNote label={witness.after} text={conflict.after.note} />
         </Breach>
       ))}
-      <section class="lead">
-        <h2>{witness.title}</h2>
+      <Section class="lead" title={witness.title}>
         <p>{witness.how}</p>
         {checkpoint && keptAt && (
           <SignedNote
@@ -44,12 +45,12 @@ export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
         <h3>{witness.key}</h3>
         <p class="soft">{witness.compare}</p>
         <pre>{publicKey}</pre>
-      </section>
+      </Section>
       {isListed && mayChooseNeighbours(visit.viewer) && !visit.isPast && (
         <p class="acts">
-          <a class="btn line" href={`/neighbours/${key}/removal`}>
+          <ButtonLink variant="secondary" href={`/neighbours/${key}/removal`}>
             {remove.title}
-          </a>
+          </ButtonLink>
         </p>
       )}
     </div>

@@ -2,7 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { msOf } from '#kernel';
 import { mayChooseNeighbours, type Headline, type NeighbourDetails } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Breach, hostOf, recentConflict, NeighbourStatus, NeighbourLink } from './parts.tsx';
 
@@ -18,8 +20,7 @@ function Rallies({ visit, neighbours }: Props) {
     .filter(({ until }) => visit.now < until)
     .toSorted((a, b) => msOf(a.until) - msOf(b.until));
   return running.length === 0 ? null : (
-    <section>
-      <h2>{rallies.title}</h2>
+    <Section title={rallies.title}>
       <ul class="news">
         {running.map(({ neighbour, title, place, until }) => (
           <li>
@@ -32,7 +33,7 @@ function Rallies({ visit, neighbours }: Props) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -49,8 +50,7 @@ function Headlines({ visit, neighbours, kind, pathOf, action, children }: Headli
     .flatMap((neighbour) => neighbour[kind].map((headline) => ({ neighbour, headline })))
     .toSorted((a, b) => msOf(b.headline.at) - msOf(a.headline.at));
   return (
-    <section>
-      <h2>{title}</h2>
+    <Section title={title}>
       <ul class="news headlines">
         {all.map(({ neighbour, headline }) => (
           <li>
@@ -67,7 +67,7 @@ function Headlines({ visit, neighbours, kind, pathOf, action, children }: Headli
         ))}
       </ul>
       {all.length === 0 ? <p class="soft">{none}</p> : children}
-    </section>
+    </Section>
   );
 }
 
@@ -75,13 +75,13 @@ function Rules(props: Props) {
   const { viewer, isPast, words } = props.visit;
   const { adopt, whoCan } = words.neighbours.rules;
   const button = ({ address }: NeighbourDetails, { id, title }: Headline) => (
-    <a
-      class="btn line"
+    <ButtonLink
+      variant="secondary"
       href={`/adoption?address=${encodeURIComponent(`${address}/protocols/${id}`)}`}
       aria-label={`${adopt}: ${title}`}
     >
       {adopt}
-    </a>
+    </ButtonLink>
   );
   return (
     <Headlines
@@ -97,8 +97,7 @@ function Rules(props: Props) {
 
 function Communities({ visit, neighbours }: Props) {
   return (
-    <section>
-      <h2>{visit.words.neighbours.communities}</h2>
+    <Section title={visit.words.neighbours.communities}>
       <ul class="news">
         {neighbours.map((neighbour) => (
           <li>
@@ -108,7 +107,7 @@ function Communities({ visit, neighbours }: Props) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -116,8 +115,7 @@ function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
   const { title, label, hint, consequence, submit, whoCan } = visit.words.neighbours.add;
   if (!mayChooseNeighbours(visit.viewer) || visit.isPast) return <p class="soft">{whoCan}</p>;
   return (
-    <section>
-      <h2>{title}</h2>
+    <Section title={title}>
       <PostForm action="/neighbours">
         <Field visit={visit} name="address" label={label} hint={hint} inputMode="url" autocapitalize="none" required />
         <p class="consequence">{consequence}</p>
@@ -125,7 +123,7 @@ function AddNeighbourForm({ visit }: Pick<Props, 'visit'>) {
           <button class="btn">{submit}</button>
         </p>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 

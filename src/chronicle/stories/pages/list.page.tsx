@@ -3,6 +3,9 @@ import type { ComponentChildren, VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import { publishedStories, storiesView, type PublishedStory, type StoryDraft } from '../index.ts';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { bylineOf } from './story.tsx';
 
@@ -32,13 +35,12 @@ export async function storiesOnToday(visit: Visit): Promise<VNode | null> {
   const { rows } = publishedStories(await visit.read(storiesView), { limit: MOST_ON_TODAY });
   const { title, list } = visit.words.stories;
   return rows.length === 0 ? null : (
-    <section>
-      <h2>{title}</h2>
+    <Section title={title}>
       <Stories visit={visit} stories={rows} />
       <p class="foot">
         <a href={visit.to('/stories')}>{list.all}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -63,9 +65,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
       {!visit.isPast &&
         (mayWrite(visit) ? (
           <p class="acts">
-            <a class="btn" href="/stories/new">
-              {editing.new}
-            </a>
+            <ButtonLink href="/stories/new">{editing.new}</ButtonLink>
           </p>
         ) : (
           visit.viewer.member && <WhoWrites visit={visit} />
@@ -80,8 +80,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
       <div class="lead">
         {live}
         {drafts.length > 0 && (
-          <section>
-            <h2>{list.drafts}</h2>
+          <Section title={list.drafts}>
             <ul class="news">
               {drafts.map((draft) => (
                 <li>
@@ -90,19 +89,14 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
                 </li>
               ))}
             </ul>
-          </section>
+          </Section>
         )}
-        <section>
-          <h2>{list.published}</h2>
+        <Section title={list.published}>
           {stories.length === 0 && <p class="soft">{list.none}</p>}
           <Stories visit={visit} stories={stories} />
-        </section>
+        </Section>
       </div>
-      {next !== undefined && (
-        <a class="btn line" href={visit.to(`/stories?cursor=${encodeURIComponent(next)}`)}>
-          {words.readable.next}
-        </a>
-      )}
+      <Pager visit={visit} next={next} path="/stories" inline button />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // The "Quote this" link, which adds a vote, protocol, total or refusal to a draft.
 import { mayWrite } from '../../media/index.ts';
 import type { Reference } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export function quotingPath({ kind, subject, material, position }: Reference): string {
@@ -15,9 +16,9 @@ export function QuoteThis({ visit, position = visit.position, ...what }: Props) 
   if (!mayWrite(visit)) return null;
   return (
     <p class="acts no-print">
-      <a class="btn line" href={quotingPath({ ...what, position })}>
+      <ButtonLink variant="secondary" href={quotingPath({ ...what, position })}>
         {visit.words.stories.quoting.title}
-      </a>
+      </ButtonLink>
     </p>
   );
 }

@@ -3,9 +3,12 @@ import type { VNode } from 'preact';
 import { mayWrite } from '../../media/index.ts';
 import type { StoryDraft } from '../index.ts';
 import type { Resolved } from '../services/index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { draftItems } from './editor.page.tsx';
 import { markerOf } from './markdown.tsx';
@@ -16,13 +19,18 @@ export function StoryPage({ visit, id, url, body }: { visit: Visit; id: string; 
     <>
       {body}
       <p class="acts no-print">
-        <a class="btn line" href={`mailto:?body=${encodeURIComponent(url)}`} data-share={url} data-copied={copied}>
+        <ButtonLink
+          variant="secondary"
+          href={`mailto:?body=${encodeURIComponent(url)}`}
+          data-share={url}
+          data-copied={copied}
+        >
           {share}
-        </a>
+        </ButtonLink>
         {mayWrite(visit) && !visit.isPast && (
-          <a class="btn line" href={`/stories/${id}/edit`}>
+          <ButtonLink variant="secondary" href={`/stories/${id}/edit`}>
             {editing.correct}
-          </a>
+          </ButtonLink>
         )}
         <a href={visit.to('/stories')}>{list.all}</a>
       </p>
@@ -43,19 +51,20 @@ interface Props {
 function Items({ visit, draft }: Props) {
   const { draft: words, totals } = visit.words.stories;
   return (
-    <section>
-      <h2>{words.items}</h2>
+    <Section title={words.items}>
       <ul class="story-items">
         {draftItems(visit, draft).map(({ number, label }) => (
           <li>
             <span>
               <b>{markerOf(number)}</b> {label}
             </span>
-            <PostForm action={`/stories/${draft.key}/draft/items/${number}/removal`}>
-              <button class="btn line" aria-label={`${words.remove}: ${label}`}>
-                {words.remove}
-              </button>
-            </PostForm>
+            <ActionButton
+              action={`/stories/${draft.key}/draft/items/${number}/removal`}
+              variant="secondary"
+              aria-label={`${words.remove}: ${label}`}
+            >
+              {words.remove}
+            </ActionButton>
           </li>
         ))}
       </ul>
@@ -66,15 +75,14 @@ function Items({ visit, draft }: Props) {
         <a href="/totals">{totals.title}</a>
         <a href="/defence#refused">{words.refusals}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
 function AddMedium({ visit, draft, allowsPictures }: Props) {
   const words = visit.words.stories.draft;
   return (
-    <section id="media">
-      <h2>{words.addMedium}</h2>
+    <Section id="media" title={words.addMedium}>
       {allowsPictures ? (
         <PostForm action={`/stories/${draft.key}/draft/media`}>
           <MediumFields visit={visit} required />
@@ -87,7 +95,7 @@ function AddMedium({ visit, draft, allowsPictures }: Props) {
           {visit.words.media.notAllowed} <a href="/charter#publicity">{visit.words.media.seeRule}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -107,13 +115,11 @@ export function DraftPage(props: Props) {
         {writes ? (
           <p class="acts">
             {hasChanges && draft.text !== '' && (
-              <a class="btn" href={`${at}/${path}?since=${draft.since}`}>
-                {publish}
-              </a>
+              <ButtonLink href={`${at}/${path}?since=${draft.since}`}>{publish}</ButtonLink>
             )}
-            <a class="btn line" href={`${at}/edit`}>
+            <ButtonLink variant="secondary" href={`${at}/edit`}>
               {words.edit}
-            </a>
+            </ButtonLink>
             <a href="#media">{words.addMedium}</a>
           </p>
         ) : (

@@ -2,6 +2,7 @@
 import { mayWrite } from '../../media/index.ts';
 import { MASSES, TOTALS, type MaterialTotals, type Total, type Totals } from '../index.ts';
 import { sortByName } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quotingPath } from './quote-this.tsx';
 import { exactFigure, totalName } from './wording.ts';
@@ -57,15 +58,13 @@ export function TotalsPage(props: Props) {
         </p>
       )}
       <div class="lead">
-        <section>
-          <h2>{words.all}</h2>
+        <Section title={words.all}>
           <Figures {...props} />
-        </section>
+        </Section>
         {sortByName(totals.materials).map((material) => (
-          <section>
-            <h2>{material.name}</h2>
+          <Section title={material.name}>
             <Figures {...props} of={material} />
-          </section>
+          </Section>
         ))}
       </div>
     </>

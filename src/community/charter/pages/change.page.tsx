@@ -1,6 +1,7 @@
 // The form that proposes a change to one rule.
 import type { CommunityShown, Rules } from '#community';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeCharterRule } from './sentences.ts';
 import { labelsOf, SettingFields, type RulesForm } from './settings.tsx';
@@ -18,10 +19,9 @@ function ChangeForm({ visit, community, rule, form }: Props) {
     <PostForm action={visit.path}>
       <ErrorSummary visit={visit} labels={{ ...labelsOf(visit, form), title: change.title, prose: change.why }} />
       <input type="hidden" name="writtenAgainst:number" value={community.charterRevision} />
-      <section>
-        <h2>{change.instead}</h2>
+      <Section title={change.instead}>
         <SettingFields visit={visit} form={form} />
-      </section>
+      </Section>
       <Field visit={visit} name="title" label={change.title} value={change.titled(rules[rule])} required />
       <Field visit={visit} name="prose" label={change.why} rows={3} required />
       <p class="consequence">{change.consequence}</p>

@@ -1,5 +1,6 @@
 // The charter page: its agreed text, and each rule in plain sentences.
 import type { CommunityShown, Rules } from '#community';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeCharterRule } from './sentences.ts';
@@ -24,8 +25,7 @@ export function CharterPage({ visit, community }: { readonly visit: Visit; reado
       <UserText class="big">“{community.charterText}”</UserText>
       <p class="soft">{charter.howToChange}</p>
       {(Object.keys(RULE_GROUPS) as (keyof typeof RULE_GROUPS)[]).map((group) => (
-        <section>
-          <h2>{charter.groups[group]}</h2>
+        <Section title={charter.groups[group]}>
           {RULE_GROUPS[group].map((rule) => (
             <div class="rule" id={rule}>
               <h3 id={`${rule}-name`}>{charter.rules[rule]}</h3>
@@ -37,7 +37,7 @@ export function CharterPage({ visit, community }: { readonly visit: Visit; reado
               )}
             </div>
           ))}
-        </section>
+        </Section>
       ))}
     </div>
   );

@@ -11,7 +11,10 @@ import {
 } from '#community';
 import type { Instant } from '#kernel';
 import { ErasureLink } from '#personal/erasure/pages/erasure.page.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -41,25 +44,25 @@ function StrikingSection({ visit, member: { person }, striking, possible }: Memb
   const { by, because, endsAt } = striking;
   const isAsked = !isPast && possible.confirmStriking;
   return (
-    <section class={isAsked ? 'yours' : undefined}>
-      <h2>{endsAt === null ? words.title(name) : words.ends(name, visit.deadline(endsAt))}</h2>
+    <Section
+      class={isAsked ? 'yours' : undefined}
+      title={endsAt === null ? words.title(name) : words.ends(name, visit.deadline(endsAt))}
+    >
       <p>{by === null ? words.confirmed(because) : words.moved(visit.name(by), name, because)}</p>
       {by !== null && <p>{words.next}</p>}
       {!isPast && (
         <div class="acts">
           {isAsked && (
-            <PostForm action={`/members/${person}/striking/confirmation`}>
-              <button class="btn">{words.confirm(name)}</button>
-            </PostForm>
+            <ActionButton action={`/members/${person}/striking/confirmation`}>{words.confirm(name)}</ActionButton>
           )}
           {possible.stopStriking && (
-            <PostForm action={`/members/${person}/striking/end`}>
-              <button class="btn line">{words.stop(name)}</button>
-            </PostForm>
+            <ActionButton action={`/members/${person}/striking/end`} variant="secondary">
+              {words.stop(name)}
+            </ActionButton>
           )}
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -104,11 +107,9 @@ function Role({
         )}
       </span>
       {person === viewer.person && !isPast && !resting && (
-        <PostForm action={`/roles/${role}/resignation`}>
-          <button class="as-link" aria-label={words.layDownOf(title)}>
-            {words.layDown}
-          </button>
-        </PostForm>
+        <ActionButton action={`/roles/${role}/resignation`} variant="link" aria-label={words.layDownOf(title)}>
+          {words.layDown}
+        </ActionButton>
       )}
     </li>
   );
@@ -123,8 +124,7 @@ function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
   } = visit;
   if (member.status !== 'member' && member.status !== 'suspended') return null;
   return (
-    <section>
-      <h2>{words.does}</h2>
+    <Section title={words.does}>
       {roles.length === 0 && <p>{words.plain}</p>}
       <ul class="news">
         {roles
@@ -139,7 +139,7 @@ function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -160,10 +160,9 @@ function MembershipHistory({
     .flatMap(([at, text]) => (at === null ? [] : [{ at, text, isAhead: false }]))
     .toSorted((a, b) => (a.at < b.at ? -1 : 1));
   return passed.length === 0 ? null : (
-    <section>
-      <h2>{words.story}</h2>
+    <Section title={words.story}>
       <Steps visit={visit} steps={passed} />
-    </section>
+    </Section>
   );
 }
 
@@ -176,9 +175,7 @@ function ProposalLinks({ visit, member: { person }, roles }: MemberPageProps) {
       <summary>{words.vote}</summary>
       <p>{words.voteHow}</p>
       <p>
-        <a class="btn" href={about('grant-role')}>
-          {words.grant}
-        </a>
+        <ButtonLink href={about('grant-role')}>{words.grant}</ButtonLink>
       </p>
       <ul class="news">
         {roles.map(({ role }) => (
@@ -213,9 +210,9 @@ function MemberActions(seen: MemberPageProps) {
           <summary>{words.misspelt}</summary>
           <p>{words.misspeltHow}</p>
           <p>
-            <a class="btn line" href={`/persons/${person}/name`}>
+            <ButtonLink variant="secondary" href={`/persons/${person}/name`}>
               {visit.words.membership.rename.title}
-            </a>
+            </ButtonLink>
           </p>
         </details>
       )}
@@ -224,9 +221,9 @@ function MemberActions(seen: MemberPageProps) {
           <summary>{words.suspend}</summary>
           <p>{words.suspendHow}</p>
           <p>
-            <a class="btn line" href={`/members/${person}/suspension`}>
+            <ButtonLink variant="secondary" href={`/members/${person}/suspension`}>
               {words.suspendAct}
-            </a>
+            </ButtonLink>
           </p>
         </details>
       )}
@@ -296,9 +293,7 @@ export function MemberPage(seen: MemberPageProps) {
       <ErrorSummary visit={visit} />
       {possible.admit && !isPast && (
         <p class="acts">
-          <a class="btn" href="/members">
-            {words.decide}
-          </a>
+          <ButtonLink href="/members">{words.decide}</ButtonLink>
         </p>
       )}
       <div class="two">

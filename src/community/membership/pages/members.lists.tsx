@@ -1,6 +1,7 @@
 // Lists of people: search results, and former members.
 import type { Page } from '#runtime';
 import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -19,19 +20,17 @@ export const FindPerson = ({ visit }: Pick<Props, 'visit'>) => (
 );
 
 /** The link to the next page. It jumps straight to the list, past the sections above it. */
-export function MorePeopleLink({
-  visit,
-  page: { next },
-  filter,
-}: Props & { readonly filter?: Record<string, string> }) {
-  if (next === undefined) return null;
-  const address = visit.to(`/members?${new URLSearchParams({ ...filter, cursor: next }).toString()}`);
-  return (
-    <p class="apart">
-      <a href={`${address}#everybody`}>{visit.words.joining.members.more}</a>
-    </p>
-  );
-}
+export const MembersPager = ({ visit, page, filter = {} }: Props & { readonly filter?: Record<string, string> }) => (
+  <Pager
+    visit={visit}
+    next={page.next}
+    path="/members"
+    query={filter}
+    anchor="everybody"
+    label={visit.words.joining.members.more}
+    class="apart"
+  />
+);
 
 /** A note for an applicant, a suspended member or a former member. undefined for anybody else. */
 function describeMemberStatus({ people, say, words }: Visit, person: string): string | undefined {
@@ -75,7 +74,7 @@ export function PeopleSearchPage({ visit, page }: Props) {
       <section class="lead">
         {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody(search)}</p>}
         <List visit={visit} page={page} />
-        <MorePeopleLink visit={visit} page={page} filter={{ search }} />
+        <MembersPager visit={visit} page={page} filter={{ search }} />
       </section>
     </div>
   );
@@ -89,7 +88,7 @@ export function FormerMembers({ visit, page }: Props) {
       <section class="lead">
         {page.rows.length === 0 && <p>{members.nobodyLeft}</p>}
         <List visit={visit} page={page} />
-        <MorePeopleLink visit={visit} page={page} filter={{ status: 'left' }} />
+        <MembersPager visit={visit} page={page} filter={{ status: 'left' }} />
         {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/members" filters={['status']} />}
       </section>
     </>

@@ -1,11 +1,14 @@
 // The members page: applicants, members, role holders and invitations.
 import type { InvitationShown, MemberShown } from '#community';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { compareNames } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
-import { FindPerson, MorePeopleLink, Person } from './members.lists.tsx';
+import { FindPerson, MembersPager, Person } from './members.lists.tsx';
 import type { Members } from './members.ts';
 
 /** Shown instead to readers who may not see members' names. */
@@ -19,9 +22,9 @@ export function MembersOnlyNotice({ visit }: { readonly visit: Visit }) {
       </h1>
       <p class="big">{members.howToJoin}</p>
       <p>
-        <a class="btn line" href={isKnown ? '/my-page' : visit.signInPath}>
+        <ButtonLink variant="secondary" href={isKnown ? '/my-page' : visit.signInPath}>
           {isKnown ? visit.words.frame.me : visit.words.frame.signIn}
-        </a>
+        </ButtonLink>
       </p>
     </>
   );
@@ -132,17 +135,13 @@ function InviteSection({
   } = visit.words;
   const onPaper = visit.people.member.count({ status: 'member', onPaper: true });
   return (
-    <section>
-      <h2>{members.invite}</h2>
+    <Section title={members.invite}>
       <p>{members.inviteHow}</p>
       <div class="acts">
-        <PostForm action="/invitations">
-          <button class="btn">{members.inviteOne}</button>
-        </PostForm>
-        <PostForm action="/invitations">
-          <input type="hidden" name="several:boolean" value="true" />
-          <button class="btn line">{members.makePoster}</button>
-        </PostForm>
+        <ActionButton action="/invitations">{members.inviteOne}</ActionButton>
+        <ActionButton action="/invitations" values={{ 'several:boolean': 'true' }} variant="secondary">
+          {members.makePoster}
+        </ActionButton>
       </div>
       <p class="apart">
         {register.fromPeopleHow} <a href="/register">{register.fromPeople}</a>
@@ -162,15 +161,14 @@ function InviteSection({
           </ul>
         </>
       )}
-    </section>
+    </Section>
   );
 }
 
 function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: Members['offices'] }) {
   const { members } = visit.words.joining;
   return (
-    <section>
-      <h2>{members.whoDoes}</h2>
+    <Section title={members.whoDoes}>
       {offices.map(({ role, holders }) => (
         <div class="office">
           <h3>{members.roles[role][0]}</h3>
@@ -189,7 +187,7 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
           </ul>
         </div>
       ))}
-    </section>
+    </Section>
   );
 }
 
@@ -214,21 +212,19 @@ function RelatedPageLinks({ visit }: { readonly visit: Visit }) {
   const { members } = visit.words.joining;
   return (
     <>
-      <section>
-        <h2>{visit.words.parties.title}</h2>
+      <Section title={visit.words.parties.title}>
         <p>{members.parties(visit.people.party.count())}</p>
         <p>
           <a href={visit.to('/parties')}>{members.seeParties}</a>
         </p>
-      </section>
+      </Section>
       {visit.viewer.roles.some((role) => role === 'steward' || role === 'auditor') && (
-        <section>
-          <h2>{unreached.title}</h2>
+        <Section title={unreached.title}>
           <p>{unreached.why}</p>
           <p>
             <a href={visit.to('/notices')}>{unreached.see}</a>
           </p>
-        </section>
+        </Section>
       )}
     </>
   );
@@ -262,31 +258,28 @@ export function MembersPage({
           {noLetters && applicants.length === 0 && <NoEmailWarning visit={visit} />}
           {applicants.length > 0 &&
             (mayAct ? (
-              <section class="yours">
-                <h2>{members.letIn}</h2>
+              <Section class="yours" title={members.letIn}>
                 {applicants.length > 1 && <AdmitSeveralForm visit={visit} applicants={applicants} />}
                 <ul class="applicants">
                   {applicants.map((person) => (
                     <Applicant visit={visit} person={person} />
                   ))}
                 </ul>
-              </section>
+              </Section>
             ) : (
-              <section>
-                <h2>{members.applied}</h2>
+              <Section title={members.applied}>
                 <p>{members.aSteward}</p>
                 <Names visit={visit} people={idsSortedByName(visit, applicants)} />
-              </section>
+              </Section>
             ))}
           <Offices visit={visit} offices={shown.offices} />
         </div>
         <div>
           {mayAct && <InviteSection visit={visit} invitations={shown.invitations} />}
           {!mayAct && !visit.isPast && (
-            <section>
-              <h2>{members.invite}</h2>
+            <Section title={members.invite}>
               <p>{members.askASteward}</p>
-            </section>
+            </Section>
           )}
           <RelatedPageLinks visit={visit} />
         </div>
@@ -294,7 +287,7 @@ export function MembersPage({
       <section>
         <h2 id="everybody">{members.everybody}</h2>
         <Names visit={visit} people={shown.members.rows} />
-        <MorePeopleLink visit={visit} page={shown.members} />
+        <MembersPager visit={visit} page={shown.members} />
         {suspended.length > 0 && (
           <>
             <h3 class="apart">{members.suspended}</h3>

@@ -9,7 +9,9 @@ import {
   type AvailableSuspensionActions,
   type SuspensionShown,
 } from '#community';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from './terms.ts';
@@ -93,8 +95,7 @@ function Motion({
 function AppealRulingForm({ visit, person }: { readonly visit: Visit; readonly person: string }) {
   const { suspension: words } = visit.words.standing;
   return (
-    <section class="yours">
-      <h2>{words.judge}</h2>
+    <Section class="yours" title={words.judge}>
       <PostForm action={`/members/${person}/suspension/opinions`}>
         <fieldset>
           {APPEAL_FINDINGS.map((finding) => (
@@ -113,7 +114,7 @@ function AppealRulingForm({ visit, person }: { readonly visit: Visit; readonly p
         <Field visit={visit} name="reasons" label={words.reasons} rows={3} required />
         <button class="btn wide">{words.decide}</button>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -135,14 +136,12 @@ function Appeal({
   return (
     <>
       {statement !== null && (
-        <section>
-          <h2>{words.answer(visit.name(person))}</h2>
+        <Section title={words.answer(visit.name(person))}>
           <UserText class="quote">{people.said(statement)}</UserText>
-        </section>
+        </Section>
       )}
       {lot && (
-        <section>
-          <h2>{words.judges}</h2>
+        <Section title={words.judges}>
           {nextUntil !== null && (
             <p>{words.drawn(say.list(lot.judges.map((judge) => visit.name(judge))), visit.deadline(nextUntil))}</p>
           )}
@@ -151,7 +150,7 @@ function Appeal({
               <li>{words.found(visit.name(judge), finding)}</li>
             ))}
           </ul>
-        </section>
+        </Section>
       )}
     </>
   );
@@ -178,9 +177,7 @@ function SuspensionInForce({
         {state === 'confirmed' && <p>{words.stands}</p>}
         {possible.appeal && !visit.isPast && (
           <p>
-            <a class="btn" href="/my-page">
-              {words.appeal}
-            </a>
+            <ButtonLink href="/my-page">{words.appeal}</ButtonLink>
           </p>
         )}
         {possible.lift && !visit.isPast && (
@@ -236,10 +233,9 @@ export function SuspensionPage({
             <SuspensionInForce visit={visit} shown={shown} possible={possible} />
           )}
         </div>
-        <section>
-          <h2>{words.what}</h2>
+        <Section title={words.what}>
           <p>{words.meaning}</p>
-        </section>
+        </Section>
       </div>
     </>
   );
@@ -313,10 +309,9 @@ export function NoSuspension({
             </div>
           </PostForm>
         </section>
-        <section>
-          <h2>{words.what}</h2>
+        <Section title={words.what}>
           <p>{words.meaning}</p>
-        </section>
+        </Section>
       </div>
     </>
   );

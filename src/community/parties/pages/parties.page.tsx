@@ -2,6 +2,8 @@
 import { registrablePartyKinds, type PartyKind, type PartyShown } from '#community';
 import { SearchForm, searchQueryOf } from '#web/kit/find.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { currentRepresentativesOf } from './parties.ts';
@@ -53,8 +55,7 @@ function RegisterPartyForm({ visit }: { readonly visit: Visit }) {
     viewer,
   } = visit;
   return (
-    <section>
-      <h2>{words.add}</h2>
+    <Section title={words.add}>
       <p>{words.addWhy}</p>
       <PostForm action="/parties">
         <Field visit={visit} name="name" label={words.name} autocomplete="off" required />
@@ -68,7 +69,7 @@ function RegisterPartyForm({ visit }: { readonly visit: Visit }) {
           <button class="btn">{words.enter}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -82,7 +83,7 @@ export function PartiesPage({
   readonly next: string | undefined;
 }) {
   const {
-    words: { parties: words, joining, polling, readable },
+    words: { parties: words, joining, polling },
     people,
     viewer,
     isPast,
@@ -115,16 +116,14 @@ export function PartiesPage({
         <div>
           {rows.length === 0 && <p class="big">{search === '' ? words.none : polling.search.nobody(search)}</p>}
           {others.length > 0 && (
-            <section>
-              <h2>{words.outside}</h2>
+            <Section title={words.outside}>
               <List visit={visit} rows={others} />
-            </section>
+            </Section>
           )}
           {own.length > 0 && (
-            <section>
-              <h2>{words.own}</h2>
+            <Section title={words.own}>
               <List visit={visit} rows={own} />
-            </section>
+            </Section>
           )}
           {retired.length > 0 && (
             <details open={search !== ''}>
@@ -132,17 +131,7 @@ export function PartiesPage({
               <List visit={visit} rows={retired} />
             </details>
           )}
-          {next !== undefined && (
-            <p class="foot">
-              <a
-                href={visit.to(
-                  `/parties?${new URLSearchParams({ ...(search && { search }), cursor: next }).toString()}`,
-                )}
-              >
-                {readable.next}
-              </a>
-            </p>
-          )}
+          <Pager visit={visit} next={next} path="/parties" query={{ search: search || undefined }} class="foot" />
           {rows.length > 0 && search === '' && <SpreadsheetLink visit={visit} list="/parties" />}
         </div>
         {mayAdd && <RegisterPartyForm visit={visit} />}

@@ -1,6 +1,8 @@
 // The parts of a party's page that change it: its name, its affiliates, and its standing.
 import { isActiveParty, registrablePartyKinds, type PartyShown } from '#community';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { possibleAffiliates } from './parties.ts';
 
@@ -17,8 +19,7 @@ export function ProposedName({ visit, party: { party, name, proposedName } }: Pr
   const { proposed: words } = visit.words.parties;
   const isAsked = actsAsSteward(visit) && proposedName.by !== visit.viewer.person;
   return (
-    <section class={isAsked ? 'yours' : undefined}>
-      <h2>{words.title(name, proposedName.name)}</h2>
+    <Section class={isAsked ? 'yours' : undefined} title={words.title(name, proposedName.name)}>
       <p>{words.why(visit.name(proposedName.by))}</p>
       {actsAsSteward(visit) && (
         <PostForm action={`/parties/${party}/name`}>
@@ -34,7 +35,7 @@ export function ProposedName({ visit, party: { party, name, proposedName } }: Pr
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -45,19 +46,20 @@ export function Affiliates({ visit, party }: Props) {
     isSteward && party.kind !== 'facility' && isActiveParty(party) && possibleAffiliates(visit, party).length > 0;
   if (party.affiliates.length === 0 && !mayDeclare) return null;
   return (
-    <section>
-      <h2>{words.affiliates}</h2>
+    <Section title={words.affiliates}>
       <p>{party.affiliates.length === 0 ? words.noAffiliates : words.together}</p>
       <ul class="news">
         {party.affiliates.map((affiliate) => (
           <li>
             <a href={visit.to(`/parties/${affiliate}`)}>{visit.name(affiliate)}</a>
             {isSteward && (
-              <PostForm action={`/parties/${party.party}/affiliates/${affiliate}/end`}>
-                <button class="as-link" aria-label={words.removeOf(visit.name(affiliate))}>
-                  {words.remove}
-                </button>
-              </PostForm>
+              <ActionButton
+                action={`/parties/${party.party}/affiliates/${affiliate}/end`}
+                variant="link"
+                aria-label={words.removeOf(visit.name(affiliate))}
+              >
+                {words.remove}
+              </ActionButton>
             )}
           </li>
         ))}
@@ -67,7 +69,7 @@ export function Affiliates({ visit, party }: Props) {
           <a href={`/parties/${party.party}/affiliates`}>{words.declare.title}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -85,8 +87,7 @@ export function PartyChangeLinks({ visit, party, mayRetire }: Props & { readonly
     [mayRetire, `/parties/${id}/retirement`, words.mistake],
   ] as const;
   return (
-    <section>
-      <h2>{words.changes}</h2>
+    <Section title={words.changes}>
       <ul class="news">
         {links
           .filter(([isOffered]) => isOffered)
@@ -97,6 +98,6 @@ export function PartyChangeLinks({ visit, party, mayRetire }: Props & { readonly
           ))}
       </ul>
       {!mayCorrect && <p class="soft">{words.askToCorrect}</p>}
-    </section>
+    </Section>
   );
 }

@@ -3,10 +3,12 @@ import type { VNode } from 'preact';
 import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
 import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
 import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { currentRepresentativesOf, termEndsFrom, DEFAULT_TERM_INDEX } from './parties.ts';
 import { Affiliates, PartyChangeLinks, ProposedName } from './party-changes.page.tsx';
@@ -124,8 +126,7 @@ function RepresentativesSection({
       <b>{visit.name(person)}</b>
     );
   return (
-    <section>
-      <h2>{words.whoActs}</h2>
+    <Section title={words.whoActs}>
       {acting.length === 0 && <p>{party.kind === 'facility' ? words.nobodyRuns : words.nobodyAsks}</p>}
       {acting.length > 0 && (
         <ul class="news">
@@ -134,11 +135,13 @@ function RepresentativesSection({
               {named(person)}
               <span>{words.mayDo(scope, say.end.day(until))}</span>
               {mayAct && (
-                <PostForm action={`/parties/${party.party}/representatives/${person}/end`}>
-                  <button class="as-link" aria-label={words.endOf(visit.name(person))}>
-                    {words.end}
-                  </button>
-                </PostForm>
+                <ActionButton
+                  action={`/parties/${party.party}/representatives/${person}/end`}
+                  variant="link"
+                  aria-label={words.endOf(visit.name(person))}
+                >
+                  {words.end}
+                </ActionButton>
               )}
             </li>
           ))}
@@ -154,7 +157,7 @@ function RepresentativesSection({
           </details>
         ))}
       <OpenInvitations visit={visit} invitations={invitations} />
-    </section>
+    </Section>
   );
 }
 
@@ -169,8 +172,7 @@ function HoldingsSection({
 }) {
   const { parties: words } = visit.words;
   return (
-    <section>
-      <h2>{words.holds}</h2>
+    <Section title={words.holds}>
       {holds === undefined ? (
         <p>{words.holdsNothing}</p>
       ) : (
@@ -183,7 +185,7 @@ function HoldingsSection({
           </p>
         </>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -201,8 +203,7 @@ function RequestsSection({
     say,
   } = visit;
   return (
-    <section>
-      <h2>{words.asked}</h2>
+    <Section title={words.asked}>
       {requests.length === 0 && <p>{refused ? words.askedRefused : words.askedNothing}</p>}
       <ul class="news">
         {requests.map((row) => (
@@ -222,7 +223,7 @@ function RequestsSection({
       <p>
         <a href={visit.to(summaryPath(party))}>{visit.words.siphoning.fromParty}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 

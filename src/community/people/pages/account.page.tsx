@@ -1,4 +1,5 @@
 // Pages for external accounts: signing in, an account that the community does not know, and having signed out.
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
@@ -27,9 +28,9 @@ export function AccountSignInPage({
       <p class="big">{visit.community ? account.how(issuer) : account.beforeFounding}</p>
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
-        <a class="btn wide" href={issuerSignInPath(to)}>
+        <ButtonLink wide href={issuerSignInPath(to)}>
           {account.with(issuer)}
-        </a>
+        </ButtonLink>
       </p>
       {visit.community && isPosted && (
         <details open={visit.refused?.typed.has('address')}>
@@ -63,9 +64,9 @@ export function UnknownAccountPage({ visit, issuer }: AccountProps) {
       <h2>{account.isIn}</h2>
       <p>{account.askSteward}</p>
       <p>
-        <a class="btn line" href={`${issuerSignInPath('/')}&another`}>
+        <ButtonLink variant="secondary" href={`${issuerSignInPath('/')}&another`}>
           {account.another}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );
@@ -82,9 +83,9 @@ export function SignedOutPage({ visit, issuer, url }: AccountProps & { readonly 
       <p class="big">{account.stillThere(issuer)}</p>
       {url !== undefined && (
         <p>
-          <a class="btn line" href={url}>
+          <ButtonLink variant="secondary" href={url}>
             {account.outThere(issuer)}
-          </a>
+          </ButtonLink>
         </p>
       )}
       <p>

@@ -1,6 +1,7 @@
 // An invitation as its issuer sees it: a link for one person, or a poster to hang up.
 import type { InvitationShown } from '#community';
-import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -8,9 +9,9 @@ import { LinkAsText, ShareableLink, LocalOnlyWarning } from './link.tsx';
 
 function RevokeInvitationForm({ visit, invitation }: { readonly visit: Visit; readonly invitation: string }) {
   return (
-    <PostForm action={`/invitations/${invitation}/revocation`}>
-      <button class="as-link">{visit.words.joining.invitation.revoke}</button>
-    </PostForm>
+    <ActionButton action={`/invitations/${invitation}/revocation`} variant="link">
+      {visit.words.joining.invitation.revoke}
+    </ActionButton>
   );
 }
 

@@ -1,4 +1,5 @@
 // The page for accepting an invitation: who invites, to which community, the charter's text, and one button.
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -58,9 +59,9 @@ export function AlreadyJoinedPage({ visit, name }: { readonly visit: Visit; read
       <p class="big">{join.forAnother}</p>
       <p>{join.orHere}</p>
       <p>
-        <a class="btn line" href={visit.community?.status === 'forming' ? '/founding' : '/members'}>
+        <ButtonLink variant="secondary" href={visit.community?.status === 'forming' ? '/founding' : '/members'}>
           {join.back}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );
@@ -141,9 +142,9 @@ export function SignInWithAccountFirst({
   return (
     <div class={look}>
       <p>{why}</p>
-      <a class="btn wide" href={issuerSignInPath(to)} data-leaves="">
+      <ButtonLink wide href={issuerSignInPath(to)} data-leaves="">
         {account.with(issuer)}
-      </a>
+      </ButtonLink>
     </div>
   );
 }

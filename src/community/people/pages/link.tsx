@@ -1,4 +1,5 @@
 // Shares a link: as a QR code for somebody nearby, and as text for somebody who is not.
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isLocalOrigin } from './shareable-origin.ts';
@@ -46,14 +47,14 @@ export function ShareableLink({ visit, url, label, subject, how }: LinkProps) {
       {how !== undefined && <p>{how}</p>}
       <Qr text={url} label={label} />
       {subject !== undefined && (
-        <a
-          class="btn wide"
+        <ButtonLink
+          wide
           href={`mailto:?subject=${encodeURIComponent(subject)}&body=${encodeURIComponent(url)}`}
           data-share={url}
           data-copied={link.copied}
         >
           {link.send}
-        </a>
+        </ButtonLink>
       )}
       <LinkAsText visit={visit} url={url} />
     </div>

@@ -1,6 +1,8 @@
 // Pages for members who have lost all their devices: stewards confirm who they are, and the new device makes its claim.
 import { availableRelinkingActions, type RelinkingShown } from '#community';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from './device-number.ts';
 import { SignInWithAccountFirst } from './joining.page.tsx';
@@ -23,10 +25,9 @@ function ConfirmIdentityForm({
       <p>{claimedBy.length > 1 ? words.compareSeveral : words.compare}</p>
       <div class="acts">
         {claimedBy.map((identity) => (
-          <PostForm action={`/persons/${person}/relinking/confirmation`}>
-            <input type="hidden" name="identity" value={identity} />
-            <button class="btn">{words.confirm(deviceNumberOf(identity))}</button>
-          </PostForm>
+          <ActionButton action={`/persons/${person}/relinking/confirmation`} values={{ identity }}>
+            {words.confirm(deviceNumberOf(identity))}
+          </ActionButton>
         ))}
       </div>
     </>
@@ -48,8 +49,7 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
   const name = visit.name(person);
   const isAsked = possible.confirm && !isPast;
   return (
-    <section class={isAsked ? 'yours' : undefined}>
-      <h2>{name}</h2>
+    <Section class={isAsked ? 'yours' : undefined} title={name}>
       {effectiveAt === null ? (
         <p>{words.moved(visit.name(movedBy), name)}</p>
       ) : (
@@ -69,13 +69,11 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
         </p>
       )}
       {possible.stop && !isPast && (
-        <PostForm action={`/persons/${person}/relinking/end`}>
-          <button class="as-link" aria-label={words.stopFor(name)}>
-            {words.stop}
-          </button>
-        </PostForm>
+        <ActionButton action={`/persons/${person}/relinking/end`} variant="link" aria-label={words.stopFor(name)}>
+          {words.stop}
+        </ActionButton>
       )}
-    </section>
+    </Section>
   );
 }
 

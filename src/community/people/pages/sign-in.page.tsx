@@ -1,4 +1,5 @@
 import type { SignInLink } from '#community';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm, Field } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { returnToQuery, safeRedirectPath } from './account.ts';
@@ -80,9 +81,9 @@ export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; reado
         </h1>
         <p class="big">{signIn.another}</p>
         <p>
-          <a class="btn line" href="/sign-in">
+          <ButtonLink variant="secondary" href="/sign-in">
             {signIn.title}
-          </a>
+          </ButtonLink>
         </p>
       </div>
     );
@@ -95,9 +96,9 @@ export function SignInByLinkPage({ visit, link }: { readonly visit: Visit; reado
       <ErrorSummary visit={visit} labels={{ code: signIn.code }} />
       {isOver && (
         <p>
-          <a class="btn line" href={`/sign-in${returnToQuery(visit.query['to'])}`}>
+          <ButtonLink variant="secondary" href={`/sign-in${returnToQuery(visit.query['to'])}`}>
             {signIn.getAnother}
-          </a>
+          </ButtonLink>
         </p>
       )}
       {!isOver && (

@@ -1,7 +1,11 @@
 // Shows what a register would change: who is new, renamed or missing, and the new quorum.
 import type { ImportEffect, ImportShown } from '#community';
 import type { ImportResult, AffectedPerson } from '../../routes/index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CarriedRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
 
@@ -67,16 +71,14 @@ function Names({
   return (
     <>
       {names.missing.length > 0 && (
-        <section>
-          <h2>{register.missing(say.number(counts.missing))}</h2>
+        <Section title={register.missing(say.number(counts.missing))}>
           <p>{register.missingHow}</p>
           <NameList visit={visit} names={names.missing} />
           <MoreNamesNote visit={visit} all={counts.missing} here={names.missing.length} />
-        </section>
+        </Section>
       )}
       {names.renamed.length > 0 && (
-        <section>
-          <h2>{register.renamed(say.number(counts.renamed))}</h2>
+        <Section title={register.renamed(say.number(counts.renamed))}>
           <ul class="news">
             {names.renamed.map(({ from, to }) => {
               const [before, now] = register.becomes(from, to);
@@ -88,20 +90,18 @@ function Names({
             })}
           </ul>
           <MoreNamesNote visit={visit} all={counts.renamed} here={names.renamed.length} />
-        </section>
+        </Section>
       )}
       {names.new.length > 0 && (
-        <section>
-          <h2>{register.new(say.number(counts.persons))}</h2>
+        <Section title={register.new(say.number(counts.persons))}>
           <NameList visit={visit} names={names.new} />
           <MoreNamesNote visit={visit} all={counts.persons} here={names.new.length} />
-        </section>
+        </Section>
       )}
       {numbers.length > 0 && (
-        <section>
-          <h2>{register.numbers(say.number(numbers.length))}</h2>
+        <Section title={register.numbers(say.number(numbers.length))}>
           <NameList visit={visit} names={numbers} />
-        </section>
+        </Section>
       )}
     </>
   );
@@ -122,8 +122,7 @@ function QuorumEffect({
   } = visit;
   const online = people.member.count({ status: 'member', onPaper: false });
   return (
-    <section>
-      <h2>{register.votes}</h2>
+    <Section title={register.votes}>
       <table class="sheet">
         <thead>
           <tr>
@@ -150,7 +149,7 @@ function QuorumEffect({
         </tbody>
       </table>
       {online < quorum.afterwards && <p class="apart">{register.tooFewOnline(say.number(online), online)}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -165,11 +164,10 @@ function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & 
   } = visit;
   if (former.length === 0) return null;
   return (
-    <section>
-      <h2>{register.former(say.number(former.length))}</h2>
+    <Section title={register.former(say.number(former.length))}>
       <p>{register.formerHow}</p>
       <NameList visit={visit} names={former.map(({ name }) => name)} />
-    </section>
+    </Section>
   );
 }
 
@@ -189,9 +187,9 @@ export function NoChangesPage(looked: UploadState, { former = [] }: Partial<Pick
       )}
       <ColumnSummaryForm {...looked} />
       <p>
-        <a class="btn line" href="/register">
+        <ButtonLink variant="secondary" href="/register">
           {register.otherFile}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );
@@ -270,9 +268,9 @@ function ImportDecision({ visit, seen: { shown, wanting } }: { readonly visit: V
       )}
       {shown.entersAt === null && isOwn && bringer !== visit.viewer.person && <p>{register.done}</p>}
       {shown.entersAt === null && !isOwn && (
-        <PostForm action={`${to}/confirmation`}>
-          <button class="btn wide">{register.confirm}</button>
-        </PostForm>
+        <ActionButton action={`${to}/confirmation`} wide>
+          {register.confirm}
+        </ActionButton>
       )}
       <details open={visit.refused !== undefined}>
         <summary>{bringer === visit.viewer.person ? register.takeBack : register.reject}</summary>
@@ -309,11 +307,13 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
       <div class="two">
         <div>
           <Names visit={visit} names={groupNamesByChange(rows)} counts={shown} />
-          {next !== null && (
-            <p>
-              <a href={visit.to(`/register/imports/${shown.import}/persons?part=${next}`)}>{register.next}</a>
-            </p>
-          )}
+          <Pager
+            visit={visit}
+            next={next}
+            path={`/register/imports/${shown.import}/persons`}
+            param="part"
+            label={register.next}
+          />
         </div>
         <div>
           {!isPast && <ImportDecision visit={visit} seen={seen} />}
@@ -335,9 +335,9 @@ export function ImportOver({ visit }: { readonly visit: Visit }) {
       </h1>
       <p class="big">{register.overWhy}</p>
       <p>
-        <a class="btn line" href="/register/letters">
+        <ButtonLink variant="secondary" href="/register/letters">
           {register.letters.title}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );

@@ -1,4 +1,6 @@
 // Pages for a member with a letter: they enter its code, then get a short number to show a steward.
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
 import { SignInWithAccountFirst } from '../../people/pages/joining.page.tsx';
@@ -45,9 +47,9 @@ function WrongPersonNote({ visit }: { readonly visit: Visit }) {
     <details class="lead">
       <summary>{claim.notYours}</summary>
       <p>{claim.forAnother}</p>
-      <PostForm action="/sign-out">
-        <button class="as-link">{mine.signOut}</button>
-      </PostForm>
+      <ActionButton action="/sign-out" variant="link">
+        {mine.signOut}
+      </ActionButton>
     </details>
   );
 }
@@ -74,9 +76,9 @@ export function AwaitingRecognitionPage({
       </section>
       <p>{claim.why}</p>
       <p>
-        <a class="btn line" href="/letter">
+        <ButtonLink variant="secondary" href="/letter">
           {claim.look}
-        </a>
+        </ButtonLink>
       </p>
       <WrongPersonNote visit={visit} />
     </div>
@@ -96,12 +98,10 @@ export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
       </h1>
       <p class="big">{claim.canVote}</p>
       <p class="acts">
-        <a class="btn" href="/">
-          {refused.toToday}
-        </a>
-        <a class="btn line" href="/my-page">
+        <ButtonLink href="/">{refused.toToday}</ButtonLink>
+        <ButtonLink variant="secondary" href="/my-page">
           {claim.addAddress}
-        </a>
+        </ButtonLink>
       </p>
       <WrongPersonNote visit={visit} />
     </div>

@@ -4,6 +4,7 @@ import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { WORDS } from '#web/words';
 import type { LetterMade, Letters } from './letters.ts';
@@ -43,16 +44,14 @@ export function LettersPage({
         </PostForm>
       )}
       {letters.claimed > 0 && (
-        <section>
-          <h2>{words.claimed(say.number(letters.claimed), letters.claimed)}</h2>
+        <Section title={words.claimed(say.number(letters.claimed), letters.claimed)}>
           <p>
             <a href="/relinkings">{words.confirmThem}</a>
           </p>
-        </section>
+        </Section>
       )}
       {letters.own.length > 0 && (
-        <section>
-          <h2>{words.made(say.number(letters.own.length), letters.own.length)}</h2>
+        <Section title={words.made(say.number(letters.own.length), letters.own.length)}>
           <form action="/register/letters">
             <input type="hidden" name="since" value="0" />
             <div class="field">
@@ -63,7 +62,7 @@ export function LettersPage({
               <button class="btn line">{words.again}</button>
             </div>
           </form>
-        </section>
+        </Section>
       )}
       {letters.others > 0 && <p class="soft">{words.byOthers(say.number(letters.others), letters.others)}</p>}
     </div>

@@ -1,5 +1,6 @@
 // The page on which a steward confirms the identity of people who have answered a letter.
 import type { RelinkingShown } from '#community';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { deviceNumberOf } from '../../people/pages/device-number.ts';
@@ -20,9 +21,9 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
           <button class="btn wide">{recognise.confirm(visit.name(person))}</button>
         </PostForm>
       ))}
-      <PostForm action={`/persons/${person}/relinking/end`}>
-        <button class="as-link">{recognise.wrong}</button>
-      </PostForm>
+      <ActionButton action={`/persons/${person}/relinking/end`} variant="link">
+        {recognise.wrong}
+      </ActionButton>
     </li>
   );
 }

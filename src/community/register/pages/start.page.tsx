@@ -3,6 +3,7 @@ import type { RowFault } from '#community';
 import { REGISTER_UPLOAD } from '../../routes/index.ts';
 import type { ColumnReport } from '../../sheets/index.ts';
 import { defined } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { CarriedColumns, ColumnMappingSummary, TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -209,9 +210,7 @@ export function SavedPage({ visit }: { readonly visit: Visit }) {
       </h1>
       <p class="big">{register.savedHow}</p>
       <p>
-        <a class="btn" href="/register">
-          {register.toSaved}
-        </a>
+        <ButtonLink href="/register">{register.toSaved}</ButtonLink>
       </p>
     </div>
   );

@@ -1,9 +1,11 @@
 // A container's page: what is inside, what its holder can do with it, and its label.
 import type { LotRow } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Qr } from '#web/kit/qr.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { possibleDestinations, visiblePlaces } from '../../heaps/pages/possible-changes.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { describeMaterialAmount, partyAsObject } from '../../lots/pages/naming.ts';
@@ -36,8 +38,7 @@ function Contents(seen: ContainerPageProps) {
     </PostForm>
   );
   return (
-    <section>
-      <h2>{words.inside}</h2>
+    <Section title={words.inside}>
       <ul class="news pieces packed-lots">
         {lots.map((lot) => (
           <li>
@@ -53,13 +54,11 @@ function Contents(seen: ContainerPageProps) {
       </ul>
       {canChangeContainer(seen) && (
         <div class="acts">
-          <a class="btn" href={`/containers/${row.key}/packings/new`}>
-            {words.add}
-          </a>
+          <ButtonLink href={`/containers/${row.key}/packings/new`}>{words.add}</ButtonLink>
           {lots.length > 1 && unpack(lots, words.unpackAll)}
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -70,15 +69,14 @@ function MoveForm({ visit, tables, row, lots: [lot] }: ContainerPageProps) {
     : visiblePlaces(visit, tables).filter(({ key }) => key !== row.place);
   const places = reachable.map(({ key, name }) => [key, name] as const);
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <PostForm action={`/containers/${row.key}/moves`}>
         <PlaceField visit={visit} label={words.to} options={places} />
         <div class="acts">
           <button class="btn line">{words.act}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -86,8 +84,7 @@ function MoveForm({ visit, tables, row, lots: [lot] }: ContainerPageProps) {
 function Label({ visit: { words, community }, row, address }: ContainerPageProps) {
   const { label } = words.materials;
   return (
-    <section class="print">
-      <h2>{label.title}</h2>
+    <Section class="print" title={label.title}>
       <div class="label">
         <Qr text={address} label={label.code} isLasting />
         <p>
@@ -96,7 +93,7 @@ function Label({ visit: { words, community }, row, address }: ContainerPageProps
         </p>
       </div>
       <p class="soft">{label.print}</p>
-    </section>
+    </Section>
   );
 }
 

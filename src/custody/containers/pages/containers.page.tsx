@@ -1,6 +1,8 @@
 // The list of containers, and the link from a packed lot to its container.
 import type { ContainerRow } from '../index.ts';
 import { viewerActsFor } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
@@ -21,9 +23,7 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
       </h1>
       {!visit.isPast && (
         <p class="acts">
-          <a class="btn" href="/containers/new">
-            {words.pack.title}
-          </a>
+          <ButtonLink href="/containers/new">{words.pack.title}</ButtonLink>
         </p>
       )}
       <section class="deed">
@@ -36,11 +36,7 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
             </li>
           ))}
         </ul>
-        {next !== undefined && (
-          <p>
-            <a href={visit.to(`/containers?cursor=${encodeURIComponent(next)}`)}>{words.older}</a>
-          </p>
-        )}
+        <Pager visit={visit} next={next} path="/containers" label={words.older} />
       </section>
     </>
   );

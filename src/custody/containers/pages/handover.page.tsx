@@ -1,7 +1,9 @@
 // Offering a container, and answering the offer.
 import type { ContainerRow } from '../index.ts';
 import { viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { partyRelativeToReader, partyAsObject } from '../../lots/pages/naming.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
@@ -31,8 +33,10 @@ export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
   const answers = !visit.isPast && viewerActsFor(visit, offer.to, 'transfers');
   const places = answers ? placeOptions(visit, tables, offer.to) : [];
   return (
-    <section class={answers ? 'yours deed' : 'deed'}>
-      <h2>{answers ? answer.title(partyRelativeToReader(visit, offer.to)) : offered.title}</h2>
+    <Section
+      class={answers ? 'yours deed' : 'deed'}
+      title={answers ? answer.title(partyRelativeToReader(visit, offer.to)) : offered.title}
+    >
       <p>
         {offered.text(
           visit.name(offer.offeredBy),
@@ -55,17 +59,17 @@ export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
           </button>
         )}
         {answers && (
-          <PostForm action={`${path}/refusal`} onBehalfOf={onBehalfOf(visit, offer.to)}>
-            <button class="btn line">{answer.decline}</button>
-          </PostForm>
+          <ActionButton action={`${path}/refusal`} onBehalfOf={onBehalfOf(visit, offer.to)} variant="secondary">
+            {answer.decline}
+          </ActionButton>
         )}
         {holds && (
-          <PostForm action={`${path}/withdrawal`}>
-            <button class="btn line">{offered.withdraw}</button>
-          </PostForm>
+          <ActionButton action={`${path}/withdrawal`} variant="secondary">
+            {offered.withdraw}
+          </ActionButton>
         )}
       </div>
-    </section>
+    </Section>
   );
 }
 
@@ -81,8 +85,7 @@ export function HandOver({ visit, row, lots, recipients }: Handover) {
     ['ownership-and-custody', containers.ownership],
   ] as const;
   return (
-    <section id="hand-over">
-      <h2>{words.title}</h2>
+    <Section id="hand-over" title={words.title}>
       {recipients.areMany && (
         <form class="seek" action={`/containers/${row.key}#hand-over`}>
           <Field visit={visit} name="member" label={words.name} value={visit.query['member']} />
@@ -114,6 +117,6 @@ export function HandOver({ visit, row, lots, recipients }: Handover) {
           <button class="btn">{containers.offer}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,6 @@
 // One correction: what it changes, who signed it, and what the reader has to do.
 import { possibleConfirmersOf, type CorrectionRow } from '../index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -16,9 +17,9 @@ function AnswerCorrectionForm({ visit, row }: Props) {
   const words = visit.words.custody.corrections;
   const because = row.because && words.because[row.because];
   const drop = (label: string) => (
-    <PostForm action={`/corrections/${row.key}/refusal`}>
-      <button class="btn line">{label}</button>
-    </PostForm>
+    <ActionButton action={`/corrections/${row.key}/refusal`} variant="secondary">
+      {label}
+    </ActionButton>
   );
   if (mayConfirmCorrection(visit, row)) {
     return (
@@ -26,9 +27,7 @@ function AnswerCorrectionForm({ visit, row }: Props) {
         <h2>{words.isItRight}</h2>
         <p>{because}</p>
         <div class="acts">
-          <PostForm action={`/corrections/${row.key}/confirmation`}>
-            <button class="btn">{words.confirm}</button>
-          </PostForm>
+          <ActionButton action={`/corrections/${row.key}/confirmation`}>{words.confirm}</ActionButton>
           {drop(words.decline)}
         </div>
       </div>

@@ -2,6 +2,8 @@
 import type { CorrectionRow, EntryRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryName, entryPath, lotName, summariseCorrection, type CorrectionPageProps } from './corrections.ts';
 
@@ -34,8 +36,7 @@ export function WaitingCorrections({ rows, ...shown }: Corrections) {
 export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
   const made = rows.filter(({ state }) => state === 'made');
   return made.length === 0 ? undefined : (
-    <section>
-      <h2>{visit.words.custody.corrections.title}</h2>
+    <Section title={visit.words.custody.corrections.title}>
       <ul class="news corrections">
         {made.map((row) => (
           <li>
@@ -47,7 +48,7 @@ export function CorrectionsOfLot({ rows, visit, custody }: Corrections) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -59,7 +60,6 @@ export function EntriesPage({
 }: CorrectionPageProps & { readonly lot: string; readonly page: Page<EntryRow> }) {
   const {
     custody: { corrections: words },
-    readable,
   } = visit.words;
   return (
     <div class="slim corrections">
@@ -80,11 +80,7 @@ export function EntriesPage({
           </li>
         ))}
       </ul>
-      {next !== undefined && (
-        <p class="foot">
-          <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{readable.next}</a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} class="foot" />
     </div>
   );
 }

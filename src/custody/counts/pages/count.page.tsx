@@ -1,10 +1,12 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
 import type { Count, CountLine, Outcome } from '../index.ts';
 import type { CustodyTables } from '#custody';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { ErrorSummary } from '#web/kit/form.tsx';
 import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
 import { quantityOf } from '#kernel';
@@ -97,14 +99,10 @@ function Difference(props: CountLineProps) {
       </p>
       {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
         <div class="acts">
-          {confirms && (
-            <PostForm action={`${path}/confirmation`}>
-              <button class="btn">{words.confirm}</button>
-            </PostForm>
-          )}
-          <PostForm action={`${path}/dismissal`}>
-            <button class="btn line">{words.dismiss}</button>
-          </PostForm>
+          {confirms && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
+          <ActionButton action={`${path}/dismissal`} variant="secondary">
+            {words.dismiss}
+          </ActionButton>
         </div>
       )}
     </section>
@@ -140,8 +138,7 @@ export function CountPage(seen: CountPageProps) {
             <Difference {...seen} line={line} />
           ))}
         {matching.length > 0 && (
-          <section>
-            <h2>{words.outcomes.agrees}</h2>
+          <Section title={words.outcomes.agrees}>
             <ul class="news pieces">
               {matching.map((line) => (
                 <li>
@@ -153,7 +150,7 @@ export function CountPage(seen: CountPageProps) {
                 </li>
               ))}
             </ul>
-          </section>
+          </Section>
         )}
       </div>
       <p class="foot">

@@ -1,7 +1,9 @@
 // The form that starts a stock count, and the list of earlier counts.
 import type { CountRow } from '../index.ts';
 import { Field, Select } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Counts {
@@ -14,8 +16,7 @@ interface Counts {
 function StartCountForm({ visit, places }: Pick<Counts, 'visit' | 'places'>) {
   const { start: words } = visit.words.custody.counts;
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       {places.length === 0 ? (
         <p>
           <a href="/places">{words.noPlace}</a>
@@ -29,7 +30,7 @@ function StartCountForm({ visit, places }: Pick<Counts, 'visit' | 'places'>) {
           </div>
         </form>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -42,8 +43,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
       </h1>
       <div class="two">
         {!visit.isPast && <StartCountForm visit={visit} places={places} />}
-        <section>
-          <h2>{words.all}</h2>
+        <Section title={words.all}>
           {rows.length === 0 && <p>{words.none}</p>}
           <ul class="news">
             {rows.map(({ key, location, countedBy, occurredAt, waiting }) => (
@@ -54,12 +54,8 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
               </li>
             ))}
           </ul>
-          {next !== undefined && (
-            <p>
-              <a href={visit.to(`/counts?cursor=${encodeURIComponent(next)}`)}>{words.older}</a>
-            </p>
-          )}
-        </section>
+          <Pager visit={visit} next={next} path="/counts" label={words.older} />
+        </Section>
       </div>
     </>
   );

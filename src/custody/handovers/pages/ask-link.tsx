@@ -1,5 +1,6 @@
 // The link to the request form, for readers who can use it.
 import { partiesViewerRequestsFor } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export const mayRequestMaterial = (visit: Visit): boolean =>
@@ -8,8 +9,6 @@ export const mayRequestMaterial = (visit: Visit): boolean =>
 export const RequestMaterialLink = ({ visit }: { readonly visit: Visit }) =>
   mayRequestMaterial(visit) ? (
     <p class="acts">
-      <a class="btn" href="/requests/new">
-        {visit.words.custody.handovers.asking.title}
-      </a>
+      <ButtonLink href="/requests/new">{visit.words.custody.handovers.asking.title}</ButtonLink>
     </p>
   ) : null;

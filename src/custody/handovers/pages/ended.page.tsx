@@ -1,5 +1,6 @@
 // Lists a lot's offers that were declined, withdrawn or expired.
 import { listTransfers, type CustodyTables, type LotRow } from '#custody';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -16,9 +17,8 @@ export function renderEndedOffers(visit: Visit, { key: lot }: LotRow, tables: Cu
         : [],
   );
   return steps.length === 0 ? undefined : (
-    <section>
-      <h2>{ended.title}</h2>
+    <Section title={ended.title}>
       <Steps visit={visit} steps={steps.toReversed()} />
-    </section>
+    </Section>
   );
 }

@@ -5,9 +5,11 @@ import { viewerActsFor, type TransferRow } from '#custody';
 import { isLate } from '../../ledger/index.ts';
 import type { EvidenceRow } from '#defence/defence-log';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Attachment } from '#web/kit/file.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -58,8 +60,7 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPage
     },
   } = visit.words;
   return reason === null && photos.length === 0 ? null : (
-    <section>
-      <h2>{words.wrong}</h2>
+    <Section title={words.wrong}>
       {reason !== null && <UserText class="big">{materials.quoted(reason)}</UserText>}
       <EvidenceList visit={visit} files={photos} />
       {refusedLot !== null && (
@@ -67,7 +68,7 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPage
           <a href={visit.to(`/lots/${refusedLot}`)}>{words.refusedLot}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -134,8 +135,7 @@ export function RecordPage(seen: RecordPageProps) {
           <Difference {...seen} />
           <div class="lead">
             <Remarks {...seen} />
-            <section>
-              <h2>{visit.words.materials.request.story}</h2>
+            <Section title={visit.words.materials.request.story}>
               <Steps visit={visit} steps={buildHandoverTimeline(visit, transfer)} />
               {transfer.arrivedAt && transfer.settledAt && isLate(transfer.arrivedAt, transfer.settledAt) && (
                 <BothDates
@@ -143,7 +143,7 @@ export function RecordPage(seen: RecordPageProps) {
                   timing={{ kind: 'late', happenedAt: transfer.arrivedAt, recordedAt: transfer.settledAt }}
                 />
               )}
-            </section>
+            </Section>
             {seen.cases}
             <CaseFileLink visit={visit} kind="handover" id={transfer.key} />
           </div>
@@ -151,9 +151,9 @@ export function RecordPage(seen: RecordPageProps) {
         </>
       )}
       <p>
-        <a class="btn line" href={visit.to(`/lots/${transfer.lot}`)}>
+        <ButtonLink variant="secondary" href={visit.to(`/lots/${transfer.lot}`)}>
           {words.lot}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );

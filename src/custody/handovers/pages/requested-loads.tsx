@@ -3,6 +3,7 @@ import { transferById, type CustodyTables, type LotRow, type RequestRow, type Tr
 import { convert, dimensionOf, isPositive, quantityOf, subtract, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface RequestedLoadsProps {
@@ -88,8 +89,7 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
   const [loads, wanted] = [loadsOf(seen), outstandingQuantity(seen)];
   if (loads.length === 0) return null;
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <ul class="news">
         {loads.map((load) => (
           <li>
@@ -105,6 +105,6 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
           <b>{words.wanted(formatExactQuantity(visit, wanted))}</b>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

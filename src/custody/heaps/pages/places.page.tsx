@@ -4,10 +4,12 @@ import { lotsAt } from '../../counts/index.ts';
 import type { PlaceRow } from '../index.ts';
 import { viewerActsFor, type CustodyTables } from '#custody';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '../../lots/pages/inline-registration.ts';
 import { partyRelativeToReader } from '../../lots/pages/naming.ts';
@@ -36,8 +38,7 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
   const { places } = visit.words.custody.heaps;
   const hosts = placeOwnerOptions(visit);
   return visit.isPast || hosts.length === 0 ? null : (
-    <section id="add">
-      <h2>{places.add}</h2>
+    <Section id="add" title={places.add}>
       <PostForm action="/places">
         <Field visit={visit} name="name" label={places.name} hint={places.nameHint} required autocomplete="off" />
         <Select visit={visit} name="party" label={places.party} options={hosts} />
@@ -45,7 +46,7 @@ function AddPlace({ visit }: { readonly visit: Visit }) {
           <button class="btn">{places.act}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -75,8 +76,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
       </h1>
       <ErrorSummary visit={visit} labels={{ name: places.name, party: places.party }} />
       <div class="two">
-        <section>
-          <h2>{places.title}</h2>
+        <Section title={places.title}>
           {rows.length === 0 && <p class="soft">{places.none}</p>}
           <ul class="news">
             {rows.map(({ key, name, party }) => (
@@ -94,7 +94,7 @@ export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly 
               <a href={visit.to('/network')}>{visit.words.network.onTheMap}</a>
             </p>
           )}
-        </section>
+        </Section>
         <AddPlace visit={visit} />
       </div>
     </>
@@ -122,9 +122,9 @@ export function PlacePage(
       <p class="big">{codes.length === 0 ? places.empty : <Phrase of={stock.heading} />}</p>
       {mayCount && (
         <p class="acts">
-          <a class="btn line" href={`/counts/new?place=${place.key}`}>
+          <ButtonLink variant="secondary" href={`/counts/new?place=${place.key}`}>
             {visit.words.custody.counts.start.act}
-          </a>
+          </ButtonLink>
         </p>
       )}
       <AlarmLinks visit={visit} site={place.key} />

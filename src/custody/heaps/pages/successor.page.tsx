@@ -1,5 +1,6 @@
 // Points from a merged lot to the lot that now holds its material.
 import { lotById, successorOf, type CustodyTables, type LotRow } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { lotName, describeMaterialAmount } from '../../lots/pages/naming.ts';
 
@@ -26,9 +27,7 @@ export function Successor({
         </p>
       )}
       <p class="acts">
-        <a class="btn" href={visit.to(`/lots/${key}`)}>
-          {lotName(visit, key)}
-        </a>
+        <ButtonLink href={visit.to(`/lots/${key}`)}>{lotName(visit, key)}</ButtonLink>
       </p>
     </section>
   );

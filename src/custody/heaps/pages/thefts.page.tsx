@@ -5,6 +5,7 @@ import { isPositive } from '#kernel';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
+import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '../../lots/pages/naming.ts';
 
@@ -54,11 +55,7 @@ export function TheftList({ visit, tables, page: { rows, next } }: TheftsPagePro
           </li>
         ))}
       </ul>
-      {next !== undefined && (
-        <p class="foot">
-          <a href={visit.to(`/thefts?cursor=${encodeURIComponent(next)}`)}>{heaps.older}</a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} path="/thefts" label={heaps.older} class="foot" />
     </>
   );
 }

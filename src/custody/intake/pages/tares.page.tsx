@@ -1,5 +1,6 @@
 // The page of tares: the empty weights of containers and vehicles.
 import type { YardTables } from '../index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { EditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
@@ -20,12 +21,10 @@ export function TaresPage({ visit, yard }: { readonly visit: Visit; readonly yar
         <b>{row.name}</b> {formatExactQuantity(visit, row.mass)}
       </span>
       {mayManageYard(visit) && (
-        <PostForm action={`/tares/${row.key}/removal`}>
-          <button class="as-link">
-            {words.remove}
-            <span class="unseen"> {row.name}</span>
-          </button>
-        </PostForm>
+        <ActionButton action={`/tares/${row.key}/removal`} variant="link">
+          {words.remove}
+          <span class="unseen"> {row.name}</span>
+        </ActionButton>
       )}
     </li>
   ));

@@ -1,6 +1,7 @@
 // The server-rendered yard page. It works without scripts, and embeds the data that the offline app needs.
 import { randomUUID } from 'node:crypto';
 import { defined } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Radios } from '#web/kit/form.tsx';
 import { MaterialPatterns } from '#web/kit/material.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -104,9 +105,7 @@ export function MembersOnly({ visit, title }: { readonly visit: Visit; readonly 
       <p class="big">{viewer.member ? intake.presentOnly : intake.membersOnly}</p>
       {viewer.person === undefined && (
         <p>
-          <a class="btn" href={visit.signInPath}>
-            {frame.signIn}
-          </a>
+          <ButtonLink href={visit.signInPath}>{frame.signIn}</ButtonLink>
         </p>
       )}
     </>

@@ -13,7 +13,7 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
-import { buildHref, materialName, NextPage, paginate, type LedgerProps } from './links.tsx';
+import { buildHref, materialName, LedgerPager, paginate, type LedgerProps } from './links.tsx';
 
 const PAGE_SIZE = 30;
 
@@ -119,7 +119,7 @@ export function BooksPage({ visit, custody, accounts, filter }: Books & { readon
           <Equation visit={visit} custody={custody} accounts={group} />
         ))}
       </div>
-      <NextPage visit={visit} page={page} />
+      <LedgerPager visit={visit} page={page} />
       {accounts.length > 0 && <SpreadsheetLink visit={visit} list="/ledger" filters={['material', 'owner']} />}
     </>
   );

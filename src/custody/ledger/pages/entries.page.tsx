@@ -12,13 +12,14 @@ import {
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRecordedOnBehalf } from '../../sales/pages/recorded-on-behalf.ts';
 import { describeCustodyLink, type Method } from '../../lots/pages/lot.ts';
 import { partyAsObject } from '../../lots/pages/naming.ts';
-import { buildHref, lotName, lotNumber, materialName, NextPage, type LedgerProps } from './links.tsx';
+import { buildHref, lotName, lotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 
 interface EntryProps {
   readonly visit: Visit;
@@ -176,8 +177,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
   const { visit, lot, page } = listing;
   const { movements, trace } = visit.words.custody.ledger;
   return (
-    <section>
-      <h2>{movements.ofLot}</h2>
+    <Section title={movements.ofLot}>
       <Entries {...listing} />
       <p class="foot">
         <a href={visit.to(`/lots/${lot}/trace`)}>{trace.title}</a>
@@ -185,7 +185,7 @@ export function EntriesOfLot(listing: Listing & { readonly lot: string }) {
           {page.next === undefined ? movements.download : movements.all}
         </a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -265,7 +265,7 @@ export function MovementsPage(listing: Listing & { readonly filter: EntryFilter 
           </section>
         </>
       )}
-      <NextPage visit={visit} page={page} />
+      <LedgerPager visit={visit} page={page} />
     </>
   );
 }

@@ -3,7 +3,7 @@ import type { Page } from '#runtime';
 import { Qr } from '#web/kit/qr.tsx';
 import { quantityOf } from '#kernel';
 import { stockListHref, parseLotFilters } from '../../lots/pages/stock.ts';
-import { lotName, lotNumber, materialName, NextPage, type LedgerProps } from './links.tsx';
+import { lotName, lotNumber, materialName, LedgerPager, type LedgerProps } from './links.tsx';
 
 /** Three columns by seven rows on an A4 sheet. */
 export const LABELS_ON_A_SHEET = 21;
@@ -39,7 +39,7 @@ export function LabelsPage({
           </li>
         ))}
       </ul>
-      <NextPage visit={visit} page={page} />
+      <LedgerPager visit={visit} page={page} />
     </>
   );
 }

@@ -11,6 +11,7 @@ import {
 } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
+import { Section } from '#web/kit/section.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatSignedAmount } from './entries.page.tsx';
@@ -45,8 +46,7 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
   const query = new URLSearchParams(defined({ lot: filter.lot, party: filter.party, material: filter.material }));
   return (
     <>
-      <section class="later-entries">
-        <h2>{words.lateEntries.changed}</h2>
+      <Section class="later-entries" title={words.lateEntries.changed}>
         <p>{words.lateEntries.known}</p>
         <ul class="news">
           {rows.slice(0, MAX_SHOWN).map((row) => (
@@ -57,7 +57,7 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
           ))}
         </ul>
         {rows.length > MAX_SHOWN && <a href={`/movements?${query}`}>{words.lateEntries.more}</a>}
-      </section>
+      </Section>
       {page}
     </>
   );

@@ -2,6 +2,7 @@
 import { lotNumberOf, type CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { defined } from '#kernel';
+import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatLotNumber } from '../../lots/pages/naming.ts';
 
@@ -26,14 +27,14 @@ export function paginate<R>({ query }: Visit, rows: readonly R[], size: number):
   return { rows: rows.slice(start, start + size), ...(start + size < rows.length && { next: String(start + size) }) };
 }
 
-export function NextPage({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) {
-  if (page.next === undefined) return null;
-  const href = buildHref(visit, visit.path, { ...visit.query, asOf: undefined, cursor: page.next });
-  return (
-    <p class="foot no-print">
-      <a class="btn line" href={href}>
-        {visit.words.custody.ledger.next}
-      </a>
-    </p>
-  );
-}
+/** Keeps every filter in the address. */
+export const LedgerPager = ({ visit, page }: { readonly visit: Visit; readonly page: Page<unknown> }) => (
+  <Pager
+    visit={visit}
+    next={page.next}
+    query={visit.query}
+    label={visit.words.custody.ledger.next}
+    class="foot no-print"
+    button
+  />
+);

@@ -4,9 +4,10 @@ import { maySeeBooksOf, type Trace, type TraceEnd, type TraceStep } from '../ind
 import type { Quantity } from '#kernel';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence } from '../../lots/pages/naming.ts';
-import { buildHref, lotName, lotNumber, NextPage, paginate, type LedgerProps } from './links.tsx';
+import { buildHref, lotName, lotNumber, LedgerPager, paginate, type LedgerProps } from './links.tsx';
 import {
   farEnd,
   largestFirst,
@@ -160,8 +161,7 @@ function Overview({ side }: WithSide) {
   const [ends, { steps }] = [sumTraceEnds(trace[direction].ends), trace[direction]];
   const fork = buildOutline(trace.lot, steps, direction);
   return (
-    <section>
-      <h2>{words[direction]}</h2>
+    <Section title={words[direction]}>
       {ends.length === 0 ? (
         <p>{words.nothing}</p>
       ) : (
@@ -173,7 +173,7 @@ function Overview({ side }: WithSide) {
           <Branches side={side} lot={trace.lot} fork={fork} />
         </>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -182,7 +182,7 @@ function AllEnds({ side }: WithSide) {
   return (
     <>
       <Ends side={side} ends={page.rows} />
-      <NextPage visit={side.visit} page={page} />
+      <LedgerPager visit={side.visit} page={page} />
     </>
   );
 }
@@ -213,7 +213,7 @@ function AllSteps({ side }: WithSide) {
           </ul>
         </>
       ))}
-      <NextPage visit={visit} page={page} />
+      <LedgerPager visit={visit} page={page} />
     </>
   );
 }
@@ -222,13 +222,12 @@ function FullList({ side }: WithSide) {
   const { visit, direction } = side;
   const words = visit.words.custody.ledger.trace;
   return (
-    <section>
-      <h2>{words[direction]}</h2>
+    <Section title={words[direction]}>
       <p class="foot">
         <a href={visit.to(visit.path)}>{words.back}</a>
       </p>
       {visit.query['steps'] === undefined ? <AllEnds side={side} /> : <AllSteps side={side} />}
-    </section>
+    </Section>
   );
 }
 

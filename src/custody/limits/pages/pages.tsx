@@ -7,6 +7,7 @@ import { notFound } from '#http';
 import { isUuid, maySee } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { CustodyPages } from '../../lots/pages/custody-pages.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
@@ -71,10 +72,9 @@ export const reportsPages: CustodyPages = {
     if (duties.length === 0) return {};
     return {
       section: (
-        <section>
-          <h2>{visit.words.custody.reports.dueTitle}</h2>
+        <Section title={visit.words.custody.reports.dueTitle}>
           <DueReports visit={visit} governance={governance} duties={duties} />
-        </section>
+        </Section>
       ),
     };
   },

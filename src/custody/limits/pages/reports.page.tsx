@@ -3,9 +3,11 @@ import { accountsView, dutiesOf, listFiledReports, type DutyRow, type ReportRow 
 import { protocolStatusView, type GovernanceTables } from '#governance';
 import { maySee } from '#kernel';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
-import { NextPage } from '../../ledger/pages/links.tsx';
+import { LedgerPager } from '../../ledger/pages/links.tsx';
 import { filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
 
 interface ReportsPageProps {
@@ -25,9 +27,7 @@ export function DueReports({ visit, governance, duties }: ReportsPageProps & { r
           </span>
           {mayFileReport(visit, duty.party) ? (
             <p class="acts">
-              <a class="btn" href={filingPath(duty)}>
-                {words.form.title}
-              </a>
+              <ButtonLink href={filingPath(duty)}>{words.form.title}</ButtonLink>
             </p>
           ) : (
             !visit.isPast && <span>{words.whoFiles}</span>
@@ -69,15 +69,13 @@ export function ReportsPage({
       </h1>
       <p class="quote">{words.lead}</p>
       <div class="two">
-        <section>
-          <h2>{words.dueTitle}</h2>
+        <Section title={words.dueTitle}>
           {duties.length === 0 ? <p>{words.noneDue}</p> : <DueReports {...seen} duties={duties} />}
-        </section>
-        <section>
-          <h2>{words.filedTitle}</h2>
+        </Section>
+        <Section title={words.filedTitle}>
           {filed.rows.length === 0 ? <p>{words.noneFiled}</p> : <FiledReports {...seen} rows={filed.rows} />}
-          <NextPage visit={visit} page={filed} />
-        </section>
+          <LedgerPager visit={visit} page={filed} />
+        </Section>
       </div>
     </>
   );
@@ -93,14 +91,13 @@ export async function renderPartyReports(visit: Visit, party: string) {
   const hasFiled = listFiledReports(tables, visit.viewer, { party, limit: 1 }).rows.length > 0;
   const { reports: words } = visit.words.custody;
   return duties.length === 0 && !hasFiled ? undefined : (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <DueReports visit={visit} governance={governance} duties={duties} />
       {hasFiled && (
         <p>
           <a href={visit.to(`/reports?party=${party}`)}>{words.read}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

@@ -6,6 +6,7 @@ import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
 import { humaniseCode } from '#web/kit/clause.ts';
 import { Field, NEW_OPTION, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { offerExpiryOptions, onBehalfOf, type LotActionData } from './acts.ts';
@@ -26,8 +27,7 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
   if (!offer || may.answer.may) return null;
   const seconds = (offer.confirmedBy as readonly string[]).map((person) => visit.name(person));
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <p>
         {words.text(visit.name(offer.offeredBy), partyAsObject(visit, offer.to), say.dayAndTime(offer.offeredAt))}
         {offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}
@@ -52,7 +52,7 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -105,14 +105,12 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
   const { may, recipients, purposes } = acts;
   if (!may.offer.may)
     return may.offer.why === 'HeldInTrust' ? (
-      <section>
-        <h2>{words.title}</h2>
+      <Section title={words.title}>
         <p>{words.inTrust(visit.name(row.inTrustFor ?? ''))}</p>
-      </section>
+      </Section>
     ) : null;
   return (
-    <section id="hand-over">
-      <h2>{words.title}</h2>
+    <Section id="hand-over" title={words.title}>
       <p class="soft">{words.as(partyRelativeToReader(visit, may.offer.as))}</p>
       {!request && recipients?.areMany && (
         <form class="seek" action={`/lots/${row.key}#hand-over`}>
@@ -169,7 +167,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
         </div>
         <p class="soft">{words.note}</p>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -216,20 +214,18 @@ export function RequestLotSection({
   const { ask: words } = visit.words.materials;
   if (may.ask.may)
     return (
-      <section>
-        <h2>{words.title}</h2>
+      <Section title={words.title}>
         <RequestForm visit={visit} action={`/lots/${lot}/requests`} as={may.ask.as} />
-      </section>
+      </Section>
     );
   const own = requests.find(({ party }) => visit.viewer.parties.includes(party));
   return own ? (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <p>{words.already}</p>
       <p>
         <a href={`/requests/${own.key}`}>{words.request}</a>
       </p>
-    </section>
+    </Section>
   ) : null;
 }
 
@@ -257,8 +253,7 @@ function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' |
   } = visit;
   if (may.reply.may || requests.length === 0) return null;
   return (
-    <section>
-      <h2>{requested.others}</h2>
+    <Section title={requested.others}>
       <ul class="news">
         {requests.map(({ key, party, purpose, requestedAt }) => (
           <li>
@@ -267,7 +262,7 @@ function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' |
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 

@@ -1,6 +1,7 @@
 // Forms that answer an offer or a request. They are yellow, and come first on the page.
 import type { ComponentChildren } from 'preact';
 import { hasNoAccount, type LotRow, type RequestRow } from '#custody';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -60,9 +61,9 @@ function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
       <PostForm action={`${to}/refusal`} onBehalfOf={onBehalfOf(visit, as)}>
         <div class="acts">
           {missing.length === 0 && (
-            <a class="btn" href={`/transfers/${offer.key}/arrival`}>
+            <ButtonLink href={`/transfers/${offer.key}/arrival`}>
               {visit.words.custody.handovers.arrival.open}
-            </a>
+            </ButtonLink>
           )}
           <button class="btn line">{words.decline}</button>
         </div>
@@ -192,9 +193,9 @@ export function AnswerRequestForm({
           </button>
         )}
         {offers && (
-          <a class="btn line" href={`/lots/${row.key}/handover?request=${request.key}`}>
+          <ButtonLink variant="secondary" href={`/lots/${row.key}/handover?request=${request.key}`}>
             {visit.words.custody.handovers.offer.part}
-          </a>
+          </ButtonLink>
         )}
         <button class="btn line" form={`${id}-no`}>
           {words.decline}

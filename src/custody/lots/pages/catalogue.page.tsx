@@ -1,8 +1,10 @@
 // The catalogue page: each material, its rules, and its stock for readers who may see it.
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
 import { protocolsCovering, type GovernanceTables } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -87,9 +89,7 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
       {rows.length === 0 && <p class="big">{catalogue.empty}</p>}
       {!visit.isPast && mayEditCatalogue(visit) && (
         <p class="acts">
-          <a class="btn" href="/materials/new">
-            {visit.words.materials.intake.newMaterial}
-          </a>
+          <ButtonLink href="/materials/new">{visit.words.materials.intake.newMaterial}</ButtonLink>
         </p>
       )}
       <ul class="stuffs">
@@ -108,13 +108,7 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
           </li>
         ))}
       </ul>
-      {next !== undefined && (
-        <p class="foot">
-          <a class="btn line" href={next}>
-            {catalogue.next}
-          </a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} path="/materials" label={catalogue.next} class="foot" button />
       {rows.length > 0 && <SpreadsheetLink visit={visit} list="/materials" />}
     </>
   );

@@ -2,6 +2,7 @@ import type { LinkRow } from '#custody';
 import type { BindingProtocol } from '#governance';
 import { msOf } from '#kernel';
 import { toTimeLeft } from '#web/formats.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { placeLabels, staysOf, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
 import { partyRelativeToReader, partyAsObject } from './naming.ts';
@@ -195,8 +196,7 @@ export function CustodyTimeline({
   const placed = placeLabels(stays, nameOf);
   const span = { from: msOf(first.at), to: Math.max(say.now, msOf(first.at) + 1) };
   return (
-    <section class={placed ? 'hands drawn' : 'hands'}>
-      <h2>{hands.title}</h2>
+    <Section class={placed ? 'hands drawn' : 'hands'} title={hands.title}>
       {placed && <LabelsAbove visit={visit} placed={placed} />}
       <Band stays={stays} kind="custody" height={56} />
       {placed && <LabelsBelow visit={visit} placed={placed} />}
@@ -215,6 +215,6 @@ export function CustodyTimeline({
       <Band stays={owners} kind="community" height={20} />
       <ProtocolBands visit={visit} bindings={bindings} {...span} />
       <Axis visit={visit} {...span} />
-    </section>
+    </Section>
   );
 }

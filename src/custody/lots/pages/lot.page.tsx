@@ -2,9 +2,11 @@ import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol, StandingBarrier } from '#governance';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { describeClauseForLot } from '#web/kit/clause.ts';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
 import { Qr } from '#web/kit/qr.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { LotActionData } from './acts.ts';
@@ -52,8 +54,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
     say,
   } = visit;
   return (
-    <section>
-      <h2>{rules.title}</h2>
+    <Section title={rules.title}>
       {bindings.length + barriers.length === 0 && (
         <>
           <p class="big">{parts.some(({ isOnHold }) => isOnHold) ? visit.words.holds.forbidden : rules.none}</p>
@@ -92,7 +93,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
           <a href={`/proposals/${proposal}`}>{rules.vote(title)}</a>
         </p>
       ))}
-    </section>
+    </Section>
   );
 }
 
@@ -102,8 +103,7 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPa
     community,
   } = visit;
   return (
-    <section class="print">
-      <h2>{materials.label.title}</h2>
+    <Section class="print" title={materials.label.title}>
       <div class="label">
         <Qr text={address} label={materials.label.code} isLasting />
         <p>
@@ -115,7 +115,7 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPa
         </p>
       </div>
       <p class="soft">{materials.label.print}</p>
-    </section>
+    </Section>
   );
 }
 
@@ -130,8 +130,7 @@ function ChangesSince({
   const [steps, gone] = [changesSince(visit, bindings, present), protocolsNoLongerBinding(bindings, present)];
   const differences = differencesSince(visit, row, present);
   return (
-    <section>
-      <h2>{changed.title}</h2>
+    <Section title={changed.title}>
       {steps.length + gone.length + differences.length === 0 ? (
         <p>{changed.nothing}</p>
       ) : (
@@ -143,7 +142,7 @@ function ChangesSince({
       {gone.map(({ title }) => (
         <p class="quiet">{changed.binding(title)}</p>
       ))}
-    </section>
+    </Section>
   );
 }
 
@@ -184,15 +183,9 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
           {links
             .filter(({ isMain }) => isMain)
             .map(({ href, text }) => (
-              <a class="btn" href={href}>
-                {text}
-              </a>
+              <ButtonLink href={href}>{text}</ButtonLink>
             ))}
-          {isFilled && acts?.may.offer.may && (
-            <a class="btn" href="#hand-over">
-              {materials.offer.title}
-            </a>
-          )}
+          {isFilled && acts?.may.offer.may && <ButtonLink href="#hand-over">{materials.offer.title}</ButtonLink>}
           {links
             .filter(({ isMain }) => !isMain)
             .map(({ href, text }) => (

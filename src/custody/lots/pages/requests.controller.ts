@@ -74,22 +74,17 @@ export class RequestPages {
       waiting.length > 0
         ? words.waiting(waiting.length)
         : words.open(open, party === undefined ? undefined : visit.name(party));
-    const address = (name: string, cursor: string | undefined): string | undefined =>
-      cursor === undefined
-        ? undefined
-        : visit.to(
-            `/requests?${new URLSearchParams({ ...(party === undefined ? {} : { party }), [name]: cursor }).toString()}`,
-          );
     const seen = {
       visit,
       tables,
       governance,
       heading,
       waiting,
+      party,
       rows: page.rows,
-      next: address('cursor', page.next),
+      next: page.next,
       barred: barred.rows,
-      nextBarred: address('barred', barred.next),
+      nextBarred: barred.next,
     };
     return this.pages.show(visit, { title: words.title, section: 'materials', main: RequestsPage(seen) });
   }

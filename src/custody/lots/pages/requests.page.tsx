@@ -1,9 +1,12 @@
 import { viewerActsFor, transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { GovernanceTables } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
@@ -26,6 +29,8 @@ export interface RequestsPageProps {
   readonly governance: GovernanceTables;
   readonly heading: Sentence;
   readonly waiting: readonly TaskLine[];
+  /** The party that the lists are narrowed to. */
+  readonly party: string | undefined;
   readonly rows: readonly RequestRow[];
   readonly next: string | undefined;
   /** Requests that a rule refused immediately. */
@@ -33,7 +38,7 @@ export interface RequestsPageProps {
   readonly nextBarred: string | undefined;
 }
 
-function RequestList({ visit, tables, governance, rows, next }: RequestsPageProps) {
+function RequestList({ visit, tables, governance, party, rows, next }: RequestsPageProps) {
   const {
     words: {
       materials: { requests: words },
@@ -41,8 +46,7 @@ function RequestList({ visit, tables, governance, rows, next }: RequestsPageProp
     say,
   } = visit;
   return (
-    <section>
-      <h2>{words.asked}</h2>
+    <Section title={words.asked}>
       <ul class="news pieces">
         {rows.map((row) => (
           <li>
@@ -61,18 +65,12 @@ function RequestList({ visit, tables, governance, rows, next }: RequestsPageProp
           </li>
         ))}
       </ul>
-      {next !== undefined && (
-        <p class="foot">
-          <a class="btn line" href={next}>
-            {words.more}
-          </a>
-        </p>
-      )}
-    </section>
+      <Pager visit={visit} next={next} path="/requests" query={{ party }} label={words.more} class="foot" button />
+    </Section>
   );
 }
 
-function RefusedRequestList({ visit, tables, governance, barred, nextBarred }: RequestsPageProps) {
+function RefusedRequestList({ visit, tables, governance, party, barred, nextBarred }: RequestsPageProps) {
   const {
     words: { materials },
     say,
@@ -87,8 +85,7 @@ function RefusedRequestList({ visit, tables, governance, barred, nextBarred }: R
     );
   };
   return (
-    <section id="barred">
-      <h2>{words.barred}</h2>
+    <Section id="barred" title={words.barred}>
       <p class="soft">{words.barredWhy}</p>
       <ul class="news pieces">
         {barred.map((row) => (
@@ -108,14 +105,17 @@ function RefusedRequestList({ visit, tables, governance, barred, nextBarred }: R
           </li>
         ))}
       </ul>
-      {nextBarred !== undefined && (
-        <p class="foot">
-          <a class="btn line" href={nextBarred}>
-            {words.more}
-          </a>
-        </p>
-      )}
-    </section>
+      <Pager
+        visit={visit}
+        next={nextBarred}
+        path="/requests"
+        query={{ party }}
+        param="barred"
+        label={words.more}
+        class="foot"
+        button
+      />
+    </Section>
   );
 }
 
@@ -194,15 +194,12 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
       {isOffered && (
         <p class="yours row deed">
           <span>{describeRequestOutcome(visit, governance, request)}</span>
-          <a class="btn" href={`/lots/${lotId}`}>
-            {words.answerOffer}
-          </a>
+          <ButtonLink href={`/lots/${lotId}`}>{words.answerOffer}</ButtonLink>
         </p>
       )}
       <div class="lead slim">
         <RequestedLoads visit={visit} tables={tables} request={request} />
-        <section>
-          <h2>{words.story}</h2>
+        <Section title={words.story}>
           <Steps visit={visit} steps={steps} />
           {request.state === 'open' && <p class="quiet">{describeRequestOutcome(visit, governance, request)}.</p>}
           {lotId !== null && (
@@ -210,7 +207,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
               <a href={visit.to(`/lots/${lotId}`)}>{words.lot}</a>
             </p>
           )}
-        </section>
+        </Section>
         {takesBack !== undefined && (
           <section>
             <PostForm action={`/requests/${request.key}/withdrawal`} onBehalfOf={takesBack}>

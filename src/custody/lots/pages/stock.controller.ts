@@ -95,10 +95,9 @@ export class StockPages {
   async materials(@Visiting() visit: Visit): Promise<Html> {
     const tables = await visit.read(materialCustodyView);
     const page = paginate(visit, sortByName(tables.material.scan()), MATERIALS_PER_PAGE);
-    const next = page.next === undefined ? undefined : visit.to(`/materials?cursor=${encodeURIComponent(page.next)}`);
     return this.catalogue(visit, tables, {
       rows: page.rows,
-      next,
+      next: page.next,
       heading: visit.words.materials.catalogue.heading(tables.material.count()),
     });
   }

@@ -1,13 +1,14 @@
 import type { CustodyTables, LotRow, LotSearch } from '#custody';
 import { MaterialPatterns, patternFillOf, Swatch } from '#web/kit/material.tsx';
 import { sortByName } from '#web/kit/order.ts';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Link } from './custody-pages.ts';
 import { formatLotNumber, describeMaterialAmount, partyAsObject } from './naming.ts';
 import { isOutsider } from './community-stock.ts';
-import { stockListHref, type Stock, type Sum } from './stock.ts';
+import { stockListAddress, stockListHref, type Stock, type Sum } from './stock.ts';
 import { WaitingList, type TaskLine } from './waiting.tsx';
 
 export interface StockPageProps {
@@ -193,7 +194,13 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
   );
 }
 
-export function Lots({ visit, tables, rows, next }: Pick<StockPageProps, 'visit' | 'tables' | 'rows' | 'next'>) {
+export function Lots({
+  visit,
+  tables,
+  asked,
+  rows,
+  next,
+}: Pick<StockPageProps, 'visit' | 'tables' | 'asked' | 'rows' | 'next'>) {
   const {
     words: {
       materials: { stock },
@@ -219,13 +226,7 @@ export function Lots({ visit, tables, rows, next }: Pick<StockPageProps, 'visit'
           ))}
         </tbody>
       </table>
-      {next !== undefined && (
-        <p class="foot">
-          <a class="btn line" href={next}>
-            {stock.next}
-          </a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} {...stockListAddress(asked)} label={stock.next} class="foot" button />
     </section>
   );
 }

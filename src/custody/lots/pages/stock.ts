@@ -98,15 +98,17 @@ export function summariseStock(visit: Visit, tables: CustodyTables, asked: LotSe
   };
 }
 
-/** The URL of the stock list with these filters. Without `cursor`, it starts at the first page. */
-export function stockListHref(visit: Visit, { search, place, ...asked }: LotSearch, cursor?: string): string {
-  const query = new URLSearchParams(
-    Object.entries({ search, ...asked, cursor }).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, value]],
-    ),
-  ).toString();
-  const path = place === undefined ? '/lots' : `/places/${place}`;
-  return visit.to(query === '' ? path : `${path}?${query}`);
+/** The stock list's path and query for these filters. */
+export const stockListAddress = ({ search, place, ...asked }: LotSearch) => ({
+  path: place === undefined ? '/lots' : `/places/${place}`,
+  query: { search, ...asked },
+});
+
+/** The URL of the stock list's first page with these filters. */
+export function stockListHref(visit: Visit, asked: LotSearch): string {
+  const { path, query } = stockListAddress(asked);
+  const given = Object.entries(query).flatMap(([name, value]) => (value === undefined ? [] : [[name, value]]));
+  return visit.to(given.length === 0 ? path : `${path}?${new URLSearchParams(given).toString()}`);
 }
 
 export const LOTS_PER_PAGE = 25;
@@ -133,12 +135,5 @@ export async function buildStockList(
   const shown = rows.map((row) =>
     isMixed(heaps, row.key) ? { ...row, provenance: visit.words.materials.severalLoads } : row,
   );
-  return {
-    visit,
-    tables,
-    asked,
-    stock,
-    rows: shown,
-    next: next === undefined ? undefined : stockListHref(visit, asked, next),
-  };
+  return { visit, tables, asked, stock, rows: shown, next };
 }

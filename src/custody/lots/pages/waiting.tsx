@@ -1,5 +1,6 @@
 // Lists the reader's pending tasks, one per line.
 import type { Task } from '#personal/my-page';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 
 export type TaskLine = Pick<Task, 'title' | 'href' | 'action'>;
 
@@ -9,9 +10,7 @@ export const WaitingList = ({ waiting }: { readonly waiting: readonly TaskLine[]
       {waiting.map(({ title, href, action }) => (
         <li class="yours row">
           <span>{title}</span>
-          <a class="btn" href={href}>
-            {action}
-          </a>
+          <ButtonLink href={href}>{action}</ButtonLink>
         </li>
       ))}
     </ul>

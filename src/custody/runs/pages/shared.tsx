@@ -55,15 +55,6 @@ export function MassBar({ whole, segments }: { readonly whole: Quantity; readonl
   );
 }
 
-export function OlderLink({ visit, next }: { readonly visit: Visit; readonly next: string | undefined }) {
-  if (next === undefined) return null;
-  return (
-    <p>
-      <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{visit.words.custody.runs.older}</a>
-    </p>
-  );
-}
-
 /** Shown instead of an empty list. Non-members get a sign-in link. */
 export function EmptyListNotice({ visit, text }: { readonly visit: Visit; readonly text: string }) {
   return (

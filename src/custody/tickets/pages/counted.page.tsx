@@ -1,5 +1,6 @@
 // Asks whether loads dated before their heap's last stock count were included in it. No answer is preselected.
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { lotName } from '../../lots/pages/naming.ts';
 import { StepForm, type Step } from './step.tsx';
 
@@ -15,8 +16,7 @@ export function CountedPage(step: Step) {
       </h1>
       <StepForm step={step} to="record">
         {heaps.map(({ lot, at, counted, loads }) => (
-          <section>
-            <h2>{lotName(visit, lot)}</h2>
+          <Section title={lotName(visit, lot)}>
             <p>{counts.late.loads(loads, visit.say.dayAndTime(at), formatExactQuantity(visit, counted))}</p>
             <fieldset class="field">
               <legend>{counts.late.question(loads)}</legend>
@@ -27,7 +27,7 @@ export function CountedPage(step: Step) {
                 </label>
               ))}
             </fieldset>
-          </section>
+          </Section>
         ))}
         <button class="btn wide">{words.record(words.loads(visit.say.number(length), length))}</button>
       </StepForm>

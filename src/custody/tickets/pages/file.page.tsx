@@ -2,6 +2,8 @@
 import { toPageOptions } from '#community';
 import type { Skipped, TicketTables } from '../index.ts';
 import { quantityOf } from '#kernel';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { SkippedLines, TicketItem, type TicketPageProps } from './step.tsx';
 
 interface FilePageProps extends TicketPageProps {
@@ -39,8 +41,7 @@ export function FilePage({ files, file, ...seen }: FilePageProps) {
       {file.partsLeft > 0 && <p role="status">{words.underWay(say.number(file.tickets))}</p>}
       {file.keptApart > 0 && <p>{words.keptApart(words.loads(say.number(file.keptApart), file.keptApart))}</p>}
       <div class="two">
-        <section>
-          <h2>{words.loadsTitle}</h2>
+        <Section title={words.loadsTitle}>
           <ul class="tickets">
             {rows.map((row) => (
               <TicketItem
@@ -50,12 +51,8 @@ export function FilePage({ files, file, ...seen }: FilePageProps) {
               />
             ))}
           </ul>
-          {next !== undefined && (
-            <p>
-              <a href={visit.to(`${visit.path}?cursor=${encodeURIComponent(next)}`)}>{words.next}</a>
-            </p>
-          )}
-        </section>
+          <Pager visit={visit} next={next} label={words.next} />
+        </Section>
         <SkippedLines visit={visit} skipped={file.skipped as Skipped[]} />
       </div>
     </>

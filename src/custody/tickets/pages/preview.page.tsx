@@ -9,7 +9,9 @@ import {
   type Intake,
 } from '../index.ts';
 import { add, dimensionOf, quantityOf } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { lotName } from '../../lots/pages/naming.ts';
 import {
   TicketColumnSummary,
@@ -144,11 +146,10 @@ export function PreviewPage(step: Step) {
       <WrongSums {...step} />
       <div class="two">
         <div>
-          <section>
-            <h2>{words.totals}</h2>
+          <Section title={words.totals}>
             <Totals {...step} />
             <Matches {...step} />
-          </section>
+          </Section>
           <SkippedLines visit={visit} skipped={groupByReason(findings.skipped)} />
         </div>
         <div>
@@ -168,15 +169,14 @@ export function PreviewPage(step: Step) {
               {words.record(loads)}
             </button>
           </div>
-          <section>
-            <h2>{words.loadsTitle}</h2>
+          <Section title={words.loadsTitle}>
             <ul class="tickets">
               {intakes.slice(0, LOADS_SHOWN).map((load) => (
                 <TicketItem seen={step} load={load} />
               ))}
             </ul>
             {intakes.length > LOADS_SHOWN && <p class="soft">{words.more(say.number(intakes.length - LOADS_SHOWN))}</p>}
-          </section>
+          </Section>
           <p>
             <a href="/ticket-files">{words.otherFile}</a>
           </p>
@@ -201,9 +201,9 @@ export function NothingNewPage(step: Step) {
         <TicketColumnSummary {...step} />
       </StepForm>
       <p>
-        <a class="btn line" href="/ticket-files">
+        <ButtonLink variant="secondary" href="/ticket-files">
           {words.otherFile}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );

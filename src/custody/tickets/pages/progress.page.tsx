@@ -1,5 +1,6 @@
 // Shown while an accepted file is being recorded, or while the views catch up. It reads no view itself.
 import type { Progress } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export function ProgressPage({ visit, progress }: { readonly visit: Visit; readonly progress: Progress }) {
@@ -16,9 +17,9 @@ export function ProgressPage({ visit, progress }: { readonly visit: Visit; reado
       <progress max={tickets} value={recorded} aria-labelledby="so-far" />
       <p>{words.recording.leave}</p>
       <p>
-        <a class="btn line" href={visit.path}>
+        <ButtonLink variant="secondary" href={visit.path}>
           {words.checkAgain}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );

@@ -5,6 +5,7 @@ import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { listActiveParties } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PlaceField } from '../../lots/pages/place-field.tsx';
 import { TicketColumnSummary, materialName, StepForm, type TicketPageProps, type Step } from './step.tsx';
@@ -68,8 +69,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
       {typeof line === 'number' && <p>{words.refusedAt(line, materialName(seen, String(material)))}</p>}
       {mayUpload(visit) && <ChooseFile {...seen} options={latest[0] ?? {}} />}
       {latest.length > 0 && (
-        <section>
-          <h2>{words.latest}</h2>
+        <Section title={words.latest}>
           <ul class="tickets">
             {latest.map(({ key, acceptedAt, recorded, keeper, place }) => (
               <li>
@@ -81,7 +81,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
               </li>
             ))}
           </ul>
-        </section>
+        </Section>
       )}
     </div>
   );

@@ -7,6 +7,7 @@ import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { CarriedColumns, ColumnMappingSummary } from '#web/kit/columns.tsx';
 import { sortByName } from '#web/kit/order.ts';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialFields, NEW_MATERIAL } from './upload.form.ts';
 
@@ -113,8 +114,7 @@ export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readon
   const { tickets: words } = visit.words.custody;
   if (skipped.length === 0) return null;
   return (
-    <section>
-      <h2>{words.skipped}</h2>
+    <Section title={words.skipped}>
       <ul class="tickets">
         {skipped.map(({ reason, lines }) => (
           <li>
@@ -123,7 +123,7 @@ export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readon
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 

@@ -3,7 +3,9 @@ import type { ComponentChildren } from 'preact';
 import type { Board, CallDetails, PledgeRow } from '../index.ts';
 import { isOrganiser } from '../../gatherings/index.ts';
 import type { Instant } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -31,10 +33,9 @@ function Share({ visit, board, link }: BoardProps) {
   const { share } = visit.words.callsForHelp;
   if (board.state === 'ended' || visit.isPast) return null;
   return (
-    <section class="share">
-      <h2>{share.title}</h2>
+    <Section class="share" title={share.title}>
       <ShareableLink visit={visit} url={visit.origin + link} label={share.code} subject={board.title} how={share.how} />
-    </section>
+    </Section>
   );
 }
 
@@ -54,10 +55,9 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
       <div class="two">
         <div>
           <OwnPledges visit={visit} board={board} own={own} />
-          <section class="all-needs">
-            <h2>{words.needed}</h2>
+          <Section class="all-needs" title={words.needed}>
             <Needs visit={visit} board={board} />
-          </section>
+          </Section>
           {below}
         </div>
         <div>
@@ -109,8 +109,7 @@ function Pledges({ visit, board, pledges, organises }: CallProps & { readonly or
   const isHere = ({ state }: PledgeRow): number => Number(state === 'here');
   const ordered = pledges.toSorted((a, b) => isHere(a) - isHere(b) || a.dueAt.localeCompare(b.dueAt));
   return (
-    <section class="pledges no-print" id="pledges">
-      <h2>{words.title}</h2>
+    <Section class="pledges no-print" id="pledges" title={words.title}>
       {pledges.length === 0 && <p class="soft">{words.none}</p>}
       <ul class="news">
         {ordered.map((pledge) => (
@@ -124,17 +123,17 @@ function Pledges({ visit, board, pledges, organises }: CallProps & { readonly or
       {!organises && <p class="soft small">{words.whoCan(visit.nameFirst(board.by))}</p>}
       {organises && board.endedAt === null && (
         <p class="acts quiet">
-          <a class="btn line" href={`/calls-for-help/${board.key}/change`}>
+          <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/change`}>
             {visit.words.callsForHelp.change.title}
-          </a>
+          </ButtonLink>
           {board.state !== 'ended' && (
-            <a class="btn line" href={`/calls-for-help/${board.key}/end`}>
+            <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/end`}>
               {visit.words.callsForHelp.end.title}
-            </a>
+            </ButtonLink>
           )}
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 

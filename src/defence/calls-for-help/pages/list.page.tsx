@@ -1,6 +1,9 @@
 // The list of calls for help, and the occasions for which a new one can be opened.
 import type { CallDetails } from '../index.ts';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { newCallPath, type CauseDetails } from './occasions.ts';
 import { CallItems } from './section.tsx';
@@ -14,17 +17,14 @@ interface Props {
 function Causes({ visit, causes }: Props) {
   const { list, open } = visit.words.callsForHelp;
   return (
-    <section>
-      <h2>{list.whatFor}</h2>
+    <Section title={list.whatFor}>
       <p>{list.about}</p>
       <ul class="news">
         {causes.map((cause) => (
           <li>
             <a href={cause.href}>{cause.title}</a>
             <p class="acts">
-              <a class="btn" href={newCallPath(cause)}>
-                {open.title}
-              </a>
+              <ButtonLink href={newCallPath(cause)}>{open.title}</ButtonLink>
             </p>
           </li>
         ))}
@@ -34,7 +34,7 @@ function Causes({ visit, causes }: Props) {
         <a href="/gatherings">{visit.words.gatherings.title}</a>
         <a href="/rallies">{visit.words.guardians.rallies.title}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -50,11 +50,7 @@ export function ListPage(props: Props) {
         <section>
           {calls.rows.length === 0 && <p class="soft">{list.none}</p>}
           <CallItems visit={visit} calls={calls.rows} />
-          {calls.next !== undefined && (
-            <a class="btn line" href={visit.to(`/calls-for-help?cursor=${encodeURIComponent(calls.next)}`)}>
-              {visit.words.readable.next}
-            </a>
-          )}
+          <Pager visit={visit} next={calls.next} path="/calls-for-help" inline button />
         </section>
         {!visit.isPast && <Causes {...props} />}
       </div>

@@ -5,6 +5,7 @@ import { createValidationPipe, submittedFieldsOf } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';
 import { Field, FieldGroup, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { formatNeedAmount, describePledge } from './wording.ts';
 
@@ -116,8 +117,7 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
   const { own: words, pledgeStates } = visit.words.callsForHelp;
   if (own.length === 0) return null;
   return (
-    <section class="own-pledges no-print">
-      <h2>{words.title}</h2>
+    <Section class="own-pledges no-print" title={words.title}>
       <ul class="news">
         {own.map(({ pledge, path }) => (
           <li>
@@ -133,6 +133,6 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
         ))}
       </ul>
       {!visit.viewer.linked && own.some(({ path }) => path === visit.path) && <p class="soft small">{words.keep}</p>}
-    </section>
+    </Section>
   );
 }

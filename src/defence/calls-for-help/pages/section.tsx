@@ -2,6 +2,8 @@
 import type { VNode } from 'preact';
 import { callsView, listCalls, type CallDetails } from '../index.ts';
 import { maySee } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Needs } from './needs.tsx';
 import { newCallPath, type Cause } from './occasions.ts';
@@ -30,15 +32,12 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
   const mayCall = cause.mayCall && !running && !visit.isPast && visit.viewer.member;
   if (calls.length === 0 && !mayCall) return null;
   return (
-    <section class="help">
-      <h2>{running?.title ?? words.section.title}</h2>
+    <Section class="help" title={running?.title ?? words.section.title}>
       {running && (
         <>
           <Needs visit={visit} board={running} />
           <p class="acts">
-            <a class="btn" href={visit.to(`/calls-for-help/${running.key}`)}>
-              {words.section.go}
-            </a>
+            <ButtonLink href={visit.to(`/calls-for-help/${running.key}`)}>{words.section.go}</ButtonLink>
           </p>
         </>
       )}
@@ -47,13 +46,13 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
         <>
           <p>{words.section.about}</p>
           <p class="acts">
-            <a class="btn line" href={newCallPath(cause)}>
+            <ButtonLink variant="secondary" href={newCallPath(cause)}>
               {words.open.title}
-            </a>
+            </ButtonLink>
           </p>
         </>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -61,8 +60,8 @@ export async function helpSection(visit: Visit, cause: Cause & { readonly mayCal
 export const CallForRally = ({ visit, rally }: { readonly visit: Visit; readonly rally: string }) =>
   visit.viewer.member && !visit.isPast ? (
     <p class="acts">
-      <a class="btn line" href={newCallPath({ occasion: 'rally', subject: rally })}>
+      <ButtonLink variant="secondary" href={newCallPath({ occasion: 'rally', subject: rally })}>
         {visit.words.callsForHelp.open.title}
-      </a>
+      </ButtonLink>
     </p>
   ) : null;

@@ -2,6 +2,7 @@
 import type { DeniedOfferRow } from '../index.ts';
 import type { Page } from '#runtime';
 import { newCasePath } from '#history/cases/pages/subject.ts';
+import { Pager } from '#web/kit/pager.tsx';
 import type { RuleLink } from '#web/kit/rules.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
@@ -40,11 +41,7 @@ export function DeniedOffersPage({ visit, page }: { readonly visit: Visit; reado
             </li>
           ))}
         </ul>
-        {page.next !== undefined && (
-          <a class="btn line" href={visit.to(`/denied-offers?cursor=${encodeURIComponent(page.next)}`)}>
-            {words.readable.next}
-          </a>
-        )}
+        <Pager visit={visit} next={page.next} path="/denied-offers" inline button />
         {page.rows.length > 0 && <SpreadsheetLink visit={visit} list="/denied-offers" />}
       </section>
     </div>

@@ -1,11 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import type { Page } from '#runtime';
 import { maySeeAllParties, type ReportedAttempt } from '../../siphoning/index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
 import { TheftList, type TheftsPageProps } from '#custody/heaps/pages/thefts.page.tsx';
 import { summaryPath } from '../../siphoning/pages/summary-names.ts';
 import { LatestReports } from '../../siphoning/pages/reports.page.tsx';
 import { Summaries, type SummariesData } from '../../siphoning/pages/summaries.page.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { RefusedShown } from '#web/today/outside.ts';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
@@ -45,14 +48,11 @@ function SabotageReportList({ visit, reports }: { readonly visit: Visit; readonl
     say,
   } = visit;
   return (
-    <section>
-      <h2>{defence.sabotage}</h2>
+    <Section title={defence.sabotage}>
       {reports.length === 0 && <p class="soft">{defence.noSabotage}</p>}
       {visit.viewer.member && !visit.isPast && (
         <div class="acts">
-          <a class="btn" href="/sabotage/new">
-            {defence.telling.link}
-          </a>
+          <ButtonLink href="/sabotage/new">{defence.telling.link}</ButtonLink>
         </div>
       )}
       <ul class="news">
@@ -67,18 +67,15 @@ function SabotageReportList({ visit, reports }: { readonly visit: Visit; readonl
         ))}
       </ul>
       {reports.length > 0 && <SpreadsheetLink visit={visit} list="/sabotage" />}
-    </section>
+    </Section>
   );
 }
 
 function RefusedRequestTable({ visit, refused, party }: RefusedProps) {
   const {
-    words: { defence, readable },
+    words: { defence },
     say,
   } = visit;
-  const next =
-    refused.next &&
-    `/defence?${new URLSearchParams({ ...(party === undefined ? {} : { party }), cursor: refused.next }).toString()}`;
   return (
     <>
       {refused.rows.length === 0 ? (
@@ -113,13 +110,7 @@ function RefusedRequestTable({ visit, refused, party }: RefusedProps) {
           </tbody>
         </table>
       )}
-      {next !== undefined && (
-        <p class="foot">
-          <a class="btn line" href={visit.to(next)}>
-            {readable.next}
-          </a>
-        </p>
-      )}
+      <Pager visit={visit} next={refused.next} path="/defence" query={{ party }} class="foot" button />
       {refused.rows.length > 0 && <SpreadsheetLink visit={visit} list="/refused-requests" filters={['party']} />}
     </>
   );
@@ -191,18 +182,16 @@ export function OverviewPage({ visit, seen }: { readonly visit: Visit; readonly 
           {isInside && <LatestReports visit={visit} names={summaries.names} page={attempts} />}
           {(visit.viewer.member || reports.length > 0) && <SabotageReportList visit={visit} reports={reports} />}
           {taken.page.rows.length > 0 && (
-            <section>
-              <h2>{custody.heaps.thefts.title}</h2>
+            <Section title={custody.heaps.thefts.title}>
               <TheftList {...taken} />
-            </section>
+            </Section>
           )}
         </div>
       </div>
-      <section id="refused">
-        <h2>{defence.refused}</h2>
+      <Section id="refused" title={defence.refused}>
         <RefusedRequestTable visit={visit} refused={refused} />
         <QuoteThis visit={visit} kind="total" subject="refusals" />
-      </section>
+      </Section>
       {visit.viewer.member && (
         <p>
           <a href={visit.to('/denied-offers')}>{defence.deniedOffers}</a>

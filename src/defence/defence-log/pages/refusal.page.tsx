@@ -7,6 +7,7 @@ import { Phrase } from '#web/kit/phrase.tsx';
 import { Roll } from '#web/kit/roll.tsx';
 import { RequestMaterialLink } from '#custody/handovers/pages/ask-link.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { RuleShown } from './refusal.ts';
 
@@ -57,8 +58,7 @@ function Alternatives({ visit, instead }: { readonly visit: Visit; readonly inst
   } = visit;
   return (
     <>
-      <section>
-        <h2>{defence.instead}</h2>
+      <Section title={defence.instead}>
         {instead.length === 0 && <p>{defence.nothingElse}</p>}
         <MaterialPatterns codes={instead.map(({ code }) => code)} />
         <ul class="stuff">
@@ -70,12 +70,11 @@ function Alternatives({ visit, instead }: { readonly visit: Visit; readonly inst
           ))}
         </ul>
         {instead.length > 0 && <RequestMaterialLink visit={visit} />}
-      </section>
-      <section>
-        <h2>{defence.wrongRule}</h2>
+      </Section>
+      <Section title={defence.wrongRule}>
         <p>{defence.wrongRuleNext}</p>
         <p class="soft">{defence.seen}</p>
-      </section>
+      </Section>
     </>
   );
 }

@@ -1,7 +1,10 @@
 // The page of a gathering: announcements first, then what is on now and next.
 import type { ComponentChildren } from 'preact';
 import { isUpcomingOrRunning, type GatheringDetails, type TimedItem } from '../index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { ShareableLink } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -31,9 +34,13 @@ function Announcements({ visit, gathering, organises }: Props) {
       <p>{announcing.posted(visit.when(at))}</p>
       <UserText class="big">{text}</UserText>
       {organises && (
-        <PostForm class="no-print" action={`/gatherings/${key}/announcements/${announcement}/removal`}>
-          <button class="btn line">{announcing.takeDown}</button>
-        </PostForm>
+        <ActionButton
+          class="no-print"
+          action={`/gatherings/${key}/announcements/${announcement}/removal`}
+          variant="secondary"
+        >
+          {announcing.takeDown}
+        </ActionButton>
       )}
     </div>
   ));
@@ -68,8 +75,7 @@ function Programme({ visit, gathering: { programme, state } }: Props) {
   const isOn = state === 'on';
   const earlier = isOn ? programme.filter(({ timing }) => timing === 'over') : [];
   return (
-    <section>
-      <h2>{words.programme}</h2>
+    <Section title={words.programme}>
       {programme.length === 0 && <p class="soft">{words.noProgramme}</p>}
       <Items visit={visit} items={programme.filter((item) => !earlier.includes(item))} isOn={isOn} />
       {earlier.length > 0 && (
@@ -78,15 +84,14 @@ function Programme({ visit, gathering: { programme, state } }: Props) {
           <Items visit={visit} items={earlier} isOn={isOn} />
         </details>
       )}
-    </section>
+    </Section>
   );
 }
 
 function OrganiserTools({ visit, gathering: { key } }: Props) {
   const { announcing, change, cancel } = visit.words.gatherings;
   return (
-    <section class="no-print">
-      <h2>{announcing.title}</h2>
+    <Section class="no-print" title={announcing.title}>
       <PostForm action={`/gatherings/${key}/announcements`}>
         <Field visit={visit} name="text" label={announcing.label} hint={announcing.hint} rows={3} required />
         <p class="acts">
@@ -95,12 +100,12 @@ function OrganiserTools({ visit, gathering: { key } }: Props) {
       </PostForm>
       <hr />
       <p class="acts">
-        <a class="btn line" href={`/gatherings/${key}/change`}>
+        <ButtonLink variant="secondary" href={`/gatherings/${key}/change`}>
           {change.title}
-        </a>
+        </ButtonLink>
         <a href={`/gatherings/${key}/cancellation`}>{cancel.title}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -127,9 +132,13 @@ export function GatheringPage(props: Props) {
       {description !== null && <UserText class="about">{description}</UserText>}
       {isToCome && (
         <p class="acts no-print">
-          <a class={state === 'coming' ? 'btn' : 'btn line'} href={`/gatherings/${key}/calendar`} download="event.ics">
+          <ButtonLink
+            variant={state === 'coming' ? 'primary' : 'secondary'}
+            href={`/gatherings/${key}/calendar`}
+            download="event.ics"
+          >
             {words.calendar}
-          </a>
+          </ButtonLink>
         </p>
       )}
       <div class="two">
@@ -141,15 +150,14 @@ export function GatheringPage(props: Props) {
           {organises && <OrganiserTools {...props} />}
           {help}
           {isToCome && (
-            <section class="share">
-              <h2>{words.share}</h2>
+            <Section class="share" title={words.share}>
               <ShareableLink
                 visit={visit}
                 url={`${visit.origin}/gatherings/${key}`}
                 label={words.code}
                 subject={title}
               />
-            </section>
+            </Section>
           )}
           {isToCome && visit.viewer.member && !organises && <p class="soft">{words.whoCan(visit.nameFirst(by))}</p>}
         </div>

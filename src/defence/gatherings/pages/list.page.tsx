@@ -2,6 +2,9 @@
 import type { VNode } from 'preact';
 import { upcomingGatherings, gatheringsView, type GatheringDetails } from '../index.ts';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const MOST_ON_TODAY = 3;
@@ -34,13 +37,12 @@ export async function gatheringsOnToday(visit: Visit): Promise<VNode | null> {
   const ahead = upcomingGatherings(await visit.read(gatheringsView), visit.now);
   const { title, list } = visit.words.gatherings;
   return ahead.length === 0 ? null : (
-    <section>
-      <h2>{title}</h2>
+    <Section title={title}>
       <Items visit={visit} gatherings={ahead.slice(0, MOST_ON_TODAY)} />
       <p class="foot">
         <a href={visit.to('/gatherings')}>{list.all}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -60,31 +62,21 @@ export function ListPage({ visit, ahead, all }: Props) {
       </h1>
       {visit.viewer.member && !visit.isPast ? (
         <p class="acts">
-          <a class="btn" href="/gatherings/new">
-            {plan.title}
-          </a>
+          <ButtonLink href="/gatherings/new">{plan.title}</ButtonLink>
         </p>
       ) : (
         <p class="soft">{list.whoCan}</p>
       )}
-      <section class="lead">
-        <h2>{list.ahead}</h2>
+      <Section class="lead" title={list.ahead}>
         {ahead.length === 0 && <p class="soft">{list.none}</p>}
         <Items visit={visit} gatherings={ahead} />
-      </section>
+      </Section>
       {past.length > 0 && (
-        <section class="lead">
-          <h2>{list.past}</h2>
+        <Section class="lead" title={list.past}>
           <Items visit={visit} gatherings={past} />
-        </section>
+        </Section>
       )}
-      {all.next !== undefined && (
-        <p class="acts">
-          <a class="btn line" href={visit.to(`/gatherings?cursor=${encodeURIComponent(all.next)}`)}>
-            {visit.words.readable.next}
-          </a>
-        </p>
-      )}
+      <Pager visit={visit} next={all.next} path="/gatherings" class="acts" button />
     </div>
   );
 }

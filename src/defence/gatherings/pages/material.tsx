@@ -2,6 +2,7 @@
 import type { CustodyTables } from '#custody';
 import type { MaterialReport, MaterialTotal } from '../index.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -33,8 +34,7 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
     </>
   );
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <p class="soft">
         {site === null ? words.everywhere : words.at(custody.place.get(site)?.name ?? visit.name(site))}
       </p>
@@ -46,6 +46,6 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
           <a href={visit.to('/defence')}>{words.refusals(report.refusals)}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,6 @@
 // Tells somebody who raised an alarm what to do first and whom to call, using the site's plan if there is one.
 import type { IncidentKind, PlanRow } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 
 /** The default emergency number. Mobile phones connect it to the emergency services in most countries. */
@@ -12,18 +13,18 @@ export function EmergencyCall({ visit, number }: { readonly visit: Visit; readon
   const { advice } = visit.words.incidents;
   return (
     <div class="emergency">
-      <a class="btn wide" href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
+      <ButtonLink wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
         {advice.emergency(number ?? DEFAULT_EMERGENCY_NUMBER)}
-      </a>
+      </ButtonLink>
       {number === null && <p class="small">{advice.usualNumber(DEFAULT_EMERGENCY_NUMBER)}</p>}
     </div>
   );
 }
 
 export const FireCall = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
-  <a class="btn line wide" href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
+  <ButtonLink variant="secondary" wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
     {visit.words.incidents.advice.fire(number ?? DEFAULT_EMERGENCY_NUMBER)}
-  </a>
+  </ButtonLink>
 );
 
 interface Props {
@@ -41,9 +42,9 @@ export function Advice({ visit, kind, plan }: Props) {
       {phone === null ? (
         <p>{call === null ? advice.callAnybody : `${advice.call(call)}.`}</p>
       ) : (
-        <a class="btn line wide" href={toTelUrl(phone)}>
+        <ButtonLink variant="secondary" wide href={toTelUrl(phone)}>
           {advice.call([call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', '))}
-        </a>
+        </ButtonLink>
       )}
     </>
   );

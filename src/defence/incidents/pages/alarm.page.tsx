@@ -1,5 +1,6 @@
 // The page that an alarm label opens, with five buttons. The alarm island reveals the parts that start hidden.
 import { ALARM_KINDS, type AlarmKind } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Advice, EmergencyCall, FireCall } from './advice.tsx';
@@ -37,9 +38,7 @@ function AfterTapPanel({ visit, site, others, number }: Props) {
         <p data-state="waiting">{words.waiting}</p>
         <p data-state="refused">{words.refused}</p>
         <p data-state="signed-out">
-          <a class="btn" href={visit.signInPath}>
-            {words.signInToSend}
-          </a>
+          <ButtonLink href={visit.signInPath}>{words.signInToSend}</ButtonLink>
         </p>
       </div>
       {ALARM_KINDS.map((kind) => (
@@ -92,9 +91,9 @@ export function AlarmPage(props: Props) {
         <EmergencyCall visit={visit} number={number} />
         <p class="step">{words.membersOnly}</p>
         {visit.viewer.person === undefined && (
-          <a class="btn line wide" href={visit.signInPath}>
+          <ButtonLink variant="secondary" wide href={visit.signInPath}>
             {words.signIn}
-          </a>
+          </ButtonLink>
         )}
       </div>
     );

@@ -2,9 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import type { EvidenceRow } from '../../defence-log/index.ts';
 import type { AlarmRow, IncidentRow, NoteRow } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Attachment } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Advice, EmergencyCall, FireCall } from './advice.tsx';
@@ -29,11 +31,10 @@ interface Props {
 
 function FirstStep({ visit, row, site, number }: Props) {
   return (
-    <section class="night">
-      <h2>{visit.words.incidents.advice.title}</h2>
+    <Section class="night" title={visit.words.incidents.advice.title}>
       <Advice visit={visit} kind={row.kinds.includes('hurt') ? 'hurt' : row.kind} plan={site?.plan} />
       {row.kinds.includes('heat') && <FireCall visit={visit} number={number} />}
-    </section>
+    </Section>
   );
 }
 
@@ -49,8 +50,7 @@ function Outcome({ visit, row, site }: Props) {
           [words.change, row.change],
         ];
   return (
-    <section class="outcome">
-      <h2>{words.title}</h2>
+    <Section class="outcome" title={words.title}>
       <p class="soft">{words.by(visit.name(row.closedBy ?? ''), visit.say.dayAndTime(row.closedAt ?? row.openedAt))}</p>
       {details.map(([label, text]) => (
         <>
@@ -63,7 +63,7 @@ function Outcome({ visit, row, site }: Props) {
           {words.stock} <a href={site.href}>{site.name}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -106,8 +106,7 @@ function Timeline(props: Props) {
   const { known: words } = visit.words.incidents;
   const entries = [...alarms, ...notes].toSorted((a, b) => a.since - b.since);
   return (
-    <section id="known">
-      <h2>{words.title}</h2>
+    <Section id="known" title={words.title}>
       <ul class="news">
         {entries.map((one) =>
           'kind' in one ? <AlarmEntry visit={visit} alarm={one} /> : <NoteEntry {...props} note={one} />,
@@ -122,7 +121,7 @@ function Timeline(props: Props) {
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -130,22 +129,21 @@ function CloseActions({ visit, row, mayClose, mayDismiss }: Props) {
   const { closing: words, close, falseAlarm } = visit.words.incidents;
   if (row.state !== 'open' || visit.isPast) return null;
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       {!mayClose && <p class="quote">{words.whoCan}</p>}
       {mayDismiss && (
         <p class="acts">
           {mayClose && (
-            <a class="btn line" href={`/incidents/${row.key}/closure`}>
+            <ButtonLink variant="secondary" href={`/incidents/${row.key}/closure`}>
               {close.title}
-            </a>
+            </ButtonLink>
           )}
-          <a class="btn line" href={`/incidents/${row.key}/false-alarm`}>
+          <ButtonLink variant="secondary" href={`/incidents/${row.key}/false-alarm`}>
             {falseAlarm.title}
-          </a>
+          </ButtonLink>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 

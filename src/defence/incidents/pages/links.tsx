@@ -2,7 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { assetPath } from '#http';
 import { incidentsView, listIncidents, maySeeIncidents } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { linkTo, type Sentence } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { IncidentItems, RaiseButton } from './list.page.tsx';
 import { incidentTitle } from './subject.ts';
@@ -23,15 +25,14 @@ export async function openIncidentsSection(visit: Visit): Promise<ComponentChild
   const tables = await visit.read(incidentsView);
   const { rows } = listIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
   return (
-    <section class="lead">
-      <h2>{words.list.heading(tables.incident.count({ state: 'open' }))}</h2>
+    <Section class="lead" title={words.list.heading(tables.incident.count({ state: 'open' }))}>
       <IncidentItems visit={visit} rows={rows} />
       <p class="acts">
         <RaiseButton visit={visit} />
         <a href={visit.to('/incidents')}>{words.list.all}</a>
       </p>
       <script type="module" src={assetPath('alarm-copy.island.js')} />
-    </section>
+    </Section>
   );
 }
 
@@ -53,9 +54,9 @@ export async function incidentLinkForReport(visit: Visit, sabotage: string): Pro
   return (
     alarm && (
       <p class="acts">
-        <a class="btn line" href={visit.to(`/incidents/${alarm.incident}`)}>
+        <ButtonLink variant="secondary" href={visit.to(`/incidents/${alarm.incident}`)}>
           {visit.words.incidents.see}
-        </a>
+        </ButtonLink>
       </p>
     )
   );

@@ -1,7 +1,10 @@
 // All incidents, the open ones first.
 import type { IncidentRow } from '../index.ts';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { incidentTitle } from './subject.ts';
 
@@ -26,9 +29,9 @@ export function IncidentItems({ visit, rows }: { readonly visit: Visit; readonly
 
 export function RaiseButton({ visit }: { readonly visit: Visit }) {
   return visit.isPast ? null : (
-    <a class="btn raise" href="/alarm">
+    <ButtonLink class="raise" href="/alarm">
       {visit.words.incidents.raise}
-    </a>
+    </ButtonLink>
   );
 }
 
@@ -52,29 +55,24 @@ export function ListPage({ visit, open, all }: Props) {
       <div class="two">
         <div>
           {open.length > 0 && (
-            <section>
-              <h2>{words.open}</h2>
+            <Section title={words.open}>
               <IncidentItems visit={visit} rows={open} />
-            </section>
+            </Section>
           )}
-          <section>
-            <h2>{words.closed}</h2>
+          <Section title={words.closed}>
             {closed.length === 0 && <p class="quote">{words.noneClosed}</p>}
             <IncidentItems visit={visit} rows={closed} />
-            {all.next !== undefined && (
-              <a href={visit.to(`/incidents?cursor=${encodeURIComponent(all.next)}`)}>{words.older}</a>
-            )}
-          </section>
+            <Pager visit={visit} next={all.next} path="/incidents" label={words.older} inline />
+          </Section>
         </div>
-        <section>
-          <h2>{words.prepare}</h2>
+        <Section title={words.prepare}>
           <p class="quote">{words.howItWorks}</p>
           <p class="acts">
-            <a class="btn line" href={visit.to('/incidents/plans')}>
+            <ButtonLink variant="secondary" href={visit.to('/incidents/plans')}>
               {plans.title}
-            </a>
+            </ButtonLink>
           </p>
-        </section>
+        </Section>
       </div>
     </>
   );

@@ -1,5 +1,6 @@
 // The printable alarm labels, each shown with its site's alarm plan.
 import { ALARM_PLAN_ROLES } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { LocalOnlyWarning } from '#community/people/pages/link.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -50,9 +51,9 @@ function SitePlan({ visit, site: { key, name, href, plan } }: { readonly visit: 
       </dl>
       {mayEditPlans(visit) && (
         <p class="acts">
-          <a class="btn line" href={`/incidents/plans/${key}`}>
+          <ButtonLink variant="secondary" href={`/incidents/plans/${key}`}>
             {form.title}
-          </a>
+          </ButtonLink>
         </p>
       )}
     </div>

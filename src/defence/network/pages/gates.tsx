@@ -1,5 +1,8 @@
 // The gates section beside the map: the list of gates, the form for marking one, and a link to the gate check.
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { NetworkPageData } from './page-data.ts';
 
 export function Gates({ seen: { visit, all } }: { readonly seen: NetworkPageData }) {
@@ -8,29 +11,27 @@ export function Gates({ seen: { visit, all } }: { readonly seen: NetworkPageData
   const { gates = [], others = [] } = Object.groupBy(all.values(), ({ gate }) => (gate ? 'gates' : 'others'));
   const mayMark = !isPast && (viewer.roles.includes('keeper') || viewer.roles.includes('steward'));
   return (
-    <section id="gates">
-      <h2>{words.title}</h2>
+    <Section id="gates" title={words.title}>
       {gates.length === 0 && <p class="soft">{words.none}</p>}
       <ul class="news net-list">
         {gates.map(({ key, name }) => (
           <li>
             <a href={visit.to(`/places/${key}`)}>{name}</a>
             {mayMark && (
-              <PostForm action="/network/gates">
-                <input type="hidden" name="place" value={key} />
-                <input type="hidden" name="gate:boolean" value="false" />
-                <button class="btn line" aria-label={`${words.unmark}: ${name}`}>
-                  {words.unmark}
-                </button>
-              </PostForm>
+              <ActionButton
+                action="/network/gates"
+                values={{ place: key, 'gate:boolean': 'false' }}
+                variant="secondary"
+                aria-label={`${words.unmark}: ${name}`}
+              >
+                {words.unmark}
+              </ActionButton>
             )}
           </li>
         ))}
       </ul>
       <p class="acts">
-        <a class="btn" href={visit.to('/network/gate')}>
-          {check.title}
-        </a>
+        <ButtonLink href={visit.to('/network/gate')}>{check.title}</ButtonLink>
       </p>
       {mayMark && others.length > 0 && (
         <PostForm action="/network/gates">
@@ -48,6 +49,6 @@ export function Gates({ seen: { visit, all } }: { readonly seen: NetworkPageData
         </PostForm>
       )}
       {!mayMark && !isPast && <p class="soft">{words.who}</p>}
-    </section>
+    </Section>
   );
 }

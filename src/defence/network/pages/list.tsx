@@ -1,7 +1,9 @@
 // The map as a list: for screen readers, and for towns with more places than fit on the map.
 import type { NetworkPlace } from '../index.ts';
-import { NextPage } from '#custody/ledger/pages/links.tsx';
+import { LedgerPager } from '#custody/ledger/pages/links.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { barrierCoverage, isChosen, toggleSelectionUrl, type NetworkPageData } from './page-data.ts';
 
 const MOST_NAMED = 3;
@@ -27,13 +29,13 @@ function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place
         {gate && <small>{list.gate}</small>}
         {cover && <small class="covered">{list.covered[cover]}</small>}
       </div>
-      <a
-        class={chosen ? 'btn' : 'btn line'}
+      <ButtonLink
+        variant={chosen ? 'primary' : 'secondary'}
         href={`${toggleSelectionUrl(seen, key)}#place-${key}`}
         aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
       >
         {chosen ? list.leaveOut : list.choose}
-      </a>
+      </ButtonLink>
       <p>
         <span>{stored.length > 0 ? list.stores(some(materials)) : list.empty}</span>
         {routes.length > 0 && <span>{list.routes(some(others))}</span>}
@@ -46,18 +48,17 @@ export function PlaceList({ seen }: { readonly seen: NetworkPageData }) {
   const { visit, listed, chosen } = seen;
   const { list } = visit.words.network;
   return (
-    <section id="list">
-      <h2>{list.title}</h2>
+    <Section id="list" title={list.title}>
       <ul class="news net-list">
         {listed.rows.map((place) => (
           <Place seen={seen} place={place} />
         ))}
       </ul>
-      <NextPage visit={visit} page={listed} />
+      <LedgerPager visit={visit} page={listed} />
       <p class="foot">
         {chosen.length > 0 && <a href="#protect">{list.toBarrier}</a>}
         {!visit.isPast && <a href="/places#add">{visit.words.custody.heaps.places.add}</a>}
       </p>
-    </section>
+    </Section>
   );
 }

@@ -1,7 +1,9 @@
 // The network page: the map, the active barriers, and links for proposing a new one.
 import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
 import { describeBarrierScope } from '#governance/sessions/pages/mandates/barriers.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { Gates } from './gates.tsx';
 import { PlaceList } from './list.tsx';
@@ -33,8 +35,7 @@ function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
   const places = say.list(chosen.map(({ name }) => name));
   const materials = [...new Set(chosen.flatMap(({ stored }) => stored.map(({ material }) => material)))];
   return (
-    <section id="protect">
-      <h2>{protect.title}</h2>
+    <Section id="protect" title={protect.title}>
       {chosen.length === 0 && <p>{protect.how}</p>}
       {chosen.length > 0 && materials.length === 0 && <p>{protect.nothing(places)}</p>}
       {materials.length > 0 && (
@@ -50,7 +51,7 @@ function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
         {chosen.length > 0 && <a href={`${visit.to('/network')}#map`}>{protect.clear}</a>}
         <a href={visit.to('/barriers')}>{protect.all}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -64,11 +65,7 @@ function NoPlaces({ seen }: Props) {
       </h1>
       <p class="big">{network.noPlaces.how}</p>
       <p class="acts">
-        {!visit.isPast && (
-          <a class="btn" href="/places#add">
-            {custody.heaps.places.add}
-          </a>
-        )}
+        {!visit.isPast && <ButtonLink href="/places#add">{custody.heaps.places.add}</ButtonLink>}
         <a href={visit.to('/network/gate')}>{network.check.title}</a>
         <a href={visit.to('/barriers')}>{network.protect.all}</a>
       </p>

@@ -6,7 +6,9 @@ import { materialCustodyView, type LotRow } from '#custody';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { quantityOf } from '#kernel';
 import { newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeHold } from './hold-words.ts';
 
@@ -17,11 +19,10 @@ interface Props {
   readonly hold: HoldRow;
 }
 
-const Section = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
-  <section id="hold" class="hold">
-    <h2>{title}</h2>
+const HoldPanel = ({ title, children }: { readonly title: string; readonly children: ComponentChildren }) => (
+  <Section id="hold" class="hold" title={title}>
     {children}
-  </section>
+  </Section>
 );
 
 /** @param isElsewhere whether to show each lot's location */
@@ -61,7 +62,7 @@ function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lot
   const { holds: words } = visit.words;
   const isSteward = visit.viewer.roles.includes('steward');
   return (
-    <Section title={words.lotsOnHold(there.length + moved.length)}>
+    <HoldPanel title={words.lotsOnHold(there.length + moved.length)}>
       <MaterialPatterns codes={[...there, ...moved].map(({ material }) => material)} />
       <p class="soft">
         {describeHold(visit, hold)} {words.onlyMoved}
@@ -75,28 +76,28 @@ function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lot
       {!visit.isPast && (
         <div class="acts">
           {isSteward ? (
-            <a class="btn line" href={`/holds/${hold.key}/lift`}>
+            <ButtonLink variant="secondary" href={`/holds/${hold.key}/lift`}>
               {words.lift.title}
-            </a>
+            </ButtonLink>
           ) : (
             words.askSteward
           )}
         </div>
       )}
       <RenewHoldLink visit={visit} hold={hold} />
-    </Section>
+    </HoldPanel>
   );
 }
 
 function EndedHold({ visit, hold }: Props) {
   const { holds: words } = visit.words;
   return (
-    <Section title={words.ended}>
+    <HoldPanel title={words.ended}>
       <p class="soft">
         {describeHold(visit, hold)} {hold.liftedBy !== null && words.liftedBy(visit.nameFirst(hold.liftedBy))}
       </p>
       <RenewHoldLink visit={visit} hold={hold} />
-    </Section>
+    </HoldPanel>
   );
 }
 
@@ -105,35 +106,35 @@ function OrderHoldSection({ visit, incident }: { readonly visit: Visit; readonly
   const mayOrder = visit.viewer.roles.some((role) => role === 'keeper' || role === 'guardian');
   if (!visit.community?.rules.holds) {
     return mayOrder ? (
-      <Section title={words.protect}>
+      <HoldPanel title={words.protect}>
         <p class="soft">
           {words.off} <a href="/charter#holds">{words.seeRule}</a>
         </p>
-      </Section>
+      </HoldPanel>
     ) : null;
   }
   if (incident.location === null) {
     return (
-      <Section title={words.protect}>
+      <HoldPanel title={words.protect}>
         <p class="soft">
           {words.needsPlace} <a href="/alarm">{visit.words.incidents.raise}</a>
         </p>
-      </Section>
+      </HoldPanel>
     );
   }
   return (
-    <Section title={words.protect}>
+    <HoldPanel title={words.protect}>
       <p class="soft">{words.whatFor}</p>
       {mayOrder ? (
         <div class="acts">
-          <a class="btn line" href={`/incidents/${incident.key}/hold`}>
+          <ButtonLink variant="secondary" href={`/incidents/${incident.key}/hold`}>
             {words.order.submit}
-          </a>
+          </ButtonLink>
         </div>
       ) : (
         <p>{words.whoCan}</p>
       )}
-    </Section>
+    </HoldPanel>
   );
 }
 

@@ -2,7 +2,9 @@
 import type { IncidentRow } from '../../incidents/index.ts';
 import { taskReports, incidentTasks, type ResponseTables, type TaskRow } from '../index.ts';
 import type { Instant } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -61,9 +63,9 @@ function TaskActions({ visit, task }: Props) {
       <button class="btn" {...about}>
         {words.done}
       </button>
-      <a class="btn line" href={`${path}/report`} {...about}>
+      <ButtonLink variant="secondary" href={`${path}/report`} {...about}>
         {words.report.title}
-      </a>
+      </ButtonLink>
       <a href={`${path}/give-back`} {...about}>
         {words.giveBack.title}
       </a>
@@ -88,8 +90,7 @@ export function TaskList({ visit, tables, incident }: { visit: Visit; tables: Re
   const tasks = incidentTasks(tables, incident).toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state));
   if (!isLive && tasks.length === 0) return null;
   return (
-    <section id="tasks" class="who-does-what">
-      <h2>{words.title}</h2>
+    <Section id="tasks" class="who-does-what" title={words.title}>
       {tasks.length === 0 && <p class="soft">{words.none}</p>}
       <ul>
         {tasks.map((task) => (
@@ -114,6 +115,6 @@ export function TaskList({ visit, tables, incident }: { visit: Visit; tables: Re
           <a href={`/incidents/${incident.key}/countdown/set`}>{words.countdown.ask}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

@@ -4,10 +4,12 @@ import { sessionKindsCallableBy } from '#governance';
 import { RaiseBarrierLinks } from '#governance/sessions/pages/mandates/barriers.page.tsx';
 import { mayPropose } from '#governance/enactment/pages/guardian.ts';
 import { ProposeRally } from '#governance/sessions/pages/mandates/mandates.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Attachment } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { type CorroborationObstacle } from './report.ts';
@@ -32,8 +34,7 @@ function Evidence({
   const mayAdd = noWitness === 'reporter' || noWitness === 'witness';
   if (evidence.length === 0 && !mayAdd) return null;
   return (
-    <section id="files">
-      <h2>{defence.evidence}</h2>
+    <Section id="files" title={defence.evidence}>
       <EvidenceList visit={visit} files={evidence} />
       {mayAdd ? (
         <PostForm action={`/sabotage/${report.key}/evidence`}>
@@ -45,7 +46,7 @@ function Evidence({
       ) : (
         !visit.isPast && <p class="soft">{defence.adding.who}</p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -56,8 +57,7 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
   } = visit;
   const missing = report.needed - report.corroborations;
   return (
-    <section>
-      <h2>{defence.witnesses}</h2>
+    <Section title={defence.witnesses}>
       <ol class="steps">
         <li>
           <b>{visit.name(report.reporter)}</b>
@@ -81,7 +81,7 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
           </li>
         )}
       </ol>
-    </section>
+    </Section>
   );
 }
 
@@ -118,8 +118,7 @@ function NextSteps({ visit }: { readonly visit: Visit }) {
   if (!community || !mayPropose(visit)) return null;
   const { next } = words.defence;
   return (
-    <section class="procedure">
-      <h2>{next.title}</h2>
+    <Section class="procedure" title={next.title}>
       <p>{next.ways}</p>
       <div class="acts">
         <RaiseBarrierLinks visit={visit} />
@@ -129,12 +128,12 @@ function NextSteps({ visit }: { readonly visit: Visit }) {
       <p>{community.rules.emergency ? next.emergency : next.noEmergency}</p>
       {sessionKindsCallableBy(viewer, community.rules).includes('emergency') && (
         <div class="acts">
-          <a class="btn line" href="/sessions/new?kind=emergency">
+          <ButtonLink variant="secondary" href="/sessions/new?kind=emergency">
             {next.call}
-          </a>
+          </ButtonLink>
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 

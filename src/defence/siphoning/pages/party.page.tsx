@@ -3,8 +3,10 @@ import type { Page } from '#runtime';
 import type { Entry, PatternWithEntries, ReportedAttempt } from '../index.ts';
 import { WaysToRaiseBarrier } from '#governance/sessions/pages/mandates/barrier-ways.tsx';
 import { draftAsQuery, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { entryPath, type SummaryNames } from './summary-names.ts';
 import { LatestReports } from './reports.page.tsx';
@@ -25,8 +27,7 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
   const { siphoning } = words;
   const times = (n: number): string => siphoning.times(n, say.number(n));
   return (
-    <section>
-      <h2>{siphoning.byMaterial}</h2>
+    <Section title={siphoning.byMaterial}>
       {materials.length === 0 && <p class="soft">{siphoning.noDealings}</p>}
       <MaterialPatterns codes={materials.map(({ material }) => material)} />
       <ul class="summaries">
@@ -61,15 +62,14 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
           ))}
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
 function Patterns({ visit, names, patterns }: Props) {
   const { patterns: words } = visit.words.siphoning;
   return (
-    <section id="patterns" class="observed">
-      <h2>{words.title}</h2>
+    <Section id="patterns" class="observed" title={words.title}>
       <p class="soft">{words.about}</p>
       {patterns.map((pattern, n) => (
         <details open={n === 0}>
@@ -91,14 +91,13 @@ function Patterns({ visit, names, patterns }: Props) {
           {pattern.hasMore && <p class="quote small">{words.more}</p>}
         </details>
       ))}
-    </section>
+    </Section>
   );
 }
 
 function Handovers({ visit, names, handovers }: Props) {
   return (
-    <section>
-      <h2>{visit.words.siphoning.handovers}</h2>
+    <Section title={visit.words.siphoning.handovers}>
       <ul class="news">
         {handovers.map((one) => (
           <li>
@@ -109,7 +108,7 @@ function Handovers({ visit, names, handovers }: Props) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -127,18 +126,17 @@ function Responses(props: Props) {
   const { respond } = visit.words.siphoning;
   const draft = { materials: materialsAtStake(props), parties: [summary.party, ...summary.affiliates] };
   return (
-    <section class="respond">
-      <h2>{visit.words.defence.next.title}</h2>
+    <Section class="respond" title={visit.words.defence.next.title}>
       <p>{respond.rule}</p>
       <p class="acts">
-        <a class="btn" href={newProposalPath({ rule: 'untouchable', ...draftAsQuery(draft) })}>
+        <ButtonLink href={newProposalPath({ rule: 'untouchable', ...draftAsQuery(draft) })}>
           {respond.propose}
-        </a>
+        </ButtonLink>
       </p>
       <hr />
       <p>{respond.barrier}</p>
       <WaysToRaiseBarrier visit={visit} {...draft} />
-    </section>
+    </Section>
   );
 }
 

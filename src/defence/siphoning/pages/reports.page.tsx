@@ -1,7 +1,10 @@
 // Lists the attempts that members reported. Each is shown as that member's claim, not as fact.
 import type { Page } from '#runtime';
 import type { Channel, ReportedAttempt } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { summaryPath, type SummaryNames } from './summary-names.ts';
@@ -18,9 +21,9 @@ export function RecordButton({ visit, party }: Omit<Props, 'names' | 'page'>) {
   if (!visit.viewer.member || visit.isPast) return null;
   return (
     <div class="acts">
-      <a class="btn" href={`/reported-attempts/new${party === undefined ? '' : `?party=${party}`}`}>
+      <ButtonLink href={`/reported-attempts/new${party === undefined ? '' : `?party=${party}`}`}>
         {visit.words.siphoning.form.title}
-      </a>
+      </ButtonLink>
     </div>
   );
 }
@@ -60,20 +63,19 @@ export function LatestReports(props: Props) {
   const { visit, page, party } = props;
   const { reports } = visit.words.siphoning;
   return (
-    <section id="reports">
-      <h2>{reports.title}</h2>
+    <Section id="reports" title={reports.title}>
       <p class="soft">{reports.about}</p>
       {party !== undefined && <RecordButton {...props} />}
       {page.rows.length === 0 && <p>{reports.none}</p>}
       <ReportList {...props} isBrief={party === undefined} />
       {page.rows.length > 0 && <a href={visit.to('/reported-attempts')}>{reports.all}</a>}
-    </section>
+    </Section>
   );
 }
 
 export function ReportsPage(props: Props) {
   const { visit, page } = props;
-  const { frame, readable, siphoning } = visit.words;
+  const { frame, siphoning } = visit.words;
   return (
     <div class="slim">
       <p class="when">
@@ -87,11 +89,7 @@ export function ReportsPage(props: Props) {
       <section class="lead">
         {page.rows.length === 0 && <p class="soft">{siphoning.reports.none}</p>}
         <ReportList {...props} />
-        {page.next !== undefined && (
-          <a class="btn line" href={visit.to(`/reported-attempts?cursor=${encodeURIComponent(page.next)}`)}>
-            {readable.next}
-          </a>
-        )}
+        <Pager visit={visit} next={page.next} path="/reported-attempts" inline button />
       </section>
     </div>
   );

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { maySeeAllParties, type Group, type MaterialSummary, type Summary } from '../index.ts';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { summaryPath, type SummaryNames } from './summary-names.ts';
 import { RecordButton } from './reports.page.tsx';
@@ -139,8 +140,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
 export function Summaries({ visit, names, shown, others }: SummariesData & { readonly visit: Visit }) {
   const { siphoning } = visit.words;
   return (
-    <section>
-      <h2>{maySeeAllParties(visit.viewer) ? siphoning.title : siphoning.ownTitle}</h2>
+    <Section title={maySeeAllParties(visit.viewer) ? siphoning.title : siphoning.ownTitle}>
       {shown.length === 0 && <p class="soft">{siphoning.none}</p>}
       <RecordButton visit={visit} />
       <ul class="summaries">
@@ -158,6 +158,6 @@ export function Summaries({ visit, names, shown, others }: SummariesData & { rea
           </p>
         </details>
       )}
-    </section>
+    </Section>
   );
 }

@@ -1,7 +1,9 @@
 import type { DelegationShown } from '#governance';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
 import { scopeInWords } from '#web/kit/scope.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface DelegationPageProps {
@@ -33,11 +35,13 @@ function DelegationList(seen: DelegationPageProps) {
           <b>{visit.name(to)}</b>
           <span>{describeScope(seen, scope)}</span>
           {!isPast && (
-            <PostForm action={`/delegations/${scope}/revocation`}>
-              <button class="btn line" aria-label={words.takeBackFrom(visit.name(to), describeScope(seen, scope))}>
-                {words.takeBack}
-              </button>
-            </PostForm>
+            <ActionButton
+              action={`/delegations/${scope}/revocation`}
+              variant="secondary"
+              aria-label={words.takeBackFrom(visit.name(to), describeScope(seen, scope))}
+            >
+              {words.takeBack}
+            </ActionButton>
           )}
         </li>
       ))}
@@ -60,8 +64,7 @@ function DelegationForm(seen: DelegationPageProps) {
     ...(community?.rules.delegation?.topics ?? []).map((topic) => `topic.${topic}`),
   ];
   return (
-    <section>
-      <h2>{words.give}</h2>
+    <Section title={words.give}>
       {areMany && (
         <form class="find" action="/delegations">
           {proposal !== undefined && <input type="hidden" name="proposal" value={proposal} />}
@@ -96,7 +99,7 @@ function DelegationForm(seen: DelegationPageProps) {
           <p class="soft">{words.note}</p>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 

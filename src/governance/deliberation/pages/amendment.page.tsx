@@ -9,8 +9,11 @@ import {
   type ProposalRow,
   type RevisionRow,
 } from '#governance';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { TextDiff } from '#web/kit/difference.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMeasureEffects } from '../../proposals/pages/effect.ts';
@@ -54,7 +57,6 @@ export function Amendments({ visit, row, amendments, possible, next }: Amendment
   const {
     words: {
       decisions: { amendments: words },
-      readable,
     },
     viewer,
     isPast,
@@ -63,8 +65,7 @@ export function Amendments({ visit, row, amendments, possible, next }: Amendment
   const at = `/proposals/${row.key}/amendments`;
   if (amendments.length === 0 && (!possible.amend || isPast)) return null;
   return (
-    <section id="amendments">
-      <h2>{words.title}</h2>
+    <Section id="amendments" title={words.title}>
       {amendments.length > 0 && (
         <ul class="news">
           {amendments.map((one) => (
@@ -78,19 +79,20 @@ export function Amendments({ visit, row, amendments, possible, next }: Amendment
           ))}
         </ul>
       )}
-      {next !== undefined && (
-        <p class="foot">
-          <a href={visit.to(`/proposals/${row.key}?amendments=${encodeURIComponent(next)}#amendments`)}>
-            {readable.next}
-          </a>
-        </p>
-      )}
+      <Pager
+        visit={visit}
+        next={next}
+        path={`/proposals/${row.key}`}
+        param="amendments"
+        anchor="amendments"
+        class="foot"
+      />
       {possible.amend && !isPast && (
         <p class="foot">
           <a href={at}>{words.suggest}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -134,8 +136,7 @@ function Changes({ visit, tables, amendment, before }: AmendmentPageProps) {
   const shown = parts.filter(([, from, to]) => from !== to);
   const isMore = !isDeepStrictEqual(votingSettingsOf(before), votingSettingsOf(amendment));
   return (
-    <section class="amended">
-      <h2>{words.changes}</h2>
+    <Section class="amended" title={words.changes}>
       {shown.map(([label, from, to]) => (
         <>
           <h3 class="soft">{label}</h3>
@@ -148,7 +149,7 @@ function Changes({ visit, tables, amendment, before }: AmendmentPageProps) {
       <p class="soft" aria-hidden="true">
         <del>{words.lost}</del> · <ins>{words.gained}</ins>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -163,9 +164,9 @@ function AmendmentActions({ visit, row, amendment }: AmendmentPageProps) {
   if (visit.isPast || amendment.state !== 'open') return null;
   if (viewer.person === amendment.author)
     return (
-      <PostForm action={`${at}/withdrawal`}>
-        <button class="btn line">{words.takeBack}</button>
-      </PostForm>
+      <ActionButton action={`${at}/withdrawal`} variant="secondary">
+        {words.takeBack}
+      </ActionButton>
     );
   if (viewer.person !== row.proposer) return null;
   return (

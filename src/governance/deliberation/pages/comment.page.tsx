@@ -6,6 +6,9 @@ import {
   type CommentState,
   type ProposalRow,
 } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { isAboutReader } from '../../proposals/pages/state.ts';
@@ -97,8 +100,7 @@ function Appeal(props: Props) {
   if (state !== 'appealed' && state !== 'upheld' && state !== 'restored') return null;
   const mayDecide = availableCommentActions(props).decide;
   return (
-    <section class={mayDecide ? 'yours' : undefined}>
-      <h2>{moderation.statement}</h2>
+    <Section class={mayDecide ? 'yours' : undefined} title={moderation.statement}>
       {appeal !== null && <UserText>“{appeal}”</UserText>}
       <p>
         {state === 'appealed'
@@ -108,13 +110,11 @@ function Appeal(props: Props) {
       {mayDecide && (
         <div class="acts">
           {(['restore', 'uphold'] as const).map((decision) => (
-            <a class="btn" href={`${pathOf(one)}/appeal-decision/${decision}`}>
-              {moderation[decision].submit}
-            </a>
+            <ButtonLink href={`${pathOf(one)}/appeal-decision/${decision}`}>{moderation[decision].submit}</ButtonLink>
           ))}
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -138,8 +138,7 @@ export function CommentPage(props: Props<CommentWithHistory>) {
       </section>
       <Appeal {...props} />
       {earlier.length > 0 && (
-        <section>
-          <h2>{moderation.earlier}</h2>
+        <Section title={moderation.earlier}>
           <ol class="news">
             {earlier.map(({ text, writtenAt }) => (
               <li>
@@ -148,10 +147,8 @@ export function CommentPage(props: Props<CommentWithHistory>) {
               </li>
             ))}
           </ol>
-          {next !== undefined && (
-            <a href={visit.to(`${pathOf(one)}?after=${encodeURIComponent(next)}`)}>{moderation.more}</a>
-          )}
-        </section>
+          <Pager visit={visit} next={next} path={pathOf(one)} param="after" label={moderation.more} inline />
+        </Section>
       )}
     </div>
   );

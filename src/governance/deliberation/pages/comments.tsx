@@ -1,6 +1,7 @@
 // The comments on a proposal, with replies nested under the comment they answer.
 import type { CommentShown } from '#governance';
 import { Field, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { CommentListItem } from './comment.page.tsx';
 import type { ProposalProps } from '../../proposals/pages/proposal.ts';
 
@@ -29,8 +30,7 @@ export function Comments({ visit, seen: { row, comments, moreComments, possible 
   const answered = comments.find(({ key }) => key === typed?.get('replyTo'))?.key;
   if (comments.length === 0 && !mayComment) return null;
   return (
-    <section id="comments">
-      <h2>{decisions.comments}</h2>
+    <Section id="comments" title={decisions.comments}>
       {comments.length === 0 && <p class="soft">{decisions.noComments}</p>}
       <ol class="talk">
         {groupIntoThreads(comments).map((one) => (
@@ -77,6 +77,6 @@ export function Comments({ visit, seen: { row, comments, moreComments, possible 
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }

@@ -16,7 +16,10 @@ import type { Page } from '#runtime';
 import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { CountTable } from '../../voting/pages/count.page.tsx';
 import { disputableUntil } from '../../proposals/pages/state.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { HistoryLines } from '#history/record/pages/histories.ts';
 import { History } from '#history/record/pages/history.tsx';
@@ -100,8 +103,7 @@ function Complaint(seen: DisputePageProps) {
   const claims = member ? [dispute, ...joined.rows.map(opened)] : mine ? [opened(mine)] : [];
   const mayJoin = isBeingHeard(seen) && !own && !isReaderOnPanel(seen) && disputableUntil(visit, vote) !== null;
   return (
-    <section>
-      <h2>{words.complaint}</h2>
+    <Section title={words.complaint}>
       <p class="big">
         {words.open.fields.irregularity.options[dispute.irregularity as Irregularity]}.{' '}
         {words.asks[dispute.remedy as Remedy]}
@@ -110,20 +112,25 @@ function Complaint(seen: DisputePageProps) {
         <Claim visit={visit} claim={claim} />
       ))}
       <p class="foot">
-        {member && joined.next !== undefined && (
-          <a href={visit.to(`${disputePathOf(dispute)}?after=${encodeURIComponent(joined.next)}`)}>
-            {words.moreClaims}
-          </a>
+        {member && (
+          <Pager
+            visit={visit}
+            next={joined.next}
+            path={disputePathOf(dispute)}
+            param="after"
+            label={words.moreClaims}
+            inline
+          />
         )}
         {mine && isBeingHeard(seen) && opinionsOf(dispute).length === 0 && (
-          <a class="btn line" href={`/proposals/${vote.key}/disputes/${mine.key}/correction`}>
+          <ButtonLink variant="secondary" href={`/proposals/${vote.key}/disputes/${mine.key}/correction`}>
             {words.correct.title}
-          </a>
+          </ButtonLink>
         )}
         {mayJoin && (
-          <a class="btn line" href={`/proposals/${vote.key}/dispute?join=${dispute.key}`}>
+          <ButtonLink variant="secondary" href={`/proposals/${vote.key}/dispute?join=${dispute.key}`}>
             {words.join}
-          </a>
+          </ButtonLink>
         )}
         {member && (
           <a href={`${visit.to(`/proposals/${vote.key}`)}#comments`}>
@@ -131,7 +138,7 @@ function Complaint(seen: DisputePageProps) {
           </a>
         )}
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -142,8 +149,7 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
   const isLatest = vote.round === dispute.round;
   const steps = `/proposals/${vote.key}/recount`;
   return (
-    <section>
-      <h2>{words.count}</h2>
+    <Section title={words.count}>
       {!isLatest && <p>{words.earlierVote(dispute.round)}</p>}
       <p>
         {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[certificate.outcome]}{' '}
@@ -158,7 +164,7 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
       <p class="foot">
         <a href={isLatest ? visit.to(steps) : `${steps}?asOf=${opened}`}>{decisions.count.title}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -167,8 +173,7 @@ function Arbiters({ visit, dispute, stage }: DisputePageProps) {
   const panel = panelOf(dispute);
   if (panel?.arbiters.length === 0) return null;
   return (
-    <section>
-      <h2>{words.arbiters}</h2>
+    <Section title={words.arbiters}>
       <p>{panel ? words.drawn[panel.office](panel.arbiters.length, panel.candidates.length) : words.drawing}</p>
       {panel?.arbiters.map((arbiter) => {
         const opinion = opinionsOf(dispute).find((one) => one.arbiter === arbiter);
@@ -183,7 +188,7 @@ function Arbiters({ visit, dispute, stage }: DisputePageProps) {
           </div>
         );
       })}
-    </section>
+    </Section>
   );
 }
 
@@ -192,8 +197,7 @@ function OpinionForm({ visit, dispute }: DisputePageProps) {
   const given = opinionsOf(dispute).find(({ arbiter }) => arbiter === visit.viewer.person);
   const isOutdated = given && dispute.joinedAt !== null && given.at < dispute.joinedAt;
   return (
-    <section id="opinion">
-      <h2>{given ? words.change : words.title}</h2>
+    <Section id="opinion" title={given ? words.change : words.title}>
       {isOutdated && <p class="wait">{words.joinedSince}</p>}
       <PostForm action={`${disputePathOf(dispute)}/opinions`}>
         <Radios
@@ -221,7 +225,7 @@ function OpinionForm({ visit, dispute }: DisputePageProps) {
           <button class="btn">{words.submit}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 

@@ -1,6 +1,8 @@
 // The disputes section of a proposal's page: existing disputes, who would rule on a new one, and a link to open it.
 import { disputesView, isVotingOpen, type DisputeRow, type Irregularity, type ProposalRow } from '#governance';
 import { disputableUntil, isAboutReader } from '../../proposals/pages/state.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   findEligibleArbiters,
@@ -50,9 +52,7 @@ function OpenDisputeOffer({ visit, vote }: Props) {
       <WhoWouldRule visit={visit} vote={vote} />
       {findEligibleArbiters(visit, vote) && (
         <div class="acts">
-          <a class="btn" href={`/proposals/${vote.key}/dispute`}>
-            {words.disputes.open.title}
-          </a>
+          <ButtonLink href={`/proposals/${vote.key}/dispute`}>{words.disputes.open.title}</ButtonLink>
         </div>
       )}
     </>
@@ -83,8 +83,7 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
   const closed = own ? undefined : whyCannotDispute(visit, vote);
   if (listed.length === 0 && !own && !isOffered && !closed) return null;
   return (
-    <section id="disputes">
-      <h2>{listed.length > 0 || !isOffered ? words.title : words.question}</h2>
+    <Section id="disputes" title={listed.length > 0 || !isOffered ? words.title : words.question}>
       {listed.length > 0 && (
         <ul class="news">
           {listed.map((dispute) => (
@@ -94,9 +93,9 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
       )}
       {own && (
         <div class="acts">
-          <a class="btn line" href={visit.to(disputePathOf(own))}>
+          <ButtonLink variant="secondary" href={visit.to(disputePathOf(own))}>
             {words.yours}
-          </a>
+          </ButtonLink>
         </div>
       )}
       {isOffered && <OpenDisputeOffer visit={visit} vote={vote} />}
@@ -105,6 +104,6 @@ export async function renderProposalDisputes(visit: Visit, vote: ProposalRow) {
           {words.closed[closed]} <a href={`${visit.to('/charter')}#contest`}>{words.closed.rule}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,7 @@
 // The section of a proposal's page that lists its vetoes and links guardians to the veto form.
 import type { ProposalRow, VetoShown } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Visit } from '#web/visit.ts';
 
@@ -17,8 +19,7 @@ export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: Pr
     !vetoes.some(({ guardian }) => guardian === viewer.person);
   if (vetoes.length === 0 && !mayVeto) return null;
   return (
-    <section>
-      <h2>{guardians.vetoes}</h2>
+    <Section title={guardians.vetoes}>
       {vetoes.map(({ guardian, ground, reasons, at }) => (
         <>
           <p>
@@ -32,12 +33,12 @@ export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: Pr
         <>
           <p>{guardians.vetoUntil(visit.deadline(until))}</p>
           <div class="acts">
-            <a class="btn line" href={`/proposals/${row.key}/veto`}>
+            <ButtonLink variant="secondary" href={`/proposals/${row.key}/veto`}>
               {guardians.veto.title}
-            </a>
+            </ButtonLink>
           </div>
         </>
       )}
-    </section>
+    </Section>
   );
 }

@@ -2,6 +2,7 @@
 import type { ClaimState, ProposalRow } from '#governance';
 import type { Instant } from '#kernel';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -37,8 +38,7 @@ function Claim({
   const showsForm = mayFind && !isPast;
   const wasRefused = refused !== undefined && params['voter'] === voter;
   return (
-    <section class={showsForm ? 'yours' : undefined}>
-      <h2>{visit.name(voter)}</h2>
+    <Section class={showsForm ? 'yours' : undefined} title={visit.name(voter)}>
       <UserText>{grounds === undefined ? words.lost : people.said(grounds)}</UserText>
       <p class="soft">
         {words.voted(visit.when(castAt))}. {words.state[state]}
@@ -64,7 +64,7 @@ function Claim({
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Subject } from '#web/command-form/form.page.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { SubpageHeading } from '../../polling/pages/heading.tsx';
 
@@ -41,17 +42,15 @@ export function MakeKeyPage({ visit, of, hasKey }: Props & { readonly hasKey: bo
       <NeedsScript visit={visit} />
       <PostForm action={visit.path} data-make-key hidden>
         <input type="hidden" name="key" />
-        <section>
-          <h2>{make.first}</h2>
+        <Section title={make.first}>
           <p>{make.keep}</p>
           <div class="acts">
             <a class="btn" id="key" download>
               {make.save}
             </a>
           </div>
-        </section>
-        <section>
-          <h2>{make.second}</h2>
+        </Section>
+        <Section title={make.second}>
           <label class="tick-box option">
             <input type="checkbox" required disabled />
             {make.saved}
@@ -61,7 +60,7 @@ export function MakeKeyPage({ visit, of, hasKey }: Props & { readonly hasKey: bo
               {make.submit}
             </button>
           </div>
-        </section>
+        </Section>
       </PostForm>
     </KeyPage>
   );

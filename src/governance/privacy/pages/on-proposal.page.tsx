@@ -2,6 +2,8 @@
 import { USUAL_PRIVACY } from '#community';
 import type { ProposalRow, Sealing } from '#governance';
 import { maySee } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { keysOffered, makeKeyPath, releaseKeyPath, loadVoteTrustees, willBeSealed } from './keys.ts';
 
@@ -13,20 +15,19 @@ async function renderKeyOffers(visit: Visit, row: ProposalRow) {
   const hasKey = offered.includes(viewer.person ?? '');
   const required = row.kind === 'change-rules' ? 0 : (community.rules.privacy ?? USUAL_PRIVACY).trustees;
   return (
-    <section class="procedure">
-      <h2>{words.title}</h2>
+    <Section class="procedure" title={words.title}>
       <p>{required === 0 ? words.optional : words.required(say.number(required + 1))}</p>
       <p class="soft">
         {offered.length === 0 ? words.noOffers : words.offered(say.list(offered.map((one) => visit.name(one))))}
       </p>
       {viewer.member && !visit.isPast && (
         <div class="acts">
-          <a class="btn line" href={makeKeyPath(row.key)}>
+          <ButtonLink variant="secondary" href={makeKeyPath(row.key)}>
             {hasKey ? words.makeAnother : words.make.title}
-          </a>
+          </ButtonLink>
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -41,8 +42,7 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
   const own = trustees.find(({ trustee }) => trustee === viewer.person);
   const isMyTurn = until !== null && own?.hasReleased === false && !visit.isPast;
   return (
-    <section class={isMyTurn ? 'procedure yours' : 'procedure'}>
-      <h2>{words.title}</h2>
+    <Section class={isMyTurn ? 'procedure yours' : 'procedure'} title={words.title}>
       <p>
         {words.threshold(say.number((row.sealing as Sealing).threshold), say.number(trustees.length))}{' '}
         {until === null ? own && row.outcome === null && words.keepYours : words.until(visit.deadline(until))}
@@ -59,11 +59,9 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
       )}
       {isMyTurn && (
         <div class="acts">
-          <a class="btn" href={releaseKeyPath(row.key)}>
-            {words.release.title}
-          </a>
+          <ButtonLink href={releaseKeyPath(row.key)}>{words.release.title}</ButtonLink>
         </div>
       )}
-    </section>
+    </Section>
   );
 }

@@ -9,7 +9,9 @@ import {
   type SessionRow,
 } from '#governance';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { SearchForm } from '#web/kit/find.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Board, Group, BoardEntry } from './board.ts';
@@ -66,21 +68,21 @@ function SearchResults({ visit, tables, found: { rows, next } }: BoardContext & 
     query,
   } = visit;
   const { search = '' } = query;
-  const more =
-    next === undefined
-      ? undefined
-      : `/proposals?${new URLSearchParams({ ...(search === '' ? {} : { search }), after: next }).toString()}`;
   return (
     <>
       <h2>{search === '' ? decisions.all : decisions.found(rows.length, search)}</h2>
       {rows.length > 0 && (
         <ProposalList visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />
       )}
-      {more !== undefined && (
-        <p class="foot">
-          <a href={visit.to(more)}>{decisions.more}</a>
-        </p>
-      )}
+      <Pager
+        visit={visit}
+        next={next}
+        path="/proposals"
+        query={{ search: search || undefined }}
+        param="after"
+        label={decisions.more}
+        class="foot"
+      />
     </>
   );
 }
@@ -118,9 +120,7 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
       {isEmpty && <p class="big">{decisions.none}</p>}
       {canPropose && (
         <div class="acts">
-          <a class="btn" href="/proposals/new">
-            {decisions.propose}
-          </a>
+          <ButtonLink href="/proposals/new">{decisions.propose}</ButtonLink>
         </div>
       )}
       <p class="foot">

@@ -1,6 +1,7 @@
 // The section of a proposal's page that shows what it would change, or has changed.
 import type { RuleChange } from '#community/charter/pages/changes.ts';
 import { hasNewText, HighlightedText } from '#web/kit/marked.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { OptionShown } from './effect.ts';
@@ -53,8 +54,7 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
   const { sentences, rules, options, inForce, requires } = effect;
   const isProtocol = row.kind === 'adopt-protocol';
   return (
-    <section>
-      <h2>{stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}</h2>
+    <Section title={stage === 'undecided' ? decisions.wouldChange : decisions.effect[stage]}>
       {sentences.map((text) => (
         <p class="big">
           <HighlightedText text={text} />
@@ -85,6 +85,6 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
           <a href={visit.to(`/protocols/${row.protocol}`)}>{decisions.seeProtocol}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }

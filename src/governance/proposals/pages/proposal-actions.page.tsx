@@ -8,7 +8,10 @@ import {
   type ProposalRow,
   type ProposalState,
 } from '#governance';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CallVoteForm } from './freeze.page.tsx';
 import type { ProposalProps } from './proposal.ts';
@@ -85,10 +88,9 @@ function Sponsors({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
         </p>
       )}
       {possible.sponsor && !isSponsor && (
-        <PostForm action={at} class="acts">
-          <input type="hidden" name="textRevision:number" value={row.textRevision} />
-          <button class="btn line">{decisions.sponsor}</button>
-        </PostForm>
+        <ActionButton action={at} class="acts" values={{ 'textRevision:number': row.textRevision }} variant="secondary">
+          {decisions.sponsor}
+        </ActionButton>
       )}
     </section>
   );
@@ -104,9 +106,9 @@ function TakeOverOffer({ visit, seen: { row } }: ProposalProps) {
     <section>
       <p>{words.orphaned}</p>
       <div class="acts">
-        <a class="btn line" href={`/proposals/${row.key}/takeover`}>
+        <ButtonLink variant="secondary" href={`/proposals/${row.key}/takeover`}>
           {forms.takeOver.submit}
-        </a>
+        </ButtonLink>
       </div>
     </section>
   );
@@ -121,20 +123,19 @@ export function ProposalActions(props: ProposalProps) {
   return (
     <>
       {possible.submit && (
-        <PostForm action={`${at}/submission`} class="yours">
-          <button class="btn wide">{decisions.submit}</button>
-        </PostForm>
+        <ActionButton action={`${at}/submission`} class="yours" wide>
+          {decisions.submit}
+        </ActionButton>
       )}
       <AdmitForm {...props} />
       <CallVoteForm {...props} />
       {possible.rebase && (
-        <section class="yours">
-          <h2>{decisions.rewriting.moved.title}</h2>
+        <Section class="yours" title={decisions.rewriting.moved.title}>
           <p>{decisions.rewriting.moved.rewrite}</p>
-          <a class="btn wide" href={`${at}/rebase`}>
+          <ButtonLink wide href={`${at}/rebase`}>
             {decisions.rewriting.rebase.link}
-          </a>
-        </section>
+          </ButtonLink>
+        </Section>
       )}
       {visit.viewer.member && (
         <>
@@ -146,9 +147,9 @@ export function ProposalActions(props: ProposalProps) {
       {(possible.revise || possible.withdraw) && (
         <div class="acts">
           {possible.revise && (
-            <a class="btn line" href={`${at}/revisions`}>
+            <ButtonLink variant="secondary" href={`${at}/revisions`}>
               {decisions.revise}
-            </a>
+            </ButtonLink>
           )}
           {possible.withdraw && <a href={`${at}/withdrawal`}>{decisions.withdraw}</a>}
         </div>

@@ -6,6 +6,7 @@ import { CaseFileLink } from '#history/case-files/pages/link.tsx';
 import { Vetoes } from '../../enactment/pages/vetoes.page.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import { Roll } from '#web/kit/roll.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { Amendments } from '../../deliberation/pages/amendment.page.tsx';
@@ -69,14 +70,13 @@ function VoteStandingSection({ visit, seen: { row, standing } }: Props) {
   const voters = VoterLinks({ visit, row });
   if (row.certificate !== null)
     return (
-      <section>
-        <h2>{decisions.protocols.how}</h2>
+      <Section title={decisions.protocols.how}>
         {summary}
         <p class="foot">
           <a href={visit.to(`/proposals/${row.key}/recount`)}>{decisions.count.title}</a>
           {voters}
         </p>
-      </section>
+      </Section>
     );
   return (
     <>
@@ -131,11 +131,10 @@ export function ProposalPage({ visit, seen }: Props) {
           />
           <Comments visit={visit} seen={seen} />
         </div>
-        <section class="then-next">
-          <h2>{decisions.next}</h2>
+        <Section class="then-next" title={decisions.next}>
           <Steps visit={visit} steps={seen.steps} />
           {waitingNote !== undefined && <p class="soft">{waitingNote}</p>}
-        </section>
+        </Section>
       </div>
       {seen.row.certificate !== null && <CaseFileLink visit={visit} kind="vote" id={seen.row.key} />}
     </>

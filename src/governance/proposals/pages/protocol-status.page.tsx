@@ -3,6 +3,7 @@
 import type { Clause } from '#community';
 import type { GovernanceTables, SuspendedClause } from '#governance';
 import { linkTo, Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RECENT_DAYS, type RecentRefusals, type Refusal } from './recent-refusals.ts';
 
@@ -62,8 +63,7 @@ export function RecentRefusalsSection(props: Props) {
   const refused = summariseRefusals(props);
   if (!refused) return null;
   return (
-    <section>
-      <h2>{visit.words.decisions.protocols.refusals}</h2>
+    <Section title={visit.words.decisions.protocols.refusals}>
       <p>{refused.count}</p>
       {refused.rows.length > 0 && (
         <ul class="news">
@@ -75,6 +75,6 @@ export function RecentRefusalsSection(props: Props) {
           ))}
         </ul>
       )}
-    </section>
+    </Section>
   );
 }

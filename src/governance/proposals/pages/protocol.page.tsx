@@ -4,8 +4,10 @@ import type { Clause, ProtocolOrigin } from '#community';
 import type { ProposalRow, ProtocolTextRow, SuspendedClause } from '#governance';
 import { Origin } from '#chronicle/adoption/pages/origin.tsx';
 import { Suspensions } from '../../suspensions/pages/suspensions.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { Roll } from '#web/kit/roll.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { QuoteThis } from '#chronicle/stories/pages/quote-this.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -42,8 +44,7 @@ function ProtocolClauses({ visit, seen: { row, text } }: Props) {
   const suspended = (row?.suspended ?? []) as readonly SuspendedClause[];
   const at = `/protocols/${text.protocol}`;
   return (
-    <section>
-      <h2>{row ? protocols.says : effect.over}</h2>
+    <Section title={row ? protocols.says : effect.over}>
       {clauses.length === 0 && <p class="big">{nothingElse}</p>}
       {clauses.map((clause) => {
         const until = suspended.find((one) => one.clause === clause.id)?.until;
@@ -56,21 +57,17 @@ function ProtocolClauses({ visit, seen: { row, text } }: Props) {
       })}
       {row && visit.viewer.member && !visit.isPast && (
         <div class="acts">
-          {row.until !== null && (
-            <a class="btn" href={`${at}/renewal`}>
-              {forms.renew.title}
-            </a>
-          )}
-          <a class={row.until === null ? 'btn' : 'btn line'} href={`${at}/change`}>
+          {row.until !== null && <ButtonLink href={`${at}/renewal`}>{forms.renew.title}</ButtonLink>}
+          <ButtonLink variant={row.until === null ? 'primary' : 'secondary'} href={`${at}/change`}>
             {changing.change.link}
-          </a>
+          </ButtonLink>
           <a href={`${at}/end`}>{changing.end.link}</a>
         </div>
       )}
       <p class="foot">
         <a href={visit.to(sharePath(text.protocol))}>{visit.words.adoption.share.link}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -78,8 +75,7 @@ function EarlierVersions({ visit, seen: { earlier } }: Props) {
   const { say } = visit;
   if (earlier.length === 0) return null;
   return (
-    <section>
-      <h2>{visit.words.decisions.protocols.history}</h2>
+    <Section title={visit.words.decisions.protocols.history}>
       <ul class="news">
         {earlier.toReversed().map(({ title, from, enactedAt, endedAt }) => (
           <li>
@@ -91,7 +87,7 @@ function EarlierVersions({ visit, seen: { earlier } }: Props) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -99,8 +95,7 @@ function EnactingVote({ visit, seen: { vote, standing } }: Props) {
   if (!vote) return null;
   const { protocols, count } = visit.words.decisions;
   return (
-    <section>
-      <h2>{protocols.vote}</h2>
+    <Section title={protocols.vote}>
       {standing?.count && <Roll visit={visit} vote={standing.count} />}
       {standing?.sentences.map((text) => (
         <p>{text}</p>
@@ -110,7 +105,7 @@ function EnactingVote({ visit, seen: { vote, standing } }: Props) {
         {vote.certificate !== null && <a href={visit.to(`/proposals/${vote.key}/recount`)}>{count.title}</a>}
         <VoterLinks visit={visit} row={vote} />
       </p>
-    </section>
+    </Section>
   );
 }
 

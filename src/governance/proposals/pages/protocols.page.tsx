@@ -1,7 +1,9 @@
 // Lists the protocols in force, the resolutions, and the protocols that have ended.
 import type { Clause } from '#community';
 import type { GovernanceTables, ProtocolTextRow } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
+import { Section } from '#web/kit/section.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -30,11 +32,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
       </h1>
       {rows.length === 0 && <p class="big">{protocols.none}</p>}
       <div class="acts">
-        {visit.viewer.member && !visit.isPast && (
-          <a class="btn" href="/proposals/new">
-            {propose}
-          </a>
-        )}
+        {visit.viewer.member && !visit.isPast && <ButtonLink href="/proposals/new">{propose}</ButtonLink>}
         {visit.viewer.member && !visit.isPast && <a href="/adoption">{visit.words.adoption.title}</a>}
         <a href={visit.to('/charter')}>{charter}</a>
       </div>
@@ -54,8 +52,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
         {rows.length > 0 && <SpreadsheetLink visit={visit} list="/protocols" />}
       </div>
       {resolutions.length > 0 && (
-        <section>
-          <h2>{protocols.resolutions}</h2>
+        <Section title={protocols.resolutions}>
           <p class="soft">{protocols.notEnforced}</p>
           <ul class="news">
             {resolutions.map(({ key, title, prose, adoptedAt }) => (
@@ -67,11 +64,10 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
             ))}
           </ul>
           <SpreadsheetLink visit={visit} list="/resolutions" />
-        </section>
+        </Section>
       )}
       {former.length > 0 && (
-        <section>
-          <h2>{protocols.former}</h2>
+        <Section title={protocols.former}>
           <ul class="news">
             {former.map((text) => (
               <li>
@@ -80,7 +76,7 @@ export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Pr
               </li>
             ))}
           </ul>
-        </section>
+        </Section>
       )}
     </>
   );

@@ -1,10 +1,12 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { EmergencyRule } from '#community';
 import type { AgendaItem, EmergencyObstacles, ProposalRow, SessionKind, SessionRow } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { EditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { cityOfTimeZone } from '#web/kit/locales.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 export interface CallSessionData {
@@ -90,14 +92,13 @@ function SessionRules({
     emergency.fixed,
   ];
   return (
-    <section>
-      <h2>{words.rules}</h2>
+    <Section title={words.rules}>
       <ul class="ways">
         {rules.map((rule) => (
           <li>{rule}</li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -221,9 +222,7 @@ export function CallSessionPage({ visit, calling }: { readonly visit: Visit; rea
           <p class="big">{why}</p>
           {why === words.noneUrgent && (
             <div class="acts">
-              <a class="btn" href="/proposals/new">
-                {words.propose}
-              </a>
+              <ButtonLink href="/proposals/new">{words.propose}</ButtonLink>
               <a href="/proposals">{words.admit}</a>
             </div>
           )}

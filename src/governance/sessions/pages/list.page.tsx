@@ -1,5 +1,7 @@
 import type { SessionRow } from '#governance';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeRunningSince } from './session.page.tsx';
@@ -74,9 +76,7 @@ export function SessionsPage({
       </h1>
       {canCall && !isPast ? (
         <p class="acts">
-          <a class="btn" href="/sessions/new">
-            {sessions.call}
-          </a>
+          <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>
         </p>
       ) : (
         !next && <p class="big">{sessions.callers(callers)}</p>
@@ -94,11 +94,7 @@ export function SessionsPage({
             <SessionList visit={visit} rows={over.rows} />
           </>
         )}
-        {over.next !== undefined && (
-          <p class="foot">
-            <a href={visit.to(`/sessions?after=${over.next}`)}>{sessions.older}</a>
-          </p>
-        )}
+        <Pager visit={visit} next={over.next} path="/sessions" param="after" label={sessions.older} class="foot" />
         {ahead.length + over.rows.length > 0 && <SpreadsheetLink visit={visit} list="/sessions" />}
       </div>
     </>

@@ -1,5 +1,6 @@
 import { describeMinutedEvent, tellersIn, type Entry, type Minutes, type SessionRow } from '#governance';
 import { compareNames } from '#web/kit/order.ts';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import { PrintedKeyAndCheckpoint, type KeyAndCheckpoint } from '#history/proofs/pages/key-and-checkpoint.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -115,11 +116,10 @@ function Attendees({ visit, present }: { readonly visit: Visit } & Pick<Minutes,
   } = visit;
   const names = present.flatMap((person) => visit.nameOf(person) ?? []).toSorted(compareNames);
   return (
-    <section>
-      <h2>{minutes.present}</h2>
+    <Section title={minutes.present}>
       <p>{present.length === 0 ? minutes.nobody : minutes.counted(present.length)}</p>
       {names.length > 0 && <p>{say.list(names)}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -157,8 +157,7 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
           <SessionTimeAndPlace visit={visit} place={row.place} minutes={minutes} />
           <div class="two">
             <div>
-              <section class="long">
-                <h2>{sessions.agenda}</h2>
+              <Section class="long" title={sessions.agenda}>
                 {agenda.length === 0 ? (
                   <p>{sessions.minutes.nothing}</p>
                 ) : (
@@ -166,14 +165,13 @@ export function MinutesPage({ visit, seen: { row, minutes, agenda, besides, addr
                     <MinutesItems visit={visit} dealt={agenda} day={visit.say.day(minutes.opened.time)} />
                   </ol>
                 )}
-              </section>
+              </Section>
               {besides.length > 0 && (
-                <section class="long">
-                  <h2>{sessions.minutes.besides}</h2>
+                <Section class="long" title={sessions.minutes.besides}>
                   <ul class="news">
                     <MinutesItems visit={visit} dealt={besides} day={visit.say.day(minutes.opened.time)} />
                   </ul>
-                </section>
+                </Section>
               )}
             </div>
             <Attendees visit={visit} present={minutes.present} />

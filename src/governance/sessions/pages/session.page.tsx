@@ -1,6 +1,8 @@
 import { emergencyRuleOf, type AllowedSessionActions, type SessionKind, type SessionRow } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { AgendaItemOnPage } from './agenda.ts';
@@ -151,9 +153,7 @@ function ItemShowOfHandsStatus({
     <div class="no-print">
       <p class="soft">{words.notCalled}</p>
       {possible.revise && !visit.isPast && (
-        <a class="btn" href={callShowOfHandsPath(proposal.key, row)}>
-          {words.call.title}
-        </a>
+        <ButtonLink href={callShowOfHandsPath(proposal.key, row)}>{words.call.title}</ButtonLink>
       )}
     </div>
   );
@@ -181,17 +181,19 @@ function Item({ visit, seen, item }: Props & { readonly item: AgendaItemOnPage }
       {wasRejected && <p>{sessions.rejected}</p>}
       {isUnratified && <p>{sessions.unratified}</p>}
       {isUnratified && !isPast && visit.viewer.member && (
-        <a class="btn line no-print" href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}>
+        <ButtonLink
+          variant="secondary"
+          class="no-print"
+          href={`/proposals/new?kind=ratify-emergency&decision=${proposal?.key}`}
+        >
           {sessions.ratify}
-        </a>
+        </ButtonLink>
       )}
       <ItemShowOfHandsStatus visit={visit} seen={seen} item={item} />
       {note !== undefined && <UserText class="noted">{note}</UserText>}
       {!isPast && proposal && isAwaited && (
         <p class="no-print">
-          <a class="btn" href={`/proposals/${proposal.key}`}>
-            {decisions.yourVoteMissing}
-          </a>
+          <ButtonLink href={`/proposals/${proposal.key}`}>{decisions.yourVoteMissing}</ButtonLink>
         </p>
       )}
       {!isPast && proposal && possible.vote.includes(proposal.key) && (
@@ -230,9 +232,9 @@ function SessionActions({ visit, seen: { row, possible } }: Props) {
         <section class="no-print">
           <p>{sessions.attendance.why}</p>
           <div class="acts">
-            <a class="btn line" href={`${at}/attendance`}>
+            <ButtonLink variant="secondary" href={`${at}/attendance`}>
               {sessions.attendance.title}
-            </a>
+            </ButtonLink>
           </div>
         </section>
       )}
@@ -282,8 +284,7 @@ export function SessionPage({ visit, seen }: Props) {
             <SessionActions visit={visit} seen={seen} />
           </div>
         )}
-        <section>
-          <h2>{sessions.agenda}</h2>
+        <Section title={sessions.agenda}>
           {items.length === 0 ? (
             <p class="soft">{sessions.empty}</p>
           ) : (
@@ -295,13 +296,13 @@ export function SessionPage({ visit, seen }: Props) {
           )}
           <p class="acts no-print">
             {possible.close && !isPast && (
-              <a class="btn line" href={`/sessions/${seen.row.key}/close`}>
+              <ButtonLink variant="secondary" href={`/sessions/${seen.row.key}/close`}>
                 {sessions.close.act}
-              </a>
+              </ButtonLink>
             )}
             <PrintButton visit={visit} />
           </p>
-        </section>
+        </Section>
       </div>
       <PaperFoot visit={visit} address={address} />
     </div>

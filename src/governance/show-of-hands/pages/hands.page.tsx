@@ -1,6 +1,8 @@
 // The sections about a show of hands on a proposal's and a session's page: how to call one, and what it is waiting for.
 import { quorumOf, type DecisionRule } from '#community';
 import { earliestMeeting, upcomingSessions, sessionsView, type ProposalRow, type SessionRow } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   loadShowOfHands,
@@ -42,9 +44,7 @@ function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName 
       </p>
       {isAsked && (
         <div class="acts">
-          <a class="btn" href={form}>
-            {proposed ? hands.agree : hands.name.title}
-          </a>
+          <ButtonLink href={form}>{proposed ? hands.agree : hands.name.title}</ButtonLink>
         </div>
       )}
     </>
@@ -68,9 +68,12 @@ function TellerCountsStatus({ visit, seen: { row, session, tellers, entered, may
       )}
       {mayCount && (
         <div class="acts">
-          <a class={hasEntered && missing.length > 0 ? 'btn line' : 'btn'} href={`/proposals/${row.key}/hands`}>
+          <ButtonLink
+            variant={hasEntered && missing.length > 0 ? 'secondary' : 'primary'}
+            href={`/proposals/${row.key}/hands`}
+          >
             {hasEntered ? hands.countAgain : hands.count.title}
-          </a>
+          </ButtonLink>
         </div>
       )}
     </>
@@ -101,14 +104,13 @@ export async function renderPendingShowOfHands(visit: Visit, row: ProposalRow) {
   const seen = await loadShowOfHands(visit, row);
   const { key, title, beginsAt, place } = seen.session;
   return (
-    <section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'}>
-      <h2>{hands.title}</h2>
+    <Section class={tasksForShowOfHands(visit, seen).length > 0 ? 'yours hands' : 'hands'} title={hands.title}>
       <p>
         <a href={visit.to(`/sessions/${key}`)}>{title}</a>, {visit.when(beginsAt)}, {place}
       </p>
       <p>{hands.noBallots}</p>
       <HandsProgress visit={visit} seen={seen} />
-    </section>
+    </Section>
   );
 }
 
@@ -132,18 +134,17 @@ export async function renderShowOfHandsOffer(visit: Visit, { key: proposal }: Pr
       : [`/sessions/new?kind=ordinary&proposal=${proposal}`, words.sessions.call];
   const session = listing ?? next;
   return (
-    <section>
-      <h2>{hands.offer}</h2>
+    <Section title={hands.offer}>
       <p>
         {session
           ? hands.canDecide(session.title, visit.when(session.beginsAt))
           : hands.needsSession(visit.when(earliestMeeting(community.rules, now)))}
       </p>
       <div class="acts">
-        <a class="btn line" href={href}>
+        <ButtonLink variant="secondary" href={href}>
           {act}
-        </a>
+        </ButtonLink>
       </div>
-    </section>
+    </Section>
   );
 }

@@ -1,7 +1,9 @@
 // The section of a protocol's page that lists its suspended clauses and lets a guardian suspend another.
 import type { Clause } from '#community';
 import type { SuspendedClause } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { actsAsGuardian, mayPropose, newProposalPath } from '../../enactment/pages/guardian.ts';
 
@@ -20,23 +22,22 @@ function ClauseSuspensionNotice({
   const { suspend, suspensions } = visit.words.guardians;
   const { until, by, ground } = suspension;
   return (
-    <section>
-      <h2>{suspensions.until(visit.deadline(until))}</h2>
+    <Section title={suspensions.until(visit.deadline(until))}>
       <p class="big">{clauseInWords(visit, clause)}</p>
       <p>
         {suspend.fields.ground.options[ground]}. {suspensions.by(visit.name(by))}
       </p>
       {mayPropose(visit) && (
         <div class="acts">
-          <a
-            class="btn line"
+          <ButtonLink
+            variant="secondary"
             href={newProposalPath({ kind: 'ratify-suspension', protocol: row.key, clause: clause.id })}
           >
             {suspensions.extend}
-          </a>
+          </ButtonLink>
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -64,9 +65,9 @@ export function Suspensions({ visit, row }: Props) {
                   <li>
                     {clauseInWords(visit, clause)}
                     <div class="acts">
-                      <a class="btn line" href={`/protocols/${row.key}/clauses/${clause.id}/suspension`}>
+                      <ButtonLink variant="secondary" href={`/protocols/${row.key}/clauses/${clause.id}/suspension`}>
                         {suspend.title}
-                      </a>
+                      </ButtonLink>
                     </div>
                   </li>
                 ))}

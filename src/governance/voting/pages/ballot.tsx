@@ -9,6 +9,7 @@ import {
   type ProposalRow,
   type Sealing,
 } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -156,9 +157,7 @@ export function Ballot({ visit, row, possible }: Props) {
       <section>
         <p>{decisions.whyNot['no-member']}</p>
         <div class="acts">
-          <a class="btn" href={visit.signInPath}>
-            {decisions.signInToVote}
-          </a>
+          <ButtonLink href={visit.signInPath}>{decisions.signInToVote}</ButtonLink>
         </div>
       </section>
     );

@@ -1,6 +1,7 @@
 // Shows step by step how a closed vote was counted, and compares a recount with the announced result.
 import type { Certificate, ProposalRow, Recount } from '#governance';
 import { Roll } from '#web/kit/roll.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   explainCount,
@@ -96,8 +97,7 @@ function PairwiseResults({
   const titleOf = optionTitleLookup(visit, row);
   const pairs = compareOptionPairs(vote.election);
   return (
-    <section>
-      <h2>{words.pairs}</h2>
+    <Section title={words.pairs}>
       <p class="soft">
         {words.pairsHow}
         {vote.election.options.length > MAX_OPTIONS_COMPARED && ` ${words.firstOnes(say.number(MAX_OPTIONS_COMPARED))}`}
@@ -113,7 +113,7 @@ function PairwiseResults({
         ))}
       </ul>
       {hasPreferenceCycle(vote.election, pairs) && <p>{words.circle}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -124,8 +124,7 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
   return (
     <div class="two">
       <div>
-        <section>
-          <h2>{words.steps}</h2>
+        <Section title={words.steps}>
           <ol class="steps">
             {explainCount(visit, row, certificate, vote).map(({ title, sentences }) => (
               <li>
@@ -136,12 +135,11 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
               </li>
             ))}
           </ol>
-        </section>
+        </Section>
         <PairwiseResults visit={visit} row={row} vote={vote} />
       </div>
       <div>
-        <section>
-          <h2>{words.figures}</h2>
+        <Section title={words.figures}>
           {standing?.count && <Roll visit={visit} vote={standing.count} />}
           <CountTable {...seen} />
           {recount?.leftOut && (
@@ -149,7 +147,7 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
               <b>{words.leftOut(recount.leftOut.length)}</b>
             </p>
           )}
-        </section>
+        </Section>
         {recount && (
           <section class="fold">
             <details>

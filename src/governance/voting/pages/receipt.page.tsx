@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact';
 import { isElectionVote, type ChooseOne, type OwnBallot, type ProposalRow } from '#governance';
 import type { Statement } from '#history/proofs';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Steps, type Step } from '#web/kit/steps.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -116,9 +117,9 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
       {earlyClose}
       <ReceiptSlip visit={visit} row={row} statement={statement} />
       <p>
-        <a class="btn" href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>
+        <ButtonLink href={`/receipts/${statement.position}.json`} download={`receipt-${statement.position}.json`}>
           {receipt.save}
-        </a>
+        </ButtonLink>
       </p>
       <p class="soft">
         {receipt.proves}

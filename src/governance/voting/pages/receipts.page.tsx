@@ -1,6 +1,7 @@
 // Shows whether a receipt is genuine: who signed it, and whether the log still matches it.
 import type { CheckedReceipt } from '#personal/my-page';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -39,8 +40,7 @@ function ReceiptChecks({ visit, checked }: { readonly visit: Visit; readonly che
   // A receipt that somebody else signed proves nothing about our log.
   const isForeign = signature === 'not-valid' || (signature === 'with-another-key' && !isInLog);
   return (
-    <section class="lead">
-      <h2>{words.signature}</h2>
+    <Section class="lead" title={words.signature}>
       <p>{isForeign && signature !== 'not-valid' ? words.foreign : words[signature]}</p>
       {!isForeign && (
         <>
@@ -54,7 +54,7 @@ function ReceiptChecks({ visit, checked }: { readonly visit: Visit; readonly che
           </p>
         </>
       )}
-    </section>
+    </Section>
   );
 }
 

@@ -2,6 +2,7 @@
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import { SearchForm } from '#web/kit/find.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 import { hasReadableBallots, type Voters } from './voters.ts';
 
@@ -37,7 +38,6 @@ export function VotersPage({
   const { search, after } = visit.query;
   const { rows, next } = voters;
   const size = row.rollSize === null ? '' : words.size(row.rollSize, visit.say.number(row.rollSize));
-  const more = next && `${visit.path}?${new URLSearchParams({ ...(search && { search }), after: next }).toString()}`;
   return (
     <div class="slim voters">
       <p class="when">
@@ -47,7 +47,7 @@ export function VotersPage({
         <b>{words[list]}</b>
       </h1>
       <p class="soft">{list === 'roll' ? `${size} ${words.fixed}` : `${words.named} ${words.others}`}</p>
-      {(more || search || after) && <SearchForm visit={visit} label={words.search} />}
+      {(next || search || after) && <SearchForm visit={visit} label={words.search} />}
       {rows.length === 0 ? (
         <p class="big">{search ? words.nobody : words.noBallots}</p>
       ) : (
@@ -63,7 +63,14 @@ export function VotersPage({
         </section>
       )}
       <p class="foot">
-        {more && <a href={visit.to(more)}>{words.more}</a>}
+        <Pager
+          visit={visit}
+          next={next}
+          query={{ search: search || undefined }}
+          param="after"
+          label={words.more}
+          inline
+        />
         <VoterLinks visit={visit} row={row} but={list} />
       </p>
     </div>

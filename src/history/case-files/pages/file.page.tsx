@@ -6,6 +6,7 @@ import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
 import type { DescribeEvent } from '../../record/pages/sentences.ts';
 import { shortId } from '../../record/pages/record-names.ts';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { peopleInvolved } from './people.ts';
 import { Outcome, ProofLists } from './proven.tsx';
@@ -101,8 +102,7 @@ function People({ visit, entries }: { readonly visit: Visit; readonly entries: r
   const people = peopleInvolved(entries);
   if (people.length === 0) return null;
   return (
-    <section>
-      <h2>{words.people}</h2>
+    <Section title={words.people}>
       <ul>
         {people.map(([person, parts]) => (
           <li>
@@ -111,7 +111,7 @@ function People({ visit, entries }: { readonly visit: Visit; readonly entries: r
         ))}
       </ul>
       {entries.some(({ type }) => type === 'CaseOpened' || type === 'DisputeOpened') && <p>{words.statements}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -155,36 +155,32 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
           <p class="soft">{report.asOf}</p>
         </header>
         {question && (
-          <section>
-            <h2>{words.question}</h2>
+          <Section title={words.question}>
             <blockquote>{question}</blockquote>
-          </section>
+          </Section>
         )}
         {effect.length > 0 && (
-          <section>
-            <h2>{words.effect}</h2>
+          <Section title={words.effect}>
             {effect.map((sentence) => (
               <p>{sentence}</p>
             ))}
-          </section>
+          </Section>
         )}
         <Outcome visit={visit} report={report} />
         <People visit={visit} entries={story} />
-        <section>
-          <h2>{words.history}</h2>
+        <Section title={words.history}>
           <p class="soft">{words.howToRead(visit.say.timeZone)}</p>
           <Entries {...telling} entries={story} />
-        </section>
+        </Section>
         <ProofLists visit={visit} report={report} checked={headings.checkable} />
-        <section>
-          <h2>{words.howToCheck}</h2>
+        <Section title={words.howToCheck}>
           <p>{words.getKey(community)}</p>
           <p>{words.check}</p>
           <p>
             <code>biolithic verify file FILE --key KEY</code>
           </p>
           <p>{words.keep}</p>
-        </section>
+        </Section>
         {support.length > 0 && (
           <details>
             <summary>{words.support(visit.say.number(support.length))}</summary>

@@ -1,3 +1,5 @@
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -11,18 +13,17 @@ interface Props {
 export function CaseFileLink({ visit, kind, id }: Props) {
   const words = visit.words.caseFiles.link;
   return (
-    <section class="no-print">
-      <h2>{words.title}</h2>
+    <Section class="no-print" title={words.title}>
       <p class="soft">
         {words.purpose} {kind === 'vote' && visit.viewer.member && `${words.ballots} `}
         {words.warning}
       </p>
       <p class="acts">
-        <a class="btn line" href={visit.to(`/case-files/${kind}/${id}`)}>
+        <ButtonLink variant="secondary" href={visit.to(`/case-files/${kind}/${id}`)}>
           {words.download}
-        </a>
+        </ButtonLink>
         <a href="/verify">{words.check}</a>
       </p>
-    </section>
+    </Section>
   );
 }

@@ -1,3 +1,4 @@
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Report } from './report.ts';
 
@@ -8,12 +9,11 @@ interface Props {
 
 export function Outcome({ visit, report }: Props) {
   return (
-    <section>
-      <h2>{visit.words.caseFiles.headings.outcome}</h2>
+    <Section title={visit.words.caseFiles.headings.outcome}>
       {report.outcome.map((line) => (
         <p>{line}</p>
       ))}
-    </section>
+    </Section>
   );
 }
 
@@ -31,14 +31,13 @@ export function ProofLists({ visit, report, checked }: Props & { readonly checke
   return (
     <>
       {lists.map(([heading, lines]) => (
-        <section class="proven">
-          <h2>{heading}</h2>
+        <Section class="proven" title={heading}>
           <ul>
             {lines.map((line) => (
               <li>{line}</li>
             ))}
           </ul>
-        </section>
+        </Section>
       ))}
     </>
   );

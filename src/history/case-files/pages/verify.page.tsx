@@ -1,7 +1,9 @@
 // The form and the result page for verifying a case file in the browser.
 import { LARGEST_FILE } from '../index.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Outcome, ProofLists } from './proven.tsx';
 import type { Report } from './report.ts';
@@ -41,15 +43,14 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
         </p>
       </PostForm>
       {ownKey && (
-        <section>
-          <h2>{words.ownKey(community)}</h2>
+        <Section title={words.ownKey(community)}>
           <p>
             <code id="community-key" class="public-key">
               {ownKey}
             </code>
           </p>
           <p class="soft">{words.independent}</p>
-        </section>
+        </Section>
       )}
     </>
   );
@@ -78,9 +79,9 @@ export function VerifiedPage({ visit, report, otherKey }: VerifiedProps) {
       <Outcome visit={visit} report={report} />
       <ProofLists visit={visit} report={report} checked={headings.checked} />
       <p class="no-print">
-        <a class="btn line" href="/verify">
+        <ButtonLink variant="secondary" href="/verify">
           {words.another}
-        </a>
+        </ButtonLink>
       </p>
     </>
   );

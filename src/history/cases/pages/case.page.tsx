@@ -5,6 +5,7 @@ import { msOf } from '#kernel';
 import { CaseFileLink } from '../../case-files/pages/link.tsx';
 import { EvidenceList } from '#web/kit/evidence.tsx';
 import { Field, ErrorSummary, PostForm, Radios } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { HistoryLines } from '../../record/pages/histories.ts';
 import { History } from '../../record/pages/history.tsx';
@@ -47,8 +48,7 @@ function Outcome(props: Props) {
   const { outcome } = visit.words.cases;
   if (row.state === 'open') return null;
   return (
-    <section>
-      <h2>{outcome.title}</h2>
+    <Section title={outcome.title}>
       <p class="big">{outcome[row.state](visit.say.day(row.closedAt ?? row.until))}</p>
       <Opinions {...props} />
       {remedy && (
@@ -63,7 +63,7 @@ function Outcome(props: Props) {
           </p>
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -75,8 +75,7 @@ function Statements({ visit, tables, row, statements }: Props) {
     return name === undefined ? visit.name(party) : words.speaksFor(name, visit.name(party));
   };
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       {statements.map((one) => (
         <article class={one.party === row.party ? 'said complains' : 'said'}>
           <h3>{author(one)}</h3>
@@ -95,7 +94,7 @@ function Statements({ visit, tables, row, statements }: Props) {
         <p class="soft">{(row.state === 'open' ? words.awaited : words.none)(visit.nameFirst(party))}</p>
       ))}
       {row.state === 'open' && <UnrepresentedParties visit={visit} parties={row.parties} />}
-    </section>
+    </Section>
   );
 }
 
@@ -110,15 +109,14 @@ function StatementForm({ visit, row, statements, maySpeak }: Props) {
   if (!maySpeak && !wasFormRejected(visit, 'statement')) return null;
   const hasSpoken = statements.some(({ by }) => by === visit.viewer.person);
   return (
-    <section>
-      <h2>{hasSpoken ? words.more : words.yours}</h2>
+    <Section title={hasSpoken ? words.more : words.yours}>
       <PostForm action={`/cases/${row.key}/statements`}>
         <StatementFields visit={visit} label={words.label} />
         <div class="acts">
           <button class="btn">{words.submit}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -176,8 +174,7 @@ function Bench(props: Props) {
   const names = judges.flatMap((judge) => visit.nameOf(judge) ?? []);
   if (row.state !== 'open') return null;
   return (
-    <section>
-      <h2>{bench.title}</h2>
+    <Section title={bench.title}>
       {row.office === null ? (
         <p>{bench.drawing}</p>
       ) : judges.length === 0 ? (
@@ -199,7 +196,7 @@ function Bench(props: Props) {
           <a href={`/cases/${row.key}/withdrawal`}>{withdraw.title}</a>
         </p>
       )}
-    </section>
+    </Section>
   );
 }
 

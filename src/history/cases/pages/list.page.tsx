@@ -3,6 +3,8 @@ import type { CaseRow } from '../index.ts';
 import type { TransferRow } from '#custody';
 import type { Instant } from '#kernel';
 import type { Page } from '#runtime';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CaseItems } from './parts.tsx';
 import { describeSubject, type SubjectTables } from './subject.ts';
@@ -23,27 +25,10 @@ interface Props {
   readonly handovers: readonly TransferRow[];
 }
 
-function OlderLink({
-  visit,
-  name,
-  next,
-}: {
-  readonly visit: Visit;
-  readonly name: string;
-  readonly next: string | undefined;
-}) {
-  return next === undefined ? null : (
-    <a class="btn line" href={visit.to(`/cases?${name}=${encodeURIComponent(next)}`)}>
-      {visit.words.readable.next}
-    </a>
-  );
-}
-
 function Votes({ visit, votes }: Props) {
   const { list, broughtBy } = visit.words.cases;
   return (
-    <section>
-      <h2>{list.votes}</h2>
+    <Section title={list.votes}>
       {votes.rows.length === 0 && <p class="soft">{list.noVotes}</p>}
       <ul class="news">
         {votes.rows.map(({ href, title, stage, by, openedAt }) => (
@@ -55,16 +40,15 @@ function Votes({ visit, votes }: Props) {
           </li>
         ))}
       </ul>
-      <OlderLink visit={visit} name="votes" next={votes.next} />
-    </section>
+      <Pager visit={visit} next={votes.next} path="/cases" param="votes" inline button />
+    </Section>
   );
 }
 
 function Handovers({ visit, tables, handovers }: Props) {
   const { list } = visit.words.cases;
   return (
-    <section>
-      <h2>{list.open}</h2>
+    <Section title={list.open}>
       <p>{list.how}</p>
       {handovers.length > 0 && <h3 class="apart">{list.handovers}</h3>}
       <ul class="news">
@@ -77,7 +61,7 @@ function Handovers({ visit, tables, handovers }: Props) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -91,14 +75,13 @@ export function ListPage(props: Props) {
       </h1>
       <div class="two">
         <div>
-          <section>
-            <h2>{list.material}</h2>
+          <Section title={list.material}>
             {cases.rows.length === 0 && <p class="soft">{list.noCases}</p>}
             <ul class="news">
               <CaseItems visit={visit} tables={tables} rows={cases.rows} />
             </ul>
-            <OlderLink visit={visit} name="cursor" next={cases.next} />
-          </section>
+            <Pager visit={visit} next={cases.next} path="/cases" inline button />
+          </Section>
           {visit.viewer.member && <Votes {...props} />}
         </div>
         <div>

@@ -4,6 +4,8 @@ import { casesView, listCases, isOurPartyInView, sideOf, type CaseRow, type Name
 import { listTransfers, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { CustodyPages } from '#custody/lots/pages/custody-pages.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { CaseItems, UnrepresentedParties } from './parts.tsx';
 import { newCasePath, readSubjectTables } from './subject.ts';
@@ -42,8 +44,7 @@ async function casesSection(
   const free = isPast ? [] : things.filter(isFree);
   const mine = free.filter(({ entitled }) => sideOf(viewer, entitled, isOurPartyInView(people)) !== undefined);
   return (
-    <section class="cases no-print">
-      <h2>{rows.length > 0 ? words.title : words.dispute.question}</h2>
+    <Section class="cases no-print" title={rows.length > 0 ? words.title : words.dispute.question}>
       {rows.length > 0 && (
         <ul class="news">
           <CaseItems visit={visit} tables={await readSubjectTables(visit)} rows={rows} />
@@ -52,15 +53,15 @@ async function casesSection(
       {mine.length > 0 && (
         <p class="acts">
           {mine.map(({ named, text }) => (
-            <a class="btn line" href={newCasePath(named)}>
+            <ButtonLink variant="secondary" href={newCasePath(named)}>
               {text}
-            </a>
+            </ButtonLink>
           ))}
         </p>
       )}
       {mine.length === 0 && free.length > 0 && <p class="soft">{words.dispute.whoCan}</p>}
       <UnrepresentedParties visit={visit} parties={[...new Set(things.flatMap(({ entitled }) => entitled))]} />
-    </section>
+    </Section>
   );
 }
 

@@ -3,6 +3,7 @@ import type { NamedSubject } from '../index.ts';
 import type { CaseOutlook } from '../services/index.ts';
 import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { StatementFields } from './parts.tsx';
@@ -53,9 +54,7 @@ export function OpeningPage(props: Props) {
       <ErrorSummary visit={visit} labels={{ statement: words.complaint, evidence: statement.file }} />
       {pending !== undefined && (
         <p class="acts">
-          <a class="btn" href={`/cases/${pending}`}>
-            {seeCase}
-          </a>
+          <ButtonLink href={`/cases/${pending}`}>{seeCase}</ButtonLink>
         </p>
       )}
       {!obstacle && (

@@ -1,4 +1,6 @@
 // Explains the community's key and checkpoint, and how to use them to detect a rewritten history.
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { Verbatim, type KeyAndCheckpoint } from './key-and-checkpoint.tsx';
 
@@ -14,25 +16,22 @@ export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal:
       </h1>
       <p class="big">{words.why}</p>
       <div class="lead">
-        <section>
-          <h2>{words.checkpoint(say.number(position))}</h2>
+        <Section title={words.checkpoint(say.number(position))}>
           <p>{words.checkpointIs}</p>
           <Verbatim>{seal.checkpoint}</Verbatim>
-          <a class="btn" href={`/record/checkpoint?asOf=${position}`} download={FILE}>
+          <ButtonLink href={`/record/checkpoint?asOf=${position}`} download={FILE}>
             {words.save}
-          </a>
-        </section>
-        <section>
-          <h2>{words.key}</h2>
+          </ButtonLink>
+        </Section>
+        <Section title={words.key}>
           <p>{words.keyIs}</p>
           <Verbatim>{seal.key}</Verbatim>
-        </section>
-        <section>
-          <h2>{words.later}</h2>
+        </Section>
+        <Section title={words.later}>
           <p>{words.witness}</p>
           <Verbatim>{`biolithic witness ${seal.site} --key ${seal.key} --keep ${FILE}`}</Verbatim>
           <p>{words.limits}</p>
-        </section>
+        </Section>
       </div>
       <p class="foot">
         <a href={visit.to('/record')}>{words.toRecord}</a>{' '}

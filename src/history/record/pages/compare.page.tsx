@@ -1,7 +1,9 @@
 // Compares a proposal, protocol or lot at two points in time, and lists the entries in between.
 import { TextDiff } from '#web/kit/difference.tsx';
 import { Select } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { toPlainText } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Fact, Facts } from './facts.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
@@ -120,25 +122,24 @@ export function ComparePage(props: Props) {
       </h1>
       <MomentPicker {...props} />
       <SelectedEntries {...props} />
-      <section class="lead">
-        <h2>{record.compare.changed}</h2>
+      <Section class="lead" title={record.compare.changed}>
         <Changes {...props} />
-      </section>
-      <section class="lead">
-        <h2>{record.compare.between}</h2>
-        {between.before !== undefined && (
-          <p>
-            <a href={visit.to(recordPath({ about, after: earlier.position, before: between.before }))}>
-              {record.older}
-            </a>
-          </p>
-        )}
+      </Section>
+      <Section class="lead" title={record.compare.between}>
+        <Pager
+          visit={visit}
+          next={between.before}
+          path="/record"
+          query={{ about, after: earlier.position }}
+          param="before"
+          label={record.older}
+        />
         {between.lines.length === 0 && <p>{record.nothing}</p>}
         <Entries visit={visit} lines={between.lines.toReversed()} />
         <p>
           <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
         </p>
-      </section>
+      </Section>
     </div>
   );
 }

@@ -1,7 +1,9 @@
 // Renders the record's entries grouped by day, and the history section that other pages embed.
 import type { ComponentChildren } from 'preact';
 import { instantOf } from '#kernel';
+import { Pager } from '#web/kit/pager.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { BothDates } from '#web/kit/timing.tsx';
 import type { Visit } from '#web/visit.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
@@ -45,17 +47,12 @@ export function History({ visit, history }: { readonly visit: Visit; readonly hi
   const { record } = visit.words;
   const { about, lines, before } = history;
   return (
-    <section>
-      <h2>{record.history}</h2>
-      {before !== undefined && (
-        <p>
-          <a href={visit.to(recordPath({ about, before }))}>{record.older}</a>
-        </p>
-      )}
+    <Section title={record.history}>
+      <Pager visit={visit} next={before} path="/record" query={{ about }} param="before" label={record.older} />
       {lines.length === 0 ? <p>{record.nothing}</p> : <Entries visit={visit} lines={lines.toReversed()} />}
       <p>
         <a href={visit.to(recordPath({ about }))}>{record.openInRecord}</a>
       </p>
-    </section>
+    </Section>
   );
 }

@@ -1,6 +1,9 @@
 // The record page: its filters, its entries, and links to past states.
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Filter } from './filter.ts';
 import { recordPath, type Line, type HistoryLines } from './histories.ts';
@@ -90,8 +93,7 @@ function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
   if (!choice) return null;
   if (choice.options.length === 0) return <p class="wrong">{filters.noMatch(choice.search)}</p>;
   return (
-    <section>
-      <h2>{filters.which(choice.search)}</h2>
+    <Section title={filters.which(choice.search)}>
       <ul class="news">
         {choice.options.map(({ id, name: called }) => (
           <li>
@@ -99,7 +101,7 @@ function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -128,11 +130,17 @@ function Results(props: Props & { readonly told: HistoryLines }) {
       {lines.length === 0 && <p>{record.nothing}</p>}
       <Entries visit={visit} lines={lines} actions={(line) => <Actions {...props} line={line} />} />
       <p class="acts no-print">
-        {before !== undefined && (
-          <a class="btn line" rel="next" href={visit.to(recordPath({ ...seen.filter, before }))}>
-            {record.older}
-          </a>
-        )}
+        <Pager
+          visit={visit}
+          next={before}
+          path="/record"
+          query={seen.filter}
+          param="before"
+          rel="next"
+          label={record.older}
+          inline
+          button
+        />
         {seen.filter.before !== undefined && <a href={pathWithFilters(props, {})}>{record.latest}</a>}
       </p>
     </section>
@@ -164,9 +172,9 @@ function Heading({ visit, seen: { filter, subject } }: Props) {
       </h1>
       <p class="acts no-print">
         {subject?.kind && (
-          <a class="btn" href={visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`)}>
+          <ButtonLink href={visit.to(`/record/compare?about=${encodeURIComponent(filter.about)}`)}>
             {record.compare.title}
-          </a>
+          </ButtonLink>
         )}
         {subject?.path !== undefined && <a href={visit.to(subject.path)}>{record.itsPage}</a>}
         <a href={visit.to('/record')}>{record.whole}</a>

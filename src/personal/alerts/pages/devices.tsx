@@ -1,5 +1,6 @@
 // The section of My page that switches alerts on and off. The script shows the parts that fit this browser.
 import { devicesOf, type AlertTables } from '../index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import type { ListedDevice } from '../../my-page/pages/my-page-data.ts';
 import type { Visit } from '#web/visit.ts';
@@ -11,11 +12,9 @@ export interface PushFacts {
 
 function SwitchOff({ subscription, label, name }: { subscription: string; label: string; name?: string }) {
   return (
-    <PostForm action={`/my-page/push/${subscription}/end`}>
-      <button class="as-link" aria-label={name}>
-        {label}
-      </button>
-    </PostForm>
+    <ActionButton action={`/my-page/push/${subscription}/end`} variant="link" aria-label={name}>
+      {label}
+    </ActionButton>
   );
 }
 

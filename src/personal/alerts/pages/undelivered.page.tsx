@@ -1,6 +1,8 @@
 // The page of undelivered alerts, grouped by incident, call for help or vote.
 import type { Undelivered } from '../index.ts';
 import type { Page } from '#runtime';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
 const PATHS = { alarm: '/incidents', 'call-for-help': '/calls-for-help', 'vote-closes': '/proposals' };
@@ -34,7 +36,6 @@ export function UndeliveredPage({
   readonly subject: string | undefined;
 }) {
   const { undelivered: words } = visit.words.alerts;
-  const filter = subject === undefined ? '' : `subject=${encodeURIComponent(subject)}&`;
   return (
     <div class="slim">
       <p class="when">
@@ -59,16 +60,12 @@ export function UndeliveredPage({
           </section>
         );
       })}
-      {next !== undefined && (
-        <p class="foot">
-          <a href={visit.to(`/alerts?${filter}cursor=${encodeURIComponent(next)}`)}>{visit.words.readable.next}</a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} path="/alerts" query={{ subject }} class="foot" />
       {!visit.isPast && (
         <p class="acts">
-          <a class="btn line" href="/my-page#alerts">
+          <ButtonLink variant="secondary" href="/my-page#alerts">
             {words.yours}
-          </a>
+          </ButtonLink>
         </p>
       )}
     </div>

@@ -1,7 +1,9 @@
 // The erasure page: what is removed, what is kept, the current status and the reader's next step.
 import { isUuid, type Instant, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Props {
@@ -24,14 +26,13 @@ function describeErasureStatus({ visit, person, erasure }: Props): string | unde
 
 function Points({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
   return (
-    <section>
-      <h2>{title}</h2>
+    <Section title={title}>
       <ul class="news">
         {points.map((point) => (
           <li>{point}</li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -132,9 +133,9 @@ export function ErasurePage(props: Props) {
         <section>
           <p>{words.downloadHow}</p>
           <p>
-            <a class="btn line" href="/my-page/data">
+            <ButtonLink variant="secondary" href="/my-page/data">
               {words.download}
-            </a>
+            </ButtonLink>
           </p>
         </section>
       )}
@@ -156,9 +157,9 @@ export function ErasureLink({ visit, person }: Pick<Props, 'visit' | 'person'>) 
   if (!visit.viewer.roles.includes('steward')) return null;
   return (
     <p>
-      <a class="btn line" href={`/persons/${person}/erasure`}>
+      <ButtonLink variant="secondary" href={`/persons/${person}/erasure`}>
         {words.title}
-      </a>
+      </ButtonLink>
     </p>
   );
 }

@@ -1,6 +1,8 @@
 // Lists the actions taken in the reader's name, and what each was about.
 import type { ActShown } from '#community';
 import { findVisibleProposal, type GovernanceTables } from '#governance';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { actName } from './act-name.ts';
 
@@ -48,7 +50,7 @@ function ActList({ visit, acts, status }: Props) {
 /** Every action taken in the reader's name, newest first. */
 export function ActsPage({ next, ...list }: Props & { readonly next: string | undefined }) {
   const { visit } = list;
-  const { joining, frame, readable } = visit.words;
+  const { joining, frame } = visit.words;
   return (
     <>
       <a class="back" href="/my-page">
@@ -58,11 +60,7 @@ export function ActsPage({ next, ...list }: Props & { readonly next: string | un
         <b>{joining.mine.allActs}</b>
       </h1>
       <ActList {...list} />
-      {next !== undefined && (
-        <p class="foot">
-          <a href={visit.to(`/my-page/acts?cursor=${encodeURIComponent(next)}`)}>{readable.next}</a>
-        </p>
-      )}
+      <Pager visit={visit} next={next} path="/my-page/acts" class="foot" />
     </>
   );
 }
@@ -71,12 +69,11 @@ export function RecentActs(list: Props) {
   const { visit } = list;
   const { mine } = visit.words.joining;
   return (
-    <section>
-      <h2>{mine.lastActs}</h2>
+    <Section title={mine.lastActs}>
       <ActList {...list} />
       <p>
         <a href={visit.to('/my-page/acts')}>{mine.allActs}</a>
       </p>
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,7 @@
 // Lists the reader's calendar links, with a form to create another.
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Address {
@@ -12,20 +14,15 @@ interface Address {
 function CalendarLink({ visit, shown: { address, label, url } }: { readonly visit: Visit; readonly shown: Address }) {
   const { calendar: words } = visit.words.membership;
   return (
-    <section>
-      <h2>{label ?? words.unlabelled}</h2>
+    <Section title={label ?? words.unlabelled}>
       <p class="address">{url ?? words.ended}</p>
       <PostForm action={`/my-page/calendar/addresses/${address}/end`}>
         <div class="acts">
-          {url !== undefined && (
-            <a class="btn" href={url.replace(/^https?/, 'webcal')}>
-              {words.subscribe}
-            </a>
-          )}
+          {url !== undefined && <ButtonLink href={url.replace(/^https?/, 'webcal')}>{words.subscribe}</ButtonLink>}
           <button class="as-link">{words.revoke}</button>
         </div>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 

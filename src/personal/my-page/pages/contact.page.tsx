@@ -1,7 +1,9 @@
 // The reader's email settings: address, language, and which notices to receive.
 import { NOTICE_LANGUAGES } from '#community';
 import type { ContactShown, MyNotices } from '../../notices/index.ts';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { nameOfLanguage } from '#web/kit/locales.ts';
 
@@ -99,8 +101,7 @@ function TestLetterSection({
   const cause =
     visit.refused?.rejection.name === 'LetterNotTaken' ? String(visit.refused.rejection.details['cause']) : undefined;
   return (
-    <section id="test">
-      <h2>{post.test}</h2>
+    <Section id="test" title={post.test}>
       {visit.query['tested'] !== undefined && (
         <p>
           <b>{isPosted ? post.sent(to ?? '') : post.filed}</b>
@@ -121,7 +122,7 @@ function TestLetterSection({
           </div>
         </PostForm>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -182,15 +183,13 @@ export function LetterSettingsPage({
       </h1>
       <ErrorSummary visit={visit} labels={{ address: visit.words.signIn.address, code: letters.code }} />
       <div class="two">
-        <section>
-          <h2>{letters.which}</h2>
+        <Section title={letters.which}>
           {visit.isPast ? <p>{letters.notThen}</p> : <NoticePreferencesForm visit={visit} notices={notices} />}
           <p class="quiet apart">{letters.always}</p>
-        </section>
+        </Section>
         {!visit.isPast && (
           <div>
-            <section>
-              <h2>{letters.where}</h2>
+            <Section title={letters.where}>
               {state === 'refused' && <p>{mine.cameBack(address ?? '')}</p>}
               {awaiting ? (
                 <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
@@ -202,11 +201,11 @@ export function LetterSettingsPage({
                 </>
               )}
               {(state !== 'none' || awaiting) && (
-                <PostForm action="/my-page/contact/withdrawal">
-                  <button class="as-link">{letters.withdraw}</button>
-                </PostForm>
+                <ActionButton action="/my-page/contact/withdrawal" variant="link">
+                  {letters.withdraw}
+                </ActionButton>
               )}
-            </section>
+            </Section>
             {visit.viewer.roles.includes('steward') && (
               <TestLetterSection visit={visit} notices={notices} isPosted={isPosted} />
             )}

@@ -4,11 +4,14 @@ import { findVisibleProposal, type GovernanceTables } from '#governance';
 import type { ContactShown } from '../../notices/index.ts';
 import type { Task } from '../index.ts';
 import { AlertDevices, type PushFacts } from '../../alerts/pages/devices.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { NoEmailWarning } from '#web/kit/no-letters.tsx';
 import { Qr } from '#web/kit/qr.tsx';
 import { scopeInWords } from '#web/kit/scope.ts';
 import { RequestMaterialLink, mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { TaskList } from '#web/today/tasks.page.tsx';
 import type { Visit } from '#web/visit.ts';
 import { RecentActs } from './acts.page.tsx';
@@ -83,49 +86,43 @@ function DecisionsAboutReader({
   return (
     <>
       {suspension && (
-        <section>
-          <h2>{mine.suspended(visit.say.end.day(suspension.until))}</h2>
+        <Section title={mine.suspended(visit.say.end.day(suspension.until))}>
           <p>{mine.grounds[suspension.ground]}</p>
           <p>
             <a href={`/members/${person}/suspension`}>{mine.reasons}</a>
           </p>
-        </section>
+        </Section>
       )}
       {canAppeal && (
-        <section class="yours">
-          <h2>{mine.appeal}</h2>
+        <Section class="yours" title={mine.appeal}>
           <PostForm action="/my-page/appeal">
             <Field visit={visit} name="statement" label={mine.statement} rows={4} required />
             <button class="btn wide">{mine.appeal}</button>
           </PostForm>
-        </section>
+        </Section>
       )}
       {member && ['refused', 'left', 'expelled'].includes(member.status) && (
         <p class="acts">
-          <a class={canAppeal ? 'btn line' : 'btn'} href="/membership/application">
+          <ButtonLink variant={canAppeal ? 'secondary' : 'primary'} href="/membership/application">
             {visit.words.membership.apply.title}
-          </a>
+          </ButtonLink>
         </p>
       )}
       {relinking?.effectiveAt && (
-        <section class="yours">
-          <h2>{mine.relinked}</h2>
+        <Section class="yours" title={mine.relinked}>
           <p>{mine.relinkedFrom(visit.when(relinking.effectiveAt))}</p>
-          <PostForm action="/my-page/relinking/end">
-            <input type="hidden" name="person" value={person} />
-            <button class="btn wide">{mine.notMe}</button>
-          </PostForm>
-        </section>
+          <ActionButton action="/my-page/relinking/end" values={{ person }} wide>
+            {mine.notMe}
+          </ActionButton>
+        </Section>
       )}
       {member?.endsAt && (
-        <section class="yours">
-          <h2>{mine.gone}</h2>
+        <Section class="yours" title={mine.gone}>
           <p>{mine.goneFrom(visit.deadline(member.endsAt))}</p>
-          <PostForm action="/my-page/striking/end">
-            <input type="hidden" name="person" value={person} />
-            <button class="btn wide">{mine.stillHere}</button>
-          </PostForm>
-        </section>
+          <ActionButton action="/my-page/striking/end" values={{ person }} wide>
+            {mine.stillHere}
+          </ActionButton>
+        </Section>
       )}
     </>
   );
@@ -140,8 +137,11 @@ function ContactSection({
   const { mine } = visit.words.joining;
   const { state, address, awaiting } = contact;
   return (
-    <section id="letters" class={isPosted && !awaiting && state !== 'in-use' && !visit.isPast ? 'yours' : undefined}>
-      <h2>{mine.letters}</h2>
+    <Section
+      id="letters"
+      class={isPosted && !awaiting && state !== 'in-use' && !visit.isPast ? 'yours' : undefined}
+      title={mine.letters}
+    >
       {state === 'in-use' && (
         <p>
           {mine.goTo} <b>{address}</b>
@@ -158,20 +158,19 @@ function ContactSection({
       <p class="apart">
         <a href={visit.to('/my-page/notices')}>{mine.chooseLetters}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
 function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'devices' | 'isOnlyWayIn'>) {
   const { mine } = visit.words.joining;
   const signOut = (
-    <PostForm action="/sign-out">
-      <button class="as-link">{mine.signOut}</button>
-    </PostForm>
+    <ActionButton action="/sign-out" variant="link">
+      {mine.signOut}
+    </ActionButton>
   );
   return (
-    <section id="devices">
-      <h2>{mine.devices}</h2>
+    <Section id="devices" title={mine.devices}>
       <ul class="devices">
         {devices.map(({ signIn, device, since, isThis }) => (
           <li>
@@ -182,24 +181,26 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
             {isThis ? (
               !isOnlyWayIn && signOut
             ) : (
-              <PostForm action={`/my-page/devices/${signIn}/end`}>
-                <button class="as-link" aria-label={mine.endOf(device ?? mine.browser)}>
-                  {mine.end}
-                </button>
-              </PostForm>
+              <ActionButton
+                action={`/my-page/devices/${signIn}/end`}
+                variant="link"
+                aria-label={mine.endOf(device ?? mine.browser)}
+              >
+                {mine.end}
+              </ActionButton>
             )}
           </li>
         ))}
       </ul>
       {devices.filter(({ isThis }) => !isThis).length > 1 && (
-        <PostForm action="/my-page/devices/end">
-          <button class="as-link">{mine.endOthers}</button>
-        </PostForm>
+        <ActionButton action="/my-page/devices/end" variant="link">
+          {mine.endOthers}
+        </ActionButton>
       )}
       <p class="apart">
-        <a class="btn line" href="/my-page/next-device">
+        <ButtonLink variant="secondary" href="/my-page/next-device">
           {mine.nextDevice}
-        </a>
+        </ButtonLink>
       </p>
       {isOnlyWayIn && devices[0]?.isThis && (
         <details class="apart">
@@ -208,15 +209,14 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
           {signOut}
         </details>
       )}
-    </section>
+    </Section>
   );
 }
 
 function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties: MyPageData['parties'] }) {
   const { mine } = visit.words.joining;
   return (
-    <section>
-      <h2>{mine.parties}</h2>
+    <Section title={mine.parties}>
       <ul class="news">
         {parties.map(({ party, name, scope, until }) => (
           <li>
@@ -228,7 +228,7 @@ function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -240,8 +240,7 @@ function Delegations({
   const titleOf = (proposal: string): string => findVisibleProposal(status, visit.viewer, proposal)?.title ?? '';
   const { mine } = visit.words.joining;
   return (
-    <section id="delegations">
-      <h2>{mine.delegations}</h2>
+    <Section id="delegations" title={mine.delegations}>
       <ul class="news">
         {delegations.map(({ to, scope, givenAt }) => (
           <li>
@@ -254,7 +253,7 @@ function Delegations({
       <p class="soft">
         {mine.ownVote} <a href="/delegations">{mine.change}</a>
       </p>
-    </section>
+    </Section>
   );
 }
 
@@ -271,8 +270,7 @@ function AccountLinks({ visit, member }: { readonly visit: Visit; readonly membe
     [!isPast, `/persons/${viewer.person}/erasure`, visit.words.erasure.ownTitle],
   ] as const;
   return (
-    <section>
-      <h2>{words.more}</h2>
+    <Section title={words.more}>
       <ul class="news">
         {links
           .filter(([isOffered]) => isOffered)
@@ -282,7 +280,7 @@ function AccountLinks({ visit, member }: { readonly visit: Visit; readonly membe
             </li>
           ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -328,10 +326,9 @@ export function MyPage({
           {noLetters && <NoEmailWarning visit={visit} />}
           {!visit.isPast && <DecisionsAboutReader visit={visit} mine={mine} />}
           {steps.length > 0 && (
-            <section>
-              <h2>{joining.join.next}</h2>
+            <Section title={joining.join.next}>
               <Steps steps={steps} done={0} />
-            </section>
+            </Section>
           )}
           {visit.viewer.member && !visit.isPast && <AlertDevices visit={visit} push={push} browsers={devices} />}
           <ContactSection visit={visit} contact={contact} isPosted={isPosted} needsNewCode={needsNewCode} />

@@ -1,6 +1,7 @@
 // The pages that list undelivered notices, and who has read restricted information.
 import { COMMON_MATTERS, type DisclosedMatter, type listDisclosures } from '#community';
 import type { NoticeKind, ServiceRow } from '../index.ts';
+import { Pager } from '#web/kit/pager.tsx';
 import type { Visit } from '#web/visit.ts';
 
 interface Listed<Row> {
@@ -10,14 +11,6 @@ interface Listed<Row> {
 }
 
 type Disclosure = ReturnType<typeof listDisclosures>['rows'][number];
-
-function NextPageLink({ visit, next, query = '' }: Omit<Listed<never>, 'rows'> & { readonly query?: string }) {
-  return next === undefined ? null : (
-    <p class="foot">
-      <a href={visit.to(`${visit.path}?${query}cursor=${encodeURIComponent(next)}`)}>{visit.words.readable.next}</a>
-    </p>
-  );
-}
 
 const whyUndelivered = ({ state, cause }: ServiceRow) =>
   state !== 'failed' ? 'filed' : cause === 'NoAddress' ? 'noAddress' : cause === 'Unavailable' ? 'down' : 'bounced';
@@ -48,7 +41,7 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
           </li>
         ))}
       </ul>
-      <NextPageLink visit={visit} next={next} />
+      <Pager visit={visit} next={next} class="foot" />
     </div>
   );
 }
@@ -83,7 +76,7 @@ export function DisclosuresPage({
           </li>
         ))}
       </ul>
-      <NextPageLink visit={visit} next={next} query={matter ? `matter=${matter}&` : ''} />
+      <Pager visit={visit} next={next} query={{ matter: matter || undefined }} class="foot" />
       <h2>{words.common}</h2>
       <ul class="news">
         {COMMON_MATTERS.map((one) => (

@@ -1,5 +1,6 @@
 // The yard app's root: picks the screen for a URL and saves submitted forms to the outbox.
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { ButtonLink } from '../../kit/button-link.tsx';
 import { MaterialPatterns } from '../../kit/material.tsx';
 import {
   FindLot,
@@ -97,9 +98,9 @@ const SignedOut = ({
       <b>{words.signedOut(outbox.yard.keeper.name)}</b>
     </h1>
     {outbox.hasPending && <p class="big">{words.kept}</p>}
-    <a class="btn wide" href="/yard" target="_self">
+    <ButtonLink wide href="/yard" target="_self">
       {words.goOn}
-    </a>
+    </ButtonLink>
   </>
 );
 

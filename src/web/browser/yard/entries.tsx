@@ -1,4 +1,5 @@
 // Lists the entries stored on this phone, each with its status.
+import { ButtonLink } from '../../kit/button-link.tsx';
 import { Swatch } from '../../kit/material.tsx';
 import {
   isChangeable,
@@ -159,9 +160,7 @@ function Refusal(props: EntryProps) {
         </p>
       ))}
       <div class="acts">
-        <a class="btn" href={`/yard?entry=${entry.order}`}>
-          {words.change}
-        </a>
+        <ButtonLink href={`/yard?entry=${entry.order}`}>{words.change}</ButtonLink>
         {!entry.draft.hasMoved && (
           <button class="btn line" onClick={() => commit(() => outbox.resendAsMoved(entry))}>
             {words.hasMoved}

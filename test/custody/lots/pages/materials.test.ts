@@ -259,9 +259,7 @@ describe('the stock', () => {
       custodian: undefined,
       owner: COMMUNITY,
     });
-    expect(stockListHref(as(MEMBER), parseLotFilters({ query }), 'next')).toBe(
-      `/lots?search=quay&owner=${COMMUNITY}&cursor=next`,
-    );
+    expect(stockListHref(as(MEMBER), parseLotFilters({ query }))).toBe(`/lots?search=quay&owner=${COMMUNITY}`);
     expect(stockListHref(as(MEMBER, { asOf: 7 }), {})).toBe('/lots?asOf=7');
   });
 });

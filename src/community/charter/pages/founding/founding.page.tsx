@@ -1,7 +1,10 @@
 // The founding pages: the form that starts a community, and its progress while founders are still missing.
 import type { FoundingShown } from '#community';
 import { labelsOf } from '../settings.tsx';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Checkbox, Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { languageOptions, nameOfLanguage, cityOfTimeZone, timeZoneOptions } from '#web/kit/locales.ts';
 import { UserText } from '#web/kit/written.tsx';
@@ -140,18 +143,20 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
           <ShareableLink visit={visit} url={url} how={link.how} label={link.label} subject={subject} />
         );
         const again = (
-          <PostForm action={`/founding/invitations/${invitation}/replacement`}>
-            <input type="hidden" name="lost:boolean" value="true" />
-            <button class="as-link">{isOver ? founding.offerAnew : founding.replace}</button>
-          </PostForm>
+          <ActionButton
+            action={`/founding/invitations/${invitation}/replacement`}
+            values={{ 'lost:boolean': 'true' }}
+            variant="link"
+          >
+            {isOver ? founding.offerAnew : founding.replace}
+          </ActionButton>
         );
         const about = !isOver && <p class="soft">{founding.oneEach(visit.say.end.day(expiresAt))}</p>;
         return i === 0 ? (
           <>
-            <section class="yours">
-              <h2>{founding.invite(0)}</h2>
+            <Section class="yours" title={founding.invite(0)}>
               {card}
-            </section>
+            </Section>
             {about}
             {again}
           </>
@@ -179,12 +184,10 @@ export function FoundedPage({ visit, founders }: { readonly visit: Visit; readon
       </h1>
       <Steps steps={founding.steps} done={2} />
       <p class="acts">
-        <a class="btn" href="/">
-          {founding.nextSteps}
-        </a>
-        <a class="btn line" href="/members">
+        <ButtonLink href="/">{founding.nextSteps}</ButtonLink>
+        <ButtonLink variant="secondary" href="/members">
           {founding.inviteAll}
-        </a>
+        </ButtonLink>
       </p>
     </div>
   );
@@ -211,16 +214,15 @@ export function FormingPage({
       </h1>
       <ErrorSummary visit={visit} />
       {shown.isFounder && !hasAgreed && (
-        <section class="yours">
-          <h2>{founding.youToo}</h2>
+        <Section class="yours" title={founding.youToo}>
           <UserText>“{charterText}”</UserText>
           <p>
             <a href="/charter">{founding.readRules}</a>
           </p>
-          <PostForm action="/founding/acceptance">
-            <button class="btn wide">{founding.agree}</button>
-          </PostForm>
-        </section>
+          <ActionButton action="/founding/acceptance" wide>
+            {founding.agree}
+          </ActionButton>
+        </Section>
       )}
       {seats.length > 0 && <FounderInvitations visit={visit} seats={seats} />}
       {seats.length === 0 && hasAgreed && <p class="big">{founding.wait(founding.few(shown.seats))}</p>}

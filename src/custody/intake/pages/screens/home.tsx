@@ -1,6 +1,7 @@
 // The yard's home screen: three main actions, and whatever needs the keeper's attention.
 import type { ComponentChildren } from 'preact';
 import { WaitingList } from '#custody/lots/pages/waiting.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { LotList, type Listing } from './lots.tsx';
 
 /** More would push the phone's own entries off the screen. The rest are listed under Hand over. */
@@ -14,12 +15,12 @@ const ICONS = {
 };
 
 const ActionTile = ({ href, icon, text }: Readonly<Record<'href' | 'icon' | 'text', string>>) => (
-  <a class="btn" href={href}>
+  <ButtonLink href={href}>
     <svg viewBox="0 0 40 40" aria-hidden="true">
       <path d={icon} />
     </svg>
     {text}
-  </a>
+  </ButtonLink>
 );
 
 /** `children` is the list of entries stored on this phone. */

@@ -2,11 +2,14 @@ import { sumLinesByMaterial, NO_MASS, totalMass, type Batch, type FacilityShown,
 import { compare, inBaseUnit, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
 import { mayEditRecipes, mayManageFacility, mayMove } from '../permissions.ts';
-import { describeAmounts, MassBar, EmptyListNotice, OlderLink, type ProductionPageProps } from '../shared.tsx';
+import { describeAmounts, MassBar, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
 import { findSupplyLots, WaitingLoads } from './supply.page.tsx';
 
 export interface FacilityPageProps extends ProductionPageProps {
@@ -76,9 +79,7 @@ export function FacilitiesPage({
       {facilities.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
       {!visit.isPast && visit.viewer.roles.includes('steward') && (
         <p class="acts">
-          <a class="btn" href="/parties/new-facility">
-            {words.add}
-          </a>
+          <ButtonLink href="/parties/new-facility">{words.add}</ButtonLink>
         </p>
       )}
       {!visit.isPast && visit.viewer.member && !visit.viewer.roles.includes('steward') && (
@@ -107,9 +108,9 @@ export function TakeInHere({ visit, custody, facility: { facility } }: FacilityP
   const [place] = custody.place.scan({ party: facility });
   const query = new URLSearchParams({ place: place?.key ?? facility, custodian: facility, into: '' });
   return visit.viewer.member ? (
-    <a class="btn line" href={`/yard/take-in?${query}`}>
+    <ButtonLink variant="secondary" href={`/yard/take-in?${query}`}>
       {visit.words.custody.runs.facilities.takeIn}
-    </a>
+    </ButtonLink>
   ) : null;
 }
 
@@ -120,8 +121,7 @@ function Recipes(seen: FacilityPageProps) {
   } = seen;
   const words = visit.words.custody.runs.recipes;
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       {recipes.length === 0 && <p class="quote">{words.none}</p>}
       <ul class="news">
         {recipes.map((recipe) => (
@@ -133,9 +133,9 @@ function Recipes(seen: FacilityPageProps) {
             {mayEditRecipes(visit, facility) && (
               <PostForm action={`/facilities/${facility}/recipes/${recipe.recipe}/retirement`} class="acts">
                 {canRun(seen) && (
-                  <a class="btn line" href={`/facilities/${facility}/runs/new?recipe=${recipe.recipe}`}>
+                  <ButtonLink variant="secondary" href={`/facilities/${facility}/runs/new?recipe=${recipe.recipe}`}>
                     {words.use}
-                  </a>
+                  </ButtonLink>
                 )}
                 <button class="as-link">{words.retire}</button>
               </PostForm>
@@ -143,7 +143,7 @@ function Recipes(seen: FacilityPageProps) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }
 
@@ -151,8 +151,7 @@ function Runs({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<Run
   const { visit } = seen;
   const { facilities: words, runStates } = visit.words.custody.runs;
   return (
-    <section>
-      <h2>{words.runs}</h2>
+    <Section title={words.runs}>
       {runs.rows.length === 0 && <p class="quote">{words.noRuns}</p>}
       <ul class="news">
         {runs.rows.map((run) => (
@@ -165,8 +164,8 @@ function Runs({ runs, ...seen }: ProductionPageProps & { readonly runs: Page<Run
           </li>
         ))}
       </ul>
-      <OlderLink visit={visit} next={runs.next} />
-    </section>
+      <Pager visit={visit} next={runs.next} label={visit.words.custody.runs.older} />
+    </Section>
   );
 }
 
@@ -193,42 +192,37 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
       </p>
       <ErrorSummary visit={visit} />
       <p class="acts">
-        {canRun(seen) && (
-          <a class="btn" href={`/facilities/${facility}/runs/new`}>
-            {form.title}
-          </a>
-        )}
+        {canRun(seen) && <ButtonLink href={`/facilities/${facility}/runs/new`}>{form.title}</ButtonLink>}
         {canRun(seen) && findSupplyLots(seen).length > 0 && (
-          <a class="btn line" href={`/facilities/${facility}/runs/new?bring=yes`}>
+          <ButtonLink variant="secondary" href={`/facilities/${facility}/runs/new?bring=yes`}>
             {supply.title}
-          </a>
+          </ButtonLink>
         )}
         {canRun(seen) && <TakeInHere {...seen} />}
         {mayManageFacility(visit, facility) && (
-          <a class="btn line" href={`/facilities/${facility}/description`}>
+          <ButtonLink variant="secondary" href={`/facilities/${facility}/description`}>
             {words.edit}
-          </a>
+          </ButtonLink>
         )}
         {!visit.isPast && visit.viewer.roles.includes('steward') && (
           <a href={`/parties/${facility}/name`}>{visit.words.parties.rename.title}</a>
         )}
         {description?.type === 'district' && (
-          <a class="btn line" href={visit.to(`/yields/${facility}`)}>
+          <ButtonLink variant="secondary" href={visit.to(`/yields/${facility}`)}>
             {yields.account}
-          </a>
+          </ButtonLink>
         )}
       </p>
       <AlarmLinks visit={visit} site={facility} />
       <WaitingLoads {...seen} />
-      <section class="lead">
-        <h2>{words.stock}</h2>
+      <Section class="lead" title={words.stock}>
         <CapacityBar {...seen} />
         {stock.length > 0 && (
           <p>
             <a href={visit.to(`/lots?custodian=${facility}`)}>{describeAmounts(seen, stock)}</a>
           </p>
         )}
-      </section>
+      </Section>
       <div class="two">
         <Runs {...seen} />
         <Recipes {...seen} />

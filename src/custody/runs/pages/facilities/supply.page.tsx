@@ -4,6 +4,7 @@ import { whyFacilityCannotTake, type FacilityShown, type Recipe } from '../../in
 import { massOf, quantityOf, type Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { lotNumber, materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { mayMove } from '../permissions.ts';
 import type { ProductionPageProps } from '../shared.tsx';
@@ -75,8 +76,7 @@ export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacil
   const offers = visit.viewer.member || mayAnswer ? offersTo(custody, facility, MOST_WAITING) : [];
   if (offers.length === 0) return null;
   return (
-    <section class={mayAnswer ? 'yours' : undefined}>
-      <h2>{supply.waiting}</h2>
+    <Section class={mayAnswer ? 'yours' : undefined} title={supply.waiting}>
       <p>{mayAnswer ? supply.waitingHint : supply.whoAccepts}</p>
       <ul class="news">
         {offers.map((offer) => (
@@ -87,6 +87,6 @@ export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacil
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   );
 }

@@ -5,7 +5,9 @@ import { MOST_LINES, MOST_LOTS, runRejections, totalMass, type Line, type LotLin
 import { massOf, quantityOf, UNITS, type Quantity } from '#kernel';
 import { AmountField, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, PostForm, Select, SelectOrNew } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from '#custody/lots/pages/inline-registration.ts';
 import { TakeInHere, type FacilityPageProps } from '../facilities/facility.page.tsx';
@@ -53,11 +55,10 @@ function Lines({ visit, list, known, line }: LinesProps) {
       </details>
     );
   return (
-    <section>
-      <h2>{run[list]}</h2>
+    <Section title={run[list]}>
       {lines.slice(0, shown)}
       {spare(shown)}
-    </section>
+    </Section>
   );
 }
 
@@ -226,13 +227,12 @@ function Inputs({
       others.filter(({ material }) => material === code),
     );
   return (
-    <section>
-      <h2>{run.inputs}</h2>
+    <Section title={run.inputs}>
       <p class="hint">{recipe ? form.takes(describeAmounts(seen, recipe.inputs)) : form.inputsHint}</p>
       {lines(shown)}
       {others.length > 0 &&
         folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}
-    </section>
+    </Section>
   );
 }
 
@@ -315,9 +315,9 @@ export function NewRunPage(seen: NewRun) {
         <p class="acts">
           {form.byRecipe}
           {recipes.map((one) => (
-            <a class="btn line" href={`${visit.path}?recipe=${one.recipe}`}>
+            <ButtonLink variant="secondary" href={`${visit.path}?recipe=${one.recipe}`}>
               {one.name}
-            </a>
+            </ButtonLink>
           ))}
         </p>
       )}
@@ -352,16 +352,8 @@ export function RunCorrectionPage(seen: RunPageProps) {
         <NotAllowedNotice visit={visit} refusal={runRejections.MayNotRun()} />
       ) : (
         <PostForm action={`/runs/${run.run}/corrections`} class="proposing run-form">
-          <section>
-            <h2>{words.run.inputs}</h2>
-            {run.inputs.map(lotLine)}
-          </section>
-          {run.outputs.length > 0 && (
-            <section>
-              <h2>{words.run.outputs}</h2>
-              {run.outputs.map(lotLine)}
-            </section>
-          )}
+          <Section title={words.run.inputs}>{run.inputs.map(lotLine)}</Section>
+          {run.outputs.length > 0 && <Section title={words.run.outputs}>{run.outputs.map(lotLine)}</Section>}
           <Losses visit={visit} run={run} />
           <Field visit={visit} name="reason" label={words.fields.reason} required />
           <div class="acts">

@@ -12,9 +12,12 @@ import {
   type RunShown,
 } from '../../index.ts';
 import { isPositive, massOf } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditRecipes, mayMove, mayConfirmRun } from '../permissions.ts';
 import { lotNumber } from '../refusal.tsx';
@@ -58,8 +61,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
       )
     : [];
   return (
-    <section>
-      <h2>{words[side]}</h2>
+    <Section title={words[side]}>
       <MassBar whole={totalMass(run.inputs)} segments={segments} />
       <table>
         <tbody>
@@ -81,7 +83,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
         </tbody>
       </table>
       {proposed.length > 0 && <p class="quiet">{words.proposed(visit.say.list(proposed))}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -105,8 +107,10 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
   const [path, isSecond] = [`/runs/${run.run}/corrections/${waiting.correction}`, mayConfirmRun(visit, run)];
   const mayDrop = isSecond || (!visit.isPast && waiting.by === visit.viewer.person);
   return (
-    <section class={isSecond ? 'yours deed' : 'deed'}>
-      <h2>{waiting.state === 'struck-out' ? words.strikeWaits : words.waits}</h2>
+    <Section
+      class={isSecond ? 'yours deed' : 'deed'}
+      title={waiting.state === 'struck-out' ? words.strikeWaits : words.waits}
+    >
       <p>
         {visit.name(waiting.by)}: <q>{waiting.reason}</q>
       </p>
@@ -116,18 +120,14 @@ function WaitingCorrection({ waiting, ...seen }: RunPageProps & { readonly waiti
         </p>
       ))}
       <div class="acts">
-        {isSecond && (
-          <PostForm action={`${path}/confirmation`}>
-            <button class="btn">{words.confirm}</button>
-          </PostForm>
-        )}
+        {isSecond && <ActionButton action={`${path}/confirmation`}>{words.confirm}</ActionButton>}
         {mayDrop && (
-          <PostForm action={`${path}/refusal`}>
-            <button class="btn line">{words.drop}</button>
-          </PostForm>
+          <ActionButton action={`${path}/refusal`} variant="secondary">
+            {words.drop}
+          </ActionButton>
         )}
       </div>
-    </section>
+    </Section>
   );
 }
 
@@ -176,8 +176,7 @@ function KeepAsRecipe({ visit, run }: RunPageProps) {
 function History({ visit, run: { run }, tables }: RunPageProps) {
   const { acts, run: words } = visit.words.custody.runs;
   return (
-    <section>
-      <h2>{words.history}</h2>
+    <Section title={words.history}>
       <ol class="steps">
         {[...tables.step.scan({ run })].map(({ type, by, at, note, since }) => (
           <li>
@@ -191,7 +190,7 @@ function History({ visit, run: { run }, tables }: RunPageProps) {
           </li>
         ))}
       </ol>
-    </section>
+    </Section>
   );
 }
 
@@ -227,9 +226,9 @@ export function RunPage(seen: RunPageProps) {
       {!waiting && state === 'unusual' && mayConfirmRun(visit, run) && <Review {...seen} />}
       {!waiting && stands && mayMove(visit, facility) && (
         <p class="acts">
-          <a class="btn line" href={`/runs/${run.run}/corrections/new`}>
+          <ButtonLink variant="secondary" href={`/runs/${run.run}/corrections/new`}>
             {correction.title}
-          </a>
+          </ButtonLink>
         </p>
       )}
       <div class="two">

@@ -4,20 +4,16 @@ import type { Delivery, YieldShare } from '../../index.ts';
 import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AmountField } from '#web/kit/amount.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration, humaniseCode, shareInWords } from '#web/kit/clause.ts';
 import { PostForm, Select } from '#web/kit/form.tsx';
+import { Pager } from '#web/kit/pager.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { mayMove } from '../permissions.ts';
 import { lotNumber } from '../refusal.tsx';
-import {
-  describeAmounts,
-  MassBar,
-  materialName,
-  EmptyListNotice,
-  OlderLink,
-  type ProductionPageProps,
-} from '../shared.tsx';
+import { describeAmounts, MassBar, materialName, EmptyListNotice, type ProductionPageProps } from '../shared.tsx';
 
 interface YieldsPageProps extends ProductionPageProps {
   readonly shares: readonly YieldShare[];
@@ -94,9 +90,7 @@ export function YieldsPage(seen: YieldsPageProps) {
       {shares.length === 0 && <EmptyListNotice visit={visit} text={words.none} />}
       {shares.length === 0 && visit.viewer.member && !visit.isPast && (
         <p class="acts">
-          <a class="btn" href="/proposals/new?rule=allocation">
-            {words.propose}
-          </a>
+          <ButtonLink href="/proposals/new?rule=allocation">{words.propose}</ButtonLink>
         </p>
       )}
       {shares
@@ -139,8 +133,7 @@ function ClaimForm(seen: AccountPageProps) {
   const label = (lot: LotRow) => `${describeMaterialAmount(visit, custody, lot)}, ${lotNumber(visit, lot.key)}`;
   if (lots.length === 0) return null;
   return inHand.length === 0 ? (
-    <section>
-      <h2>{words.available}</h2>
+    <Section title={words.available}>
       <p class="quote">{words.availableHint}</p>
       <ul class="news">
         {lots.map((lot) => (
@@ -150,10 +143,9 @@ function ClaimForm(seen: AccountPageProps) {
           </li>
         ))}
       </ul>
-    </section>
+    </Section>
   ) : (
-    <section>
-      <h2>{words.claim}</h2>
+    <Section title={words.claim}>
       <PostForm action={`/yields/${account}/claims`}>
         <Select visit={visit} name="lot" label={fields.lot} options={inHand.map((lot) => [lot.key, label(lot)])} />
         <AmountField visit={visit} name="amount" label={fields.amount} unit="KGM" required />
@@ -172,7 +164,7 @@ function ClaimForm(seen: AccountPageProps) {
         </div>
         <p class="quote">{words.claimHint}</p>
       </PostForm>
-    </section>
+    </Section>
   );
 }
 
@@ -196,8 +188,7 @@ export function AccountPage(seen: AccountPageProps) {
         </section>
       ))}
       <div class="two">
-        <section>
-          <h2>{words.deliveries}</h2>
+        <Section title={words.deliveries}>
           {deliveries.rows.length === 0 && <p class="quote">{words.noDeliveries}</p>}
           <ul class="news">
             {deliveries.rows.map((delivery) => (
@@ -209,8 +200,8 @@ export function AccountPage(seen: AccountPageProps) {
               </li>
             ))}
           </ul>
-          <OlderLink visit={visit} next={deliveries.next} />
-        </section>
+          <Pager visit={visit} next={deliveries.next} label={visit.words.custody.runs.older} />
+        </Section>
         <ClaimForm {...seen} />
       </div>
     </>

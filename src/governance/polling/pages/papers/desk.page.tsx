@@ -1,5 +1,7 @@
 // An officer's screen while the polls are open: find the next voter, and confirm what the other officer has marked.
+import { ActionButton } from '#web/kit/action-button.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { PeopleSearchForm } from '../find.tsx';
 import { MAX_VOTERS_FOUND, type Desk, type Voter } from './desk.ts';
@@ -46,19 +48,15 @@ function VoterActions({ visit, href, voter: { id, state } }: Props & { readonly 
     );
   if (state.is === 'marked')
     return (
-      <PostForm action={removal} class="acts">
-        <button class="btn line" aria-describedby={whom}>
-          {desk.strike}
-        </button>
-      </PostForm>
+      <ActionButton action={removal} class="acts" variant="secondary" aria-describedby={whom}>
+        {desk.strike}
+      </ActionButton>
     );
   if (state.is !== 'stated' || state.officer === visit.viewer.person) return null;
   return (
-    <PostForm action={state.says === 'marked' ? mark : removal} class="acts">
-      <button class="btn" aria-describedby={whom}>
-        {desk.confirm[state.says]}
-      </button>
-    </PostForm>
+    <ActionButton action={state.says === 'marked' ? mark : removal} class="acts" aria-describedby={whom}>
+      {desk.confirm[state.says]}
+    </ActionButton>
   );
 }
 
@@ -83,11 +81,10 @@ export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }
   return (
     <>
       {toConfirm.length > 0 && (
-        <section class="yours">
-          <h2>{words.toConfirm}</h2>
+        <Section class="yours" title={words.toConfirm}>
           <p>{words.confirmHint}</p>
           <Voters visit={visit} href={href} voters={toConfirm} />
-        </section>
+        </Section>
       )}
       <section>
         <PeopleSearchForm
@@ -101,10 +98,9 @@ export function DeskPanel({ visit, href, desk }: Props & { readonly desk: Desk }
         <p class="soft small">{words.replaces}</p>
       </section>
       {search === '' && latest.length > 0 && (
-        <section>
-          <h2>{words.latest}</h2>
+        <Section title={words.latest}>
           <Voters visit={visit} href={href} voters={latest} />
-        </section>
+        </Section>
       )}
     </>
   );

@@ -1,6 +1,7 @@
 // On a proposal's page: its polling stations.
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { pollingPhaseOf, proposedStationsOf, stationsOf, stationsPath, takesNewStations } from './station.ts';
 import { describePollingPhase, StationActions, StationList } from './stations.page.tsx';
@@ -14,8 +15,7 @@ export async function renderStationsSection(visit: Visit, row: ProposalRow) {
   if (stations.length === 0 && !isWanted) return null;
   const isWaiting = (await proposedStationsOf(visit, row)).length > 0;
   return (
-    <section class="procedure">
-      <h2>{words.title}</h2>
+    <Section class="procedure" title={words.title}>
       {stations.length > 0 && pollingPhaseOf(row) === 'counting' && <p>{describePollingPhase(visit, row)}</p>}
       <StationList visit={visit} row={row} stations={stations} />
       {isWaiting && (
@@ -29,6 +29,6 @@ export async function renderStationsSection(visit: Visit, row: ProposalRow) {
         </p>
       )}
       <StationActions visit={visit} row={row} stations={stations} />
-    </section>
+    </Section>
   );
 }

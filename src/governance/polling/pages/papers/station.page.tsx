@@ -1,7 +1,9 @@
 // One polling station: its officers' desk while the polls are open, and its batches of papers afterwards.
 import { maySee } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { EvidenceLink } from '#web/kit/evidence.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { SubpageHeading } from '../heading.tsx';
@@ -69,18 +71,17 @@ function Batch({ visit, at, batch }: BatchProps) {
   const byOne = hasEntered ? words.enteredByYou : (agreed ? words.correctedBy : words.enteredBy)(names);
   const enter = hasEntered ? words.countAgain : words.count;
   return (
-    <section class={isMyTurn ? 'yours' : undefined}>
-      <h2>{count.title(code)}</h2>
+    <Section class={isMyTurn ? 'yours' : undefined} title={count.title(code)}>
       {isWaiting && <p>{enteredBy.length > 1 ? <b>{words.differ(names)}</b> : byOne}</p>}
       <BatchFigures visit={visit} at={at} batch={batch} />
       {isCounting(at) && (
         <div class="acts">
-          <a class={isMyTurn ? 'btn' : 'btn line'} href={agreed ? `${href}/correction` : href}>
+          <ButtonLink variant={isMyTurn ? 'primary' : 'secondary'} href={agreed ? `${href}/correction` : href}>
             {isWaiting ? enter : words.correct}
-          </a>
+          </ButtonLink>
         </div>
       )}
-    </section>
+    </Section>
   );
 }
 
@@ -100,9 +101,12 @@ function Batches({ visit, at, batches }: Props & { readonly batches: readonly Ba
         <section>
           <p>{words.left(visit.say.number(left))}</p>
           <div class="acts">
-            <a class={isUnderWay ? 'btn line' : 'btn'} href={batchPath(row.key, station.code, nextBatchCode(batches))}>
+            <ButtonLink
+              variant={isUnderWay ? 'secondary' : 'primary'}
+              href={batchPath(row.key, station.code, nextBatchCode(batches))}
+            >
               {batches.length === 0 ? words.first : words.another}
-            </a>
+            </ButtonLink>
           </div>
         </section>
       )}
@@ -147,9 +151,9 @@ export function StationPage({ visit, at, desk, batches, stations }: Props & Stat
       )}
       {mayChange && !isPast && (
         <div class="acts">
-          <a class="btn line" href={`${station.href}/officers`}>
+          <ButtonLink variant="secondary" href={`${station.href}/officers`}>
             {words.change}
-          </a>
+          </ButtonLink>
         </div>
       )}
     </div>

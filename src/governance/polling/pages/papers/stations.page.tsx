@@ -2,7 +2,9 @@
 import type { ProposalRow } from '#governance';
 import { maySee } from '#kernel';
 import type { Subject } from '#web/command-form/form.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { SubpageHeading } from '../heading.tsx';
 import { pollingPhaseOf, stationPath, takesNewStations, type ProposedStation, type StationOnPage } from './station.ts';
@@ -67,21 +69,15 @@ export function StationActions({ visit, row, stations }: Props) {
   if (mine.length === 0 && !mayClose && !mayAdd) return null;
   return (
     <div class="acts">
-      {mayClose && (
-        <a class="btn" href={`/proposals/${row.key}/canvass/closure`}>
-          {words.close.title}
-        </a>
-      )}
+      {mayClose && <ButtonLink href={`/proposals/${row.key}/canvass/closure`}>{words.close.title}</ButtonLink>}
       {!isCounted &&
         mine.map(({ href, name }) => (
-          <a class="btn" href={href}>
-            {phase === 'voting' ? words.markAt(name) : words.countAt(name)}
-          </a>
+          <ButtonLink href={href}>{phase === 'voting' ? words.markAt(name) : words.countAt(name)}</ButtonLink>
         ))}
       {mayAdd && (
-        <a class="btn line" href={`/proposals/${row.key}/new-station`}>
+        <ButtonLink variant="secondary" href={`/proposals/${row.key}/new-station`}>
           {words.add.title}
-        </a>
+        </ButtonLink>
       )}
     </div>
   );
@@ -96,8 +92,7 @@ function ProposedStationSection({
   const { station, steward, name, officers } = proposed;
   const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
   return (
-    <section class={mayAgree ? 'yours' : undefined}>
-      <h2>{name}</h2>
+    <Section class={mayAgree ? 'yours' : undefined} title={name}>
       <p>{words.proposed(visit.name(steward), namesOf(visit, officers))}</p>
       {mayAgree ? (
         <PostForm action={stationPath(row.key, station)}>
@@ -112,7 +107,7 @@ function ProposedStationSection({
       ) : (
         <p class="soft">{words.needsSecond}</p>
       )}
-    </section>
+    </Section>
   );
 }
 

@@ -1,6 +1,7 @@
 // The page for inspecting a roll: members look people up, object, and read the stewards' findings.
 import type { ProposalRow } from '#governance';
 import type { Subject } from '#web/command-form/form.page.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { MOST_LISTED, type Named } from '#web/kit/members.ts';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
@@ -58,9 +59,12 @@ function Objection({ visit, of, objection }: Pick<Props, 'visit' | 'of'> & { rea
       </p>
       {mayFind && (
         <div class="acts">
-          <a class={isMyTurn ? 'btn' : 'btn line'} href={`${objectionsPath(of.row.key)}/${id}/findings`}>
+          <ButtonLink
+            variant={isMyTurn ? 'primary' : 'secondary'}
+            href={`${objectionsPath(of.row.key)}/${id}/findings`}
+          >
             {isMyTurn ? roll.find.title : roll.findAgain}
-          </a>
+          </ButtonLink>
         </div>
       )}
     </section>
@@ -82,9 +86,9 @@ function RollSearch({ visit, of, roll, people }: Props) {
               <span>{roll.includes(id) ? words.onRoll : words.notOnRoll}</span>
             </div>
             {mayObject && !contested.has(id) && (
-              <a class="btn line" href={objectionFormPath(of.row.key, id)} aria-describedby={`voter-${id}`}>
+              <ButtonLink variant="secondary" href={objectionFormPath(of.row.key, id)} aria-describedby={`voter-${id}`}>
                 {words.objectShort}
-              </a>
+              </ButtonLink>
             )}
           </li>
         ))}

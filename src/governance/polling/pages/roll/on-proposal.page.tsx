@@ -1,6 +1,8 @@
 // On a proposal's page: the inspection of its roll, and provisional ballots.
 import { pollingView, currentVoteKey, type AllowedProposalActions, type ProposalRow } from '#governance';
 import { maySee } from '#kernel';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { describeInspectionStage } from './objections.page.tsx';
 import { requiresRollInspection, objectionsPath, objectionFormPath, openRollOf } from './open-roll.ts';
@@ -26,8 +28,7 @@ export async function renderRollInspection(visit: Visit, row: ProposalRow, { fre
   const isLeftOff = stage.is === 'open' && !includes(person) && hasMemberRecord(visit);
   const own = objections.findLast(({ by, person: about }) => by === person && about === person);
   return (
-    <section class="procedure">
-      <h2>{words.title}</h2>
+    <Section class="procedure" title={words.title}>
       <p>{describeInspectionStage(visit, stage)}</p>
       {isLeftOff && !own && (
         <p>
@@ -40,23 +41,17 @@ export async function renderRollInspection(visit: Visit, row: ProposalRow, { fre
         </p>
       )}
       <div class="acts">
-        {mayOpen && (
-          <a class="btn" href={`/proposals/${row.key}/provisional-roll/opening`}>
-            {words.open.title}
-          </a>
-        )}
+        {mayOpen && <ButtonLink href={`/proposals/${row.key}/provisional-roll/opening`}>{words.open.title}</ButtonLink>}
         {isLeftOff && !own && !isPast && (
-          <a class="btn" href={objectionFormPath(row.key, person)}>
-            {words.object.title}
-          </a>
+          <ButtonLink href={objectionFormPath(row.key, person)}>{words.object.title}</ButtonLink>
         )}
         {isMember && stage.is !== 'unopened' && (
-          <a class="btn line" href={visit.to(objectionsPath(row.key))}>
+          <ButtonLink variant="secondary" href={visit.to(objectionsPath(row.key))}>
             {objections.length === 0 ? words.inspect : words.seeObjections(visit.say.number(objections.length))}
-          </a>
+          </ButtonLink>
         )}
       </div>
-    </section>
+    </Section>
   );
 }
 
@@ -69,21 +64,20 @@ export async function renderProvisionalBallots(visit: Visit, row: ProposalRow) {
   const isOffered = mayCast && hasMemberRecord(visit);
   if (!claim && !isOffered && claims === 0) return null;
   return (
-    <section class="procedure">
-      <h2>{words.title}</h2>
+    <Section class="procedure" title={words.title}>
       {claim ? <ClaimText visit={visit} claim={claim} /> : isOffered && <p>{words.how}</p>}
       <div class="acts">
         {mayCast && (
-          <a class="btn line" href={provisionalPath(row.key)}>
+          <ButtonLink variant="secondary" href={provisionalPath(row.key)}>
             {claim ? words.change : words.link}
-          </a>
+          </ButtonLink>
         )}
         {claims > 0 && (
-          <a class="btn line" href={visit.to(`/proposals/${row.key}/claims`)}>
+          <ButtonLink variant="secondary" href={visit.to(`/proposals/${row.key}/claims`)}>
             {words.claims(visit.say.number(claims))}
-          </a>
+          </ButtonLink>
         )}
       </div>
-    </section>
+    </Section>
   );
 }

@@ -10,7 +10,9 @@ import {
   type ProposalRow,
 } from '#governance';
 import { Origin } from '#chronicle/adoption/pages/origin.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 
@@ -47,8 +49,7 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
     </ul>
   );
   return (
-    <section>
-      <h2>{words.title}</h2>
+    <Section title={words.title}>
       <p class="soft">{words.since(say.day(tried.since))}</p>
       {refused === 0 ? <p class="big">{words.nobody}</p> : rows(hit.slice(0, MAX_PARTIES_SHOWN))}
       {hit.length > MAX_PARTIES_SHOWN && (
@@ -58,7 +59,7 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
         </details>
       )}
       {judged > refused && <p>{words.others(judged - refused, say.number(judged - refused))}</p>}
-    </section>
+    </Section>
   );
 }
 
@@ -109,14 +110,13 @@ export function ProposalPreviewPage({ visit, row, headline, says, tried, possibl
           </>
         )}
       </h1>
-      <section>
-        <h2>{decisions.wouldChange}</h2>
+      <Section title={decisions.wouldChange}>
         {(row.kind === 'resolution' ? [decisions.proposing.unenforced] : says).map((text) => (
           <p class="big">{text}</p>
         ))}
         <UserText class="soft">{row.prose}</UserText>
         <Origin visit={visit} origin={originOfMeasure(row.measure as Measure)} />
-      </section>
+      </Section>
       {tried && <DryRunResults visit={visit} tried={tried} />}
       {!tried && row.kind === 'adopt-protocol' && <p class="big">{decisions.tried.membersOnly}</p>}
       {possible.submit && !visit.isPast && (
@@ -125,9 +125,9 @@ export function ProposalPreviewPage({ visit, row, headline, says, tried, possibl
           <PostForm action={`${at}/submission`}>
             <div class="acts">
               <button class="btn">{decisions.submit}</button>
-              <a class="btn line" href={at}>
+              <ButtonLink variant="secondary" href={at}>
                 {decisions.later}
-              </a>
+              </ButtonLink>
             </div>
           </PostForm>
           <p class="soft apart">{decisions.step.admission}</p>

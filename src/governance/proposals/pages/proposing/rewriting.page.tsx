@@ -7,6 +7,7 @@ import { describeMeasureEffects } from '../effect.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { HighlightedText } from '#web/kit/marked.tsx';
+import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Sheet } from './fields/sheet.ts';
 import { subjectChoicesFor } from './subjects.fields.tsx';
@@ -122,8 +123,7 @@ function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { r
     say,
   } = visit;
   return (
-    <section class="lead">
-      <h2>{words.title}</h2>
+    <Section class="lead" title={words.title}>
       {inForce ? (
         <p class="soft">
           {words.inForce(say.day(inForce.since))} <a href={inForce.to}>{inForce.title}</a>
@@ -152,6 +152,6 @@ function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { r
         </>
       ))}
       <p class="soft">{inForce ? words.replaces : words.look}</p>
-    </section>
+    </Section>
   );
 }

@@ -1,5 +1,6 @@
 // The form element that wraps a proposal's fields, and its error summary.
 import type { ComponentChildren } from 'preact';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Problem, Sheet } from './fields/sheet.ts';
@@ -38,11 +39,7 @@ export function MembersOnly({ visit }: { readonly visit: Visit }) {
   return (
     <>
       <p class="big">{visit.viewer.member ? past : membersOnly}</p>
-      {visit.viewer.person === undefined && (
-        <a class="btn" href={visit.signInPath}>
-          {signIn}
-        </a>
-      )}
+      {visit.viewer.person === undefined && <ButtonLink href={visit.signInPath}>{signIn}</ButtonLink>}
     </>
   );
 }

@@ -1,5 +1,6 @@
 // Offers the reader the quickest way to raise a barrier: a guardian's order, or else an emergency session.
 import { sessionKindsCallableBy, emergencyRuleOf } from '#governance';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import {
   actsAsGuardian,
@@ -28,9 +29,7 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
   if (actsAsGuardian(visit))
     return (
       <p class="acts">
-        <a class="btn" href={orderBarrierPath(draft)}>
-          {order.title}
-        </a>
+        <ButtonLink href={orderBarrierPath(draft)}>{order.title}</ButtonLink>
       </p>
     );
   const conveners = (emergencyRuleOf(community)?.conveners ?? []).map((role) => words.clauses.roles[role]);
@@ -43,13 +42,13 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
         {!mayCall && words.sessions.calling.notYours.emergency(say.list(conveners, 'disjunction'))}
       </p>
       <p class="acts">
-        <a class="btn" href={newProposalPath({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>
+        <ButtonLink href={newProposalPath({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>
           {barriers.propose}
-        </a>
+        </ButtonLink>
         {mayCall && (
-          <a class="btn line" href="/sessions/new?kind=emergency">
+          <ButtonLink variant="secondary" href="/sessions/new?kind=emergency">
             {ways.call}
-          </a>
+          </ButtonLink>
         )}
       </p>
     </>

@@ -3,6 +3,7 @@ import type { BarrierScope, Transit } from '#community';
 import type { CustodyTables } from '#custody';
 import type { Page } from '#runtime';
 import { materialInSentence } from '#custody/lots/pages/naming.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { actsAsGuardian, mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
@@ -43,15 +44,11 @@ export function RaiseBarrierLinks({ visit }: Pick<Props, 'visit'>) {
   const isGuardian = actsAsGuardian(visit);
   return (
     <>
-      {isGuardian && (
-        <a class="btn" href="/barriers/new">
-          {order.title}
-        </a>
-      )}
+      {isGuardian && <ButtonLink href="/barriers/new">{order.title}</ButtonLink>}
       {mayPropose(visit) && (
-        <a class={isGuardian ? 'btn line' : 'btn'} href={newProposalPath({ kind: 'raise-barrier' })}>
+        <ButtonLink variant={isGuardian ? 'secondary' : 'primary'} href={newProposalPath({ kind: 'raise-barrier' })}>
           {barriers.propose}
-        </a>
+        </ButtonLink>
       )}
     </>
   );
@@ -117,9 +114,9 @@ export function BarrierPage({
         </p>
         {state === 'raised' && visit.now < until && mayPropose(visit) && (
           <div class="acts">
-            <a class="btn line" href={newProposalPath({ kind: 'lift-barrier', barrier: key })}>
+            <ButtonLink variant="secondary" href={newProposalPath({ kind: 'lift-barrier', barrier: key })}>
               {barriers.lift}
-            </a>
+            </ButtonLink>
           </div>
         )}
       </section>

@@ -3,6 +3,8 @@ import type { ComponentChildren } from 'preact';
 import type { EMERGENCY_DECISION_KINDS, mandatesView } from '#governance';
 import type { Page, ReaderOf } from '#runtime';
 import { CallForRally } from '#defence/calls-for-help/pages/section.tsx';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import { Pager } from '#web/kit/pager.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayPropose, newProposalPath } from '#governance/enactment/pages/guardian.ts';
@@ -45,11 +47,7 @@ export function MandateList<Row>({ visit, text, page, acts, children }: ListProp
           <section>{children(row)}</section>
         ))}
       </div>
-      {page.next !== undefined && (
-        <a class="btn line" href={visit.to(`${visit.path}?cursor=${encodeURIComponent(page.next)}`)}>
-          {visit.words.readable.next}
-        </a>
-      )}
+      <Pager visit={visit} next={page.next} inline button />
       <MandateLinks visit={visit} />
     </div>
   );
@@ -76,9 +74,9 @@ export function RatificationStatus({ visit, decision }: Props & { readonly decis
       </p>
       {mayPropose(visit) && (
         <div class="acts">
-          <a class="btn line" href={newProposalPath({ kind: 'ratify-emergency', decision: key })}>
+          <ButtonLink variant="secondary" href={newProposalPath({ kind: 'ratify-emergency', decision: key })}>
             {words.ratify}
-          </a>
+          </ButtonLink>
         </div>
       )}
     </>
@@ -87,9 +85,9 @@ export function RatificationStatus({ visit, decision }: Props & { readonly decis
 
 export const ProposeRally = ({ visit }: Props) =>
   mayPropose(visit) ? (
-    <a class="btn line" href={newProposalPath({ kind: 'mandate-rally' })}>
+    <ButtonLink variant="secondary" href={newProposalPath({ kind: 'mandate-rally' })}>
       {visit.words.guardians.rallies.propose}
-    </a>
+    </ButtonLink>
   ) : null;
 
 export function RalliesPage({
