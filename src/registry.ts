@@ -1,123 +1,108 @@
-// Lists every event type, view, process and inquiry. Worker threads load this file, so nothing that it imports may use
-// decorators.
+// Every event type, view, process and inquiry of the service. Worker threads load this, so it imports nothing decorated.
+import { documentariesRegistry } from '#chronicle/documentaries';
+import { liveRegistry } from '#chronicle/live';
+import { mediaRegistry } from '#chronicle/media';
+import { neighboursRegistry } from '#chronicle/neighbours';
+import { storiesRegistry } from '#chronicle/stories';
 import {
-  actsView,
-  applicationProcess,
-  appointmentProcess,
-  charterEvents,
-  communityView,
-  contactEvents,
-  disclosureEvents,
-  disclosuresView,
-  evidenceEvents,
-  founderAdmissionProcess,
-  invitationEvents,
-  personLinkingProcess,
-  membershipEvents,
-  officeEvents,
-  officeProcesses,
-  partyEvents,
-  personEvents,
-  registerProcesses,
-  registersEvents,
-  registerViews,
-  signInEvents,
-  stagedPersonsInquiry,
-  standingProcesses,
+  charterRegistry,
+  directoryRegistry,
+  evidenceRegistry,
+  membershipRegistry,
+  partiesRegistry,
+  peopleRegistry,
+  registerRegistry,
 } from '#community';
 import {
-  accountEvents,
-  accountsView,
-  reportDeadlineProcess,
-  attemptEvents,
-  custodyCapabilities,
-  yieldEntryProcess,
-  grandfatheredView,
-  grandfatheringEvents,
-  holdingsEvents,
-  stayDeadlineProcess,
-  lapseForbiddenProcess,
-  offerExpiryProcess,
-  lotEvents,
-  materialCustodyView,
-  materialEvents,
-  movementEvents,
-  attemptCountingProcess,
-  overdueNotingProcess,
-  placeEvents,
-  previewInquiry,
-  reportEvents,
-  requestEvents,
-  enactmentReviewProcess,
-  takingSettlementProcess,
-  trustProcesses,
-  yieldEvents,
+  containersRegistry,
+  correctionsRegistry,
+  countsRegistry,
+  enforcementRegistry,
+  handoversRegistry,
+  heapsRegistry,
+  intakeRegistry,
+  ledgerRegistry,
+  limitsRegistry,
+  lotsRegistry,
+  movementsRegistry,
+  namesRegistry,
+  runsRegistry,
+  ticketsRegistry,
+  trustRegistry,
 } from '#custody';
-import { defenceLogView } from '#defence/defence-log';
-import { sabotageEvents } from '#defence/sabotage';
-import {
-  sponsoredAdmissionProcess,
-  enactmentProcesses,
-  ballotEvents,
-  ballotCountInquiry,
-  delegateLoadsInquiry,
-  delegationEvents,
-  delegationsView,
-  deliberationEvents,
-  deliberationViews,
-  talliesAtPositionsInquiry,
-  proposalEvents,
-  protocolStatusView,
-  recountInquiry,
-  votingProcesses,
-  availabilityEvents,
-  departureProcesses,
-  disputeEvents,
-  disputesView,
-  sessionProcesses,
-  sessionViews,
-  undertakingEvents,
-  suspensionEndProcess,
-  undertakingsEvents,
-  rollSealInquiry,
-  rollTreeInquiry,
-  pollingProcesses,
-  pollingViews,
-  sealingEvents,
-  sealingInquiries,
-  sealingProcesses,
-  sealingViews,
-  votingOnPaperEvents,
-  councilEvents,
-  minutesInquiry,
-} from '#governance';
-import { noticeEvents, noticesView, postEvents, noticesProcess } from '#personal/notices';
-import { EventCatalogue } from '#kernel';
-import { calendarAddressesView, calendarAddressEvents } from '#personal/my-page';
-import { recordRegistry } from '#history/record';
-import { casesRegistry } from '#history/cases';
-import { caseFilesRegistry } from '#history/case-files';
-import { incidentsRegistry } from '#defence/incidents';
 import { callsForHelpRegistry } from '#defence/calls-for-help';
+import { defenceLogRegistry } from '#defence/defence-log';
 import { gatheringsRegistry } from '#defence/gatherings';
-import { siphoningRegistry } from '#defence/siphoning';
+import { incidentsRegistry } from '#defence/incidents';
 import { networkRegistry } from '#defence/network';
-import { alertsRegistry } from '#personal/alerts';
 import { responseRegistry } from '#defence/response';
-import { mediaRegistry } from '#chronicle/media';
-import { storiesRegistry } from '#chronicle/stories';
-import { liveRegistry } from '#chronicle/live';
-import { documentariesRegistry } from '#chronicle/documentaries';
-import { neighboursRegistry } from '#chronicle/neighbours';
+import { sabotageRegistry } from '#defence/sabotage';
+import { siphoningRegistry } from '#defence/siphoning';
+import {
+  delegationRegistry,
+  deliberationRegistry,
+  departureRegistry,
+  disputesRegistry,
+  enactmentRegistry,
+  pollingRegistry,
+  privacyRegistry,
+  proposalsRegistry,
+  sessionsRegistry,
+  showOfHandsRegistry,
+  suspensionsRegistry,
+  votingRegistry,
+} from '#governance';
+import { caseFilesRegistry } from '#history/case-files';
+import { casesRegistry } from '#history/cases';
+import { recordRegistry } from '#history/record';
+import { EventCatalogue } from '#kernel';
+import { alertsRegistry } from '#personal/alerts';
 import { erasureRegistry } from '#personal/erasure';
+import { myPageRegistry } from '#personal/my-page';
+import { noticesRegistry } from '#personal/notices';
 import type { Inquiry, Process, Registered, View } from '#runtime';
 
-/** Features that list their own entries. Add new ones at the end: a view's version depends on the order of processes. */
-const features: readonly Registered[] = [
-  ...custodyCapabilities,
+/** Add new features at the end: if processes change their order, the view of obligations is rebuilt at the next start. */
+export const features: readonly Registered[] = [
+  charterRegistry,
+  directoryRegistry,
+  peopleRegistry,
+  deliberationRegistry,
+  membershipRegistry,
+  partiesRegistry,
+  registerRegistry,
+  evidenceRegistry,
+  proposalsRegistry,
+  votingRegistry,
+  delegationRegistry,
+  enactmentRegistry,
+  disputesRegistry,
+  suspensionsRegistry,
+  departureRegistry,
+  sessionsRegistry,
+  showOfHandsRegistry,
+  pollingRegistry,
+  privacyRegistry,
+  lotsRegistry,
+  movementsRegistry,
+  enforcementRegistry,
+  limitsRegistry,
+  trustRegistry,
+  intakeRegistry,
+  correctionsRegistry,
+  handoversRegistry,
+  ticketsRegistry,
+  heapsRegistry,
+  countsRegistry,
+  containersRegistry,
+  runsRegistry,
+  ledgerRegistry,
+  namesRegistry,
   recordRegistry,
   casesRegistry,
   caseFilesRegistry,
+  defenceLogRegistry,
+  sabotageRegistry,
   incidentsRegistry,
   callsForHelpRegistry,
   gatheringsRegistry,
@@ -131,110 +116,11 @@ const features: readonly Registered[] = [
   documentariesRegistry,
   neighboursRegistry,
   erasureRegistry,
+  noticesRegistry,
+  myPageRegistry,
 ];
 
-export const catalogue = new EventCatalogue([
-  charterEvents,
-  invitationEvents,
-  personEvents,
-  contactEvents,
-  signInEvents,
-  disclosureEvents,
-  membershipEvents,
-  officeEvents,
-  partyEvents,
-  ...registersEvents,
-  proposalEvents,
-  ...deliberationEvents,
-  ballotEvents,
-  availabilityEvents,
-  disputeEvents,
-  ...votingOnPaperEvents,
-  ...sealingEvents,
-  delegationEvents,
-  undertakingsEvents,
-  undertakingEvents,
-  ...councilEvents,
-  materialEvents,
-  lotEvents,
-  movementEvents,
-  placeEvents,
-  ...features.flatMap(({ events }) => events),
-  requestEvents,
-  grandfatheringEvents,
-  accountEvents,
-  reportEvents,
-  yieldEvents,
-  holdingsEvents,
-  attemptEvents,
-  evidenceEvents,
-  sabotageEvents,
-  noticeEvents,
-  postEvents,
-  calendarAddressEvents,
-]);
-
-export const views: readonly View[] = [
-  communityView,
-  actsView,
-  disclosuresView,
-  ...registerViews,
-  protocolStatusView,
-  delegationsView,
-  ...deliberationViews,
-  disputesView,
-  ...sessionViews,
-  ...pollingViews,
-  ...sealingViews,
-  materialCustodyView,
-  grandfatheredView,
-  accountsView,
-  ...features.flatMap((one) => one.views),
-  defenceLogView,
-  noticesView,
-  calendarAddressesView,
-] as readonly View[];
-
-export const processes: readonly Process[] = [
-  personLinkingProcess,
-  applicationProcess,
-  founderAdmissionProcess,
-  appointmentProcess,
-  sponsoredAdmissionProcess,
-  ...officeProcesses,
-  ...standingProcesses,
-  ...registerProcesses,
-  ...votingProcesses,
-  ...enactmentProcesses,
-  suspensionEndProcess,
-  ...departureProcesses,
-  ...sessionProcesses,
-  ...pollingProcesses,
-  ...sealingProcesses,
-  offerExpiryProcess,
-  enactmentReviewProcess,
-  lapseForbiddenProcess,
-  takingSettlementProcess,
-  stayDeadlineProcess,
-  overdueNotingProcess,
-  reportDeadlineProcess,
-  yieldEntryProcess,
-  attemptCountingProcess,
-  ...trustProcesses,
-  ...features.flatMap((one) => one.processes),
-  noticesProcess,
-];
-
-export const inquiries: readonly Inquiry[] = [
-  ballotCountInquiry,
-  delegateLoadsInquiry,
-  talliesAtPositionsInquiry,
-  recountInquiry,
-  rollSealInquiry,
-  rollTreeInquiry,
-  previewInquiry,
-  minutesInquiry,
-  stagedPersonsInquiry,
-  ...sealingInquiries,
-  ...features.flatMap((one) => one.inquiries),
-];
+export const catalogue = new EventCatalogue(features.flatMap((feature) => feature.events ?? []));
+export const views: readonly View[] = features.flatMap((feature) => feature.views ?? []);
+export const processes: readonly Process[] = features.flatMap((feature) => feature.processes ?? []);
+export const inquiries: readonly Inquiry[] = features.flatMap((feature) => feature.inquiries ?? []);

@@ -1,53 +1,121 @@
-// The root Nest module: the HTTP layer, the features and the pages.
+// The application: the HTTP edge, every feature's module, and the web frame.
 import { Module, type DynamicModule, type Type } from '@nestjs/common';
-import { CommunityModule } from '#community/community.module.ts';
-import { custodyModules } from '#custody/custody.module.ts';
-import { DefenceModule } from '#defence/defence-log/defence-log.module.ts';
-import { GovernanceModule } from '#governance/governance.module.ts';
 import { HttpModule, type EdgeParts } from '#engine/http/http.module.ts';
-import { RecordModule } from '#history/record/record.module.ts';
+import { AdoptionModule } from '#chronicle/adoption/adoption.module.ts';
+import { DocumentariesModule } from '#chronicle/documentaries/documentaries.module.ts';
+import { LiveModule } from '#chronicle/live/live.module.ts';
+import { MediaModule } from '#chronicle/media/media.module.ts';
+import { NeighboursModule } from '#chronicle/neighbours/neighbours.module.ts';
+import { StoriesModule } from '#chronicle/stories/stories.module.ts';
+import { CharterModule } from '#community/charter/charter.module.ts';
+import { DirectoryModule } from '#community/directory/directory.module.ts';
+import { EvidenceModule } from '#community/evidence/evidence.module.ts';
+import { MembershipModule } from '#community/membership/membership.module.ts';
+import { PartiesModule } from '#community/parties/parties.module.ts';
+import { PeopleModule } from '#community/people/people.module.ts';
+import { RegisterModule } from '#community/register/register.module.ts';
+import { ContainersModule } from '#custody/containers/containers.module.ts';
+import { CorrectionsModule } from '#custody/corrections/corrections.module.ts';
+import { CountsModule } from '#custody/counts/counts.module.ts';
+import { EnforcementModule } from '#custody/enforcement/enforcement.module.ts';
+import { HandoversModule } from '#custody/handovers/handovers.module.ts';
+import { HeapsModule } from '#custody/heaps/heaps.module.ts';
+import { IntakeModule } from '#custody/intake/intake.module.ts';
+import { LedgerModule } from '#custody/ledger/ledger.module.ts';
+import { LimitsModule } from '#custody/limits/limits.module.ts';
+import { LotsModule } from '#custody/lots/lots.module.ts';
+import { MovementsModule } from '#custody/movements/movements.module.ts';
+import { NamesModule } from '#custody/names/names.module.ts';
+import { RunsModule } from '#custody/runs/runs.module.ts';
+import { SalesModule } from '#custody/sales/sales.module.ts';
+import { TicketsModule } from '#custody/tickets/tickets.module.ts';
+import { TrustModule } from '#custody/trust/trust.module.ts';
+import { CallsForHelpModule } from '#defence/calls-for-help/calls-for-help.module.ts';
+import { DefenceLogModule } from '#defence/defence-log/defence-log.module.ts';
+import { GatheringsModule } from '#defence/gatherings/gatherings.module.ts';
+import { IncidentsModule } from '#defence/incidents/incidents.module.ts';
+import { NetworkModule } from '#defence/network/network.module.ts';
+import { ResponseModule } from '#defence/response/response.module.ts';
+import { SabotageModule } from '#defence/sabotage/sabotage.module.ts';
+import { SiphoningModule } from '#defence/siphoning/siphoning.module.ts';
+import { DelegationModule } from '#governance/delegation/delegation.module.ts';
+import { DeliberationModule } from '#governance/deliberation/deliberation.module.ts';
+import { DepartureModule } from '#governance/departure/departure.module.ts';
+import { DisputesModule } from '#governance/disputes/disputes.module.ts';
+import { EnactmentModule } from '#governance/enactment/enactment.module.ts';
+import { PollingModule } from '#governance/polling/polling.module.ts';
+import { PrivacyModule } from '#governance/privacy/privacy.module.ts';
+import { ProposalsModule } from '#governance/proposals/proposals.module.ts';
+import { SessionsModule } from '#governance/sessions/sessions.module.ts';
+import { ShowOfHandsModule } from '#governance/show-of-hands/show-of-hands.module.ts';
+import { SuspensionsModule } from '#governance/suspensions/suspensions.module.ts';
+import { VotingModule } from '#governance/voting/voting.module.ts';
+import { CaseFilesModule } from '#history/case-files/case-files.module.ts';
 import { CasesModule } from '#history/cases/cases.module.ts';
 import { ProofsModule } from '#history/proofs/proofs.module.ts';
-import { IncidentsModule } from '#defence/incidents/incidents.module.ts';
-import { CallsForHelpModule } from '#defence/calls-for-help/calls-for-help.module.ts';
-import { GatheringsModule } from '#defence/gatherings/gatherings.module.ts';
-import { SiphoningModule } from '#defence/siphoning/siphoning.module.ts';
-import { NetworkModule } from '#defence/network/network.module.ts';
+import { RecordModule } from '#history/record/record.module.ts';
 import { AlertsModule } from '#personal/alerts/alerts.module.ts';
-import { ResponseModule } from '#defence/response/response.module.ts';
-import { MediaModule } from '#chronicle/media/media.module.ts';
-import { StoriesModule } from '#chronicle/stories/stories.module.ts';
-import { LiveModule } from '#chronicle/live/live.module.ts';
-import { DocumentariesModule } from '#chronicle/documentaries/documentaries.module.ts';
-import { AdoptionModule } from '#chronicle/adoption/adoption.module.ts';
-import { NeighboursModule } from '#chronicle/neighbours/neighbours.module.ts';
 import { ErasureModule } from '#personal/erasure/erasure.module.ts';
-import { NoticesModule } from '#personal/notices/notices.module.ts';
 import { MyPageModule } from '#personal/my-page/my-page.module.ts';
+import { NoticesModule } from '#personal/notices/notices.module.ts';
 import { PagesModule } from '#web/pages.module.ts';
 
-/** The feature modules. Their views and processes are also in registry.ts, which workers load. */
+/** Tasks that are equally urgent are shown in this order. Worker threads cannot load Nest, so registry.ts has its own list. */
 export const FEATURE_MODULES: readonly Type[] = [
-  CommunityModule,
-  GovernanceModule,
-  ...custodyModules,
-  DefenceModule,
+  DefenceLogModule,
+  SabotageModule,
+  DeliberationModule,
+  ProposalsModule,
+  VotingModule,
+  DelegationModule,
+  EnactmentModule,
+  SuspensionsModule,
+  DepartureModule,
+  SessionsModule,
+  ShowOfHandsModule,
+  PollingModule,
+  PrivacyModule,
+  LotsModule,
+  MovementsModule,
+  EnforcementModule,
+  LimitsModule,
+  TrustModule,
+  IntakeModule,
+  CorrectionsModule,
+  HandoversModule,
+  TicketsModule,
+  HeapsModule,
+  CountsModule,
+  ContainersModule,
+  RunsModule,
+  LedgerModule,
+  NamesModule,
+  SalesModule,
+  CharterModule,
+  DirectoryModule,
+  PeopleModule,
+  MembershipModule,
+  PartiesModule,
+  RegisterModule,
+  EvidenceModule,
+  DisputesModule,
   RecordModule,
   CasesModule,
+  CaseFilesModule,
   ProofsModule,
   IncidentsModule,
   CallsForHelpModule,
   GatheringsModule,
   SiphoningModule,
   NetworkModule,
-  AlertsModule,
   ResponseModule,
   MediaModule,
   StoriesModule,
   LiveModule,
   DocumentariesModule,
-  AdoptionModule,
   NeighboursModule,
+  AdoptionModule,
+  AlertsModule,
   ErasureModule,
   NoticesModule,
   MyPageModule,
@@ -56,6 +124,6 @@ export const FEATURE_MODULES: readonly Type[] = [
 @Module({})
 export class AppModule {
   static of(parts: EdgeParts): DynamicModule {
-    return { module: AppModule, imports: [HttpModule.of(parts), ...FEATURE_MODULES, PagesModule] };
+    return { module: AppModule, imports: [HttpModule.of(parts), PagesModule.of(FEATURE_MODULES), ...FEATURE_MODULES] };
   }
 }

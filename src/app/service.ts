@@ -5,7 +5,7 @@ import { isAlertProcess, createAlertRunner } from './alert-runner.ts';
 import { AppModule, FEATURE_MODULES } from './app.module.ts';
 import type { Config } from './config.ts';
 import { charter, CHARTER_STREAM, foundingLink, signInPath } from '#community';
-import { rejectionOf, featuresOf, type ExampleCast, type PublicUrl } from '#http';
+import { rejectionOf, bindingsOf, type ExampleCast, type PublicUrl } from '#http';
 import {
   ApiDocument,
   createLogger,
@@ -23,7 +23,7 @@ import {
   type EdgeParts,
   type Logger,
 } from '#engine/http/opening';
-import { Standing } from '#community/services';
+import { Standing } from '#community/people/standing.service.ts';
 import { after, instantOf, personIdOf, SIGN_IN_KEY, SimulatedClock, type Clock } from '#kernel';
 import { lastBackup } from './last-backup.ts';
 import { OutageWatch } from './outage-watch.ts';
@@ -119,7 +119,7 @@ async function assemble(
 ): Promise<Service> {
   const { clock, log, views, inquiries, secrets, blobs } = stores;
   const clockWatch = new ClockWatch(clock);
-  const bindings = featuresOf(FEATURE_MODULES).flatMap((feature) => feature.bindings);
+  const bindings = bindingsOf(FEATURE_MODULES);
   const executor = new CommandExecutor({
     log,
     catalogue,

@@ -1,7 +1,6 @@
 // The `verify custody` command: checks from the log that all material adds up.
 import type { Command } from 'commander';
-import { lotFold, lotStream } from '#custody';
-import { checkCustody, LEDGER_EVENTS } from '#custody/ledger';
+import { checkCustody, LEDGER_EVENTS, lotFold, lotStream } from '#custody';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';
 import { Failure } from './failure.ts';

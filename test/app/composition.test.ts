@@ -1,19 +1,26 @@
 // What the modules bring and what workers load are the same.
+import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from '@jest/globals';
 import { CommandBus } from '@nestjs/cqrs';
 import { FEATURE_MODULES } from '#app/app.module.ts';
-import { AdmitProposal, DraftProposal, FreezeProposal, SubmitProposal } from '#governance/commands';
-import { featuresOf } from '#http';
-import { catalogue, processes, views } from '#registry.ts';
+import {
+  AdmitProposal,
+  DraftProposal,
+  FreezeProposal,
+  SubmitProposal,
+} from '#governance/proposals/proposal.commands.ts';
+import { bindingsOf, Feature, valuesProvidedBy } from '#http';
+import { catalogue, features, processes, views } from '#registry.ts';
 import { Commons } from '../journeys/people.ts';
 
-const modules = featuresOf(FEATURE_MODULES);
-const names = (things: readonly { readonly name: string }[]): string[] => things.map(({ name }) => name).toSorted();
+const src = new URL('../../src/', import.meta.url);
 
 describe('the registry', () => {
-  test("has the modules' views and processes", () => {
-    expect(names(views)).toEqual(names(modules.flatMap((feature) => feature.views)));
-    expect(names(processes)).toEqual(names(modules.flatMap((feature) => feature.processes)));
+  test('lists the same features as the modules', () => {
+    const inModules = valuesProvidedBy(FEATURE_MODULES, Feature).flatMap(({ registry }) => registry ?? []);
+    expect(features.filter((feature) => !inModules.includes(feature))).toEqual([]);
+    expect(inModules.filter((feature) => !features.includes(feature))).toEqual([]);
+    expect(features).toHaveLength(inModules.length);
   });
 
   test('describes every event that a process follows', () => {
@@ -27,11 +34,15 @@ describe('the registry', () => {
   });
 
   test('has every command once', () => {
-    const commands = modules.flatMap((feature) =>
-      feature.bindings.flatMap((binding) => binding.commands.map(({ name }) => name)),
-    );
+    const commands = bindingsOf(FEATURE_MODULES).flatMap((binding) => binding.commands.map(({ name }) => name));
     expect(new Set(commands).size).toBe(commands.length);
   });
+});
+
+test('every feature’s module is part of the application', () => {
+  const files = globSync('*/*/*.module.ts', { cwd: src }).filter((file) => !file.startsWith('engine/'));
+  const declared = files.map((file) => /^export class (\w+)/m.exec(readFileSync(new URL(file, src), 'utf8'))?.[1]);
+  expect(FEATURE_MODULES.map(({ name }) => name).toSorted()).toEqual(declared.toSorted());
 });
 
 test('a command is sent on the bus as an instance of its own class', async () => {

@@ -1,6 +1,6 @@
 // A community with people and parties around it, over a log in memory: what the tests of custody, defence and my page happen in.
 import { FEATURE_MODULES } from '#app/app.module.ts';
-import { featuresOf } from '#http';
+import { bindingsOf } from '#http';
 import {
   CHARTER_STREAM,
   charterEvents,
@@ -97,7 +97,7 @@ export const catalogue = new EventCatalogue([
   attemptEvents,
   evidenceEvents,
   sabotageEvents,
-  ...incidentsRegistry.events,
+  ...(incidentsRegistry.events ?? []),
 ]);
 
 /** Seals so that a test can see who sealed what. */
@@ -142,7 +142,7 @@ export class Commons {
     return new CommandExecutor({
       log: this.log,
       catalogue,
-      bindings: featuresOf(FEATURE_MODULES).flatMap((feature) => feature.bindings),
+      bindings: bindingsOf(FEATURE_MODULES),
       views: {
         read: <T extends Tables>(view: View<T>, { asOf = this.log.head().position }: ReadAt = {}) =>
           Promise.resolve({ position: asOf, tables: this.tables(view, asOf) }),

@@ -1,7 +1,8 @@
 // Two loads make a heap, half of it goes through a run, and a buyer gets a product. Then everybody asks what happened.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
-import { checkCustody, type Trace, type TraceSide } from '#custody/ledger';
+import { checkCustody } from '#custody/ledger';
+import type { Trace, TraceSide } from '#custody/ledger/trace.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { dataOf, positionOf } from '../support/town.ts';

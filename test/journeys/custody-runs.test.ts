@@ -1,6 +1,7 @@
 // Facilities turn lots into products, restrictions follow the material, and districts get their shares.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import type { RunShown, YieldShare } from '#custody/runs';
+import type { RunShown } from '#custody/runs';
+import type { YieldShare } from '#custody/runs/yields/yields.queries.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
 

@@ -59,3 +59,13 @@ test('a derived form has the same access rule as its route in the API', () => {
   expect(derived.length).toBeGreaterThan(0);
   expect(derived.filter(({ access }) => access?.to !== 'linked')).toEqual([]);
 });
+
+test('every command that people send has a named handler', () => {
+  const read = (pattern: string) => globSync(pattern, { cwd: src }).map((file) => readFileSync(src + file, 'utf8'));
+  const listed = read('**/*.handlers.ts')
+    .flatMap((text) => [...text.matchAll(/\bhandles\(\s*\w+,\s+\[([^\]]*)\]/g)])
+    .flatMap(([, commands = '']) => commands.match(/\w+/g) ?? []);
+  expect(listed).toContain('CertifyProposal');
+  const sent = (command: string) => routes.some((route) => route.command === command) || hasForm(command);
+  expect(listed.filter(sent)).toEqual([]);
+});

@@ -4,7 +4,7 @@ import { expect, test } from '@jest/globals';
 import { IsArray, IsBoolean, IsIn, IsInt, IsUUID, Matches, Max, Min } from 'class-validator';
 import { renderToString } from 'preact-render-to-string';
 import { StatedQuantity } from '#custody/lots/lot.commands.ts';
-import { VetoProposal } from '#governance/commands';
+import { VetoProposal } from '#governance/enactment/enactment.commands.ts';
 import { createValidationPipe } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { deriveFormFields, readFields } from '#web/command-form/fields.tsx';

@@ -11,7 +11,8 @@ import { toPlainText } from '#web/kit/phrase.tsx';
 import { gateOf } from '#web/today/gate.ts';
 import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
 import { greeting, TaskList } from '#web/today/tasks.page.tsx';
-import { collectTasks } from '#web/features.ts';
+import { combineTasks } from '#web/tasks.ts';
+import { FEATURE_MODULES } from '#app/app.module.ts';
 import { WORDS } from '#web/words';
 import { NOON } from '../support/given.ts';
 import { reader } from './reader.ts';
@@ -118,7 +119,8 @@ describe('the task list', () => {
     [...Object.keys(WORDS.en.today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
-  const waits = (waiting: Partial<MyPage['waiting']>) => collectTasks(reader(), { ...nothing, ...waiting });
+  const waits = (waiting: Partial<MyPage['waiting']>) =>
+    combineTasks(FEATURE_MODULES)(reader(), { ...nothing, ...waiting });
 
   test('begins with the vote that closes first, and continues by urgency', async () => {
     const proposals = [{ proposal: 'p', title: 'Bicycles' }];

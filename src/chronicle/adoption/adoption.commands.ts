@@ -1,8 +1,9 @@
 // Validates a protocol file and its matches. Matching saves nothing; the draft is saved with `DraftProposal`.
 import { Equals, IsIn, IsObject, IsUUID, Matches as HasPattern } from 'class-validator';
 import { PARTY_KINDS, type Clause, type PartyKind } from '#community';
-import { IsWasteCode } from '#custody/commands';
-import { CLAUSES, CODE, StatedOrigin } from '#governance/commands';
+import { IsWasteCode } from '#custody/lots/material.commands.ts';
+import { CLAUSES, CODE } from '#governance/proposals/clause.commands.ts';
+import { StatedOrigin } from '#governance/proposals/measure.commands.ts';
 import { MAX_REFERENCES } from '#governance';
 import { Doc, IsText, ListOf, ListOfKinds, Nested, Optional } from '#validation';
 import type { Match, Matches } from './matching.ts';

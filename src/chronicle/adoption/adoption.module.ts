@@ -1,8 +1,14 @@
-// The Nest module for adopting other communities' protocols. An adoption is an ordinary proposal, so it has no events
-// or views.
+// The Nest module for adoption.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AdoptionController } from './adoption.controller.ts';
+import { AdoptingPages } from './pages/adopting.controller.ts';
+import { SharePages } from './pages/share.controller.ts';
 
-@Module(featureModule({ controllers: [AdoptionController], views: [] }))
+@Module(
+  featureModule({
+    controllers: [AdoptionController],
+    pages: [AdoptingPages, SharePages],
+  }),
+)
 export class AdoptionModule {}

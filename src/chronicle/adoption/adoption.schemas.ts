@@ -1,5 +1,6 @@
 // Response schemas of the routes for adopting protocols.
-import { CLAUSES, StatedOrigin } from '#governance/commands';
+import { CLAUSES } from '#governance/proposals/clause.commands.ts';
+import { StatedOrigin } from '#governance/proposals/measure.commands.ts';
 import { orNull, listOf, objectOf } from '#http';
 import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';
 import type { LeftOut, MatchResult } from './matching.ts';

@@ -1,4 +1,4 @@
-// Public exports for adopting protocols from other communities.
+// What other features may use of adoption.
 export { applyMatches, idsToMatch, type LeftOut, type Match, type MatchResult } from './matching.ts';
 export { isModel, modelProtocols } from './models.ts';
 export { latestProtocolText, originOfMeasure, findProtocolOrigin } from './origin.ts';

@@ -1,7 +1,12 @@
-// Public exports of documentaries. The download format has its own index.
+// What other features may use of documentaries.
+import type { Registered } from '#runtime';
+import { documentariesView } from './documentaries.view.ts';
+import { documentaryEvents } from './documentary.events.ts';
+
 export * from './documentaries.queries.ts';
-export { documentariesRegistry } from './documentaries.registry.ts';
 export * from './documentaries.view.ts';
 export type { Period } from './documentary.events.ts';
 export * from './rejections.ts';
 export * from './tonnage.ts';
+
+export const documentariesRegistry: Registered = { events: [documentaryEvents], views: [documentariesView] };

@@ -1,31 +1,21 @@
 // The Nest module for live pages.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { liveRegistry } from './index.ts';
 import { LiveController } from './live.controller.ts';
-import {
-  ChangeLivePageHandler,
-  EndLivePageHandler,
-  OpenLivePageHandler,
-  PostLiveLineHandler,
-  TakeDownLiveLineHandler,
-} from './live.handlers.ts';
-import { liveRegistry } from './live.registry.ts';
+import * as handlers from './live.handlers.ts';
 import { LiveReports } from './live.service.ts';
+import { LivePages } from './pages/live.controller.ts';
+import { liveForms } from './pages/live.forms.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...liveRegistry,
+@Module(
+  featureModule({
+    registry: liveRegistry,
+    handlers: [handlers],
     controllers: [LiveController],
-    handlers: [
-      OpenLivePageHandler,
-      ChangeLivePageHandler,
-      EndLivePageHandler,
-      PostLiveLineHandler,
-      TakeDownLiveLineHandler,
-    ],
+    pages: [LivePages, ...liveForms],
     providers: [LiveReports],
   }),
-  exports: [LiveReports],
-})
+)
 export class LiveModule {}

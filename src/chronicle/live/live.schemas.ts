@@ -1,7 +1,7 @@
 // Response schemas for live pages.
 import { orNull, textOrNull, objectOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
-import { shownMedium } from '../media/services/index.ts';
+import { shownMedium } from '../media/media.schemas.ts';
 import type { Page } from '#runtime';
 import type { LiveFigures } from './figures.ts';
 import { LIVE_OCCASIONS } from './live.events.ts';

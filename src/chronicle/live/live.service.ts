@@ -16,7 +16,7 @@ import { LogReader, Views } from '#http';
 import { incidentsView } from '#defence/incidents';
 import { msOf, type Instant, type Viewer } from '#kernel';
 import type { ShownMedium } from '../media/index.ts';
-import { MediaLibrary } from '../media/services/index.ts';
+import { MediaLibrary } from '../media/library.service.ts';
 import { PRESENT, type Page } from '#runtime';
 import type { ReadView } from '../stories/index.ts';
 import { computeLiveFigures, type LiveFigures } from './figures.ts';

@@ -1,20 +1,23 @@
-// The Nest module for published pictures, sound and film.
+// The Nest module for media.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { mediaRegistry } from './index.ts';
 import { MediaLibrary } from './library.service.ts';
 import { MediaController } from './media.controller.ts';
-import { mediaRegistry } from './media.registry.ts';
-import { AddMediumHandler, DescribeMediumHandler, WithdrawMediumHandler } from './medium.handlers.ts';
+import * as handlers from './medium.handlers.ts';
 import { MediaUploads } from './uploads.service.ts';
+import { MediaPages } from './pages/media.controller.ts';
+import { MediumForms } from './pages/medium-forms.ts';
+import { describeForm } from './pages/medium.forms.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...mediaRegistry,
+@Module(
+  featureModule({
+    registry: mediaRegistry,
+    handlers: [handlers],
     controllers: [MediaController],
-    handlers: [AddMediumHandler, DescribeMediumHandler, WithdrawMediumHandler],
-    providers: [MediaLibrary, MediaUploads],
+    pages: [MediaPages, describeForm],
+    providers: [MediaLibrary, MediaUploads, MediumForms],
   }),
-  exports: [MediaLibrary],
-})
+)
 export class MediaModule {}

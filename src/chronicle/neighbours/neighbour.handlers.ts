@@ -1,10 +1,10 @@
 // Command handlers for neighbours.
 import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, viewerOf } from '#community';
+import { logOriginOf } from '#history/proofs';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { logOriginOf } from '#history/proofs';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { handles, type Load } from '#runtime';
 import { AddNeighbour, RecordNeighbourVisit, RemoveNeighbour } from './neighbour.commands.ts';
 import { neighbourIdOf, neighbourStream } from './neighbour.events.ts';
 import { neighbourDecider, neighbourVisitDecider } from './neighbour.ts';
@@ -25,6 +25,4 @@ export class AddNeighbourHandler extends DeciderHandler(neighbourDecider, AddNei
 @CommandHandler(RemoveNeighbour)
 export class RemoveNeighbourHandler extends DeciderHandler(neighbourDecider, RemoveNeighbour, { stream, context }) {}
 
-export const neighbourBindings: readonly CommandBinding[] = [
-  handles(neighbourVisitDecider, [RecordNeighbourVisit], { stream }),
-];
+export const serviceCommands = [handles(neighbourVisitDecider, [RecordNeighbourVisit], { stream })];

@@ -1,21 +1,23 @@
-// The Nest module for neighbouring communities.
+// The Nest module for neighbours.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import { BulletinController } from './bulletin.controller.ts';
-import { AddNeighbourHandler, neighbourBindings, RemoveNeighbourHandler } from './neighbour.handlers.ts';
+import { neighboursRegistry } from './index.ts';
+import * as handlers from './neighbour.handlers.ts';
 import { Neighbourhood } from './neighbourhood.service.ts';
 import { NeighboursController } from './neighbours.controller.ts';
-import { neighboursRegistry } from './neighbours.registry.ts';
+import { NeighbourPages, removingForm } from './pages/neighbours.controller.ts';
+import { neighboursTasks } from './pages/tasks.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...neighboursRegistry,
+@Module(
+  featureModule({
+    registry: neighboursRegistry,
+    handlers: [handlers],
     controllers: [NeighboursController, BulletinController],
-    handlers: [AddNeighbourHandler, RemoveNeighbourHandler],
-    bindings: neighbourBindings,
-    providers: [Neighbourhood],
+    pages: [NeighbourPages, removingForm],
+    providers: [Neighbourhood, provideTasks(neighboursTasks)],
   }),
-  exports: [Neighbourhood],
-})
+)
 export class NeighboursModule {}

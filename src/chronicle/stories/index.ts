@@ -1,8 +1,13 @@
-// Public exports of stories.
+// What other features may use of stories.
+import type { Registered } from '#runtime';
+import { storiesView } from './stories.view.ts';
+import { storyEvents } from './story.events.ts';
+
 export * from './quotes.ts';
 export * from './stories.queries.ts';
-export { storiesRegistry } from './stories.registry.ts';
 export * from './stories.view.ts';
 export * from './story.events.ts';
 export { whyCannotQuote } from './story.ts';
 export * from './totals.ts';
+
+export const storiesRegistry: Registered = { events: [storyEvents], views: [storiesView] };

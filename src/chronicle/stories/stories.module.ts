@@ -1,19 +1,22 @@
 // The Nest module for stories.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { storiesRegistry } from './index.ts';
 import { StoriesController } from './stories.controller.ts';
-import { storiesRegistry } from './stories.registry.ts';
 import { StoryResolver } from './story-resolver.service.ts';
 import * as handlers from './story.handlers.ts';
+import { StoryPages } from './pages/stories.controller.ts';
+import { storyForms } from './pages/story.forms.ts';
+import { StoryWritingPages } from './pages/writing.controller.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...storiesRegistry,
+@Module(
+  featureModule({
+    registry: storiesRegistry,
+    handlers: [handlers],
     controllers: [StoriesController],
-    handlers: Object.values(handlers),
+    pages: [StoryPages, StoryWritingPages, ...storyForms],
     providers: [StoryResolver],
   }),
-  exports: [StoryResolver],
-})
+)
 export class StoriesModule {}

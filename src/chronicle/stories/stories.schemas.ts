@@ -1,5 +1,5 @@
 // Response schemas for stories and totals.
-import { CLAUSES } from '#governance/commands';
+import { CLAUSES } from '#governance/proposals/clause.commands.ts';
 import { FINDINGS } from '#governance';
 import { listOf, textOrNull, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';

@@ -4,7 +4,7 @@ import { readCommunity, communityView, PUBLIC, publicityOf, type NoticeLanguage,
 import { LogReader, timeOfPosition, Views } from '#http';
 import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
 import type { ShownMedium } from '../media/index.ts';
-import { MediaLibrary } from '../media/services/index.ts';
+import { MediaLibrary } from '../media/library.service.ts';
 import { PRESENT } from '#runtime';
 import { resolveQuote, type Quoted } from './quotes.ts';
 import { storyRejections } from './rejections.ts';

@@ -1,8 +1,7 @@
 // The community's totals at one log position. They name no party, person or place, and the masses include only material
 // measured by weight.
 import { communityView, type CommunityTables } from '#community';
-import { materialCustodyView } from '#custody';
-import { ledgerView } from '#custody/ledger';
+import { ledgerView, materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import { add, negated, type Quantity } from '#kernel';
 import type { ReaderOf, Tables, View } from '#runtime';

@@ -1,7 +1,7 @@
 // Commands for founding a community.
 import { IsBoolean, IsInt, IsLocale, IsTimeZone, IsUUID, Matches, Max, Min } from 'class-validator';
 import { Personal } from '#runtime';
-import { StatedRules } from '../shared-commands/index.ts';
+import { StatedRules } from './rules.commands.ts';
 import { Doc, IsText, Nested, Optional } from '#validation';
 
 export class FoundCommunity {

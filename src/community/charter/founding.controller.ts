@@ -29,7 +29,7 @@ import { personLinkingProcess } from '../people/joining.process.ts';
 import { readCommunity } from '../directory/community.queries.ts';
 import { communityView } from '../directory/community.view.ts';
 import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
-import { StatedRules } from '../shared-commands/index.ts';
+import { StatedRules } from './rules.commands.ts';
 import { InvitationAnswer } from '../people/invitation.controller.ts';
 import { withInvitationCode, type IssuedInvitation } from '../people/issued-invitation.ts';
 import { communityRejections } from '../rejections.ts';

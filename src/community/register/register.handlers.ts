@@ -1,9 +1,9 @@
 // Handlers for commands on imports.
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
+import { handles, type StreamsOf } from '#runtime';
 import { charter, CHARTER_STREAM } from '../charter/charter.ts';
-import { communityView } from '../directory/community.view.ts';
-import { holdsRole, membership, memberStream, type Membership } from '../membership/membership.ts';
-import { officeDecider, officeStream } from '../membership/office.ts';
+import { membership, memberStream } from '../membership/membership.ts';
 import {
   BeginImport,
   ConfirmImport,
@@ -12,52 +12,35 @@ import {
   RejectImport,
   StageRows,
 } from './register.commands.ts';
+import { countImportSupport, loadNextImportRows } from './register.context.ts';
 import {
+  importStagingDecider,
+  importStagingFold,
   importStream,
   partStream,
+  REGISTER_STREAM,
   registerFold,
   registerImportDecider,
-  REGISTER_STREAM,
-  importStagingFold,
-  importStagingDecider,
-  type Register,
-  type StagedRow,
 } from './register.ts';
 
-/** `none` is the status of a member who exists only through a register. */
-const STRIKABLE: readonly Membership['status'][] = ['none', 'member', 'suspended'];
+const registerImportStreams: StreamsOf<typeof registerImportDecider> = {
+  stream: () => REGISTER_STREAM,
+  context: async (command, load, { actor }, state) => ({
+    charter: load(charter, CHARTER_STREAM),
+    membership: load(membership, memberStream(actor)),
+    begun: command instanceof ProposeImport ? load(importStagingFold, importStream(command.import)).begun : undefined,
+    rows: command instanceof EnterMembers ? await loadNextImportRows(state, load) : [],
+    ...(command instanceof ConfirmImport ? countImportSupport(state, actor, load) : { wantedBy: 0, stewards: 0 }),
+  }),
+};
 
-/**
- * The next part's rows that still applied when the import was confirmed: new people who were not yet members, and
- * existing members to rename or strike off.
- */
-async function loadNextImportRows({ last }: Register, load: Load): Promise<readonly StagedRow[]> {
-  if (last?.confirmedAt === undefined) return [];
-  const staged = load(importStagingFold, partStream(last.import, last.entered));
-  // A missing member may have left while the import waited for objections.
-  const hasGone = (person: string): boolean => !STRIKABLE.includes(load(membership, memberStream(person)).status);
-  const rows = staged.rows.filter(({ person, change }) => change !== 'missing' || !hasGone(person));
-  return load.closedSet(communityView, last.confirmedAt, ({ member }) =>
-    rows.filter(({ person, change }) => isChangeStillNeeded(change, member.get(person))),
-  );
-}
+@CommandHandler(ConfirmImport)
+export class ConfirmImportHandler extends DeciderHandler(registerImportDecider, ConfirmImport, registerImportStreams) {}
 
-function isChangeStillNeeded(
-  change: StagedRow['change'],
-  row: { readonly status: string; readonly endsAt: unknown } | undefined,
-): boolean {
-  if (change === 'missing') return row?.status === 'member' && row.endsAt === null;
-  return (change === 'renamed') === (row !== undefined);
-}
+@CommandHandler(RejectImport)
+export class RejectImportHandler extends DeciderHandler(registerImportDecider, RejectImport, registerImportStreams) {}
 
-/** Counts the stewards who back the proposed import, including the sender, and all stewards. */
-const countImportSupport = ({ last }: Register, actor: string, load: Load) => ({
-  wantedBy: [...(last?.by ?? []), actor].filter((one) => holdsRole(load(membership, memberStream(one)), 'steward'))
-    .length,
-  stewards: load(officeDecider, officeStream('steward')).length,
-});
-
-export const registerBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(importStagingDecider, [BeginImport, StageRows], {
     stream: (command, { newId }) =>
       command instanceof StageRows ? partStream(command.import, command.part) : importStream(newId()),
@@ -67,14 +50,5 @@ export const registerBindings: readonly CommandBinding[] = [
       register: load(registerFold, REGISTER_STREAM),
     }),
   }),
-  handles(registerImportDecider, [ProposeImport, ConfirmImport, RejectImport, EnterMembers], {
-    stream: () => REGISTER_STREAM,
-    context: async (command, load, { actor }, state) => ({
-      charter: load(charter, CHARTER_STREAM),
-      membership: load(membership, memberStream(actor)),
-      begun: command instanceof ProposeImport ? load(importStagingFold, importStream(command.import)).begun : undefined,
-      rows: command instanceof EnterMembers ? await loadNextImportRows(state, load) : [],
-      ...(command instanceof ConfirmImport ? countImportSupport(state, actor, load) : { wantedBy: 0, stewards: 0 }),
-    }),
-  }),
+  handles(registerImportDecider, [ProposeImport, EnterMembers], registerImportStreams),
 ];

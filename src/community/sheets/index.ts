@@ -1,4 +1,4 @@
-// Tables that people upload: registers, and files of tickets.
+// What other features may use of uploaded spreadsheets.
 export * from './column-step.ts';
 export * from './lagging.ts';
 export * from './past-or-future.ts';

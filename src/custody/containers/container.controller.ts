@@ -19,7 +19,7 @@ import {
   Views,
   withProperties,
 } from '#http';
-import { Names, namesSchema } from '#community/services';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
   AcceptContainer,
   DeclineContainer,

@@ -2,15 +2,16 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ContainerController } from './container.controller.ts';
-import { AcceptContainerHandler, containerBindings } from './container.handlers.ts';
-import { containersRegistry } from './containers.registry.ts';
+import * as handlers from './container.handlers.ts';
+import { containersRegistry } from './index.ts';
+import { ContainerPages } from './pages/container.controller.ts';
 
 @Module(
   featureModule({
-    ...containersRegistry,
+    registry: containersRegistry,
+    handlers: [handlers],
     controllers: [ContainerController],
-    handlers: [AcceptContainerHandler],
-    bindings: containerBindings,
+    pages: [ContainerPages],
   }),
 )
 export class ContainersModule {}

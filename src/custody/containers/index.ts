@@ -1,4 +1,8 @@
-// The container commands, queries and view that pages use.
-export * from './container.commands.ts';
-export * from './containers.queries.ts';
+// What other features may use of containers.
+import type { Registered } from '#runtime';
+import { containerEvents } from './container.ts';
+import { containersView } from './containers.view.ts';
+
 export * from './containers.view.ts';
+
+export const containersRegistry: Registered = { events: [containerEvents], views: [containersView] };

@@ -2,8 +2,16 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { CorrectionsController } from './corrections.controller.ts';
-import { correctionBindings } from './corrections.handlers.ts';
-import { correctionsRegistry } from './corrections.registry.ts';
+import * as handlers from './corrections.handlers.ts';
+import { correctionsRegistry } from './index.ts';
+import { CorrectionPages } from './pages/corrections.controller.ts';
 
-@Module(featureModule({ ...correctionsRegistry, controllers: [CorrectionsController], bindings: correctionBindings }))
+@Module(
+  featureModule({
+    registry: correctionsRegistry,
+    handlers: [handlers],
+    controllers: [CorrectionsController],
+    pages: [CorrectionPages],
+  }),
+)
 export class CorrectionsModule {}

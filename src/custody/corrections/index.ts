@@ -1,5 +1,15 @@
-// The correction commands, queries and view that pages use.
-export type { BlockingAct } from './correction-effects.ts';
-export * from './correction.commands.ts';
+// What other features may use of corrections.
+import type { Registered } from '#runtime';
+import { correctionEvents } from './correction.events.ts';
+import { correctionsView } from './corrections.view.ts';
+import { yieldRevisionProcess } from './shares.ts';
+
+export { correctionStream, type CorrectionEvent } from './correction.events.ts';
 export * from './corrections.queries.ts';
 export { correctionsView } from './corrections.view.ts';
+
+export const correctionsRegistry: Registered = {
+  events: [correctionEvents],
+  views: [correctionsView],
+  processes: [yieldRevisionProcess],
+};

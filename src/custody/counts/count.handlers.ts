@@ -1,7 +1,9 @@
 // Command handlers for stock counts.
+import { CommandHandler } from '@nestjs/cqrs';
 import { loadEligibleConfirmers } from '#community';
+import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type Load } from '#runtime';
+import type { Load } from '#runtime';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream, type LotId } from '../lots/lot.events.ts';
 import { occurredAtField } from '../movements/movement.ts';
@@ -9,7 +11,7 @@ import { placeFold, placeStream } from '../movements/place.ts';
 import { custodyRejections } from '../rejections.ts';
 import { ConfirmCountedLot, CountPlace, DismissCountedLot } from './count.commands.ts';
 import { countStream } from './count.events.ts';
-import { countConfirmationDecider, stockCountDecider, countDismissalDecider, type Line } from './count.ts';
+import { countConfirmationDecider, countDismissalDecider, stockCountDecider, type Line } from './count.ts';
 import { lotAsOf, lotBookFold, type Tally } from './lot-book.ts';
 import { countRejections } from './rejections.ts';
 
@@ -34,29 +36,32 @@ function loadCountReview({ count, lot }: ConfirmCountedLot, load: Load) {
   return { waiting, seconds: loadEligibleConfirmers(waiting.countedBy, load) };
 }
 
-export const countBindings = [
-  handles(stockCountDecider, [CountPlace], {
-    stream: (_, act) => countStream(act.newId()),
-    context({ place, lots, occurredAt }, load, act) {
-      const count = {
-        count: act.newId(),
-        countedBy: act.actor,
-        occurredAt: act.now,
-        ...occurredAtField(occurredAt, act.now),
-      };
-      const lines = lots.map(({ lot, quantity }) => loadCountLine(lot, { ...count, counted: quantity }, load, act));
-      return { place: load(placeFold, placeStream(place)), lines, seconds: loadEligibleConfirmers(act.actor, load) };
-    },
-  }),
-  handles(countConfirmationDecider, [ConfirmCountedLot], {
-    stream: ({ count }) => countStream(count),
-    context(command, load, act) {
-      const { waiting, seconds } = loadCountReview(command, load);
-      return { seconds, line: loadCountLine(command.lot, waiting, load, act) };
-    },
-  }),
-  handles(countDismissalDecider, [DismissCountedLot], {
-    stream: ({ count }) => countStream(count),
-    context: loadCountReview,
-  }),
-];
+@CommandHandler(CountPlace)
+export class CountPlaceHandler extends DeciderHandler(stockCountDecider, CountPlace, {
+  stream: (_, act) => countStream(act.newId()),
+  context({ place, lots, occurredAt }, load, act) {
+    const count = {
+      count: act.newId(),
+      countedBy: act.actor,
+      occurredAt: act.now,
+      ...occurredAtField(occurredAt, act.now),
+    };
+    const lines = lots.map(({ lot, quantity }) => loadCountLine(lot, { ...count, counted: quantity }, load, act));
+    return { place: load(placeFold, placeStream(place)), lines, seconds: loadEligibleConfirmers(act.actor, load) };
+  },
+}) {}
+
+@CommandHandler(ConfirmCountedLot)
+export class ConfirmCountedLotHandler extends DeciderHandler(countConfirmationDecider, ConfirmCountedLot, {
+  stream: ({ count }) => countStream(count),
+  context(command, load, act) {
+    const { waiting, seconds } = loadCountReview(command, load);
+    return { seconds, line: loadCountLine(command.lot, waiting, load, act) };
+  },
+}) {}
+
+@CommandHandler(DismissCountedLot)
+export class DismissCountedLotHandler extends DeciderHandler(countDismissalDecider, DismissCountedLot, {
+  stream: ({ count }) => countStream(count),
+  context: loadCountReview,
+}) {}

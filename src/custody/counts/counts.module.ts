@@ -2,8 +2,16 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { StockCountController } from './count.controller.ts';
-import { countBindings } from './count.handlers.ts';
-import { countsRegistry } from './counts.registry.ts';
+import * as handlers from './count.handlers.ts';
+import { countsRegistry } from './index.ts';
+import { StockCountPages } from './pages/count.controller.ts';
 
-@Module(featureModule({ ...countsRegistry, controllers: [StockCountController], bindings: countBindings }))
+@Module(
+  featureModule({
+    registry: countsRegistry,
+    handlers: [handlers],
+    controllers: [StockCountController],
+    pages: [StockCountPages],
+  }),
+)
 export class CountsModule {}

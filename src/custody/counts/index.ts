@@ -1,5 +1,8 @@
-// The stock count commands, queries and view that pages use.
-export * from './count.commands.ts';
-export type { Comparison, Outcome } from './count.events.ts';
+// What other features may use of stock counts.
+import type { Registered } from '#runtime';
+import { countEvents } from './count.events.ts';
+import { stockCountsView } from './counts.view.ts';
+
 export * from './counts.queries.ts';
-export * from './counts.view.ts';
+
+export const countsRegistry: Registered = { events: [countEvents], views: [stockCountsView] };

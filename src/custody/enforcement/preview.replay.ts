@@ -120,9 +120,7 @@ export class ReplayState {
   private readonly attempts = new Map<string, Instant[]>();
 
   /** Applies an event. If it is a movement, returns the transfers to check against the clauses. */
-  apply(
-    event: Recorded<ReplayedEvent>,
-  ):
+  apply(event: Recorded<ReplayedEvent>):
     | {
         readonly act: Exclude<Previewed, 'stay'>;
         readonly moves: Recorded<PreviewedEvent>;

@@ -1,16 +1,18 @@
 // The command handler for explaining a difference found on arrival.
-import { handles } from '#runtime';
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
 import { loadHolder } from '../lots/holder.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { loadCharterAndMembership } from '../lots/transfer.context.ts';
 import { ExplainDifference } from './difference.commands.ts';
 import { differenceDecider } from './difference.ts';
 
-export const differenceBinding = handles(differenceDecider, [ExplainDifference], {
+@CommandHandler(ExplainDifference)
+export class ExplainDifferenceHandler extends DeciderHandler(differenceDecider, ExplainDifference, {
   stream: ({ lot }) => lotStream(lot),
   context: ({ transfer }, load, act, open) => {
     const { charter, membership } = loadCharterAndMembership(load, act);
     const difference = open.find((one) => one.transfer === transfer);
     return { membership, giver: difference && loadHolder(difference.from, charter, load) };
   },
-});
+}) {}

@@ -2,17 +2,18 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DifferenceController } from './difference.controller.ts';
-import { differenceBinding } from './difference.handlers.ts';
-import { handoversRegistry } from './handovers.registry.ts';
+import * as differenceHandlers from './difference.handlers.ts';
+import { handoversRegistry } from './index.ts';
 import { ArrivalPhotosController } from './photos.controller.ts';
-import { AddArrivalPhotosHandler } from './photos.handlers.ts';
+import * as photosHandlers from './photos.handlers.ts';
+import { HandoverPages } from './pages/handovers.controller.ts';
 
 @Module(
   featureModule({
-    ...handoversRegistry,
+    registry: handoversRegistry,
+    handlers: [differenceHandlers, photosHandlers],
     controllers: [DifferenceController, ArrivalPhotosController],
-    handlers: [AddArrivalPhotosHandler],
-    bindings: [differenceBinding],
+    pages: [HandoverPages],
   }),
 )
 export class HandoversModule {}

@@ -1,5 +1,8 @@
-// The handover commands and checks that pages use.
-export { MATERIAL_CODE } from '../lots/material.commands.ts';
-export { tolerancePercent, checkArrivalAmounts } from './arrival.ts';
-export { ExplainDifference } from './difference.commands.ts';
-export { AddArrivalPhotos } from './photos.commands.ts';
+// What other features may use of handovers.
+import type { Registered } from '#runtime';
+import { differenceEvents } from './difference.ts';
+import { photosEvents } from './photos.ts';
+
+export type { DifferenceEvent } from './difference.ts';
+
+export const handoversRegistry: Registered = { events: [differenceEvents, photosEvents] };

@@ -1,6 +1,8 @@
 // Command handlers for splitting, merging, moving and writing off lots, and for finds and recoveries.
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type CommandBinding } from '#runtime';
+import type { StreamsOf } from '#runtime';
 import { loadIntake } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
@@ -15,37 +17,49 @@ import { writeOffDecider } from './write-off.ts';
 
 const newMovementStream = (_: object, act: Act): string => movementStream(act.newId());
 
-export const heapBindings: readonly CommandBinding[] = [
-  handles(splitDecider, [SplitLot], {
-    stream: newMovementStream,
-    context: ({ lot, parts }, load, act) =>
-      loadMovementContext([lot, ...parts.map((_, index) => partId(act, index))], load, act),
+@CommandHandler(SplitLot)
+export class SplitLotHandler extends DeciderHandler(splitDecider, SplitLot, {
+  stream: newMovementStream,
+  context: ({ lot, parts }, load, act) =>
+    loadMovementContext([lot, ...parts.map((_, index) => partId(act, index))], load, act),
+}) {}
+
+@CommandHandler(MergeLots)
+export class MergeLotsHandler extends DeciderHandler(mergeDecider, MergeLots, {
+  stream: newMovementStream,
+  context: ({ lot, lots }, load, act) => loadMovementContext([lot, ...lots], load, act),
+}) {}
+
+@CommandHandler(WriteOff)
+export class WriteOffHandler extends DeciderHandler(writeOffDecider, WriteOff, {
+  stream: newMovementStream,
+  context: ({ lot }, load, act) => loadMovementContext([lot, partId(act)], load, act),
+}) {}
+
+@CommandHandler(MoveLot)
+export class MoveLotHandler extends DeciderHandler(moveDecider, MoveLot, {
+  stream: newMovementStream,
+  context: ({ lot, place }, load, act) => ({
+    ...loadMovementContext([lot], load, act),
+    ...loadDestination(place, load),
   }),
-  handles(mergeDecider, [MergeLots], {
-    stream: newMovementStream,
-    context: ({ lot, lots }, load, act) => loadMovementContext([lot, ...lots], load, act),
-  }),
-  handles(writeOffDecider, [WriteOff], {
-    stream: newMovementStream,
-    context: ({ lot }, load, act) => loadMovementContext([lot, partId(act)], load, act),
-  }),
-  handles(moveDecider, [MoveLot], {
-    stream: newMovementStream,
-    context: ({ lot, place }, load, act) => ({
-      ...loadMovementContext([lot], load, act),
-      ...loadDestination(place, load),
-    }),
-  }),
-  handles(foundMaterialDecider, [RecordFind, RecoverTaken], {
-    stream: newMovementStream,
-    context({ lot: id }, load, act) {
-      const lot = load(lotFold, lotStream(id));
-      if (lot.status === 'absent') throw custodyRejections.NoSuchLot({ lot: id });
-      return {
-        ...loadMovementContext([id], load, act),
-        intake: loadIntake(lot, load, act),
-        missing: load(missingFold, lotStream(id)),
-      };
-    },
-  }),
-];
+}) {}
+
+const foundMaterialStreams: StreamsOf<typeof foundMaterialDecider> = {
+  stream: newMovementStream,
+  context({ lot: id }, load, act) {
+    const lot = load(lotFold, lotStream(id));
+    if (lot.status === 'absent') throw custodyRejections.NoSuchLot({ lot: id });
+    return {
+      ...loadMovementContext([id], load, act),
+      intake: loadIntake(lot, load, act),
+      missing: load(missingFold, lotStream(id)),
+    };
+  },
+};
+
+@CommandHandler(RecordFind)
+export class RecordFindHandler extends DeciderHandler(foundMaterialDecider, RecordFind, foundMaterialStreams) {}
+
+@CommandHandler(RecoverTaken)
+export class RecoverTakenHandler extends DeciderHandler(foundMaterialDecider, RecoverTaken, foundMaterialStreams) {}

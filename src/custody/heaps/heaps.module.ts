@@ -1,10 +1,19 @@
-// The Nest module for splitting, merging and writing off lots.
+// The Nest module for heaps.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { HeapsController } from './heaps.controller.ts';
-import { heapBindings } from './heaps.handlers.ts';
-import { heapsRegistry } from './heaps.registry.ts';
+import * as handlers from './heaps.handlers.ts';
+import { heapsRegistry } from './index.ts';
 import { TheftController } from './theft.controller.ts';
+import { HeapPages } from './pages/heaps.controller.ts';
+import { PlacePages } from './pages/places.controller.ts';
 
-@Module(featureModule({ ...heapsRegistry, controllers: [HeapsController, TheftController], bindings: heapBindings }))
+@Module(
+  featureModule({
+    registry: heapsRegistry,
+    handlers: [handlers],
+    controllers: [HeapsController, TheftController],
+    pages: [HeapPages, PlacePages],
+  }),
+)
 export class HeapsModule {}

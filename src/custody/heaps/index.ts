@@ -1,5 +1,8 @@
-// The heap commands, queries and view that pages use.
-export * from './heaps.commands.ts';
+// What other features may use of heaps.
+import type { Registered } from '#runtime';
+import { heapsView } from './heaps.view.ts';
+
 export * from './heaps.queries.ts';
-export * from './operations.ts';
 export { heapsView } from './heaps.view.ts';
+
+export const heapsRegistry: Registered = { views: [heapsView] };

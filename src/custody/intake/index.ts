@@ -1,6 +1,6 @@
-// The intake commands, events, view and checks that pages use.
-export * from './improbable.ts';
-export * from './intake.commands.ts';
-export * from './intake.events.ts';
-export * from './rejections.ts';
-export * from './yard.view.ts';
+// What other features may use of intake.
+import type { Registered } from '#runtime';
+import { intakeEvents } from './intake.events.ts';
+import { yardView } from './yard.view.ts';
+
+export const intakeRegistry: Registered = { events: [intakeEvents], views: [yardView] };

@@ -1,9 +1,18 @@
 // The Nest module for intake.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { intakeRegistry } from './index.ts';
 import { IntakeController } from './intake.controller.ts';
-import { intakeBindings } from './intake.handlers.ts';
-import { intakeRegistry } from './intake.registry.ts';
+import * as handlers from './intake.handlers.ts';
+import { YardListPages } from './pages/lists.controller.ts';
+import { YardPages } from './pages/yard.controller.ts';
 
-@Module(featureModule({ ...intakeRegistry, controllers: [IntakeController], bindings: intakeBindings }))
+@Module(
+  featureModule({
+    registry: intakeRegistry,
+    handlers: [handlers],
+    controllers: [IntakeController],
+    pages: [YardPages, YardListPages],
+  }),
+)
 export class IntakeModule {}

@@ -3,14 +3,21 @@
 import { add, inBaseUnit, isNegative, type Quantity, type Recorded } from '#kernel';
 import { evolveLot, lotFold, type HeldLot, type Lot } from '../lots/lot.ts';
 import { amountIn, entriesOf, LEDGER_EVENTS, type Entry, type LedgerEvent } from './entries.ts';
-import { accountKey, differenceOf, applyPosting, postingsOf, type Account, type Holding } from './equation.ts';
+import {
+  accountKey,
+  differenceOf,
+  applyPosting,
+  postingsOf,
+  type LedgerAccount,
+  type AccountBalance,
+} from './equation.ts';
 import { giversOf, lineageAfter, type Lineage } from './lineage.ts';
 
 export interface CustodyCheck {
   /** How many events moved material or changed its owner or holder. */
   readonly events: number;
   readonly lots: number;
-  readonly accounts: readonly Account[];
+  readonly accounts: readonly LedgerAccount[];
   /** The first fault found. The audit stops there, because all later figures would be wrong too. */
   readonly fault?: { readonly position: number; readonly problem: string };
 }
@@ -18,12 +25,12 @@ export interface CustodyCheck {
 interface Books {
   readonly lots: Map<string, HeldLot>;
   readonly lineages: Map<string, Lineage>;
-  readonly accounts: Map<string, Account>;
+  readonly accounts: Map<string, LedgerAccount>;
 }
 
 const isLedgerEvent = (event: Recorded): event is Recorded<LedgerEvent> =>
   LEDGER_EVENTS.some((type) => type === event.type);
-const holdingOf = ({ owner, material, quantity }: HeldLot): Holding => ({
+const holdingOf = ({ owner, material, quantity }: HeldLot): AccountBalance => ({
   owner,
   material,
   quantity: inBaseUnit(quantity),
@@ -49,7 +56,7 @@ function findEntryProblem(entry: Entry, before: HeldLot | undefined, after: Held
 
 /** Applies an event to the books. Returns a description of the inconsistency, if there is one. */
 function applyAndVerify({ lots, lineages, accounts }: Books, event: Recorded<LedgerEvent>): string | undefined {
-  const changed = new Map<string, Account>();
+  const changed = new Map<string, LedgerAccount>();
   for (const entry of entriesOf(event)) {
     const before = lots.get(entry.lot);
     const after = evolveLot(before ?? lotFold.initial, event);

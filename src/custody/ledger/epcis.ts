@@ -3,7 +3,7 @@ import { defined, derivedId, msOf, type Instant, type Viewer } from '#kernel';
 import type { EntryKind } from './entries.ts';
 import { ENTRIES_PER_TURN } from './flows.ts';
 import { allPages, listLedgerEntries, maySeeLedgerEntry, type EntryFilter } from './ledger.queries.ts';
-import type { EntryRow, LedgerTables } from './ledger.view.ts';
+import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
 const MOST_ENTRIES = 20_000;
@@ -41,19 +41,19 @@ const BUSINESS_STEPS: Readonly<Record<EntryKind, string>> = {
 };
 
 const urn = (id: string): string => `urn:uuid:${id}`;
-const isDecrease = ({ amount }: EntryRow): boolean => amount.startsWith('-');
+const isDecrease = ({ amount }: LedgerEntryRow): boolean => amount.startsWith('-');
 /**
  * The source lot of a split or merge. Both entries use it for their event id, so the id is the same in either lot's
  * history.
  */
-const sourceLotOf = (row: EntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
-const unsignedAmountOf = ({ amount, balance }: EntryRow): string =>
+const sourceLotOf = (row: LedgerEntryRow): string => (isDecrease(row) ? row.lot : (row.otherLot ?? row.lot));
+const unsignedAmountOf = ({ amount, balance }: LedgerEntryRow): string =>
   amount === '0' ? balance : amount.replace('-', '');
 
 /** Codes D1 to D12 destroy the material. Recovery (R) codes do not, and D13 to D15 only prepare it for disposal. */
 const FINAL_DISPOSAL = /^D([1-9]|1[0-2])$/;
 
-function businessStep(row: EntryRow): { readonly bizStep: string; readonly disposition?: string } {
+function businessStep(row: LedgerEntryRow): { readonly bizStep: string; readonly disposition?: string } {
   const kind = row.kind as EntryKind;
   // A correction only changes a figure, so it must not repeat the business step of the corrected entry.
   if (row.corrects !== null) return { bizStep: 'other' };
@@ -70,7 +70,7 @@ function businessStep(row: EntryRow): { readonly bizStep: string; readonly dispo
  * The material's location afterwards, unless it has left the books. An unregistered place gets an id derived from its
  * holder and name.
  */
-function businessLocation({ entry }: LedgerTables, row: EntryRow): object {
+function businessLocation({ entry }: LedgerTables, row: LedgerEntryRow): object {
   // The second entry of a split or merge belongs to the receiving lot.
   const arrival = row.otherLot === null ? row : entry.get(`${row.since}.1`);
   if (!arrival || isDecrease(arrival)) return {};
@@ -81,7 +81,7 @@ function businessLocation({ entry }: LedgerTables, row: EntryRow): object {
   };
 }
 
-function sourceAndDestinationLists({ owner, custodian, formerOwner, formerCustodian }: EntryRow): object {
+function sourceAndDestinationLists({ owner, custodian, formerOwner, formerCustodian }: LedgerEntryRow): object {
   const roles = [
     ...(formerCustodian === null ? [] : [{ type: 'possessing_party', from: formerCustodian, to: custodian }]),
     ...(formerOwner === null ? [] : [{ type: 'owning_party', from: formerOwner, to: owner }]),
@@ -94,7 +94,7 @@ function sourceAndDestinationLists({ owner, custodian, formerOwner, formerCustod
       };
 }
 
-function eventTypeAndQuantities(row: EntryRow, url: string): object {
+function eventTypeAndQuantities(row: LedgerEntryRow, url: string): object {
   const { lot, kind, unit, otherLot, run, container } = row;
   // In EPCIS, a quantity without a unit is a number of pieces.
   const listOf = (id: string) => [
@@ -122,7 +122,7 @@ function eventTypeAndQuantities(row: EntryRow, url: string): object {
 }
 
 /** Extension fields for the data that EPCIS has no field for, including the amount as an exact decimal. */
-function extensionFields(row: EntryRow): object {
+function extensionFields(row: LedgerEntryRow): object {
   const { since: position, kind, material, provenance, ticket, reason, operation, corrects } = row;
   const parties = { owner: urn(row.owner), custodian: urn(row.custodian) };
   const fields = {
@@ -142,7 +142,7 @@ function extensionFields(row: EntryRow): object {
   );
 }
 
-function toEpcisEvent(tables: LedgerTables, row: EntryRow, url: string, zone: Intl.DateTimeFormat): object {
+function toEpcisEvent(tables: LedgerTables, row: LedgerEntryRow, url: string, zone: Intl.DateTimeFormat): object {
   return {
     ...eventTypeAndQuantities(row, url),
     eventID: urn(derivedId(sourceLotOf(row), `epcis ${row.since}`)),

@@ -7,7 +7,7 @@ export const INCOMING = ['intake', 'found', 'received', 'made'] as const;
 export const ACCOUNTED = ['held', 'used', 'disposed', 'given', 'lost', 'taken'] as const;
 export type Term = (typeof INCOMING)[number] | (typeof ACCOUNTED)[number];
 
-export type Account = Readonly<Record<Term | 'material' | 'owner' | 'unit', string>>;
+export type LedgerAccount = Readonly<Record<Term | 'material' | 'owner' | 'unit', string>>;
 
 export interface Posting {
   readonly owner: string;
@@ -17,11 +17,12 @@ export interface Posting {
 }
 
 /** The amount that an owner has in one lot, in the base unit. */
-export type Holding = Omit<Posting, 'term'>;
+export type AccountBalance = Omit<Posting, 'term'>;
 
-export const accountKey = ({ owner, material, quantity }: Holding): string => `${owner} ${material} ${quantity.unit}`;
+export const accountKey = ({ owner, material, quantity }: AccountBalance): string =>
+  `${owner} ${material} ${quantity.unit}`;
 
-const ownershipTransferPostings = (what: Holding, from: string, to: string): Posting[] => [
+const ownershipTransferPostings = (what: AccountBalance, from: string, to: string): Posting[] => [
   { ...what, owner: from, term: 'given' },
   { ...what, owner: to, term: 'received' },
 ];
@@ -32,7 +33,7 @@ const ownershipTransferPostings = (what: Holding, from: string, to: string): Pos
  */
 function causePostings(
   { kind, owner, formerOwner, change }: Entry,
-  lot: Holding,
+  lot: AccountBalance,
   givers: readonly string[],
 ): Posting[] {
   if (formerOwner !== undefined) return ownershipTransferPostings(lot, formerOwner, owner);
@@ -50,8 +51,8 @@ function causePostings(
  */
 export function postingsOf(
   entry: Entry,
-  before: Holding | undefined,
-  after: Holding,
+  before: AccountBalance | undefined,
+  after: AccountBalance,
   givers: readonly string[],
 ): Posting[] {
   if (!entry.change && before?.owner === after.owner) return [];
@@ -72,14 +73,17 @@ const ZERO_TERMS: Readonly<Record<Term, string>> = {
   taken: '0',
 };
 
-export function applyPosting(account: Account | undefined, { owner, material, term, quantity }: Posting): Account {
+export function applyPosting(
+  account: LedgerAccount | undefined,
+  { owner, material, term, quantity }: Posting,
+): LedgerAccount {
   const before = account ?? { material, owner, unit: quantity.unit, ...ZERO_TERMS };
   return { ...before, [term]: add(amountIn(before.unit, before[term]), quantity).amount };
 }
 
-export const sumOf = (account: Account, terms: readonly Term[]): Quantity =>
+export const sumOf = (account: LedgerAccount, terms: readonly Term[]): Quantity =>
   terms.map((term) => amountIn(account.unit, account[term])).reduce(add);
 
 /** The amount that came in but is not accounted for. Zero when the account balances. */
-export const differenceOf = (account: Account): Quantity =>
+export const differenceOf = (account: LedgerAccount): Quantity =>
   subtract(sumOf(account, INCOMING), sumOf(account, ACCOUNTED));

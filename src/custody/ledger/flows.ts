@@ -3,11 +3,11 @@
 import { add, isNegative, negated, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { maySeeBooksOf, maySeeLedgerEntry } from './ledger.queries.ts';
-import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';
+import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { ledgerRejections } from './rejections.ts';
 
 export interface Flow {
-  readonly entry: EntryRow;
+  readonly entry: LedgerEntryRow;
   /** The sort order: the entry's log position. A late load sorts just after the count that it explains. */
   readonly order: number;
   /** True for a handover whose only change in amount comes from a corrected weight. */
@@ -22,7 +22,7 @@ export interface Flow {
 export interface LotFlows {
   readonly flows: readonly Flow[];
   readonly balance: Quantity;
-  readonly last: EntryRow;
+  readonly last: LedgerEntryRow;
 }
 
 /** An input or output of a run. `way` is seen from the lot, so a run's input is `out`. */
@@ -89,7 +89,7 @@ export class Flows {
    * Groups corrections by the position of the entry they amend. If an outsider may not see that entry, the correction
    * amends the amount they received instead.
    */
-  private amendmentsOf(lot: string, entries: readonly EntryRow[]) {
+  private amendmentsOf(lot: string, entries: readonly LedgerEntryRow[]) {
     const visible = [...this.tables.amendment.scan({ lot })].filter(({ owner, custodian }) =>
       maySeeBooksOf(this.viewer, owner, custodian),
     );
@@ -136,13 +136,13 @@ export class Flows {
   /**
    * The change as the viewer sees it. For an outsider, a lot starts when they receive it and ends when they pass it on.
    */
-  private visibleChange(entry: EntryRow, before: Quantity): Quantity {
+  private visibleChange(entry: LedgerEntryRow, before: Quantity): Quantity {
     const { owner, custodian, unit } = entry;
     if (!maySeeBooksOf(this.viewer, owner, custodian)) return negated(before);
     return amountIn(unit, this.couldSeeLotBefore(entry) ? entry.amount : entry.balance);
   }
 
-  private couldSeeLotBefore({ owner, custodian, formerOwner, formerCustodian }: EntryRow): boolean {
+  private couldSeeLotBefore({ owner, custodian, formerOwner, formerCustodian }: LedgerEntryRow): boolean {
     return maySeeBooksOf(this.viewer, formerOwner ?? owner, formerCustodian ?? custodian);
   }
 }

@@ -1,9 +1,11 @@
-// The ledger: tracing, balancing and exporting material flows.
+// What other features may use of the ledger.
+import type { Registered } from '#runtime';
+import { ledgerView } from './ledger.view.ts';
+
 export * from './check.ts';
 export * from './entries.ts';
-export * from './epcis.ts';
 export * from './equation.ts';
-export * from './ledger.queries.ts';
 export * from './ledger.view.ts';
 export * from './timing.ts';
-export * from './trace.ts';
+
+export const ledgerRegistry: Registered = { views: [ledgerView] };

@@ -24,7 +24,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { Names } from '#community/services';
+import { Names } from '#community/directory/names.service.ts';
 import { Doc, DocsFrom, Optional } from '#validation';
 import { MATERIAL_CODE } from '../lots/material.commands.ts';
 import { epcisDocument } from './epcis.ts';

@@ -1,8 +1,15 @@
 // The Nest module for the ledger.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { ledgerRegistry } from './index.ts';
 import { LedgerController } from './ledger.controller.ts';
-import { ledgerRegistry } from './ledger.registry.ts';
+import { LedgerPages } from './pages/ledger.controller.ts';
 
-@Module(featureModule({ ...ledgerRegistry, controllers: [LedgerController], bindings: [] }))
+@Module(
+  featureModule({
+    registry: ledgerRegistry,
+    controllers: [LedgerController],
+    pages: [LedgerPages],
+  }),
+)
 export class LedgerModule {}

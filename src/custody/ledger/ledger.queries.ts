@@ -3,19 +3,20 @@ import { mapPage, toPageOptions, visiblePage, type RequestedPage } from '#commun
 import { defined, maySee, type Audience, type Instant, type Viewer } from '#kernel';
 import type { Page } from '#runtime';
 import { toPartyAudiences } from '../lots/material-custody.queries.ts';
-import { differenceOf, type Account } from './equation.ts';
-import { withSourceCorrected, type EntryRow, type LedgerTables } from './ledger.view.ts';
+import { differenceOf, type LedgerAccount } from './equation.ts';
+import { withSourceCorrected, type LedgerEntryRow, type LedgerTables } from './ledger.view.ts';
 import { isLate, type Timing } from './timing.ts';
 
-const partiesOf = (row: EntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
-const ledgerEntryAudience = (row: EntryRow): readonly Audience[] => [
+const partiesOf = (row: LedgerEntryRow) => [row.owner, row.custodian, row.formerOwner, row.formerCustodian];
+const ledgerEntryAudience = (row: LedgerEntryRow): readonly Audience[] => [
   'community',
   ...toPartyAudiences(...partiesOf(row)),
 ];
 
 export const maySeeBooksOf = (viewer: Viewer, ...parties: readonly (string | null)[]): boolean =>
   viewer.member || maySee(viewer, toPartyAudiences(...parties));
-export const maySeeLedgerEntry = (viewer: Viewer, row: EntryRow): boolean => maySeeBooksOf(viewer, ...partiesOf(row));
+export const maySeeLedgerEntry = (viewer: Viewer, row: LedgerEntryRow): boolean =>
+  maySeeBooksOf(viewer, ...partiesOf(row));
 
 export interface EntryFilter {
   readonly lot?: string | undefined;
@@ -29,7 +30,7 @@ function listByBestIndex(
   { entry, mention }: LedgerTables,
   { lot, party, material }: EntryFilter,
   page: RequestedPage,
-): Page<EntryRow> {
+): Page<LedgerEntryRow> {
   const options = { ...toPageOptions(page), order: 'newest' } as const;
   if (lot !== undefined) return entry.list({ ...options, where: { lot } });
   if (party === undefined) return entry.list({ ...options, where: defined({ material }) });
@@ -38,12 +39,12 @@ function listByBestIndex(
 }
 
 /** Hides the former owner in a correction from an outsider who may not see that owner's books. */
-const redactFormerOwner = (viewer: Viewer, row: EntryRow): EntryRow =>
+const redactFormerOwner = (viewer: Viewer, row: LedgerEntryRow): LedgerEntryRow =>
   row.bookedTo === row.owner || maySeeBooksOf(viewer, row.bookedTo) ? row : { ...row, bookedTo: null };
 
 const entryMatcher =
   ({ party, material }: EntryFilter) =>
-  (row: EntryRow): boolean =>
+  (row: LedgerEntryRow): boolean =>
     (material ?? row.material) === row.material && (party === undefined || partiesOf(row).includes(party));
 
 /** Lists the matching entries that the viewer may see, newest first. */
@@ -51,7 +52,7 @@ export function listLedgerEntries(
   tables: LedgerTables,
   viewer: Viewer,
   filter: EntryFilter & RequestedPage,
-): Page<EntryRow> {
+): Page<LedgerEntryRow> {
   const { afterPosition = 0 } = filter;
   const fits = entryMatcher(filter);
   return visiblePage(viewer, ledgerEntryAudience, (later) => {
@@ -68,7 +69,7 @@ export function listLedgerEntries(
  * The dates of a late entry or a correction. A correction's are returned only if the viewer may see the corrected
  * entry.
  */
-export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: EntryRow): Timing | undefined {
+export function timingOfEntry({ entry }: LedgerTables, viewer: Viewer, row: LedgerEntryRow): Timing | undefined {
   const { at, recordedAt, corrects } = row;
   if (corrects === null) return isLate(at, recordedAt) ? { kind: 'late', happenedAt: at, recordedAt } : undefined;
   const corrected = entry.get(`${corrects}.0`);
@@ -87,10 +88,10 @@ export function* findRetroactiveEntries(
   then: { readonly position: number; readonly now: Instant },
   filter: EntryFilter,
   most: number,
-): Generator<void, EntryRow[]> {
-  const found: EntryRow[] = [];
+): Generator<void, LedgerEntryRow[]> {
+  const found: LedgerEntryRow[] = [];
   const fits = entryMatcher(filter);
-  const changes = ({ since, corrects, at }: EntryRow): boolean =>
+  const changes = ({ since, corrects, at }: LedgerEntryRow): boolean =>
     since > then.position && (corrects === null ? at <= then.now : corrects <= then.position);
   for (const { entry: key } of belated.scan(defined({ lot: filter.lot }), `${then.position}.0`)) {
     const row = entry.get(key);
@@ -107,9 +108,12 @@ export interface AccountFilter {
   readonly material?: string | undefined;
 }
 
-export type CheckedAccount = Account & { readonly difference: string };
+export type CheckedAccount = LedgerAccount & { readonly difference: string };
 
-const withDifference = (account: Account): CheckedAccount => ({ ...account, difference: differenceOf(account).amount });
+const withDifference = (account: LedgerAccount): CheckedAccount => ({
+  ...account,
+  difference: differenceOf(account).amount,
+});
 
 export function ledgerAccounts(
   { account }: LedgerTables,

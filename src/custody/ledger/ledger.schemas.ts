@@ -1,6 +1,6 @@
 // Response schemas for the ledger's routes.
 import { objectOf, rowOf } from '#http';
-import { namesSchema } from '#community/services';
+import { namesSchema } from '#community/directory/names.service.ts';
 import { UNITS } from '#kernel';
 import { ENTRY_KINDS } from './entries.ts';
 import { ledgerView } from './ledger.view.ts';

@@ -96,9 +96,9 @@ const tables = {
 type Rows = RowsOf<typeof tables>;
 type LotState = Row<typeof tables.lot.columns>;
 export type LedgerTables = ReaderOf<typeof tables>;
-export type EntryRow = Read<typeof tables.entry.columns>;
+export type LedgerEntryRow = Read<typeof tables.entry.columns>;
 
-export function withSourceCorrected({ source }: LedgerTables, row: EntryRow): EntryRow {
+export function withSourceCorrected({ source }: LedgerTables, row: LedgerEntryRow): LedgerEntryRow {
   const corrected = row.provenance === null ? undefined : source.get(row.lot);
   return corrected ? { ...row, provenance: corrected.provenance } : row;
 }

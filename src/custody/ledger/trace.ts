@@ -5,7 +5,7 @@
 import { add, compare, inProportion, isPositive, subtract, type Quantity, type Viewer } from '#kernel';
 import { amountIn } from './entries.ts';
 import { Flows, ENTRIES_PER_TURN, type Flow, type RunFlow } from './flows.ts';
-import type { EntryRow, LedgerTables } from './ledger.view.ts';
+import type { LedgerEntryRow, LedgerTables } from './ledger.view.ts';
 
 export const STEP_KINDS = ['split', 'merged', 'used', 'made'] as const;
 export const END_KINDS = [
@@ -196,7 +196,7 @@ class TraceWalk {
 
   private addEnd(
     kind: TraceEnd['kind'],
-    { lot, material, provenance, custodian, formerCustodian }: EntryRow,
+    { lot, material, provenance, custodian, formerCustodian }: LedgerEntryRow,
     share: Quantity,
   ): void {
     if (!isPositive(share)) return;

@@ -3,7 +3,7 @@ import { Controller, Get } from '@nestjs/common';
 import { readCommunity, communityView } from '#community';
 import { assertMembersOnly } from '#governance';
 import { answer, Answers, Describes, ForLinkedPersons, objectOf, Reading, Rejects, Viewing, Views } from '#http';
-import { Names, namesSchema } from '#community/services';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { UNITS, type Viewer } from '#kernel';
 import { materialCustodyView } from './material-custody.view.ts';
 import { stockFlows } from './stock.queries.ts';

@@ -29,7 +29,7 @@ import {
   withProperties,
   withTotal,
 } from '#http';
-import { Names, namesSchema } from '#community/services';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
 import { UNITS, type Viewer } from '#kernel';
 import {
   AcceptOffer,

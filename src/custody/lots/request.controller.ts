@@ -20,7 +20,7 @@ import {
   Views,
   withTotal,
 } from '#http';
-import { Names, namesSchema } from '#community/services';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
   requestById,
   requestCount,

@@ -1,7 +1,7 @@
 // The handler for retiring a party. The decider belongs to the community area, but only custody knows whether the party
 // was ever used.
 import { CommandHandler } from '@nestjs/cqrs';
-import { RetireParty } from '#community/commands';
+import { RetireParty } from '#community/parties/party.commands.ts';
 import { loadRetiringContext, partyRetirementDecider, partyStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { ReaderOf } from '#runtime';

@@ -16,7 +16,7 @@ import {
   Views,
   withTotal,
 } from '#http';
-import { Names, namesSchema } from '#community/services';
+import { Names, namesSchema } from '#community/directory/names.service.ts';
 import {
   openDifferences,
   transferById,

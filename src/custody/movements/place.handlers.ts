@@ -1,7 +1,8 @@
 // The decider and command handler for adding a place.
-import { charter, CHARTER_STREAM, holdsRole, memberStream, membership, type Membership } from '#community';
+import { CommandHandler } from '@nestjs/cqrs';
+import { charter, CHARTER_STREAM, holdsRole, membership, memberStream, type Membership } from '#community';
+import { DeciderHandler } from '#http';
 import { accept, decider, refuse, type Act } from '#kernel';
-import { handles } from '#runtime';
 import { actsFor, canHold, isInNameOf, loadHolder, type Holder } from '../lots/holder.ts';
 import { custodyRejections } from '../rejections.ts';
 import { RegisterPlace } from './place.commands.ts';
@@ -27,10 +28,11 @@ const placeRegistrationDecider = decider<PlaceEvent, Place>()({
   },
 });
 
-export const placeBinding = handles(placeRegistrationDecider, [RegisterPlace], {
+@CommandHandler(RegisterPlace)
+export class RegisterPlaceHandler extends DeciderHandler(placeRegistrationDecider, RegisterPlace, {
   stream: (_, act) => placeStream(act.newId()),
   context: ({ party }, load, { actor }) => ({
     standing: load(membership, memberStream(actor)),
     holder: loadHolder(party, load(charter, CHARTER_STREAM), load),
   }),
-});
+}) {}

@@ -1,2 +1,5 @@
-// The commands for correcting names and sources that pages use.
-export { CorrectSource, RenameMaterial, RenamePlace } from './name.commands.ts';
+// What other features may use of renaming materials and places.
+import type { Registered } from '#runtime';
+import { sourceEvents } from './source.ts';
+
+export const namesRegistry: Registered = { events: [sourceEvents] };

@@ -1,15 +1,17 @@
-// The Nest module for correcting names and sources.
+// The Nest module for renaming materials and places.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { namesRegistry } from './index.ts';
 import { CustodyNamesController } from './name.controller.ts';
-import { CorrectSourceHandler, RenameMaterialHandler, RenamePlaceHandler } from './name.handlers.ts';
-import { namesRegistry } from './names.registry.ts';
+import * as handlers from './name.handlers.ts';
+import { materialNameForm, placeNameForm, sourceForm } from './pages/name.forms.ts';
 
 @Module(
   featureModule({
-    ...namesRegistry,
+    registry: namesRegistry,
+    handlers: [handlers],
     controllers: [CustodyNamesController],
-    handlers: [RenameMaterialHandler, RenamePlaceHandler, CorrectSourceHandler],
+    pages: [materialNameForm, placeNameForm, sourceForm],
   }),
 )
-export class CustodyNamesModule {}
+export class NamesModule {}

@@ -12,7 +12,7 @@ import {
 } from '#community';
 import { accept, add, decider, refuse, Rejection, type Act, type Decision, type Quantity } from '#kernel';
 import { amountIn } from '../ledger/entries.ts';
-import type { EntryRow, LedgerTables } from '../ledger/ledger.view.ts';
+import type { LedgerEntryRow, LedgerTables } from '../ledger/ledger.view.ts';
 import { actsFor, type Holder } from '../lots/holder.ts';
 import { placeFold, type Place, type PlaceEvent } from '../movements/place.ts';
 import { movementRejections } from '../movements/rejections.ts';
@@ -71,7 +71,7 @@ export const placeRenameDecider = decider<PlaceEvent, Place>()({
 export const MOST_RELABELLED = 10_000;
 
 interface LedgerLoad {
-  readonly intake: EntryRow;
+  readonly intake: LedgerEntryRow;
   readonly quantity: Quantity;
   readonly parts: readonly string[];
 }

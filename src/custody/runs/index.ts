@@ -1,13 +1,11 @@
-// The facility, run and yield exports that pages use.
-export * from './balance.commands.ts';
-export * from './balance.ts';
-export * from './facilities/facility.commands.ts';
+// What other features may use of runs.
+import type { Registered } from '#runtime';
+import { facilityEvents } from './facilities/facility.ts';
+import { productionView } from './production.view.ts';
+import { runEvents } from './recording/run.ts';
+
 export * from './facilities/facility.ts';
 export * from './production.queries.ts';
 export * from './production.view.ts';
-export * from './recording/run.commands.ts';
-export * from './recording/run.ts';
-export * from './rejections.ts';
-export * from './yields/yields.queries.ts';
-export type { Obstacle } from './recording/correcting.ts';
-export { MOST_LOTS } from '../movements/movement.ts';
+
+export const runsRegistry: Registered = { events: [facilityEvents, runEvents], views: [productionView] };

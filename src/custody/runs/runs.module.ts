@@ -1,18 +1,25 @@
-// The Nest module for facilities, runs and yields.
-import { Module } from '@nestjs/common';
+// The Nest module for runs.
+import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { FacilityController } from './facilities/facility.controller.ts';
-import { facilityBinding } from './facilities/facility.handlers.ts';
+import * as facilityHandlers from './facilities/facility.handlers.ts';
+import { runsRegistry } from './index.ts';
 import { RunController } from './recording/run.controller.ts';
-import { runBindings } from './recording/run.handlers.ts';
-import { runsRegistry } from './runs.registry.ts';
+import * as runHandlers from './recording/run.handlers.ts';
 import { YieldsController } from './yields/yields.controller.ts';
+import { FacilityPages } from './pages/facilities/facility.controller.ts';
+import { FacilitySupply } from './pages/facilities/supplying.ts';
+import { RunPages } from './pages/recording/run.controller.ts';
+import { YieldPages } from './pages/yields/yields.controller.ts';
 
+@Global()
 @Module(
   featureModule({
-    ...runsRegistry,
+    registry: runsRegistry,
+    handlers: [facilityHandlers, runHandlers],
     controllers: [FacilityController, RunController, YieldsController],
-    bindings: [facilityBinding, ...runBindings],
+    pages: [FacilityPages, RunPages, YieldPages],
+    providers: [FacilitySupply],
   }),
 )
 export class RunsModule {}

@@ -1,3 +1,2 @@
-// The commands and rejections for recorded handovers that pages use.
-export { RecordAcceptance, RecordHandover } from './sale.commands.ts';
+// What other features may use of sales.
 export { saleRejections } from './rejections.ts';

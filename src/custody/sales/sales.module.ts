@@ -1,14 +1,15 @@
-// The Nest module for handovers with people who have no account.
+// The Nest module for sales.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { SaleController } from './sale.controller.ts';
-import { RecordAcceptanceHandler, RecordHandoverHandler } from './sale.handlers.ts';
+import * as handlers from './sale.handlers.ts';
+import { SalePages } from './pages/sale.controller.ts';
 
 @Module(
   featureModule({
+    handlers: [handlers],
     controllers: [SaleController],
-    handlers: [RecordHandoverHandler, RecordAcceptanceHandler],
-    views: [],
+    pages: [SalePages],
   }),
 )
 export class SalesModule {}

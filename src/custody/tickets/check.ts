@@ -1,5 +1,5 @@
 // Checks a ticket file against the books: which tickets are new, and what the keeper must answer or correct first.
-import { NO_MEMORY, type Layout, type OpenedTable } from '#community/sheets';
+import { NO_MEMORY, type Layout, type OpenedTable } from '#community';
 import { defined, dimensionOf, instantOf, type Quantity } from '#kernel';
 import { lastCountOf } from '../counts/counts.queries.ts';
 import { findExceededLoadLimit, usualLoad } from '../intake/improbable.ts';

@@ -1,5 +1,5 @@
 // Rejections for ticket files.
-import type { UploadLimit } from '#community/sheets';
+import type { UploadLimit } from '#community';
 import { defineRejections } from '#kernel';
 
 export const ticketRejections = defineRejections({

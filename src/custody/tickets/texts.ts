@@ -1,5 +1,7 @@
 // Texts for importing files of weighbridge tickets.
-import { FAULTS, SUBHEADINGS, type FaultKind, type TicketMeaning } from './index.ts';
+import { FAULTS, type FaultKind } from './reading/findings.ts';
+import { SUBHEADINGS } from './index.ts';
+import type { TicketMeaning } from './reading/guesses.ts';
 import { columns } from '#community/sheets/texts.ts';
 
 export const tickets = {

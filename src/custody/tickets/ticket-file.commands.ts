@@ -1,6 +1,6 @@
 // The options that a keeper sends with a ticket file, and the commands that import it.
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { AsList, TableAnswers } from '#community/commands';
+import { AsList, TableAnswers } from '#community/sheets/table.commands.ts';
 import { Doc, Optional } from '#validation';
 import { DATE_ORDERS, DECIMAL_MARKS, FILE_UNITS, LOOKALIKES, NUMBERS, TONS, WEIGHTS } from './reading/findings.ts';
 import type { AcceptedFile, Intake } from './ticket-file.events.ts';

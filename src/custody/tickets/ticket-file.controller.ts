@@ -1,8 +1,7 @@
 // API routes for ticket files.
 import { Controller, Get, Post } from '@nestjs/common';
-import { toPageOptions } from '#community';
+import { readUploadBytes, toPageOptions } from '#community';
 import type { Viewer } from '#kernel';
-import { readUploadBytes } from '#community/sheets';
 import {
   Acting,
   answer,

@@ -1,6 +1,5 @@
 // Ticket file events. A file is staged in batches ("parts"), accepted as a whole, and then recorded one part at a time.
-import type { PartyId } from '#community';
-import type { Layout } from '#community/sheets';
+import type { Layout, PartyId } from '#community';
 import { describeEvents, type Event, type Instant, type Quantity } from '#kernel';
 import { membersAnd, type LotId, type Method } from '../lots/lot.events.ts';
 import type { Skipped, WrongSum } from './reading/findings.ts';

@@ -1,13 +1,13 @@
 // Command handlers for ticket files.
 import type { Act } from '#kernel';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { handles, type Load } from '#runtime';
 import { loadDestination } from '../heaps/destination.ts';
 import { loadIntake, type IntakeContext } from '../lots/intake.ts';
 import { lotStream } from '../lots/lot.events.ts';
 import { lotFold } from '../lots/lot.ts';
 import { AcceptTicketFile, RecordTickets, StageTickets } from './ticket-file.commands.ts';
 import { fileStream, partStream, type Destination, type Intake } from './ticket-file.events.ts';
-import { ticketStagingDecider, ticketFileDecider, type Candidate } from './ticket-file.ts';
+import { ticketFileDecider, ticketStagingDecider, type Candidate } from './ticket-file.ts';
 
 function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load, act: Act): Candidate[] {
   const { place, host } = loadDestination(to.place, load);
@@ -21,7 +21,7 @@ function loadCandidates(intakes: readonly Intake[], to: Destination, load: Load,
   });
 }
 
-export const ticketFileBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(ticketStagingDecider, [StageTickets], { stream: (_, { commandId }) => partStream(commandId) }),
   handles(ticketFileDecider, [AcceptTicketFile, RecordTickets], {
     stream: (command, act) => fileStream(command instanceof RecordTickets ? command.file : act.newId()),

@@ -1,6 +1,6 @@
 // Response schemas for the ticket file routes.
-import { READ_COLUMNS } from '#community/routes';
-import type { ReadColumn } from '#community/sheets';
+import { READ_COLUMNS } from '#community/sheets/table.schemas.ts';
+import type { ReadColumn } from '#community';
 import { objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { METHODS } from '../lots/lot.events.ts';

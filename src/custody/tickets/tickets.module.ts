@@ -1,16 +1,19 @@
-// The Nest module for importing ticket files.
-import { Module } from '@nestjs/common';
+// The Nest module for ticket files.
+import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { ticketsRegistry } from './index.ts';
 import { TicketFileController } from './ticket-file.controller.ts';
-import { ticketFileBindings } from './ticket-file.handlers.ts';
-import { ticketsRegistry } from './tickets.registry.ts';
+import * as handlers from './ticket-file.handlers.ts';
 import { TicketUploads } from './ticket-uploads.service.ts';
+import { TicketFilePages } from './pages/tickets.controller.ts';
 
+@Global()
 @Module(
   featureModule({
-    ...ticketsRegistry,
+    registry: ticketsRegistry,
+    handlers: [handlers],
     controllers: [TicketFileController],
-    bindings: ticketFileBindings,
+    pages: [TicketFilePages],
     providers: [TicketUploads],
   }),
 )

@@ -1,32 +1,23 @@
 // The Nest module for calls for help.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import {
-  ChangeCallForHelpHandler,
-  EndCallForHelpHandler,
-  MarkPledgeArrivedHandler,
-  OpenCallForHelpHandler,
-  PledgeHelpHandler,
-  RemovePledgeHandler,
-  WithdrawPledgeHandler,
-} from './call.handlers.ts';
-import { callsForHelpRegistry } from './calls-for-help.registry.ts';
+import { provideTasks } from '#web/tasks.ts';
+import * as handlers from './call.handlers.ts';
 import { CallsController } from './calls.controller.ts';
+import { callsForHelpRegistry } from './index.ts';
 import { CallLinkController } from './link.controller.ts';
+import { callForms } from './pages/call.forms.ts';
+import { CallPages } from './pages/calls.controller.ts';
+import { CallLinkPages } from './pages/link.controller.ts';
+import { callTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
-    ...callsForHelpRegistry,
+    registry: callsForHelpRegistry,
+    handlers: [handlers],
     controllers: [CallsController, CallLinkController],
-    handlers: [
-      OpenCallForHelpHandler,
-      ChangeCallForHelpHandler,
-      EndCallForHelpHandler,
-      MarkPledgeArrivedHandler,
-      RemovePledgeHandler,
-      PledgeHelpHandler,
-      WithdrawPledgeHandler,
-    ],
+    pages: [CallPages, CallLinkPages, ...callForms],
+    providers: [provideTasks(callTasks)],
   }),
 )
 export class CallsForHelpModule {}

@@ -19,7 +19,7 @@ import {
   Views,
   withTotal,
 } from '#http';
-import { Names } from '#community/services';
+import { Names } from '#community/directory/names.service.ts';
 import type { Viewer } from '#kernel';
 import {
   listDeniedOffers,

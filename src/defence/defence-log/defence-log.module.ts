@@ -1,6 +1,7 @@
-// The Nest module for sabotage reports, evidence and the defence log.
-import { Global, Module } from '@nestjs/common';
+// The Nest module for the defence log.
+import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import {
   DefenceLogController,
   DeniedOfferController,
@@ -8,15 +9,15 @@ import {
   SabotageController,
 } from './defence-log.controller.ts';
 import { EvidenceController } from './evidence.controller.ts';
-import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
-import { AddSabotageEvidenceHandler, defenceBindings } from '../sabotage/sabotage.handlers.ts';
-import { defenceLogView } from './defence-log.view.ts';
+import { defenceLogRegistry } from './index.ts';
 import { RefusalController } from './refusal.controller.ts';
+import { DefencePages } from './pages/defence.controller.ts';
+import { DeniedOfferPages } from './pages/denied.controller.ts';
+import { sabotageTasks } from './pages/tasks.ts';
 
-@Global()
-@Module({
-  ...featureModule({
-    providers: [EvidenceFiles],
+@Module(
+  featureModule({
+    registry: defenceLogRegistry,
     controllers: [
       EvidenceController,
       SabotageController,
@@ -25,10 +26,8 @@ import { RefusalController } from './refusal.controller.ts';
       DefenceLogController,
       RefusalController,
     ],
-    handlers: [AddSabotageEvidenceHandler],
-    bindings: defenceBindings,
-    views: [defenceLogView],
+    pages: [DefencePages, DeniedOfferPages],
+    providers: [provideTasks(sabotageTasks)],
   }),
-  exports: [EvidenceFiles],
-})
-export class DefenceModule {}
+)
+export class DefenceLogModule {}

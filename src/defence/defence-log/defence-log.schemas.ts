@@ -1,7 +1,7 @@
 // The filters and response schemas of the defence routes.
 import { IsIn, IsUUID } from 'class-validator';
 import { Paging, rowOf, withProperties } from '#http';
-import { namesSchema } from '#community/services';
+import { namesSchema } from '#community/directory/names.service.ts';
 import { UNITS } from '#kernel';
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import { ATTEMPT_LABEL } from './defence-log.queries.ts';

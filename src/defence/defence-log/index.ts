@@ -1,5 +1,10 @@
-// What other features may use of the defence log, which lists siphon attempts, sabotage reports and evidence.
+// What other features may use of the defence log.
+import type { Registered } from '#runtime';
+import { defenceLogView } from './defence-log.view.ts';
+
 export * from './attempt-counts.ts';
 export * from './defence-log.queries.ts';
 export * from './defence-log.view.ts';
 export * from './refusal.ts';
+
+export const defenceLogRegistry: Registered = { views: [defenceLogView] };

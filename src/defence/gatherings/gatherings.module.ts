@@ -1,31 +1,21 @@
 // The Nest module for gatherings.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import {
-  CancelGatheringHandler,
-  ChangeGatheringHandler,
-  PlanGatheringHandler,
-  PostAnnouncementHandler,
-  TakeDownAnnouncementHandler,
-} from './gathering.handlers.ts';
+import * as handlers from './gathering.handlers.ts';
 import { GatheringsController } from './gatherings.controller.ts';
-import { gatheringsRegistry } from './gatherings.registry.ts';
+import { gatheringsRegistry } from './index.ts';
 import { MaterialReports } from './material.service.ts';
+import { gatheringForms } from './pages/gathering.forms.ts';
+import { GatheringPages } from './pages/gatherings.controller.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...gatheringsRegistry,
+@Module(
+  featureModule({
+    registry: gatheringsRegistry,
+    handlers: [handlers],
     controllers: [GatheringsController],
-    handlers: [
-      PlanGatheringHandler,
-      ChangeGatheringHandler,
-      CancelGatheringHandler,
-      PostAnnouncementHandler,
-      TakeDownAnnouncementHandler,
-    ],
+    pages: [GatheringPages, ...gatheringForms],
     providers: [MaterialReports],
   }),
-  exports: [MaterialReports],
-})
+)
 export class GatheringsModule {}

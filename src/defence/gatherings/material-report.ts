@@ -1,6 +1,6 @@
 // Totals the material that came in, went out or was refused at a gathering, using the ledger and the defence log.
-import type { CustodyTables } from '#custody';
-import type { EntryRow, LedgerTables } from '#custody/ledger';
+import type { CustodyTables, LedgerTables } from '#custody';
+import type { LedgerEntryRow } from '#custody/ledger';
 import type { DefenceTables } from '../defence-log/index.ts';
 import { add, inBaseUnit, isPositive, negated, quantityOf, type Quantity } from '#kernel';
 import type { ListOptions, Page } from '#runtime';
@@ -90,7 +90,7 @@ class SiteFlows {
     return this.site === null || this.site === at.place || this.site === at.custodian;
   }
 
-  applyEntry(entry: EntryRow): void {
+  applyEntry(entry: LedgerEntryRow): void {
     const { lot, material, kind, otherLot, unit } = entry;
     const wasThere = this.isThere(lot);
     this.moved.set(lot, entry);

@@ -1,7 +1,6 @@
 // Reads the views that a gathering's material report needs, as of its start and its end.
 import { Injectable } from '@nestjs/common';
-import { materialCustodyView } from '#custody';
-import { ledgerView } from '#custody/ledger';
+import { ledgerView, materialCustodyView } from '#custody';
 import { defenceLogView } from '../defence-log/index.ts';
 import { runInSteps, LogReader, Views } from '#http';
 import { msOf } from '#kernel';

@@ -1,7 +1,7 @@
 // Deciders for raising the alarm, by button or by sabotage report. An alarm opens an incident, or joins the one already
 // open at that site.
 import { isMember, type Membership } from '#community';
-import type { ReportSabotage } from '../sabotage/commands/index.ts';
+import type { ReportSabotage } from '../sabotage/sabotage.commands.ts';
 import { reportSabotageDecider, type ReportContext, type SabotageEvent } from '../sabotage/index.ts';
 import { accept, after, decider, instantOf, msOf, msOfDuration, refuse, type Act, type Decision } from '#kernel';
 import type { RaiseAlarm } from './incident.commands.ts';

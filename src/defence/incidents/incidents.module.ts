@@ -1,31 +1,22 @@
 // The Nest module for incidents.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import {
-  AddIncidentNoteHandler,
-  CloseFalseAlarmHandler,
-  CloseIncidentHandler,
-  RaiseAlarmHandler,
-  ReportSabotageHandler,
-  SaveAlarmPlanHandler,
-  SetEmergencyNumberHandler,
-} from './incident.handlers.ts';
+import { provideTasks } from '#web/tasks.ts';
+import * as handlers from './incident.handlers.ts';
 import { IncidentsController } from './incidents.controller.ts';
-import { incidentsRegistry } from './incidents.registry.ts';
+import { incidentsRegistry } from './index.ts';
+import { AlarmPages } from './pages/alarm.controller.ts';
+import { closureForm, emergencyNumberForm, falseAlarmForm, planForm } from './pages/incident.forms.ts';
+import { IncidentPages } from './pages/incidents.controller.ts';
+import { incidentsTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
-    ...incidentsRegistry,
+    registry: incidentsRegistry,
+    handlers: [handlers],
     controllers: [IncidentsController],
-    handlers: [
-      RaiseAlarmHandler,
-      ReportSabotageHandler,
-      AddIncidentNoteHandler,
-      CloseIncidentHandler,
-      CloseFalseAlarmHandler,
-      SaveAlarmPlanHandler,
-      SetEmergencyNumberHandler,
-    ],
+    pages: [AlarmPages, IncidentPages, closureForm, falseAlarmForm, planForm, emergencyNumberForm],
+    providers: [provideTasks(incidentsTasks)],
   }),
 )
 export class IncidentsModule {}

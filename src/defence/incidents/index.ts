@@ -1,9 +1,15 @@
-// Public exports of incidents.
+// What other features may use of incidents.
+import type { Registered } from '#runtime';
+import { planEvents } from './alarm-plan.ts';
+import { incidentEvents } from './incident.events.ts';
+import { incidentsView } from './incidents.view.ts';
+
+export { ALARM_PLAN_ROLES } from './alarm-plan.ts';
 export * from './incident.events.ts';
 export * from './incident.ts';
 export * from './incidents.queries.ts';
-export { incidentsRegistry } from './incidents.registry.ts';
 export { incidentsView } from './incidents.view.ts';
 export { incidentRejections } from './rejections.ts';
-export { ALARM_PLAN_ROLES } from './alarm-plan.ts';
 export * from './site.ts';
+
+export const incidentsRegistry: Registered = { events: [incidentEvents, planEvents], views: [incidentsView] };

@@ -1,7 +1,5 @@
 // The check at a gate: finds the lot or container for a label, and says whether it may leave.
-import type { containersView } from '#custody/containers';
-import { findLotUnchecked, type CustodyTables } from '#custody';
-import { mayLeaveInquiry, type LotLeaving } from '#custody/leaving';
+import { findLotUnchecked, mayLeaveInquiry, type containersView, type CustodyTables, type LotLeaving } from '#custody';
 import { defined, type Instant } from '#kernel';
 import type { Inquiry, ReaderOf } from '#runtime';
 import { networkRejections } from './rejections.ts';

@@ -1,5 +1,11 @@
-// Public exports of the network of places.
+// What other features may use of the network of places.
+import { mayLeaveInquiry } from '#custody';
+import type { Registered } from '#runtime';
+import { gateEvents } from './gate.ts';
+import { networkView } from './network.view.ts';
+
 export { checkAtGate, type GateCheck } from './gate-check.ts';
 export * from './network.queries.ts';
-export { networkRegistry } from './network.registry.ts';
 export { networkView } from './network.view.ts';
+
+export const networkRegistry: Registered = { events: [gateEvents], views: [networkView], inquiries: [mayLeaveInquiry] };

@@ -2,8 +2,7 @@
 import { Controller, Get, Put } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
 import { mapPage, toPageOptions } from '#community';
-import { containersView } from '#custody/containers';
-import { materialCustodyView } from '#custody';
+import { containersView, materialCustodyView } from '#custody';
 import { mandatesView, assertMembersOnly } from '#governance';
 import {
   Acting,

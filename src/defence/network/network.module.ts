@@ -1,9 +1,17 @@
 // The Nest module for the network of places.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { MarkGateHandler } from './gate.handlers.ts';
+import * as handlers from './gate.handlers.ts';
+import { networkRegistry } from './index.ts';
 import { NetworkController } from './network.controller.ts';
-import { networkRegistry } from './network.registry.ts';
+import { NetworkPages } from './pages/network.controller.ts';
 
-@Module(featureModule({ ...networkRegistry, controllers: [NetworkController], handlers: [MarkGateHandler] }))
+@Module(
+  featureModule({
+    registry: networkRegistry,
+    handlers: [handlers],
+    controllers: [NetworkController],
+    pages: [NetworkPages],
+  }),
+)
 export class NetworkModule {}

@@ -1,5 +1,5 @@
 // Response schemas for the network and the gate check.
-import { LEAVING_GROUNDS, type LotLeaving } from '#custody/leaving';
+import { LEAVING_GROUNDS, type LotLeaving } from '#custody';
 import { objectOf, rowOf, withProperties } from '#http';
 import { GATE_ANSWERS, type GateCheck } from './gate-check.ts';
 import type { Route, StoredMaterial } from './network.queries.ts';

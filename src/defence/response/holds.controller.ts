@@ -2,8 +2,7 @@
 import { Controller, Get, Post } from '@nestjs/common';
 import { IsUUID } from 'class-validator';
 import { isHoldActive } from '#community';
-import { holdsView, lotsOnHold } from '#custody/holds';
-import { materialCustodyView } from '#custody';
+import { holdsView, lotsOnHold, materialCustodyView } from '#custody';
 import {
   Acting,
   Answers,

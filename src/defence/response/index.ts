@@ -1,6 +1,17 @@
-// Public exports of incident response.
+// What other features may use of the response to an incident.
+import type { Registered } from '#runtime';
+import { holdsView } from '#custody';
+import { responseEvents } from './response.events.ts';
+import { reopenTasksProcess } from './response.process.ts';
+import { responseView } from './response.view.ts';
+
+export { responseRejections } from './rejections.ts';
 export * from './response.events.ts';
 export * from './response.queries.ts';
-export { responseRejections } from './rejections.ts';
-export { responseRegistry } from './response.registry.ts';
 export { responseView } from './response.view.ts';
+
+export const responseRegistry: Registered = {
+  events: [responseEvents],
+  views: [responseView, holdsView],
+  processes: [reopenTasksProcess],
+};

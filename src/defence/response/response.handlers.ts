@@ -64,16 +64,4 @@ export class LiftHoldHandler extends DeciderHandler(liftHoldDecider, LiftHold, {
   context: (_, load, { actor }) => ({ membership: load(membership, memberStream(actor)) }),
 }) {}
 
-export const responseHandlers = [
-  SetCountdownHandler,
-  StopCountdownHandler,
-  AddIncidentTaskHandler,
-  TakeIncidentTaskHandler,
-  ReportOnIncidentTaskHandler,
-  FinishIncidentTaskHandler,
-  GiveBackIncidentTaskHandler,
-  OrderHoldHandler,
-  LiftHoldHandler,
-];
-
-export const reopeningBinding = handles(responseDecider, [ReopenOverdueTasks], streams);
+export const serviceCommands = [handles(responseDecider, [ReopenOverdueTasks], streams)];

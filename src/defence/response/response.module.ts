@@ -1,17 +1,21 @@
-// The Nest module for incident response.
+// The Nest module for the response to an incident.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import { HoldsController } from './holds.controller.ts';
+import { responseRegistry } from './index.ts';
 import { ResponseController } from './response.controller.ts';
-import { reopeningBinding, responseHandlers } from './response.handlers.ts';
-import { responseRegistry } from './response.registry.ts';
+import * as handlers from './response.handlers.ts';
+import { responseForms } from './pages/response.forms.ts';
+import { responseTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
-    ...responseRegistry,
+    registry: responseRegistry,
+    handlers: [handlers],
     controllers: [ResponseController, HoldsController],
-    handlers: responseHandlers,
-    bindings: [reopeningBinding],
+    pages: [...responseForms],
+    providers: [provideTasks(responseTasks)],
   }),
 )
 export class ResponseModule {}

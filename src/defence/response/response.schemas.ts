@@ -1,5 +1,5 @@
 // Response schemas for countdowns, tasks and holds.
-import { holdsView } from '#custody/holds';
+import { holdsView } from '#custody';
 import { objectOf, rowOf, withProperties } from '#http';
 import { TASK_STATES } from './response.ts';
 import { responseView } from './response.view.ts';

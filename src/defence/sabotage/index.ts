@@ -1,2 +1,7 @@
-// What other features may use of sabotage reports.
+// What other features may use of sabotage.
+import type { Registered } from '#runtime';
+import { sabotageEvents } from './sabotage.ts';
+
 export * from './sabotage.ts';
+
+export const sabotageRegistry: Registered = { events: [sabotageEvents] };

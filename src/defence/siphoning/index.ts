@@ -1,7 +1,12 @@
-// Public exports for monitoring outside parties' attempts to get material.
+// What other features may use of siphoning.
+import type { Registered } from '#runtime';
+import { attemptReportEvents } from './report.ts';
+import { siphoningView } from './siphoning.view.ts';
+
 export * from './patterns.queries.ts';
 export { siphoningRejections, type Channel } from './report.ts';
-export { siphoningRegistry } from './siphoning.registry.ts';
 export type { Entry } from './siphoning.tables.ts';
 export { siphoningView, FOLLOW_UP_DAYS } from './siphoning.view.ts';
 export * from './summaries.queries.ts';
+
+export const siphoningRegistry: Registered = { events: [attemptReportEvents], views: [siphoningView] };

@@ -1,19 +1,21 @@
-// The Nest module for monitoring outside parties.
+// The Nest module for siphoning.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { ReportAttemptHandler, WithdrawAttemptReportHandler } from './report.handlers.ts';
+import { siphoningRegistry } from './index.ts';
+import * as handlers from './report.handlers.ts';
 import { ReportedAttemptsController, SummariesController } from './siphoning.controller.ts';
-import { siphoningRegistry } from './siphoning.registry.ts';
 import { Trends } from './trends.service.ts';
+import { reportForm, withdrawalForm } from './pages/report.forms.ts';
+import { SiphoningPages } from './pages/siphoning.controller.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...siphoningRegistry,
+@Module(
+  featureModule({
+    registry: siphoningRegistry,
+    handlers: [handlers],
     controllers: [SummariesController, ReportedAttemptsController],
-    handlers: [ReportAttemptHandler, WithdrawAttemptReportHandler],
+    pages: [reportForm, withdrawalForm, SiphoningPages],
     providers: [Trends],
   }),
-  exports: [Trends],
-})
+)
 export class SiphoningModule {}

@@ -1,16 +1,23 @@
-// Declares a feature's Nest module: its controllers, command handlers, views and processes.
+// Declares a feature's Nest module: its command handlers, controllers, pages and providers.
 import type { ModuleMetadata, Provider, Type } from '@nestjs/common';
-import type { CommandBinding, Process, View } from '#runtime';
+import type { CommandBinding, Registered } from '#runtime';
 import { createHandlerClasses, type HandlerClass } from './commands/decider-handler.ts';
 
+/**
+ * What a handlers file exports: a `@CommandHandler` class for each command that people send, and a list made with
+ * `handles` for the commands that only the service sends.
+ */
+export type HandlersFile = Readonly<Record<string, HandlerClass | readonly CommandBinding[]>>;
+
 export interface FeatureParts {
-  readonly controllers: readonly Type[];
-  /** `@CommandHandler` classes that extend `DeciderHandler`. */
-  readonly handlers?: readonly HandlerClass[];
-  /** Commands listed with `handles`. Each gets a generated handler class. */
-  readonly bindings?: readonly CommandBinding[];
-  readonly views: readonly View[];
-  readonly processes?: readonly Process[];
+  /** The feature's entry in registry.ts. */
+  readonly registry?: Registered;
+  /** Each comes from `import * as handlers`, so a new handler needs no entry here. */
+  readonly handlers?: readonly HandlersFile[];
+  readonly controllers?: readonly Type[];
+  /** Page controllers and forms. */
+  readonly pages?: readonly Type[];
+  /** Other features can inject these if the module is `@Global()`. */
   readonly providers?: readonly Provider[];
 }
 
@@ -18,32 +25,30 @@ export interface FeatureParts {
 export class Feature {
   constructor(
     readonly bindings: readonly CommandBinding[],
-    readonly views: readonly View[],
-    readonly processes: readonly Process[],
+    readonly registry: Registered | undefined,
   ) {}
 }
 
 /** Metadata for `@Module`. */
 export function featureModule(parts: FeatureParts): ModuleMetadata {
-  const { controllers, handlers: named = [], bindings = [], views, processes = [], providers = [] } = parts;
-  const handlers = [...named, ...bindings.flatMap(createHandlerClasses)];
-  const feature = new Feature(
-    handlers.map(({ binding }) => binding),
-    views,
-    processes,
-  );
+  const { registry, handlers = [], controllers = [], pages = [], providers = [] } = parts;
+  const classes = handlers
+    .flatMap((file) => Object.values(file))
+    .flatMap((exported) => ('binding' in exported ? [exported] : exported.flatMap(createHandlerClasses)));
+  const bindings = classes.map(({ binding }) => binding);
   return {
-    controllers: [...controllers],
-    providers: [{ provide: Symbol('feature'), useValue: feature }, ...handlers, ...providers],
+    controllers: [...controllers, ...pages],
+    providers: [{ provide: Symbol('feature'), useValue: new Feature(bindings, registry) }, ...classes, ...providers],
+    exports: [...providers],
   };
 }
 
-/** Reads the `Feature` that each module class was declared with. */
-export function featuresOf(modules: readonly Type[]): Feature[] {
-  return modules.map((module) => {
-    const providers = (Reflect.getMetadata('providers', module) as { useValue?: unknown }[] | undefined) ?? [];
-    const feature = providers.find(({ useValue }) => useValue instanceof Feature)?.useValue;
-    if (!(feature instanceof Feature)) throw new Error(`${module.name} is not declared with featureModule`);
-    return feature;
-  });
-}
+/** The instances of a class that modules provide as values, in the modules' order. Works before Nest has started. */
+export const valuesProvidedBy = <T>(modules: readonly Type[], type: Type<T>): T[] =>
+  modules
+    .flatMap((module): Provider[] => Reflect.getMetadata('providers', module) ?? [])
+    .flatMap((provider) => ('useValue' in provider && provider.useValue instanceof type ? [provider.useValue] : []));
+
+/** The command bindings of every handler in these modules. */
+export const bindingsOf = (modules: readonly Type[]): CommandBinding[] =>
+  valuesProvidedBy(modules, Feature).flatMap(({ bindings }) => bindings);

@@ -52,6 +52,9 @@ export interface CommandStreams<C, S, D> {
   readonly context?: (command: C, load: Load, act: Act, state: S) => ContextOf<D> | Promise<ContextOf<D>>;
 }
 
+/** The `CommandStreams` that all of a decider's commands can share. */
+export type StreamsOf<T> = T extends Decider<infer _E, infer S, infer D> ? CommandStreams<CommandOf<D>, S, D> : never;
+
 /** Binds several command classes to one decider. */
 export function handles<E extends Event, S, D extends Record<string, Decide<never, E, S, never>>>(
   decider: Decider<E, S, D>,

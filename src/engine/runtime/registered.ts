@@ -4,8 +4,8 @@ import type { Process } from './process.ts';
 import type { View } from './view.ts';
 
 export interface Registered {
-  readonly events: readonly object[];
-  readonly views: readonly View[];
-  readonly processes: readonly Process[];
-  readonly inquiries: readonly Inquiry[];
+  readonly events?: readonly object[];
+  readonly views?: readonly View[];
+  readonly processes?: readonly Process[];
+  readonly inquiries?: readonly Inquiry[];
 }

@@ -22,7 +22,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import {
   AppealHiding,
   DecideAppeal,

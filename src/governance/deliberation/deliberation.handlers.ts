@@ -1,11 +1,23 @@
 // Binds the deliberation commands to their deciders and loads their context.
+import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, isMember, membership, memberStream } from '#community';
+import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { handles, type Load, type StreamsOf } from '#runtime';
 import { inadmissibilityDecider, sponsoredAdmissionDecider } from '../proposals/admissibility.ts';
+import {
+  AdmitSponsored,
+  FindInadmissible,
+  SponsorProposal,
+  TakeOverProposal,
+  WithdrawSponsorship,
+} from '../proposals/proposal.commands.ts';
+import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.context.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
+import { loadRepresentatives } from '../proposals/representatives.ts';
 import { acceptAmendmentDecider } from './accept-amendment.ts';
 import { AcceptAmendment, ProposeAmendment, RejectAmendment, WithdrawAmendment } from './amendment.commands.ts';
-import { amendmentDecider, amendment, amendmentStream } from './amendment.ts';
+import { amendment, amendmentDecider, amendmentStream } from './amendment.ts';
 import {
   AppealHiding,
   DecideAppeal,
@@ -16,103 +28,137 @@ import {
 } from './comment.commands.ts';
 import { comment, commentDecider, commentStream } from './comment.ts';
 import { EnterContribution } from './contributions.commands.ts';
-import { contributions, contributionsStream, contributionDecider } from './contributions.ts';
-import { loadTextReferences, NO_TEXT_REFERENCES } from '../proposals/proposal.handlers.ts';
-import {
-  AdmitSponsored,
-  FindInadmissible,
-  SponsorProposal,
-  TakeOverProposal,
-  WithdrawSponsorship,
-} from '../proposals/proposal.commands.ts';
-import { proposalFold, proposalStream } from '../proposals/proposal.ts';
-import { loadRepresentatives } from '../proposals/representatives.ts';
-import { sponsorshipDecider, sponsors, sponsorsStream } from './sponsoring.ts';
+import { contributionDecider, contributions, contributionsStream } from './contributions.ts';
+import { sponsors, sponsorshipDecider, sponsorsStream } from './sponsoring.ts';
 import { takeoverDecider } from './takeover.ts';
 
 const loadActorMembership = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
 
-export const deliberationBindings: readonly CommandBinding[] = [
-  handles(inadmissibilityDecider, [FindInadmissible], {
-    stream: (command) => proposalStream(command.proposal),
-    context: (_, load, act, state) => ({
-      ...loadActorMembership(load, act),
-      representatives: loadRepresentatives(state, load, act.now),
-    }),
+@CommandHandler(FindInadmissible)
+export class FindInadmissibleHandler extends DeciderHandler(inadmissibilityDecider, FindInadmissible, {
+  stream: (command) => proposalStream(command.proposal),
+  context: (_, load, act, state) => ({
+    ...loadActorMembership(load, act),
+    representatives: loadRepresentatives(state, load, act.now),
   }),
+}) {}
+
+const sponsorshipStreams: StreamsOf<typeof sponsorshipDecider> = {
+  stream: (command) => sponsorsStream(command.proposal),
+  context: (command, load, act) => ({
+    ...loadActorMembership(load, act),
+    charter: load(charter, CHARTER_STREAM),
+    proposal: load(proposalFold, proposalStream(command.proposal)),
+  }),
+};
+
+@CommandHandler(SponsorProposal)
+export class SponsorProposalHandler extends DeciderHandler(sponsorshipDecider, SponsorProposal, sponsorshipStreams) {}
+
+@CommandHandler(WithdrawSponsorship)
+export class WithdrawSponsorshipHandler extends DeciderHandler(
+  sponsorshipDecider,
+  WithdrawSponsorship,
+  sponsorshipStreams,
+) {}
+
+@CommandHandler(TakeOverProposal)
+export class TakeOverProposalHandler extends DeciderHandler(takeoverDecider, TakeOverProposal, {
+  stream: (command) => proposalStream(command.proposal),
+  context: (command, load, act, state) => {
+    const of = load(sponsors, sponsorsStream(command.proposal));
+    return {
+      ...loadActorMembership(load, act),
+      proposer: state.status === 'absent' ? membership.initial : load(membership, memberStream(state.proposer)),
+      representatives: loadRepresentatives(state, load, act.now),
+      sponsors: of,
+      isSponsored: of.persons.some((person) => isMember(load(membership, memberStream(person)))),
+    };
+  },
+}) {}
+
+const commentStreams: StreamsOf<typeof commentDecider> = {
+  stream: (command, act) => commentStream('comment' in command ? command.comment : act.newId()),
+  context: (command, load, act) => {
+    const of = load(proposalFold, proposalStream(command.proposal));
+    return {
+      ...loadActorMembership(load, act),
+      proposal: of,
+      representatives:
+        command instanceof HideComment || command instanceof DecideAppeal ? loadRepresentatives(of, load, act.now) : [],
+      answered:
+        command instanceof MakeComment && command.replyTo !== undefined
+          ? load(comment, commentStream(command.replyTo))
+          : comment.initial,
+      contributions:
+        command instanceof MakeComment
+          ? load(contributions, contributionsStream(command.proposal, act.actor))
+          : contributions.initial,
+    };
+  },
+};
+
+@CommandHandler(MakeComment)
+export class MakeCommentHandler extends DeciderHandler(commentDecider, MakeComment, commentStreams) {}
+
+@CommandHandler(EditComment)
+export class EditCommentHandler extends DeciderHandler(commentDecider, EditComment, commentStreams) {}
+
+@CommandHandler(WithdrawComment)
+export class WithdrawCommentHandler extends DeciderHandler(commentDecider, WithdrawComment, commentStreams) {}
+
+@CommandHandler(HideComment)
+export class HideCommentHandler extends DeciderHandler(commentDecider, HideComment, commentStreams) {}
+
+@CommandHandler(AppealHiding)
+export class AppealHidingHandler extends DeciderHandler(commentDecider, AppealHiding, commentStreams) {}
+
+@CommandHandler(DecideAppeal)
+export class DecideAppealHandler extends DeciderHandler(commentDecider, DecideAppeal, commentStreams) {}
+
+const amendmentStreams: StreamsOf<typeof amendmentDecider> = {
+  stream: (command, act) => amendmentStream('amendment' in command ? command.amendment : act.newId()),
+  context: (command, load, act) => ({
+    ...loadActorMembership(load, act),
+    charter: load(charter, CHARTER_STREAM),
+    proposal: load(proposalFold, proposalStream(command.proposal)),
+    contributions:
+      command instanceof ProposeAmendment
+        ? load(contributions, contributionsStream(command.proposal, act.actor))
+        : contributions.initial,
+    ...(command instanceof ProposeAmendment ? loadTextReferences(command, load) : NO_TEXT_REFERENCES),
+  }),
+};
+
+@CommandHandler(ProposeAmendment)
+export class ProposeAmendmentHandler extends DeciderHandler(amendmentDecider, ProposeAmendment, amendmentStreams) {}
+
+@CommandHandler(WithdrawAmendment)
+export class WithdrawAmendmentHandler extends DeciderHandler(amendmentDecider, WithdrawAmendment, amendmentStreams) {}
+
+@CommandHandler(RejectAmendment)
+export class RejectAmendmentHandler extends DeciderHandler(amendmentDecider, RejectAmendment, amendmentStreams) {}
+
+@CommandHandler(AcceptAmendment)
+export class AcceptAmendmentHandler extends DeciderHandler(acceptAmendmentDecider, AcceptAmendment, {
+  stream: (command) => proposalStream(command.proposal),
+  context: (command, load, act) => {
+    const found = load(amendment, amendmentStream(command.amendment));
+    return {
+      ...loadActorMembership(load, act),
+      charter: load(charter, CHARTER_STREAM),
+      amendment: found,
+      ...(found.status === 'absent' ? NO_TEXT_REFERENCES : loadTextReferences(found.text, load)),
+    };
+  },
+}) {}
+
+export const serviceCommands = [
   handles(sponsoredAdmissionDecider, [AdmitSponsored], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load) => ({ sponsors: load(sponsors, sponsorsStream(command.proposal)) }),
   }),
-  handles(sponsorshipDecider, [SponsorProposal, WithdrawSponsorship], {
-    stream: (command) => sponsorsStream(command.proposal),
-    context: (command, load, act) => ({
-      ...loadActorMembership(load, act),
-      charter: load(charter, CHARTER_STREAM),
-      proposal: load(proposalFold, proposalStream(command.proposal)),
-    }),
-  }),
-  handles(takeoverDecider, [TakeOverProposal], {
-    stream: (command) => proposalStream(command.proposal),
-    context: (command, load, act, state) => {
-      const of = load(sponsors, sponsorsStream(command.proposal));
-      return {
-        ...loadActorMembership(load, act),
-        proposer: state.status === 'absent' ? membership.initial : load(membership, memberStream(state.proposer)),
-        representatives: loadRepresentatives(state, load, act.now),
-        sponsors: of,
-        isSponsored: of.persons.some((person) => isMember(load(membership, memberStream(person)))),
-      };
-    },
-  }),
   handles(contributionDecider, [EnterContribution], {
     stream: (command) => contributionsStream(command.proposal, command.person),
-  }),
-  handles(commentDecider, [MakeComment, EditComment, WithdrawComment, HideComment, AppealHiding, DecideAppeal], {
-    stream: (command, act) => commentStream('comment' in command ? command.comment : act.newId()),
-    context: (command, load, act) => {
-      const of = load(proposalFold, proposalStream(command.proposal));
-      return {
-        ...loadActorMembership(load, act),
-        proposal: of,
-        representatives:
-          command instanceof HideComment || command instanceof DecideAppeal
-            ? loadRepresentatives(of, load, act.now)
-            : [],
-        answered:
-          command instanceof MakeComment && command.replyTo !== undefined
-            ? load(comment, commentStream(command.replyTo))
-            : comment.initial,
-        contributions:
-          command instanceof MakeComment
-            ? load(contributions, contributionsStream(command.proposal, act.actor))
-            : contributions.initial,
-      };
-    },
-  }),
-  handles(amendmentDecider, [ProposeAmendment, WithdrawAmendment, RejectAmendment], {
-    stream: (command, act) => amendmentStream('amendment' in command ? command.amendment : act.newId()),
-    context: (command, load, act) => ({
-      ...loadActorMembership(load, act),
-      charter: load(charter, CHARTER_STREAM),
-      proposal: load(proposalFold, proposalStream(command.proposal)),
-      contributions:
-        command instanceof ProposeAmendment
-          ? load(contributions, contributionsStream(command.proposal, act.actor))
-          : contributions.initial,
-      ...(command instanceof ProposeAmendment ? loadTextReferences(command, load) : NO_TEXT_REFERENCES),
-    }),
-  }),
-  handles(acceptAmendmentDecider, [AcceptAmendment], {
-    stream: (command) => proposalStream(command.proposal),
-    context: (command, load, act) => {
-      const found = load(amendment, amendmentStream(command.amendment));
-      return {
-        ...loadActorMembership(load, act),
-        charter: load(charter, CHARTER_STREAM),
-        amendment: found,
-        ...(found.status === 'absent' ? NO_TEXT_REFERENCES : loadTextReferences(found.text, load)),
-      };
-    },
   }),
 ];

@@ -1,22 +1,22 @@
 // Binds the commands that clean up after a membership ends to their deciders.
-import { handles, type CommandBinding } from '#runtime';
-import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
+import { handles } from '#runtime';
 import { delegationStream } from '../delegation/delegation.ts';
 import { delegationsView } from '../delegation/delegation.view.ts';
+import { disputesView, hearingsOf } from '../disputes/dispute.view.ts';
 import { proposalStream } from '../proposals/proposal.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { EndDelegation, ListHearings, ListUndertakings, WithdrawAbandoned } from './undertakings.commands.ts';
 import {
-  withdrawAbandonedDecider,
   delegationsLeftBy,
   endDelegationDecider,
   hearingsDecider,
   proposalsLeftBy,
   undertakingsDecider,
   undertakingsStream,
+  withdrawAbandonedDecider,
 } from './undertakings.ts';
 
-export const departureBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(undertakingsDecider, [ListUndertakings], {
     stream: ({ person }) => undertakingsStream(person),
     context: async (leaving, load) => {

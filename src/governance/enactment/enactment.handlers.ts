@@ -1,31 +1,19 @@
-// Command handlers for what follows a vote: contest, veto, enactment and suspension.
+// Command handlers for what follows a vote: the contest period, a veto and enactment.
 import { CommandHandler } from '@nestjs/cqrs';
-import { charter, CHARTER_STREAM, membership, memberStream, partyStream, loadRepresentedParties } from '#community';
+import { charter, CHARTER_STREAM, membership, memberStream, partyStream } from '#community';
 import { DeciderHandler } from '#http';
-import { handles, type CommandBinding, type Load } from '#runtime';
-import { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
-import { preEnactmentDecider } from './contest.ts';
-import { orderOutcomeOf, loadOrderTarget, findOrderTarget, partyOrderDecider, personOrderDecider } from './orders.ts';
-import { disputes } from '../disputes/dispute.ts';
+import { handles, type Load } from '#runtime';
 import { disputesStream } from '../disputes/dispute.events.ts';
-import { enactmentConclusionDecider, enactMeasureDecider, enactmentResultOf } from './enact-measure.ts';
-import {
-  AnnounceSunset,
-  CarryOutOnParty,
-  CarryOutOnPerson,
-  ConcludeEnactment,
-  EndProtocol,
-  EnactMeasure,
-  UndoDecision,
-} from '../proposals/proposal.commands.ts';
+import { disputes } from '../disputes/dispute.ts';
+import { overrideVoteSealing } from '../privacy/privacy.context.ts';
+import { CarryOutOnParty, CarryOutOnPerson, ConcludeEnactment, EnactMeasure } from '../proposals/proposal.commands.ts';
 import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';
-import { overrideVoteSealing } from '../privacy/privacy.handlers.ts';
-import { sunsetDecider } from '../proposals/renewal.ts';
 import { loadDirectRequirements } from '../proposals/requirements.ts';
-import { EndSuspension, SuspendClause } from '../suspensions/suspension.commands.ts';
-import { suspensionDecider } from '../suspensions/suspension.ts';
-import { undoEmergencyDecider } from '../disputes/undo-emergency.ts';
+import { preEnactmentDecider } from './contest.ts';
+import { enactMeasureDecider, enactmentConclusionDecider, enactmentResultOf } from './enact-measure.ts';
+import { EndContest, EndTimelock, VetoProposal } from './enactment.commands.ts';
+import { findOrderTarget, loadOrderTarget, orderOutcomeOf, partyOrderDecider, personOrderDecider } from './orders.ts';
 
 /** Loads the context for carrying out a proposal's order on a person or party. */
 const loadOrderContext = ({ proposal: id }: { readonly proposal: string }, load: Load) => ({
@@ -46,7 +34,7 @@ export class VetoProposalHandler extends DeciderHandler(preEnactmentDecider, Vet
   }),
 }) {}
 
-export const enactmentBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(preEnactmentDecider, [EndContest, EndTimelock], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, _, state) => ({
@@ -64,15 +52,6 @@ export const enactmentBindings: readonly CommandBinding[] = [
       return { proposal: of, required: of.status === 'absent' ? {} : loadDirectRequirements(of.text, load) };
     },
   }),
-  handles(undoEmergencyDecider, [UndoDecision], { stream: () => CHARTER_STREAM }),
-  handles(suspensionDecider, [SuspendClause, EndSuspension], {
-    stream: () => CHARTER_STREAM,
-    context: (command, load, { actor, now }) => ({
-      membership: load(membership, memberStream(actor)),
-      represented: command instanceof SuspendClause ? loadRepresentedParties(actor, load, now) : [],
-    }),
-  }),
-  handles(sunsetDecider, [AnnounceSunset, EndProtocol], { stream: () => CHARTER_STREAM }),
   handles(enactmentConclusionDecider, [ConcludeEnactment], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, { now }, state) => ({

@@ -3,12 +3,10 @@ import type { Instant } from '#kernel';
 import { commandToRun, process, type Process } from '#runtime';
 import type { EndContest, EndTimelock } from './enactment.commands.ts';
 import { contestEndKey } from './contest.ts';
-import { disputeProcesses } from '../disputes/dispute.process.ts';
 import type { DisputeEvent } from '../disputes/dispute.events.ts';
 import type { ProposalEvent } from '../proposals/proposal.events.ts';
 import { proposalIdOf, type AboutProposal } from '../proposals/proposal-id.ts';
 import { undertakingKeyOf, type UndertakingEvent } from '../proposals/undertaking.events.ts';
-import { undoEmergencyProcess } from '../disputes/undo-emergency.ts';
 
 const contestKeyOf = (event: AboutProposal): string => contestEndKey(proposalIdOf(event));
 const scheduleContestEnd = (event: AboutProposal, due: Instant) => ({
@@ -50,9 +48,4 @@ export const timelockEndProcess = process<ProposalEvent>()({
   run: ({ key }) => commandToRun<EndTimelock>('EndTimelock', { proposal: key }),
 });
 
-export const enactmentProcesses: readonly Process[] = [
-  contestEndProcess,
-  timelockEndProcess,
-  ...disputeProcesses,
-  undoEmergencyProcess,
-];
+export const enactmentProcesses: readonly Process[] = [contestEndProcess, timelockEndProcess];

@@ -21,7 +21,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
 import { ballotKey } from '../proposals/ballots.rows.ts';

@@ -1,4 +1,5 @@
 // Handlers for commands on a roll that is open for inspection.
+import { CommandHandler } from '@nestjs/cqrs';
 import {
   charter,
   CHARTER_STREAM,
@@ -8,10 +9,11 @@ import {
   memberStream,
   person,
   personStream,
-  registerFold,
   REGISTER_STREAM,
+  registerFold,
 } from '#community';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { DeciderHandler } from '#http';
+import type { Load, StreamsOf } from '#runtime';
 import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';
 import { FindOnObjection, LayOpenRoll, ObjectToRoll } from './objection.commands.ts';
@@ -29,20 +31,26 @@ async function couldVote(id: string, load: Load): Promise<boolean> {
   );
 }
 
-export const objectionBindings: readonly CommandBinding[] = [
-  handles(objectionDecider, [LayOpenRoll, ObjectToRoll, FindOnObjection], {
-    stream: (command) => objectionsStream(command.proposal),
-    context: async (command, load, { actor, now }) => {
-      const of = load(proposalFold, proposalStream(command.proposal));
-      return {
-        proposal: of,
-        representatives: command instanceof FindOnObjection ? loadRepresentatives(of, load, now) : [],
-        charter: load(charter, CHARTER_STREAM),
-        membership: load(membership, memberStream(actor)),
-        isKnown:
-          command instanceof ObjectToRoll &&
-          (command.says === 'not-entitled' || (await couldVote(command.person, load))),
-      };
-    },
-  }),
-];
+const objectionStreams: StreamsOf<typeof objectionDecider> = {
+  stream: (command) => objectionsStream(command.proposal),
+  context: async (command, load, { actor, now }) => {
+    const of = load(proposalFold, proposalStream(command.proposal));
+    return {
+      proposal: of,
+      representatives: command instanceof FindOnObjection ? loadRepresentatives(of, load, now) : [],
+      charter: load(charter, CHARTER_STREAM),
+      membership: load(membership, memberStream(actor)),
+      isKnown:
+        command instanceof ObjectToRoll && (command.says === 'not-entitled' || (await couldVote(command.person, load))),
+    };
+  },
+};
+
+@CommandHandler(LayOpenRoll)
+export class LayOpenRollHandler extends DeciderHandler(objectionDecider, LayOpenRoll, objectionStreams) {}
+
+@CommandHandler(ObjectToRoll)
+export class ObjectToRollHandler extends DeciderHandler(objectionDecider, ObjectToRoll, objectionStreams) {}
+
+@CommandHandler(FindOnObjection)
+export class FindOnObjectionHandler extends DeciderHandler(objectionDecider, FindOnObjection, objectionStreams) {}

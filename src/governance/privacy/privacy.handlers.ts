@@ -1,79 +1,35 @@
 // Handlers for commands on sealed votes.
+import { CommandHandler } from '@nestjs/cqrs';
 import { membership, memberStream } from '#community';
-import { handles, type CommandBinding, type Load } from '#runtime';
-import { proposalFold, proposalStream, type ExistingProposal, type Proposal } from '../proposals/proposal.ts';
-import { voteKey } from '../proposals/ballots.rows.ts';
+import { DeciderHandler } from '#http';
+import { handles, type StreamsOf } from '#runtime';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey, UnsealBallots } from './privacy.commands.ts';
-import { privacyRejections } from './privacy.ts';
-import { publicKeyOf, servicePrivateKey, SERVICE_TRUSTEE } from './sealing.ts';
-import { BALLOTS_KEY, maxChoiceLength } from './secrecy.ts';
+import { hasEnoughKeys, loadReleasedKeys } from './privacy.context.ts';
+import { publicKeyOf, SERVICE_TRUSTEE } from './sealing.ts';
 import { trusteeKeyDecider, trusteeKeyStream } from './trustee.ts';
-import { unsealInquiry, unsealingDecider, unsealingStream } from './unsealing.ts';
-import type { FrozenTerms } from '../voting/certificate.ts';
+import { unsealingDecider, unsealingStream, unsealInquiry } from './unsealing.ts';
 
-/** The service's public key for a vote. */
-export const serviceKeyFor = (id: string, round: number, load: Load): string =>
-  publicKeyOf(servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round)));
+const trusteeKeyStreams: StreamsOf<typeof trusteeKeyDecider> = {
+  stream: (command) => trusteeKeyStream('key' in command ? command.key : publicKeyOf(command.privateKey)),
+  context: (command, load, { actor }) => {
+    const of = load(proposalFold, proposalStream(command.proposal));
+    const isRelease = command instanceof ReleaseTrusteeKey && of.status === 'unsealing';
+    return {
+      proposal: of,
+      membership: load(membership, memberStream(actor)),
+      released: isRelease ? loadReleasedKeys(of, load).length : 0,
+    };
+  },
+};
 
-/**
- * The sealing settings for an override vote. The service seals it alone, because trustees' keys are single-use and this
- * vote opens at once.
- */
-export function overrideVoteSealing(state: Proposal, load: Load): FrozenTerms['sealing'] {
-  if (state.status === 'absent' || !state.frozen?.sealing) return undefined;
-  const {
-    proposal: id,
-    round,
-    frozen: {
-      sealing: { release },
-    },
-  } = state;
-  return {
-    length: maxChoiceLength(undefined),
-    threshold: 1,
-    trustees: [{ trustee: SERVICE_TRUSTEE, key: serviceKeyFor(id, round + 1, load) }],
-    release,
-  };
-}
+@CommandHandler(BringTrusteeKey)
+export class BringTrusteeKeyHandler extends DeciderHandler(trusteeKeyDecider, BringTrusteeKey, trusteeKeyStreams) {}
 
-/**
- * The released private keys for a vote, each with its trustee's index. Returns the service's key if it is the only
- * trustee.
- * @throws Rejection BallotsKeyNeeded if the service's key has changed, since every ballot would then look spoiled
- */
-export function loadReleasedKeys(
-  { proposal: id, round, frozen }: ExistingProposal,
-  load: Load,
-): (readonly [place: number, privateKey: string])[] {
-  return (frozen?.sealing?.trustees ?? []).flatMap(({ trustee, key }, place) => {
-    if (trustee === SERVICE_TRUSTEE) {
-      const own = servicePrivateKey(load.key(BALLOTS_KEY), voteKey(id, round));
-      if (publicKeyOf(own) !== key)
-        throw privacyRejections.BallotsKeyNeeded({ why: 'the ballots are sealed for another key' });
-      return [[place, own] as const];
-    }
-    const held = load(trusteeKeyDecider, trusteeKeyStream(key));
-    return held.status === 'released' && held.privateKey !== undefined ? [[place, held.privateKey] as const] : [];
-  });
-}
+@CommandHandler(ReleaseTrusteeKey)
+export class ReleaseTrusteeKeyHandler extends DeciderHandler(trusteeKeyDecider, ReleaseTrusteeKey, trusteeKeyStreams) {}
 
-/** Whether enough keys have been released to open the ballots. */
-export const hasEnoughKeys = (state: ExistingProposal, load: Load): boolean =>
-  loadReleasedKeys(state, load).length >= (state.frozen?.sealing?.threshold ?? Infinity);
-
-export const privacyBindings: readonly CommandBinding[] = [
-  handles(trusteeKeyDecider, [BringTrusteeKey, ReleaseTrusteeKey], {
-    stream: (command) => trusteeKeyStream('key' in command ? command.key : publicKeyOf(command.privateKey)),
-    context: (command, load, { actor }) => {
-      const of = load(proposalFold, proposalStream(command.proposal));
-      const isRelease = command instanceof ReleaseTrusteeKey && of.status === 'unsealing';
-      return {
-        proposal: of,
-        membership: load(membership, memberStream(actor)),
-        released: isRelease ? loadReleasedKeys(of, load).length : 0,
-      };
-    },
-  }),
+export const serviceCommands = [
   handles(unsealingDecider, [UnsealBallots], {
     stream: ({ proposal: id }) => unsealingStream(id),
     context: async ({ proposal: id }, load, _, state) => {

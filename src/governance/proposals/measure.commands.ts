@@ -1,7 +1,7 @@
 // Validation classes for measures (what a proposal would do), one for each kind.
 import { Equals, IsIn, IsUUID, Matches, MaxLength } from 'class-validator';
 import { OFFICES, PARTY_KINDS, type Clause, type Office, type PartyKind, type ProtocolOrigin } from '#community';
-import { StatedRules } from '#community/shared-commands';
+import { StatedRules } from '#community/charter/rules.commands.ts';
 import { LiftBarrier, MandateRally, RaiseBarrier, RatifyEmergency } from '../sessions/mandate.commands.ts';
 import { Doc, IsInstant, IsText, ListOfKinds, Nested, Optional } from '#validation';
 import { CLAUSES, CODE } from './clause.commands.ts';

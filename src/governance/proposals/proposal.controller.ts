@@ -25,7 +25,7 @@ import {
   withProperties,
   withTotal,
 } from '#http';
-import { Names } from '#community/services';
+import { Names } from '#community/directory/names.service.ts';
 import {
   AdmitProposal,
   DraftProposal,

@@ -1,31 +1,10 @@
 // Command handlers for a proposal, from its first draft until its text is frozen for the vote.
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  findProtocolInForce,
-  isMember,
-  isRegistered,
-  material,
-  materialStream,
-  membership,
-  memberStream,
-  party,
-  partyStream,
-  registerFold,
-  REGISTER_STREAM,
-} from '#community';
+import { findProtocolInForce } from '#community';
 import { DeciderHandler } from '#http';
-import type { Act } from '#kernel';
-import { handles, type CommandBinding, type Load } from '#runtime';
-import { objections, objectionsStream } from '../polling/objections.ts';
+import { handles, type StreamsOf } from '#runtime';
 import { deliberationDecider } from './deliberation.ts';
-import { MAX_REFERENCES } from './text-checks.ts';
 import { inactivityDecider } from './inactivity.ts';
-import { renewalDecider } from './renewal.ts';
-import { loadDirectRequirements, loadAllRequirements } from './requirements.ts';
-import { revisionDecider } from './revising.ts';
-import { partiesAndMaterialsIn, partiesConcernedBy, personsConcernedBy, type ProposedText } from './measure.ts';
 import {
   AdmitProposal,
   DraftProposal,
@@ -34,76 +13,13 @@ import {
   RebaseProposal,
   RenewProtocol,
   ReviseProposal,
-  StatedText,
   SubmitProposal,
   WithdrawProposal,
 } from './proposal.commands.ts';
-import { proposalFold, proposalStream, type Proposal } from './proposal.ts';
-import { loadRepresentatives } from './representatives.ts';
-import { serviceKeyFor } from '../privacy/privacy.handlers.ts';
-import { trusteeKeyDecider, trusteeKeyStream } from '../privacy/trustee.ts';
-import type { Sealers } from '../privacy/trustees.ts';
-
-/** Finds unknown parties and materials in a measure: a clause about a misspelt code would enforce nothing. */
-function findUnknownReferences({ measure }: Pick<ProposedText, 'measure'>, load: Load) {
-  const { parties, materials } = partiesAndMaterialsIn(measure);
-  const named = parties.length + materials.length;
-  if (named > MAX_REFERENCES) return { unregistered: [], uncatalogued: [], tooManyNamed: named };
-  const unregistered = parties.filter((id) => !isRegistered(load(party, partyStream(id))));
-  const uncatalogued = materials.filter((code) => load(material, materialStream(code)).status === 'absent');
-  return { unregistered, uncatalogued };
-}
-
-/** Loads the people, parties, materials and other proposals that a text refers to. */
-export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'requires'>, load: Load) {
-  const { measure } = text;
-  const persons = Object.fromEntries(personsConcernedBy(measure).map((id) => [id, load(membership, memberStream(id))]));
-  const parties = Object.fromEntries(partiesConcernedBy(measure).map((id) => [id, load(party, partyStream(id))]));
-  return {
-    ...findUnknownReferences(text, load),
-    concerned: { persons, parties },
-    required: loadAllRequirements(text, load),
-  };
-}
-
-/** Empty references, for commands that carry no text. */
-export const NO_TEXT_REFERENCES = { unregistered: [], uncatalogued: [], concerned: { persons: {}, parties: {} } };
-
-/** The keys that a sealed vote can use: the trustees', or the service's. */
-const loadSealingKeys = ({ trusteeKeys = [] }: FreezeProposal, load: Load, state: Proposal): Sealers => ({
-  brought: Object.fromEntries(
-    trusteeKeys.flatMap((key) => {
-      const held = load(trusteeKeyDecider, trusteeKeyStream(key));
-      return held.status !== 'absent' && isMember(load(membership, memberStream(held.trustee))) ? [[key, held]] : [];
-    }),
-  ),
-  serviceKey: () => (state.status === 'absent' ? '' : serviceKeyFor(state.proposal, state.round + 1, load)),
-});
-
-const loadDeliberationContext = (command: object, load: Load, { actor, now }: Act, state: Proposal) => {
-  const actorMembership = load(membership, memberStream(actor));
-  return {
-    charter: load(charter, CHARTER_STREAM),
-    membership: actorMembership,
-    ...(command instanceof FreezeProposal
-      ? {
-          sealers: loadSealingKeys(command, load, state),
-          register: load(registerFold, REGISTER_STREAM),
-          objections: load(objections, objectionsStream(command.proposal)),
-        }
-      : {}),
-    ...(command instanceof AdmitProposal || command instanceof FreezeProposal
-      ? { representatives: loadRepresentatives(state, load, now) }
-      : {}),
-    // Non-members are refused anyway, so skip the lookups for them.
-    ...(command instanceof StatedText && isMember(actorMembership)
-      ? loadTextReferences(command, load)
-      : NO_TEXT_REFERENCES),
-    ...(command instanceof FreezeProposal && state.status !== 'absent'
-      ? { required: loadDirectRequirements(state.text, load) }
-      : {}),
-  };
-};
+import { loadDeliberationContext, loadTextReferences } from './proposal.context.ts';
+import { proposalFold, proposalStream } from './proposal.ts';
+import { renewalDecider } from './renewal.ts';
+import { revisionDecider } from './revising.ts';
 
 /** Starts a proposal as a draft. */
 @CommandHandler(DraftProposal)
@@ -119,31 +35,52 @@ export class SubmitProposalHandler extends DeciderHandler(deliberationDecider, S
   context: loadDeliberationContext,
 }) {}
 
-export const proposalBindings: readonly CommandBinding[] = [
-  handles(deliberationDecider, [RebaseProposal, AdmitProposal, WithdrawProposal, FreezeProposal], {
-    stream: (command, act) => proposalStream('proposal' in command ? command.proposal : act.newId()),
-    context: loadDeliberationContext,
-  }),
-  handles(revisionDecider, [ReviseProposal], {
-    stream: (command) => proposalStream(command.proposal),
-    context: loadDeliberationContext,
-  }),
-  handles(renewalDecider, [RenewProtocol], {
-    stream: (_, act) => proposalStream(act.newId()),
-    context: (command, load, act, state) => {
-      const context = loadDeliberationContext(command, load, act, state);
-      const inForce = findProtocolInForce(context.charter, command.protocol);
-      return {
-        ...context,
-        before: inForce ? load(proposalFold, proposalStream(inForce.proposal)) : proposalFold.initial,
-        ...(inForce
-          ? loadTextReferences(
-              { measure: { kind: 'adopt-protocol', protocol: command.protocol, clauses: inForce.clauses } },
-              load,
-            )
-          : {}),
-      };
-    },
-  }),
+const deliberationStreams: StreamsOf<typeof deliberationDecider> = {
+  stream: (command, act) => proposalStream('proposal' in command ? command.proposal : act.newId()),
+  context: loadDeliberationContext,
+};
+
+@CommandHandler(RebaseProposal)
+export class RebaseProposalHandler extends DeciderHandler(deliberationDecider, RebaseProposal, deliberationStreams) {}
+
+@CommandHandler(AdmitProposal)
+export class AdmitProposalHandler extends DeciderHandler(deliberationDecider, AdmitProposal, deliberationStreams) {}
+
+@CommandHandler(WithdrawProposal)
+export class WithdrawProposalHandler extends DeciderHandler(
+  deliberationDecider,
+  WithdrawProposal,
+  deliberationStreams,
+) {}
+
+@CommandHandler(FreezeProposal)
+export class FreezeProposalHandler extends DeciderHandler(deliberationDecider, FreezeProposal, deliberationStreams) {}
+
+@CommandHandler(ReviseProposal)
+export class ReviseProposalHandler extends DeciderHandler(revisionDecider, ReviseProposal, {
+  stream: (command) => proposalStream(command.proposal),
+  context: loadDeliberationContext,
+}) {}
+
+@CommandHandler(RenewProtocol)
+export class RenewProtocolHandler extends DeciderHandler(renewalDecider, RenewProtocol, {
+  stream: (_, act) => proposalStream(act.newId()),
+  context: (command, load, act, state) => {
+    const context = loadDeliberationContext(command, load, act, state);
+    const inForce = findProtocolInForce(context.charter, command.protocol);
+    return {
+      ...context,
+      before: inForce ? load(proposalFold, proposalStream(inForce.proposal)) : proposalFold.initial,
+      ...(inForce
+        ? loadTextReferences(
+            { measure: { kind: 'adopt-protocol', protocol: command.protocol, clauses: inForce.clauses } },
+            load,
+          )
+        : {}),
+    };
+  },
+}) {}
+
+export const serviceCommands = [
   handles(inactivityDecider, [EndUnpursued], { stream: (command) => proposalStream(command.proposal) }),
 ];

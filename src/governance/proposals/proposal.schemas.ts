@@ -2,7 +2,7 @@
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
 import { objectOf, Paging, rowOf } from '#http';
-import { namesSchema } from '#community/services';
+import { namesSchema } from '#community/directory/names.service.ts';
 import {
   certificate,
   count,
@@ -23,7 +23,7 @@ import { SINGLE_MEASURES } from './measure.commands.ts';
 import { MEASURE_KINDS, type Measure } from './measure.ts';
 import { protocolStatusView } from './protocol-status.view.ts';
 import type { VetoShown } from './protocol-status.tables.ts';
-import { StatedFraction } from '#community/shared-commands';
+import { StatedFraction } from '#community/charter/rules.commands.ts';
 import { Doc, IsText, Optional } from '#validation';
 import type { EarlyClose, FrozenDelegation, FrozenEmergency, EnactmentDelays } from '../voting/certificate.ts';
 import { PROPOSAL_STATES, type ProposalState } from './machine.ts';

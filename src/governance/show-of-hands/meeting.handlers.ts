@@ -7,14 +7,14 @@ import {
   memberStream,
   officeDecider,
   officeStream,
-  registerFold,
   REGISTER_STREAM,
+  registerFold,
 } from '#community';
 import { DeciderHandler } from '#http';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { handles, type Load } from '#runtime';
 import { objections, objectionsStream } from '../polling/objections.ts';
 import { pollingStream } from '../polling/polling.events.ts';
-import { isStillOnRoll } from '../polling/polling.handlers.ts';
+import { isStillOnRoll } from '../polling/polling.context.ts';
 import { officersOf, polling } from '../polling/polling.ts';
 import { proposalFold, proposalStream, type Proposal } from '../proposals/proposal.ts';
 import { loadRepresentatives } from '../proposals/representatives.ts';
@@ -79,7 +79,7 @@ export class CountHandsHandler extends DeciderHandler(countHandsDecider, CountHa
   },
 }) {}
 
-export const meetingBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(concludeShowOfHandsDecider, [ConcludeShowOfHands], {
     stream: (command) => proposalStream(command.proposal),
     context: (command, load, _, state) => ({

@@ -1,27 +1,12 @@
 // Command handlers for ballots, and for opening, closing and counting a vote.
 import { CommandHandler } from '@nestjs/cqrs';
-import {
-  charter,
-  CHARTER_STREAM,
-  communityView,
-  holdsRole,
-  membership,
-  memberStream,
-  listRollAtFreeze,
-} from '#community';
+import { charter, CHARTER_STREAM, holdsRole, membership, memberStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type CommandBinding, type Load } from '#runtime';
+import { handles, type Load } from '#runtime';
 import { drawSecretOf } from '../disputes/draw-secrets.ts';
-import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
-import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
-import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
 import { paperMarkFold, stationMarkedAt } from '../polling/marking.ts';
-import { polling, stationsIn } from '../polling/polling.ts';
-import { pollingStream } from '../polling/polling.events.ts';
-import { ballotDecider, ballotStream } from './ballot.ts';
-import { ballotCountInquiry, tallyBallotBox } from './counting.ts';
-import { earlyCloseDecider, lastBallotFold, type LastBallot } from './early-close.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
 import {
   CertifyProposal,
   CloseEarly,
@@ -30,123 +15,24 @@ import {
   OpenVoting,
   SealRoll,
 } from '../proposals/proposal.commands.ts';
-import {
-  currentElectionOf,
-  proposalFold,
-  proposalStream,
-  type ExistingProposal,
-  type Proposal,
-} from '../proposals/proposal.ts';
+import { proposalFold, proposalStream } from '../proposals/proposal.ts';
 import { presence, presenceStream } from '../sessions/presence.ts';
-import { attendeesAt } from '../sessions/presence.rows.ts';
-import { toTally, voteKey } from '../proposals/ballots.rows.ts';
-import { protocolStatusView } from '../proposals/protocol-status.view.ts';
-import { applyRollCorrections } from './on-roll.ts';
-import { choiceConcealerFor } from '../privacy/concealing.ts';
-import { BALLOTS_KEY } from '../privacy/secrecy.ts';
-import { claims, claimsStream, countSettledClaims } from '../polling/claim.ts';
-import { countClaims } from '../polling/counts-at-close.ts';
-import { hasEnoughKeys } from '../privacy/privacy.handlers.ts';
-import { isUnsealingComplete, unsealingDecider, unsealingStream } from '../privacy/unsealing.ts';
-import { LARGE_ROLL, rollSealInquiry } from './roll-seal.ts';
-import { computeRollSeal } from './roll.ts';
-import { votingDecider, type CloseVotingContext, type RollSummary, type Swing } from './voting.ts';
-import type { Tally } from './result.ts';
-import { wasExtended } from './extensions.ts';
-import { Ballots } from './ballots.ts';
-
-/** Seals the roll: the members at the log position where the proposal was frozen. */
-async function loadRollSeal(
-  { proposal: id, round, frozen }: ExistingProposal,
-  load: Load,
-): Promise<RollSummary | undefined> {
-  if (!frozen) return undefined;
-  const { at } = frozen;
-  const isLarge = await load.closedSet(communityView, at.position, ({ member }) => member.count() >= LARGE_ROLL);
-  if (isLarge) return load.inquire(rollSealInquiry, { proposal: id, key: load.key('roll') }, at.position);
-  const { voters, ...eligible } = await loadVoters(frozen, load);
-  return { ...computeRollSeal(load.key('roll'), voteKey(id, round), voters), ...eligible };
-}
-
-/** The people on the roll. In an emergency, `eligible` is how many could have voted had they been present. */
-async function loadVoters(
-  frozen: NonNullable<ExistingProposal['frozen']>,
-  load: Load,
-): Promise<{ readonly voters: readonly string[]; readonly eligible?: number }> {
-  const { at, membershipBeforeFreeze } = frozen;
-  const members = await load.closedSet(communityView, at.position, (tables) =>
-    listRollAtFreeze(tables, at, membershipBeforeFreeze),
-  );
-  const persons = applyRollCorrections(members, frozen.corrections);
-  if (!frozen.emergency) return { voters: persons };
-  const { session } = frozen.emergency;
-  const present = await load.closedSet(protocolStatusView, at.position, (tables) =>
-    attendeesAt(tables, session, at.position),
-  );
-  return { voters: persons.filter((person) => present.has(person)), eligible: persons.length };
-}
-
-/** Counts the current round's ballots from the log alone. Certificates rest on this count. */
-const countFromLog = (position: number, { proposal: id, frozen }: ExistingProposal, load: Load): Promise<Tally> =>
-  load.inquire(
-    ballotCountInquiry,
-    { proposal: id, ...(frozen?.privacy === 'secret' ? { key: load.key(BALLOTS_KEY) } : {}) },
-    position,
-  );
-
-/** The count of a vote in progress, from the running tally where possible. Undefined before the vote opened. */
-function runningTallyAt(position: number, state: ExistingProposal, load: Load): Promise<Tally | undefined> {
-  const { proposal: id, round, frozen } = state;
-  if (currentElectionOf(state) || frozen?.delegation) return countFromLog(position, state, load);
-  return load.closedSet(protocolStatusView, position, ({ tally }) => toTally(tally.get(voteKey(id, round))));
-}
-
-/** How many sealed ballots there were at the close. */
-const countSealedBallots = ({ proposal: id, round, pollsClosedAt }: ExistingProposal, load: Load): Promise<number> =>
-  load.closedSet(
-    protocolStatusView,
-    pollsClosedAt as number,
-    ({ tally }) => tally.get(voteKey(id, round))?.marked ?? 0,
-  );
-
-/**
- * The tally of a sealed vote once all its ballots are open, or just their number if keys are missing. Undefined while
- * they are being opened.
- */
-async function unsealedTally(state: ExistingProposal, load: Load): Promise<Tally | undefined> {
-  const { proposal: id, round } = state;
-  const opened = load(unsealingDecider, unsealingStream(id));
-  if (isUnsealingComplete(opened, round)) return countFromLog(Math.max(opened.at, state.canvassedAt ?? 0), state, load);
-  if (hasEnoughKeys(state, load)) return undefined;
-  return { unopened: await countSealedBallots(state, load), stampedLater: [] };
-}
-
-/** Returns the function that encrypts a secret vote's choices for the log. Undefined for other votes. */
-function secretVoteConcealer(voted: Proposal, load: Load, once: string): ((choice: string) => string) | undefined {
-  return voted.status === 'absent' || voted.frozen?.privacy !== 'secret'
-    ? undefined
-    : choiceConcealerFor(voted, load, once);
-}
-
-/** Whether the vote needs a canvass, and whether anything is left to do in it. */
-async function loadCanvassStatus(state: ExistingProposal, load: Load): Promise<CloseVotingContext['canvass']> {
-  if (stationsIn(load(polling, pollingStream(state.proposal)), state.round).length > 0) return 'open';
-  const claimed = state.frozen?.canvass === undefined ? 0 : await countClaims(state, load);
-  if (claimed === 0) return undefined;
-  return countSettledClaims(load(claims, claimsStream(state.proposal)), state.round) < claimed ? 'open' : 'complete';
-}
-
-async function loadSwingTallies(state: ExistingProposal, load: Load): Promise<Swing | undefined> {
-  const { frozen, pollsClosedAt, extended, closedEarly } = state;
-  if (closedEarly || !frozen?.lateSwing || wasExtended(extended, 'LateSwing')) return undefined;
-  const [before, now] = await Promise.all(
-    [load.positionAt(frozen.lateSwing.from), pollsClosedAt as number].map((position) =>
-      runningTallyAt(position, state, load),
-    ),
-  );
-  // If the vote had not opened when the late-swing period began, compare with an empty tally.
-  return now && { before: before ?? tallyBallotBox(currentElectionOf(state), { ballots: new Ballots() }), now };
-}
+import { ConfirmAvailability, WatchAvailability } from './availability.commands.ts';
+import { availability, AVAILABILITY_STREAM, availabilityDecider, outagesDuringVote } from './availability.ts';
+import { CastBallot, WithdrawBallot } from './ballot.commands.ts';
+import { ballotDecider, ballotStream } from './ballot.ts';
+import { earlyCloseDecider } from './early-close.ts';
+import {
+  countFromLog,
+  countSealedBallots,
+  loadAllBallots,
+  loadCanvassStatus,
+  loadRollSeal,
+  loadSwingTallies,
+  secretVoteConcealer,
+  unsealedTally,
+} from './voting.context.ts';
+import { votingDecider } from './voting.ts';
 
 /** Each voter has their own stream, so voters never wait for each other. */
 const ballotBinding = {
@@ -177,21 +63,6 @@ export class CastBallotHandler extends DeciderHandler(ballotDecider, CastBallot,
 @CommandHandler(WithdrawBallot)
 export class WithdrawBallotHandler extends DeciderHandler(ballotDecider, WithdrawBallot, ballotBinding) {}
 
-/**
- * Loads every voter's ballot, or undefined if one is missing. Reading each voter's stream guards it, so a last-moment
- * change makes the close retry.
- */
-async function loadAllBallots(state: Proposal, load: Load): Promise<LastBallot[] | undefined> {
-  if (state.status === 'absent' || !state.frozen?.earlyClose) return undefined;
-  const ballots: LastBallot[] = [];
-  for (const voter of (await loadVoters(state.frozen, load)).voters) {
-    const last = load(lastBallotFold, ballotStream(state.proposal, voter));
-    if (last?.round !== state.round) return undefined;
-    ballots.push(last);
-  }
-  return ballots;
-}
-
 /** Closes the polls before the deadline. */
 @CommandHandler(CloseEarly)
 export class CloseEarlyHandler extends DeciderHandler(earlyCloseDecider, CloseEarly, {
@@ -202,7 +73,7 @@ export class CloseEarlyHandler extends DeciderHandler(earlyCloseDecider, CloseEa
   },
 }) {}
 
-export const votingBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(votingDecider, [SealRoll, OpenVoting, ClosePolls, CloseVoting, CertifyProposal], {
     stream: (command) => proposalStream(command.proposal),
     context: async (command, load, _, state) => {

@@ -1,6 +1,6 @@
 // Commands for cases. Statements are personal data, so they are encrypted before they reach the decider.
 import { ArrayMaxSize, ArrayUnique, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
-import { FileEvidence } from '#defence/sabotage/commands';
+import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { FINDINGS, type Finding } from '#governance';
 import { Personal } from '#runtime';
 import { Doc, IsText, Optional } from '#validation';

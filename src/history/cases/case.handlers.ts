@@ -3,9 +3,8 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { charter, CHARTER_STREAM, communityView, evidenceStream, membership, memberStream, viewerOf } from '#community';
 import { drawSecretOf } from '#governance';
 import { DeciderHandler } from '#http';
-import type { Act } from '#kernel';
-import { handles, type CommandBinding, type Load } from '#runtime';
-import { officeHolders, interestedPersons } from './bench.ts';
+import { handles } from '#runtime';
+import { interestedPersons, officeHolders } from './bench.ts';
 import {
   AddCaseStatement,
   DrawCaseJudges,
@@ -15,44 +14,12 @@ import {
   OpenCase,
   WithdrawCase,
 } from './case.commands.ts';
+import { guardDocket, loadActors, loadSpeaker, stream } from './case.context.ts';
+import { caseEvidenceDecider, caseStatementDecider, openCaseDecider, withdrawCaseDecider } from './case.decider.ts';
 import { caseStream, docketStream } from './case.events.ts';
-import { docketFold, type Case } from './case.ts';
-import { drawJudgesDecider, caseOpinionDecider, lapseCaseDecider } from './judging.decider.ts';
-import { loadMatter, toNamedSubject } from './matter.ts';
-import {
-  evidenceFilerFold,
-  caseEvidenceDecider,
-  openCaseDecider,
-  caseStatementDecider,
-  withdrawCaseDecider,
-  type Speaker,
-} from './case.decider.ts';
-import { isOurPartyInLog, sideOf } from './sides.ts';
-
-const stream = (command: { readonly case: string }): string => caseStream(command.case);
-
-/** Loads the docket stream so that the append is guarded on it. An event may only touch guarded streams. */
-function guardDocket(state: Case, load: Load): object {
-  if (state.status !== 'absent') load(docketFold, docketStream(state.subject));
-  return {};
-}
-
-const loadActors = (state: Case, load: Load): readonly string[] =>
-  state.status === 'absent' ? [] : (loadMatter(toNamedSubject(state), load)?.acted ?? []);
-
-function loadSpeaker(
-  parties: readonly string[],
-  evidence: readonly string[],
-  load: Load,
-  { actor, now }: Act,
-): Speaker {
-  const viewer = viewerOf(actor, load, now);
-  return {
-    side: sideOf(viewer, parties, isOurPartyInLog(load)),
-    isMember: viewer.member,
-    filers: evidence.map((hash) => load(evidenceFilerFold, evidenceStream(hash))),
-  };
-}
+import { docketFold } from './case.ts';
+import { caseOpinionDecider, drawJudgesDecider, lapseCaseDecider } from './judging.decider.ts';
+import { loadMatter } from './matter.ts';
 
 @CommandHandler(OpenCase)
 export class OpenCaseHandler extends DeciderHandler(openCaseDecider, OpenCase, {
@@ -92,7 +59,13 @@ export class WithdrawCaseHandler extends DeciderHandler(withdrawCaseDecider, Wit
   context: (_, load, _act, state) => guardDocket(state, load),
 }) {}
 
-export const caseBindings: readonly CommandBinding[] = [
+@CommandHandler(FileCaseEvidence)
+export class FileCaseEvidenceHandler extends DeciderHandler(caseEvidenceDecider, FileCaseEvidence, {
+  stream: ({ hash }) => evidenceStream(hash),
+  context: (_, load, { actor, now }) => ({ viewer: viewerOf(actor, load, now) }),
+}) {}
+
+export const serviceCommands = [
   handles(drawJudgesDecider, [DrawCaseJudges], {
     stream,
     async context(_, load, { now }, state) {
@@ -105,8 +78,4 @@ export const caseBindings: readonly CommandBinding[] = [
     },
   }),
   handles(lapseCaseDecider, [LapseCase], { stream, context: (_, load, _act, state) => guardDocket(state, load) }),
-  handles(caseEvidenceDecider, [FileCaseEvidence], {
-    stream: ({ hash }) => evidenceStream(hash),
-    context: (_, load, { actor, now }) => ({ viewer: viewerOf(actor, load, now) }),
-  }),
 ];

@@ -4,7 +4,8 @@ import { IsIn, IsUUID } from 'class-validator';
 import type { FastifyReply } from 'fastify';
 import { defenceLogView } from '#defence/defence-log';
 import { canStripMetadata } from '#community';
-import { EvidenceFiles, FiledEvidence } from '#defence/defence-log/services';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { FiledEvidence } from '#defence/defence-log/evidence.controller.ts';
 import {
   Acting,
   answer,

@@ -1,26 +1,22 @@
 // The Nest module for cases.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import {
-  AddCaseStatementHandler,
-  caseBindings,
-  GiveCaseOpinionHandler,
-  OpenCaseHandler,
-  WithdrawCaseHandler,
-} from './case.handlers.ts';
+import { provideTasks } from '#web/tasks.ts';
+import * as handlers from './case.handlers.ts';
 import { CasesController } from './cases.controller.ts';
-import { casesRegistry } from './cases.registry.ts';
+import { casesRegistry } from './index.ts';
 import { CaseOutlooks } from './outlook.service.ts';
+import { CasePages, withdrawalForm } from './pages/cases.controller.ts';
+import { caseTasks } from './pages/tasks.ts';
 
 @Global()
-@Module({
-  ...featureModule({
-    ...casesRegistry,
+@Module(
+  featureModule({
+    registry: casesRegistry,
+    handlers: [handlers],
     controllers: [CasesController],
-    handlers: [OpenCaseHandler, AddCaseStatementHandler, GiveCaseOpinionHandler, WithdrawCaseHandler],
-    bindings: caseBindings,
-    providers: [CaseOutlooks],
+    pages: [CasePages, withdrawalForm],
+    providers: [CaseOutlooks, provideTasks(caseTasks)],
   }),
-  exports: [CaseOutlooks],
-})
+)
 export class CasesModule {}

@@ -1,8 +1,18 @@
-// Public exports of cases.
+// What other features may use of cases.
+import type { Registered } from '#runtime';
+import { caseEvents } from './case.events.ts';
+import { caseDeadlineProcess, caseDrawProcess } from './case.process.ts';
+import { casesView } from './cases.view.ts';
+
 export * from './case.events.ts';
 export * from './case.ts';
 export * from './cases.queries.ts';
-export { casesRegistry } from './cases.registry.ts';
 export * from './cases.view.ts';
 export { toNamedSubject, type NamedSubject } from './matter.ts';
 export { isOurPartyInView, sideOf, speakersOf } from './sides.ts';
+
+export const casesRegistry: Registered = {
+  events: [caseEvents],
+  views: [casesView],
+  processes: [caseDrawProcess, caseDeadlineProcess],
+};

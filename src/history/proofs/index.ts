@@ -1,7 +1,7 @@
-// Public exports for verifying proofs of the log. The `Proofs` service, which creates them, is exported separately.
+// What other features may use of proofs.
 export * from './checkpoint.ts';
-export * from './entry.ts';
 export * from './entry-proof.ts';
+export * from './entry.ts';
 export * from './excerpt.ts';
 export * from './not-proven.ts';
 export * from './note.ts';

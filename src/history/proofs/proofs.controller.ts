@@ -3,7 +3,7 @@ import { Controller, Get, Res } from '@nestjs/common';
 import { Type } from 'class-transformer';
 import { IsInt, Max, Min } from 'class-validator';
 import type { FastifyReply } from 'fastify';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import {
   answer,
   Answers,

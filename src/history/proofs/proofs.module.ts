@@ -1,9 +1,16 @@
-// The Nest module for proofs of the log. It has no events or views.
+// The Nest module for proofs.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ProofsController } from './proofs.controller.ts';
 import { Proofs } from './proofs.service.ts';
+import { KeyPages } from './pages/key.controller.ts';
 
 @Global()
-@Module({ ...featureModule({ controllers: [ProofsController], views: [], providers: [Proofs] }), exports: [Proofs] })
+@Module(
+  featureModule({
+    controllers: [ProofsController],
+    pages: [KeyPages],
+    providers: [Proofs],
+  }),
+)
 export class ProofsModule {}

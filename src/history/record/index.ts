@@ -1,4 +1,8 @@
-// Public exports of the record.
+// What other features may use of the record.
+import type { Registered } from '#runtime';
+import { recordView } from './record.view.ts';
+
 export type { BallotRun, RecordQuery } from './record.queries.ts';
-export { recordRegistry } from './record.registry.ts';
 export { aboutMaterial, aboutProtocol, parseSubjectCode, isRoutine, SUBJECT_PATTERN } from './subjects.ts';
+
+export const recordRegistry: Registered = { views: [recordView] };

@@ -1,13 +1,19 @@
 // The Nest module for the record.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { recordRegistry } from './index.ts';
 import { RecordController } from './record.controller.ts';
-import { recordRegistry } from './record.registry.ts';
 import { RecordReader } from './record.service.ts';
+import { Histories } from './pages/histories.ts';
+import { RecordPages } from './pages/record.controller.ts';
 
 @Global()
-@Module({
-  ...featureModule({ ...recordRegistry, controllers: [RecordController], providers: [RecordReader] }),
-  exports: [RecordReader],
-})
+@Module(
+  featureModule({
+    registry: recordRegistry,
+    controllers: [RecordController],
+    pages: [RecordPages],
+    providers: [RecordReader, Histories],
+  }),
+)
 export class RecordModule {}

@@ -3,9 +3,9 @@ import { CommandHandler } from '@nestjs/cqrs';
 import { signInDecider, signInStream } from '#community';
 import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type CommandBinding } from '#runtime';
+import { handles } from '#runtime';
 import { RecordDeliveries, TakeAlertRound } from './alert.commands.ts';
-import { alertStream, alertDecider } from './alert.ts';
+import { alertDecider, alertStream } from './alert.ts';
 import { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 import { subscriptionDecider, subscriptionStream } from './subscription.ts';
 
@@ -20,7 +20,7 @@ export class SwitchPushOnHandler extends DeciderHandler(subscriptionDecider, Swi
 @CommandHandler(SwitchPushOff)
 export class SwitchPushOffHandler extends DeciderHandler(subscriptionDecider, SwitchPushOff, { stream }) {}
 
-export const alertBindings: readonly CommandBinding[] = [
+export const serviceCommands = [
   handles(subscriptionDecider, [DropSubscription], {
     stream: (command) => subscriptionStream((command as DropSubscription).person),
   }),

@@ -1,16 +1,17 @@
-// The wiring for push messages and webhooks.
+// The Nest module for alerts.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AlertsController } from './alerts.controller.ts';
-import { alertBindings, SwitchPushOffHandler, SwitchPushOnHandler } from './alerts.handlers.ts';
-import { alertsRegistry } from './alerts.registry.ts';
+import * as handlers from './alerts.handlers.ts';
+import { alertsRegistry } from './index.ts';
+import { AlertPages } from './pages/alerts.controller.ts';
 
 @Module(
   featureModule({
-    ...alertsRegistry,
+    registry: alertsRegistry,
+    handlers: [handlers],
     controllers: [AlertsController],
-    handlers: [SwitchPushOnHandler, SwitchPushOffHandler],
-    bindings: alertBindings,
+    pages: [AlertPages],
   }),
 )
 export class AlertsModule {}

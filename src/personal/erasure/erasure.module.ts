@@ -1,21 +1,21 @@
-// The wiring for erasing a person’s name and personal texts.
+// The Nest module for erasure.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import { ErasureController } from './erasure.controller.ts';
-import {
-  DropErasureRequestHandler,
-  ErasePersonHandler,
-  OrderErasureHandler,
-  RequestErasureHandler,
-} from './erasure.handlers.ts';
-import { erasureRegistry } from './erasure.registry.ts';
+import * as handlers from './erasure.handlers.ts';
+import { erasureRegistry } from './index.ts';
 import { OwnDataController } from './own-data.controller.ts';
+import { ErasurePages } from './pages/erasure.controller.ts';
+import { erasureTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
-    ...erasureRegistry,
+    registry: erasureRegistry,
+    handlers: [handlers],
     controllers: [ErasureController, OwnDataController],
-    handlers: [RequestErasureHandler, DropErasureRequestHandler, ErasePersonHandler, OrderErasureHandler],
+    pages: [ErasurePages],
+    providers: [provideTasks(erasureTasks)],
   }),
 )
 export class ErasureModule {}

@@ -1,4 +1,9 @@
-// Public exports of the erasure module.
-export { erasureRegistry } from './erasure.registry.ts';
+// What other features may use of erasure.
+import type { Registered } from '#runtime';
+import { erasureEvents } from '#community';
+import { erasuresView } from './erasures.view.ts';
+
 export { erasuresView } from './erasures.view.ts';
 export { removeLetters } from './letters.ts';
+
+export const erasureRegistry: Registered = { events: [erasureEvents], views: [erasuresView] };

@@ -1,8 +1,13 @@
-// My page: what needs a person's attention, and what was done in their name.
+// What other features may use of My page.
+import type { Registered } from '#runtime';
+import { calendarAddressEvents, calendarAddressesView } from './calendar-address.ts';
+
 export * from './calendar-address.ts';
-export * from './upcoming-deadlines.ts';
 export * from './my-page.ts';
 export * from './receipt-check.ts';
 export * from './receipt.ts';
 export * from './task-source.service.ts';
 export * from './tasks.ts';
+export * from './upcoming-deadlines.ts';
+
+export const myPageRegistry: Registered = { events: [calendarAddressEvents], views: [calendarAddressesView] };

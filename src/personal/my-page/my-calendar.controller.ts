@@ -43,7 +43,7 @@ import {
   Views,
   type Answer,
 } from '#http';
-import { Standing } from '#community/services';
+import { Standing } from '#community/people/standing.service.ts';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
 import {
   calendarAddressesView,

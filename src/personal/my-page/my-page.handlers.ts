@@ -1,11 +1,25 @@
 // Handlers for the commands on a person's calendar addresses.
-import { handles, type CommandBinding } from '#runtime';
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
+import type { StreamsOf } from '#runtime';
 import { GiveCalendarAddress, RevokeCalendarAddress } from './calendar-address.commands.ts';
-import { calendarAddressDecider, calendarCode, calendarStream, CALENDAR_KEY } from './calendar-address.ts';
+import { CALENDAR_KEY, calendarAddressDecider, calendarCode, calendarStream } from './calendar-address.ts';
 
-export const myPageBindings: readonly CommandBinding[] = [
-  handles(calendarAddressDecider, [GiveCalendarAddress, RevokeCalendarAddress], {
-    stream: (_, { actor }) => calendarStream(actor),
-    context: (_, load) => ({ codeOf: (address) => calendarCode(load.key(CALENDAR_KEY), address) }),
-  }),
-];
+const calendarAddressStreams: StreamsOf<typeof calendarAddressDecider> = {
+  stream: (_, { actor }) => calendarStream(actor),
+  context: (_, load) => ({ codeOf: (address) => calendarCode(load.key(CALENDAR_KEY), address) }),
+};
+
+@CommandHandler(GiveCalendarAddress)
+export class GiveCalendarAddressHandler extends DeciderHandler(
+  calendarAddressDecider,
+  GiveCalendarAddress,
+  calendarAddressStreams,
+) {}
+
+@CommandHandler(RevokeCalendarAddress)
+export class RevokeCalendarAddressHandler extends DeciderHandler(
+  calendarAddressDecider,
+  RevokeCalendarAddress,
+  calendarAddressStreams,
+) {}

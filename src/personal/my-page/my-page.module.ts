@@ -1,18 +1,21 @@
-// The wiring for My page. Apart from calendar addresses, its views and rules belong to other modules.
+// The Nest module for My page.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { calendarAddressesView } from './calendar-address.ts';
 import { DeadlineController } from './deadline.controller.ts';
+import { myPageRegistry } from './index.ts';
 import { MyCalendarController } from './my-calendar.controller.ts';
 import { MyPageController } from './my-page.controller.ts';
-import { myPageBindings } from './my-page.handlers.ts';
+import * as handlers from './my-page.handlers.ts';
 import { ReceiptController } from './receipt.controller.ts';
+import { CalendarPages } from './pages/calendar.controller.ts';
+import { MyPages } from './pages/my-page.controller.ts';
 
 @Module(
   featureModule({
+    registry: myPageRegistry,
+    handlers: [handlers],
     controllers: [MyPageController, MyCalendarController, DeadlineController, ReceiptController],
-    bindings: myPageBindings,
-    views: [calendarAddressesView],
+    pages: [CalendarPages, MyPages],
   }),
 )
 export class MyPageModule {}

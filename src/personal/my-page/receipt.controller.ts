@@ -15,7 +15,7 @@ import {
   Views,
 } from '#http';
 import type { Receipt, Statement } from '#history/proofs';
-import { Proofs } from '#history/proofs/services';
+import { Proofs } from '#history/proofs/proofs.service.ts';
 import { buildReceiptStatement } from './receipt.ts';
 
 const text = { type: 'string' };

@@ -1,11 +1,22 @@
-// Notices: the emails that tell people what is happening.
+// What other features may use of notices.
+import type { Registered } from '#runtime';
+import { noticeEvents, postEvents } from './notice.ts';
+import { noticesProcess } from './notices.process.ts';
+import { noticesView } from './notices.view.ts';
+
 export * from './addressing.ts';
 export * from './letters.ts';
+export * from './mailboxes.ts';
+export * from './notice-mailer.ts';
 export * from './notice.ts';
 export * from './notices.process.ts';
 export * from './notices.queries.ts';
 export * from './notices.view.ts';
-export * from './notice-mailer.ts';
-export * from './unsubscribing.ts';
 export * from './requested-letters.ts';
-export * from './mailboxes.ts';
+export * from './unsubscribing.ts';
+
+export const noticesRegistry: Registered = {
+  events: [noticeEvents, postEvents],
+  views: [noticesView],
+  processes: [noticesProcess],
+};

@@ -1,21 +1,25 @@
 // Handlers for the commands that record notices.
+import { CommandHandler } from '@nestjs/cqrs';
 import { contact, contactStream } from '#community';
-import { handles, type CommandBinding } from '#runtime';
+import { DeciderHandler } from '#http';
+import { handles } from '#runtime';
 import { HoldPost, RecordNotice, RecordReturn } from './notice.commands.ts';
 import {
+  bounceDecider,
   mailLeaseDecider,
+  noticeRecordDecider,
   noticeStream,
   POST_STREAM,
-  noticeRecordDecider,
-  bounceDecider,
   returnStream,
 } from './notice.ts';
 
-export const noticeBindings: readonly CommandBinding[] = [
+@CommandHandler(RecordReturn)
+export class RecordReturnHandler extends DeciderHandler(bounceDecider, RecordReturn, {
+  stream: (command) => returnStream(command.contact),
+  context: (command, load) => ({ contact: load(contact, contactStream(command.person)) }),
+}) {}
+
+export const serviceCommands = [
   handles(noticeRecordDecider, [RecordNotice], { stream: ({ notice }) => noticeStream(notice) }),
-  handles(bounceDecider, [RecordReturn], {
-    stream: (command) => returnStream(command.contact),
-    context: (command, load) => ({ contact: load(contact, contactStream(command.person)) }),
-  }),
   handles(mailLeaseDecider, [HoldPost], { stream: () => POST_STREAM }),
 ];

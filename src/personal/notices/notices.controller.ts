@@ -3,7 +3,7 @@ import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import { BINDING_NOTICES, toListOptions, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';
 import type { Viewer } from '#kernel';
-import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/shared-commands';
+import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
 import {
   Acting,
   answer,
@@ -26,7 +26,7 @@ import {
   Viewing,
   Views,
 } from '#http';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import { provesNoMailbox } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';

@@ -1,18 +1,19 @@
-// The wiring for notices.
+// The Nest module for notices.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
-import { noticeBindings } from './notice.handlers.ts';
+import { noticesRegistry } from './index.ts';
+import * as handlers from './notice.handlers.ts';
 import { NoticesController } from './notices.controller.ts';
-import { noticesProcess } from './notices.process.ts';
-import { noticesView } from './notices.view.ts';
 import { UnsubscriptionController } from './unsubscription.controller.ts';
+import { RecordPages } from './pages/records.controller.ts';
+import { TestLetters } from './pages/test-letter.controller.ts';
 
 @Module(
   featureModule({
+    registry: noticesRegistry,
+    handlers: [handlers],
     controllers: [NoticesController, UnsubscriptionController],
-    bindings: noticeBindings,
-    views: [noticesView],
-    processes: [noticesProcess],
+    pages: [RecordPages, TestLetters],
   }),
 )
 export class NoticesModule {}

@@ -8,7 +8,7 @@ import {
   OPTIONAL_NOTICES,
   type NoticeLanguage,
 } from '#community';
-import { ChooseNotices } from '#community/shared-commands';
+import { ChooseNotices } from '#community/people/contact.commands.ts';
 import {
   Answers,
   answer,

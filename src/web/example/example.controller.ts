@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { SignIn } from '#community/commands';
+import { SignIn } from '#community/people/sign-in.commands.ts';
 import type { SignInEvent } from '#community';
 import { upcomingExpiries, mandatesView, protocolStatusView, proposalsUnderWay } from '#governance';
 import { BrowserSessions, ClockDial, Commands, ExampleCast, notFound, Public, SeeOther } from '#http';

@@ -10,7 +10,7 @@ import {
   type ColumnReport,
   type ReadColumn,
   type ReadValue,
-} from '#community/sheets';
+} from '#community';
 import type { Visit } from '../visit.ts';
 import type { ColumnWords } from '#community/sheets/texts.ts';
 import { Section } from './section.tsx';

@@ -2,7 +2,7 @@
 // nothing.
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
-import { readUploadBytes, type UploadLimit } from '#community/sheets';
+import { readUploadBytes, type UploadLimit } from '#community';
 import type { FileContent } from '#http';
 
 const [pack, unpack] = [promisify(gzip), promisify(gunzip)];

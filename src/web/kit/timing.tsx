@@ -1,5 +1,5 @@
 // Labels a late entry or a correction with when it happened and when it was recorded.
-import type { Timing } from '#custody/ledger';
+import type { Timing } from '#custody';
 import type { Visit } from '../visit.ts';
 
 export function BothDates({ visit, timing }: { readonly visit: Visit; readonly timing: Timing | undefined }) {

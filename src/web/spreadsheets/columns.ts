@@ -1,6 +1,5 @@
 // Builds spreadsheet columns from the rows that the API returns to the viewer.
-import { lotNumberOf, type CustodyTables } from '#custody';
-import type { HeapTables } from '#custody/heaps';
+import { lotNumberOf, type CustodyTables, type HeapTables } from '#custody';
 import type { GovernanceTables } from '#governance';
 import { inBaseUnit, isUuid, UNITS, type Quantity } from '#kernel';
 import { formatLotNumber } from '#custody/lots/pages/naming.ts';

@@ -1,6 +1,6 @@
 // Writes a list as CSV. Adds names beside ids, formats numbers and times for the viewer's language, and escapes
 // formulas.
-import { ACCOUNTED, INCOMING } from '#custody/ledger';
+import { ACCOUNTED, INCOMING } from '#custody';
 import { INSTANT, isUuid } from '#kernel';
 import type { Visit } from '../visit.ts';
 import { propertyToHeading, type Column, type Row } from './columns.ts';

@@ -1,7 +1,5 @@
 // Spreadsheet columns for the lists of stock, movements, handovers and production.
-import { isMixed } from '#custody/heaps';
-import type { Balance, Balances } from '#custody';
-import { ACCOUNTED, INCOMING } from '#custody/ledger';
+import { ACCOUNTED, INCOMING, isMixed, type Balance, type Balances } from '#custody';
 import { add, type Quantity, type Unit } from '#kernel';
 import { formatExactQuantity, unitName } from '../kit/amount.tsx';
 import { UNCLASSIFIED } from '#custody/lots/pages/intake.form.ts';

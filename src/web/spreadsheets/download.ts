@@ -1,6 +1,5 @@
 // Exports a list as a file: a workbook for people, or a CSV file with stable columns for programs.
-import { heapsView } from '#custody/heaps';
-import { materialCustodyView } from '#custody';
+import { heapsView, materialCustodyView } from '#custody';
 import { protocolStatusView } from '#governance';
 import type { SheetFile, WholeList } from '#http';
 import { withMaterialsNamed } from '#custody/ledger/pages/sheet.ts';

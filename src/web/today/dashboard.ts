@@ -14,7 +14,7 @@ import {
 import type { ReaderOf } from '#runtime';
 import type { ProtocolRow } from '#governance/proposals/pages/protocol-status.page.tsx';
 import { recentRefusals, type RecentRefusals } from '#governance/proposals/pages/recent-refusals.ts';
-import { collectTasks } from '../features.ts';
+import type { ReadTasks } from '../tasks.ts';
 import type { Visit } from '../visit.ts';
 import { gateOf, type Gate } from './gate.ts';
 import { nextSteps, type NextStep } from './guide.ts';
@@ -110,6 +110,7 @@ export async function dashboard(
   visit: Visit,
   tables: DashboardTables,
   lookups: Lookups,
+  readTasks: ReadTasks,
   isWall: boolean,
 ): Promise<DashboardShown> {
   const { governance, defence, custody, delegations, mandates } = tables;
@@ -151,7 +152,7 @@ export async function dashboard(
       sabotage: unwitnessed(visit, defence),
       refused: gate.all,
     },
-    tasks: waiting ? await collectTasks(visit, waiting) : [],
+    tasks: waiting ? await readTasks(visit, waiting) : [],
     votes,
     clocks: listUpcomingDeadlines(
       { underWay: waitingRows, endings: ends, offers: waiting?.offers ?? [], materials },

@@ -19,7 +19,7 @@ import {
 import { Backups, ExampleCast, Post, type Html } from '#http';
 import { listAwaitingAttention } from '#personal/my-page';
 import { readOwnContact, noticesView, shouldWarnOfNoMail } from '#personal/notices';
-import { collectTasks } from '../features.ts';
+import { FeatureTasks } from '../feature-tasks.ts';
 import { gatheringsOnToday } from '#defence/gatherings/pages/list.page.tsx';
 import { findRuleLink } from '../kit/rules.ts';
 import { runningLivePagesSection } from '#chronicle/live/pages/section.tsx';
@@ -40,6 +40,7 @@ export class TodayPages {
   constructor(
     private readonly pages: Pages,
     private readonly lookups: Lookups,
+    private readonly tasks: FeatureTasks,
     private readonly post: Post,
     @Optional() @Inject(ExampleCast) private readonly example?: ExampleCast,
     @Optional() @Inject(Backups) private readonly backups?: Backups,
@@ -71,7 +72,7 @@ export class TodayPages {
   private async members(visit: Visit): Promise<Html> {
     const tables = await this.tables(visit);
     const isWall = visit.query['wall'] !== undefined;
-    const shown = await dashboard(visit, tables, this.lookups, isWall);
+    const shown = await dashboard(visit, tables, this.lookups, this.tasks.read, isWall);
     const noLetters =
       this.example === undefined && !visit.isPast && !isWall && shouldWarnOfNoMail(this.post.means, visit.viewer);
     const unconfirmed = visit.isPast || isWall ? undefined : await this.unconfirmed(visit);
@@ -106,7 +107,7 @@ export class TodayPages {
     const tasks =
       visit.isPast || viewer.person === undefined
         ? []
-        : await collectTasks(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
+        : await this.tasks.read(visit, listAwaitingAttention(tables, { ...viewer, person: viewer.person }, visit.now));
     return Outside({
       visit,
       tasks,

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { SimulatedClock } from '#kernel';
-import { Neighbourhood } from '#chronicle/neighbours/services';
+import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
 import { parsePublicKey, verifyCheckpoint } from '#history/proofs';
 import { Commons, Person, told } from '../../journeys/people.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';

@@ -23,10 +23,10 @@ import {
   type Office,
   type OfficeEvent,
 } from '#community';
-import { communityBindings } from '#community/community.handlers.ts';
+import { FEATURE_MODULES } from '#app/app.module.ts';
+import { bindingsOf } from '#http';
 import { EndRole, KeepOffice, LayDownRole } from '#community/membership/office.commands.ts';
 import { ConfirmSuspension, LeaveCommunity } from '#community/membership/standing.commands.ts';
-import { enactmentBindings } from '#governance/enactment/enactment.handlers.ts';
 import { proposalStream } from '#governance';
 import { CarryOutOnPerson } from '#governance/proposals/proposal.commands.ts';
 import { after, SYSTEM_ACTOR, type Event, type Viewer } from '#kernel';
@@ -255,7 +255,7 @@ test('no interleaving of resignations, recalls, grants, ends, suspensions and de
           for (const role of steward ? (['steward', 'keeper'] as const) : (['keeper'] as const))
             await write(`office-${role}`, { type: 'OfficeEntered', data: { role, person } });
         }
-        const parts = { catalogue, bindings: [...communityBindings, ...enactmentBindings] };
+        const parts = { catalogue, bindings: bindingsOf(FEATURE_MODULES) };
         const replicas = [executorOver(log, parts), executorOver(log, parts)];
         const proposalOf = (nth: number) => `00000000-0000-5000-8000-${String(nth).padStart(12, '0')}`;
         for (const [nth, { person: n, role, how }] of steps.entries()) {

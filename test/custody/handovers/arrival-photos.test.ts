@@ -1,7 +1,7 @@
 // The receiver of a load adds photos after accepting it.
 import { beforeEach, expect, test } from '@jest/globals';
-import { AcceptOffer, OfferCustody } from '#custody/commands';
-import { AddArrivalPhotos } from '#custody/handovers';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
+import { AddArrivalPhotos } from '#custody/handovers/photos.commands.ts';
 import { materialCustodyView } from '#custody';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { Commons, refusal } from '../commons.ts';

@@ -1,7 +1,9 @@
 // The arithmetic of the trace, and the check that the books add up.
 import { describe, expect, test } from '@jest/globals';
 import fc from 'fast-check';
-import { checkCustody, ledgerAccounts, ledgerView, traceLot, type TraceSide } from '#custody/ledger';
+import { checkCustody, ledgerView } from '#custody/ledger';
+import { ledgerAccounts } from '#custody/ledger/ledger.queries.ts';
+import { traceLot, type TraceSide } from '#custody/ledger/trace.ts';
 import type { Viewer, Event } from '#kernel';
 import { buildOutline, sumParts } from '#custody/ledger/pages/outline.ts';
 import { runInSteps } from '#runtime';

@@ -9,7 +9,7 @@ import {
   previewInquiry,
   enactmentReviewProcess,
 } from '#custody';
-import { MergeLots, SplitLot } from '#custody/heaps';
+import { MergeLots, SplitLot } from '#custody/heaps/heaps.commands.ts';
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';

@@ -9,7 +9,7 @@ import {
   takingSettlementProcess,
 } from '#custody';
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
-import { RecordAcceptance, RecordHandover } from '#custody/sales';
+import { RecordAcceptance, RecordHandover } from '#custody/sales/sale.commands.ts';
 import { after, quantity } from '#kernel';
 import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
 

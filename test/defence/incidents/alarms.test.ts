@@ -1,14 +1,14 @@
 // Alarms: which incident they belong to, whom they alert, and who can close it.
 import { beforeEach, describe, expect, test } from '@jest/globals';
 import { communityView } from '#community';
-import { ReportSabotage } from '#defence/sabotage/commands';
+import { ReportSabotage } from '#defence/sabotage/sabotage.commands.ts';
 import {
   AddIncidentNote,
   CloseFalseAlarm,
   CloseIncident,
   RaiseAlarm,
   SaveAlarmPlan,
-} from '#defence/incidents/commands';
+} from '#defence/incidents/incident.commands.ts';
 import { peopleToAlert, incidentsView, type Alarm } from '#defence/incidents';
 import { after } from '#kernel';
 import { Commons, idOf, MIDSUMMER, refusal, type SentOn } from '../../custody/commons.ts';

@@ -1,6 +1,7 @@
 // Disclosures at the edge: what a reader has on record today is remembered for today.
 import { expect, test } from '@jest/globals';
-import { communityBindings } from '#community/community.handlers.ts';
+import { FEATURE_MODULES } from '#app/app.module.ts';
+import { bindingsOf } from '#http';
 import type { Viewer } from '#kernel';
 import { Disclosures } from '#community/people/disclosures.service.ts';
 import { catalogue } from '#registry.ts';
@@ -22,7 +23,10 @@ test('a read being recorded as midnight passes is recorded again on the new day'
       return log.append(request);
     },
   });
-  const disclosures = new Disclosures(executorOver(slow, { catalogue, bindings: communityBindings, clock }), clock);
+  const disclosures = new Disclosures(
+    executorOver(slow, { catalogue, bindings: bindingsOf(FEATURE_MODULES), clock }),
+    clock,
+  );
   const auditor: Viewer = { person: 'anke', linked: true, member: true, roles: ['member', 'auditor'], parties: [] };
   const late = disclosures.record(auditor, 'log');
   await until(() => held === 1);

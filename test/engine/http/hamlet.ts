@@ -48,7 +48,7 @@ import {
   Public,
   Reading,
   Rejects,
-  featuresOf,
+  bindingsOf,
   LogDisclosures,
   TakesFile,
   Viewing,
@@ -69,7 +69,8 @@ import {
   type Edge,
   type Logger,
 } from '#engine/http/opening';
-import { Disclosures, Standing } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
+import { Standing } from '#community/people/standing.service.ts';
 import '#engine/runtime/views';
 import { Nested } from '#validation';
 import { inquireIn } from '../../support/inquire.ts';
@@ -217,7 +218,7 @@ const binding = handles(note, [PinNote, HideNote, ClearBoard], {
   stream: (command, act) => `note-${'note' in command ? command.note : 'text' in command ? act.newId() : 'board'}`,
 });
 
-@Module(featureModule({ controllers: [NoteController], bindings: [binding], views: [] }))
+@Module(featureModule({ controllers: [NoteController], handlers: [{ notes: [binding] }] }))
 class NotesModule {}
 
 @Global()
@@ -271,7 +272,7 @@ export async function openHamlet({
     throw error;
   });
   const readers = new FeedReaders();
-  const bindings = featuresOf([NotesModule]).flatMap((feature) => feature.bindings);
+  const bindings = bindingsOf([NotesModule]);
   const executor = new CommandExecutor({
     log,
     catalogue,

@@ -8,7 +8,7 @@ import { ConfirmContact } from '#community/people/contact.commands.ts';
 import { AcceptInvitation } from '#community/people/invitation.commands.ts';
 import { ClaimPerson } from '#community/people/relinking.commands.ts';
 import { SignInByLink } from '#community/people/sign-in.commands.ts';
-import { RegisterMaterial } from '#custody/commands';
+import { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { FilledMaterial } from '#custody/lots/pages/intake.form.ts';
 import { ComeBack } from '#community/people/pages/relinking.form.ts';
 

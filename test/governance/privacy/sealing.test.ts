@@ -35,7 +35,7 @@ import {
   type UnsealedBallot,
   type UnsealingEvent,
 } from '#governance';
-import { loadReleasedKeys, serviceKeyFor } from '#governance/privacy/privacy.handlers.ts';
+import { loadReleasedKeys, serviceKeyFor } from '#governance/privacy/privacy.context.ts';
 import { after, type Event, type Rejection } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { readLogAsOf } from '#runtime';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from '@jest/globals';
 import { charter, FOUNDING_RULES, type CharterEvent, type Rules } from '#community';
 import { deliberationDecider, proposalEvents, decisionRuleFor, type Measure, type ProposalEvent } from '#governance';
-import { loadTextReferences } from '#governance/proposals/proposal.handlers.ts';
+import { loadTextReferences } from '#governance/proposals/proposal.context.ts';
 import { after, contentHash, derivedId } from '#kernel';
 import type { Load } from '#runtime';
 import { at, folded, given, NOON, type Past } from '../../support/given.ts';

@@ -14,7 +14,7 @@ import {
   protocolStatusView,
   type ProposalEvent,
 } from '#governance';
-import { featuresOf } from '#http';
+import { bindingsOf } from '#http';
 import { after, commandIdOfRequest, SimulatedClock, type Event, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { CommandExecutor, toRecordedEvent, type Views } from '#runtime';
@@ -53,7 +53,7 @@ const [AGENT, BELA, ID] = [
   '0000000d-0000-5000-8000-000000000000',
 ];
 const LATER = after(NOON, { days: 90 });
-const bindings = featuresOf(FEATURE_MODULES).flatMap((feature) => feature.bindings);
+const bindings = bindingsOf(FEATURE_MODULES);
 
 const freeze = frozen() as Extract<ProposalEvent, { type: 'ProposalFrozen' }>;
 const veto = {

@@ -12,7 +12,7 @@ import {
   type Proposal,
   type ProposalEvent,
 } from '#governance';
-import { featuresOf } from '#http';
+import { bindingsOf } from '#http';
 import { commandIdOfRequest, msOf, SimulatedClock, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { CommandExecutor, toRecordedEvent, readLogAsOf, type Process, type Views } from '#runtime';
@@ -45,7 +45,7 @@ const TEXT = {
   prose: 'Nobody outside gets our moss.',
   measure: { kind: 'adopt-protocol', protocol: 'moss-stays', clauses: [] },
 };
-const bindings = featuresOf(FEATURE_MODULES).flatMap((feature) => feature.bindings);
+const bindings = bindingsOf(FEATURE_MODULES);
 
 class Village {
   readonly log: MemoryLog;

@@ -1,9 +1,9 @@
 // Pages for adopting a protocol. Each step passes the file on to the next, and the last one saves an ordinary draft.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { MatchProtocol } from '../commands/index.ts';
+import { MatchProtocol } from '../adoption.commands.ts';
 import { applyMatches, modelProtocols, type ProtocolFile } from '../index.ts';
-import { DraftProposal } from '#governance/commands';
+import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
 import { proposalRejections, type Measure } from '#governance';
 import {
   Acting,

@@ -1,6 +1,6 @@
 // The matching page's questions: which of our materials and parties replaces each one in the file.
 import { idsToMatch, type FileMaterial, type Match, type ProtocolFile } from '../index.ts';
-import type { RegisterMaterial } from '#custody/commands';
+import type { RegisterMaterial } from '#custody/lots/material.commands.ts';
 import { materialCustodyView } from '#custody';
 import { edgeRejections } from '#http';
 import { listActiveParties, type Named } from '#web/kit/members.ts';

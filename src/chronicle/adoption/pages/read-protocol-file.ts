@@ -1,8 +1,7 @@
 // Parses a protocol file that was uploaded, fetched or passed on by the previous page. All three sources are untrusted.
-import { StatedProtocolFile } from '../commands/index.ts';
+import { StatedProtocolFile } from '../adoption.commands.ts';
 import { adoptionRejections, sharePath, type ProtocolFile } from '../index.ts';
-import { materialsNamedIn, partiesNamedIn } from '#community';
-import { encodingOf, type UploadLimit } from '#community/sheets';
+import { encodingOf, materialsNamedIn, partiesNamedIn, type UploadLimit } from '#community';
 import { parseBody, rejectionOf, type FileContent } from '#http';
 import { outboundRejections, parseWebAddress, type Outbound } from '#outbound';
 import { encodeCarriedFile, readSubmittedFile } from '#web/kit/kept-file.ts';

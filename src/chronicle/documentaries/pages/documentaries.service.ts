@@ -5,10 +5,10 @@ import { RECORD, textFile, type BundledFile } from '../bundle/index.ts';
 import { documentariesView, documentaryById, documentaryRejections, MOST_MEDIA, type Period } from '../index.ts';
 import { assetBytes, LogReader, PublicUrl, Views } from '#http';
 import { mediaExtensionOf, type AvailableMedium } from '../../media/index.ts';
-import { MediaLibrary } from '../../media/services/index.ts';
-import { Proofs } from '#history/proofs/services';
+import { MediaLibrary } from '../../media/library.service.ts';
+import { Proofs } from '#history/proofs/proofs.service.ts';
 import { publishedStory, storiesView, type PublishedStory } from '../../stories/index.ts';
-import { StoryResolver, type Resolved } from '../../stories/services/index.ts';
+import { StoryResolver, type Resolved } from '../../stories/story-resolver.service.ts';
 import { storyBody } from '../../stories/pages/story.tsx';
 import type { Visit } from '#web/visit.ts';
 import {

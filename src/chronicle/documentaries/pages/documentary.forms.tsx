@@ -1,5 +1,5 @@
 // The forms for publishing, changing and withdrawing a documentary.
-import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../commands/index.ts';
+import { ChangeDocumentary, PublishDocumentary, WithdrawDocumentary } from '../documentary.commands.ts';
 import { documentariesView, documentaryById } from '../index.ts';
 import { defined } from '#kernel';
 import { publishedStories, publishedStory, storiesView } from '../../stories/index.ts';

@@ -4,7 +4,7 @@ import { Controller, Get, Req, Res, StreamableFile } from '@nestjs/common';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import { streamSignedZip } from '../bundle/index.ts';
 import { Answers, Describes, HourlyLimits, PathId, Public, Reading, Rejects } from '#http';
-import { Proofs } from '#history/proofs/services';
+import { Proofs } from '#history/proofs/proofs.service.ts';
 import { Visits } from '#web/visits.ts';
 import { Documentaries } from './documentaries.service.ts';
 import { Downloads } from './downloads.ts';

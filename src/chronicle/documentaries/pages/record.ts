@@ -3,7 +3,7 @@ import type { BundleRecord, StatedFigure } from '../bundle/index.ts';
 import { protocolStatusView, type Milestone } from '#governance';
 import type { Excerpt } from '#history/proofs';
 import { TOTALS, type PublishedStory, type QuoteKind } from '../../stories/index.ts';
-import type { Resolved } from '../../stories/services/index.ts';
+import type { Resolved } from '../../stories/story-resolver.service.ts';
 import { exactFigure, describeQuote, quoteTitle, totalName } from '../../stories/pages/wording.ts';
 import type { Visit } from '#web/visit.ts';
 import type { OfflineCopy } from './copy.page.tsx';

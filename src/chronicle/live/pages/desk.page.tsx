@@ -1,7 +1,7 @@
 // The page where a chronicler posts to a live page from a phone. It shows all lines without the delay, and marks those
 // that are not yet public.
 import { after } from '#kernel';
-import type { LiveLine } from '../services/index.ts';
+import type { LiveLine } from '../live.service.ts';
 import type { Page } from '#runtime';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';

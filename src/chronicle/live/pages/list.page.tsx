@@ -1,5 +1,5 @@
 // The list of live pages.
-import type { LiveHeading } from '../services/index.ts';
+import type { LiveHeading } from '../live.service.ts';
 import { mayWrite } from '../../media/index.ts';
 import type { Page } from '#runtime';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';

@@ -15,8 +15,8 @@ import {
   type Html,
 } from '#http';
 import { defined } from '#kernel';
-import { PostLiveLine, TakeDownLiveLine } from '../commands/index.ts';
-import { LiveReports } from '../services/index.ts';
+import { PostLiveLine, TakeDownLiveLine } from '../live.commands.ts';
+import { LiveReports } from '../live.service.ts';
 import { Forms } from '#web/forms.ts';
 import { MediumForms } from '../../media/pages/medium-forms.ts';
 import { Pages } from '#web/pages.ts';

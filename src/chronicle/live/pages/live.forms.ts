@@ -1,6 +1,6 @@
 // The forms for opening, changing and ending a live page.
 import { notFound } from '#http';
-import { ChangeLivePage, EndLivePage, OpenLivePage } from '../commands/index.ts';
+import { ChangeLivePage, EndLivePage, OpenLivePage } from '../live.commands.ts';
 import { LIVE_OCCASIONS, liveRejections, liveView } from '../index.ts';
 import { mayWrite, mediaRejections } from '../../media/index.ts';
 import { describeCause } from '#defence/calls-for-help/pages/occasions.ts';

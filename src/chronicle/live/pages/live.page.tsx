@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { isPositive } from '#kernel';
 import type { LiveFigures } from '../index.ts';
-import type { LiveLine, LiveReport } from '../services/index.ts';
+import type { LiveLine, LiveReport } from '../live.service.ts';
 import { mayWrite } from '../../media/index.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';

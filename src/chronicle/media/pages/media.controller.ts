@@ -1,9 +1,9 @@
 // The routes for a medium's page and its withdrawal page.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, Public, PublicUrl, Secrets, SeeOther, type Html } from '#http';
-import { WithdrawMedium } from '../commands/index.ts';
+import { WithdrawMedium } from '../medium.commands.ts';
 import { isWithdrawalCode, mayWrite, mediaRejections, mediaView, requireAvailable, withdrawalPath } from '../index.ts';
-import { MediaLibrary } from '../services/index.ts';
+import { MediaLibrary } from '../library.service.ts';
 import { Pages } from '#web/pages.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

@@ -2,7 +2,7 @@
 import { Injectable } from '@nestjs/common';
 import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
 import { derivedId, Rejection } from '#kernel';
-import { DescribeMedium } from '../commands/index.ts';
+import { DescribeMedium } from '../medium.commands.ts';
 import type { Visit } from '#web/visit.ts';
 
 const validation = createValidationPipe(DescribeMedium);

@@ -2,9 +2,9 @@
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Viewing, type Html } from '#http';
 import type { Viewer } from '#kernel';
-import { NeighbourAddress, RemoveNeighbour } from '../commands/index.ts';
+import { NeighbourAddress, RemoveNeighbour } from '../neighbour.commands.ts';
 import { allNeighbours, neighbourById, neighboursView, type NeighbourDetails } from '../index.ts';
-import { Neighbourhood } from '../services/index.ts';
+import { Neighbourhood } from '../neighbourhood.service.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';

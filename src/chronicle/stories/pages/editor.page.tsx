@@ -1,7 +1,7 @@
 // The forms for writing a story and for adding a quote to one.
 import type { VNode } from 'preact';
 import type { StoryDraft } from '../index.ts';
-import type { Resolved } from '../services/index.ts';
+import type { Resolved } from '../story-resolver.service.ts';
 import { EditGuard, SavedValue } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, NEW_OPTION, PostForm, SelectOrNew } from '#web/kit/form.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';

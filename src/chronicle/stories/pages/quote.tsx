@@ -1,6 +1,6 @@
 // Renders a quote as a card: what the record showed at the time, what has changed since, and where to check it.
 import { isOutsideParty, type Quoted, type QuotedRefusal, type QuotedVote } from '../index.ts';
-import type { ResolvedQuote } from '../services/index.ts';
+import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
 import type { Visit } from '#web/visit.ts';

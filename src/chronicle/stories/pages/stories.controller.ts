@@ -4,7 +4,7 @@ import { answer, Answers, Describes, notFound, Public, PublicUrl, Reading, type 
 import { maySee } from '#kernel';
 import { mediumPath } from '../../media/index.ts';
 import { publishedStories, publishedStory, storiesView, storyDrafts, type PublishedStory } from '../index.ts';
-import { StoryResolver } from '../services/index.ts';
+import { StoryResolver } from '../story-resolver.service.ts';
 import { runningLivePagesSection } from '../../live/pages/section.tsx';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';

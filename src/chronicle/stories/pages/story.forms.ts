@@ -1,7 +1,7 @@
 // The forms for publishing a draft, publishing it as a correction, or discarding it.
 import { notFound } from '#http';
 import { defined } from '#kernel';
-import { CorrectStory, DiscardStoryDraft, PublishStory } from '../commands/index.ts';
+import { CorrectStory, DiscardStoryDraft, PublishStory } from '../story.commands.ts';
 import { storiesView, storyDraft, type StoryDraft } from '../index.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import type { Visit } from '#web/visit.ts';

@@ -1,15 +1,15 @@
 // The page of a published story, and the preview that writers check before publishing.
 import type { VNode } from 'preact';
-import { mayWrite } from '../../media/index.ts';
-import type { StoryDraft } from '../index.ts';
-import type { Resolved } from '../services/index.ts';
+import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Section } from '#web/kit/section.tsx';
+import { mayWrite } from '../../media/index.ts';
+import type { StoryDraft } from '../index.ts';
+import type { Resolved } from '../story-resolver.service.ts';
 import { MediumFields, mediumLabels } from '../../media/pages/fields.tsx';
 import { WhoWrites } from '../../media/pages/who-writes.tsx';
-import { Section } from '#web/kit/section.tsx';
-import type { Visit } from '#web/visit.ts';
 import { draftItems } from './editor.page.tsx';
 import { markerOf } from './markdown.tsx';
 

@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { protocolStatusView } from '#governance';
 import type { Claim, PublishedStory, StoryDraft } from '../index.ts';
-import type { Resolved } from '../services/index.ts';
+import type { Resolved } from '../story-resolver.service.ts';
 import { excerpt } from '#web/kit/excerpt.ts';
 import { UserText } from '#web/kit/written.tsx';
 import { Medium } from '../../media/pages/medium.tsx';

@@ -2,7 +2,7 @@
 import type { ProposalState } from '#governance';
 import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
-import type { ResolvedQuote } from '../services/index.ts';
+import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import type { Visit } from '#web/visit.ts';
 

@@ -11,7 +11,7 @@ import {
   QuoteReference,
   RemoveStoryItem,
   SaveStoryDraft,
-} from '../commands/index.ts';
+} from '../story.commands.ts';
 import {
   whyCannotQuote,
   publishedStories,
@@ -20,7 +20,7 @@ import {
   storyDrafts,
   type Reference,
 } from '../index.ts';
-import { StoryResolver, type ResolvedQuote } from '../services/index.ts';
+import { StoryResolver, type ResolvedQuote } from '../story-resolver.service.ts';
 import { Forms } from '#web/forms.ts';
 import { refusalText } from '#web/frame/refused.tsx';
 import { NEW_OPTION } from '#web/kit/form.tsx';

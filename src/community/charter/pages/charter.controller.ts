@@ -1,7 +1,7 @@
 // Pages of the charter: read it, and propose a change to one of its rules.
 import { Body, Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { DraftProposal } from '#governance/commands';
+import { DraftProposal } from '#governance/proposals/proposal.commands.ts';
 import {
   Acting,
   createValidationPipe,

@@ -9,10 +9,11 @@ import {
   readStrikingOff,
   readMemberSuspension,
 } from '#community';
-import { ConfirmStriking, LayDownRole, MoveStriking, StopStriking } from '../../commands/index.ts';
+import { ConfirmStriking, MoveStriking, StopStriking } from '../standing.commands.ts';
+import { LayDownRole } from '../office.commands.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { Disclosures } from '../../services/index.ts';
+import { Disclosures } from '../../people/disclosures.service.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

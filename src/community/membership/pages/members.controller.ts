@@ -3,8 +3,10 @@ import { Controller, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { readOpenInvitation, INVITATION_KEY, joinPath, SELF, type InvitationEvent } from '#community';
-import { AdmitMember, InviteMember, RefuseApplication, RevokeInvitation } from '../../commands/index.ts';
-import { MemberController } from '../../routes/index.ts';
+import { AdmitMember } from '../membership.commands.ts';
+import { InviteMember, RevokeInvitation } from '../../people/invitation.commands.ts';
+import { RefuseApplication } from '../standing.commands.ts';
+import { MemberController } from '../membership.controller.ts';
 import {
   Acting,
   callerOf,

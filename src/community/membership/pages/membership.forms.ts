@@ -1,5 +1,6 @@
 // Forms for your own membership, and for correcting a name.
-import { ApplyAnew, CorrectName, LeaveCommunity } from '../../commands/index.ts';
+import { ApplyAnew, LeaveCommunity } from '../standing.commands.ts';
+import { CorrectName } from '../../people/naming.commands.ts';
 import { readPersonName } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';

@@ -1,10 +1,10 @@
 // Serves a member's suspension: one steward moves it, another confirms it, the member may appeal, and judges rule.
 import { Controller } from '@nestjs/common';
 import { readMember, availableMemberActions, availableSuspensionActions, readMemberSuspension } from '#community';
-import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../../commands/index.ts';
+import { ConfirmSuspension, JudgeSuspension, LiftSuspension, MoveSuspension } from '../standing.commands.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { Disclosures } from '../../services/index.ts';
+import { Disclosures } from '../../people/disclosures.service.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

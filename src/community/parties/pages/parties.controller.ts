@@ -1,13 +1,8 @@
 // Serves the pages for parties (outside organisations and the community's own facilities) and their representatives.
 import { Controller } from '@nestjs/common';
 import { registrablePartyKinds, readParty, type InvitationEvent, type PartyEvent, type PartyShown } from '#community';
-import {
-  InviteRepresentative,
-  RegisterParty,
-  RemoveRepresentative,
-  RetireParty,
-  StrikeOffAffiliate,
-} from '../../commands/index.ts';
+import { InviteRepresentative } from '../../people/invitation.commands.ts';
+import { RegisterParty, RemoveRepresentative, RetireParty, StrikeOffAffiliate } from '../party.commands.ts';
 import { materialCustodyView, listRequests, sumBalances } from '#custody';
 import { defenceLogView, listRefusedRequests } from '#defence/defence-log';
 import { protocolStatusView } from '#governance';

@@ -1,5 +1,5 @@
 // Forms about parties.
-import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../../commands/index.ts';
+import { DeclareAffiliate, RegisterParty, RenameParty, RetireParty } from '../party.commands.ts';
 import { readParty, type PartyEvent } from '#community';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';

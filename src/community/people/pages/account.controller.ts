@@ -3,7 +3,7 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import { readCommunity, communityView, type SignInEvent } from '#community';
-import { SignIn } from '../../commands/index.ts';
+import { SignIn } from '../sign-in.commands.ts';
 import {
   BrowserSessions,
   Commands,
@@ -17,7 +17,7 @@ import {
   type Html,
   type PendingSignIn,
 } from '#http';
-import { Standing } from '../../services/index.ts';
+import { Standing } from '../standing.service.ts';
 import { commandIdOfRequest, instantOf } from '#kernel';
 import { Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';

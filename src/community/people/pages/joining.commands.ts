@@ -1,6 +1,6 @@
 // The fields of the invitation form: the acceptance, plus an optional email address for signing in later.
 import { IsEmail, MaxLength } from 'class-validator';
-import { AcceptInvitation } from '../../commands/index.ts';
+import { AcceptInvitation } from '../invitation.commands.ts';
 import { Optional } from '#validation';
 
 export class Join extends AcceptInvitation {

@@ -11,13 +11,10 @@ import {
   type InvitationShown,
   type SignInEvent,
 } from '#community';
-import {
-  AcceptCharter,
-  buildAcceptanceCommand,
-  EnterContact,
-  SignIn,
-  type AcceptInvitation,
-} from '../../commands/index.ts';
+import { AcceptCharter } from '../../charter/founding.commands.ts';
+import { buildAcceptanceCommand, type AcceptInvitation } from '../invitation.commands.ts';
+import { EnterContact } from '../contact.commands.ts';
+import { SignIn } from '../sign-in.commands.ts';
 import { protocolStatusView } from '#governance';
 import {
   Acting,

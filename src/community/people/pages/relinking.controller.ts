@@ -3,7 +3,8 @@
 import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { listLostDeviceRelinkings, INVITATION_KEY, recoveryLinkPath, type SignInEvent } from '#community';
-import { ClaimPerson, ConfirmRelinking, MoveRelinking, SignIn, StopRelinking } from '../../commands/index.ts';
+import { ClaimPerson, ConfirmRelinking, MoveRelinking, StopRelinking } from '../relinking.commands.ts';
+import { SignIn } from '../sign-in.commands.ts';
 import { assertMembersOnly } from '#governance';
 import {
   Acting,
@@ -24,7 +25,8 @@ import {
   ServiceClock,
   type Html,
 } from '#http';
-import { Disclosures, Standing } from '../../services/index.ts';
+import { Disclosures } from '../disclosures.service.ts';
+import { Standing } from '../standing.service.ts';
 import { derivedId, instantOf, personIdOf } from '#kernel';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -3,7 +3,7 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
 import { communityView, readSignInPath, SELF, type SignInEvent, type SignInLink } from '#community';
-import { SignInByLink, SignOut } from '../../commands/index.ts';
+import { SignInByLink, SignOut } from '../sign-in.commands.ts';
 import {
   Acting,
   BrowserSessions,

@@ -1,6 +1,6 @@
 // Tasks that come from the founding, from membership and from parties.
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
 
 /** New names of parties that wait for a second steward. */

@@ -1,12 +1,12 @@
 // Shows what a register would change: who is new, renamed or missing, and the new quorum.
 import type { ImportEffect, ImportShown } from '#community';
-import type { ImportResult, AffectedPerson } from '../../routes/index.ts';
+import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import type { Visit } from '#web/visit.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
-import type { Visit } from '#web/visit.ts';
+import type { AffectedPerson, ImportResult } from '../register.schemas.ts';
 import { CarriedRegisterFields, ColumnSummary, ColumnSummaryForm, type UploadState } from './start.page.tsx';
 
 interface NamedChanges {

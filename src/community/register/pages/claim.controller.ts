@@ -4,7 +4,8 @@ import { Controller, Inject, Optional, Req } from '@nestjs/common';
 import { IsString, Length } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
 import { codeHash, communityRejections, communityView, normaliseLetterCode, type SignInEvent } from '#community';
-import { ClaimPerson, SignIn } from '../../commands/index.ts';
+import { ClaimPerson } from '../../people/relinking.commands.ts';
+import { SignIn } from '../../people/sign-in.commands.ts';
 import {
   Acting,
   BrowserSessions,
@@ -18,7 +19,7 @@ import {
   Views,
   type Html,
 } from '#http';
-import { Standing } from '../../services/index.ts';
+import { Standing } from '../../people/standing.service.ts';
 import { derivedId, personIdOf } from '#kernel';
 import { Pages } from '#web/pages.ts';
 import { describeDevice } from '../../people/pages/device.ts';

@@ -1,9 +1,9 @@
 // The page on which stewards review a pending import, and confirm or reject it.
 import { Controller } from '@nestjs/common';
-import { ModuleRef } from '@nestjs/core';
 import { communityRejections, communityView, findPendingImport, countMissingConfirmations } from '#community';
-import { ConfirmImport, RejectImport } from '../../commands/index.ts';
-import { RegisterImports, registerLayoutsView } from '../../routes/index.ts';
+import { ConfirmImport, RejectImport } from '../register.commands.ts';
+import { RegisterImports } from '../register-imports.service.ts';
+import { registerLayoutsView } from '../layouts.view.ts';
 import { unlessLagging } from '../../sheets/index.ts';
 import { Acting, Command, Commands, ForLinkedPersons, LogReader, Obligations, SeeOther, Views, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
@@ -18,7 +18,7 @@ export class ImportPages {
   constructor(
     private readonly commands: Commands,
     private readonly forms: Forms,
-    private readonly modules: ModuleRef,
+    private readonly imports: RegisterImports,
     private readonly obligations: Obligations,
     private readonly log: LogReader,
     private readonly pages: Pages,
@@ -34,9 +34,7 @@ export class ImportPages {
       this.pages.show(visit, { title: words.register.title, section: 'people', main });
     if (shown === undefined || shown.import !== params['import']) return show(ImportOver({ visit }));
     const part = /^\d{1,3}$/.test(query['part'] ?? '') ? Number(query['part']) : 0;
-    const names = await this.modules
-      .get(RegisterImports, { strict: false })
-      .listAffectedPeople(shown.import, part, viewer, position);
+    const names = await this.imports.listAffectedPeople(shown.import, part, viewer, position);
     const skipped = (await visit.read(registerLayoutsView)).skipped.get(shown.import)?.lines ?? 0;
     return show(
       ImportPage({ visit, seen: { shown, skipped, ...names, wanting: countMissingConfirmations(people, shown) } }),

@@ -1,7 +1,7 @@
 // Pages that create letters with access codes for imported members who cannot vote online yet.
 import { Controller } from '@nestjs/common';
 import { communityRejections, INVITATION_KEY, type Somebody } from '#community';
-import { MoveRelinking } from '../../commands/index.ts';
+import { MoveRelinking } from '../../people/relinking.commands.ts';
 import {
   Acting,
   Command,

@@ -1,6 +1,6 @@
 // The fields that the register forms send along with the file.
 import { IsBoolean, IsIn, IsObject, IsString } from 'class-validator';
-import { TableAnswers } from '../../commands/index.ts';
+import { TableAnswers } from '../../sheets/table.commands.ts';
 import { Optional } from '#validation';
 
 export class SentRegister extends TableAnswers {

@@ -1,8 +1,8 @@
 // Pages for uploading a register: choose a file, preview it, and propose it to the other stewards.
 import { Controller } from '@nestjs/common';
-import { ModuleRef } from '@nestjs/core';
 import { findPendingImport, type RowFault } from '#community';
-import { assertSteward, REGISTER_UPLOAD, RegisterImports, type RegisterUpload } from '../../routes/index.ts';
+import { assertSteward, RegisterImports, type RegisterUpload } from '../register-imports.service.ts';
+import { REGISTER_UPLOAD } from '../register-file.ts';
 import { unlessLagging, type ColumnReport } from '../../sheets/index.ts';
 import { Acting, Command, FileContent, ForLinkedPersons, SeeOther, SentFile, type Html } from '#http';
 import { Rejection } from '#kernel';
@@ -32,7 +32,7 @@ interface Invalid {
 @Controller('register')
 export class RegisterPages {
   constructor(
-    private readonly modules: ModuleRef,
+    private readonly imports: RegisterImports,
     private readonly pages: Pages,
     private readonly visits: Visits,
   ) {}
@@ -96,10 +96,6 @@ export class RegisterPages {
     if (question) return this.show(visit, ColumnsPage({ ...columnStepProps(looked), report: question }));
     const isUnclear = total === faults.length && faults.every(({ fault }) => fault === 'namesake');
     return this.show(visit, isUnclear ? NamesakesPage(looked, faults) : FaultsPage(looked, faults, total), status);
-  }
-
-  private get imports(): RegisterImports {
-    return this.modules.get(RegisterImports, { strict: false });
   }
 
   private show(visit: Visit, main: Parameters<Pages['show']>[1]['main'], status?: number): Html {

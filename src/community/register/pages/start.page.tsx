@@ -1,6 +1,6 @@
 // The pages for choosing a register file and correcting its problems.
 import type { RowFault } from '#community';
-import { REGISTER_UPLOAD } from '../../routes/index.ts';
+import { REGISTER_UPLOAD } from '../register-file.ts';
 import type { ColumnReport } from '../../sheets/index.ts';
 import { defined } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';

@@ -3,19 +3,16 @@ import { Controller } from '@nestjs/common';
 import { IntersectionType, OmitType } from '@nestjs/mapped-types';
 import {
   AcceptContainer,
-  containerById,
-  listVisibleContainers,
-  containersView,
   DeclineContainer,
-  lotsInside,
   MoveContainer,
   OfferContainer,
   PackLots,
   RegisterContainer,
   UnpackLots,
   WithdrawContainer,
-  type ContainerRow,
-} from '../index.ts';
+} from '../container.commands.ts';
+import { containerById, listVisibleContainers, lotsInside, type ContainerRow } from '../containers.queries.ts';
+import { containersView } from '../index.ts';
 import {
   viewerActsFor,
   partiesBarredFrom,

@@ -1,5 +1,5 @@
 // The list of containers, and the link from a packed lot to its container.
-import type { ContainerRow } from '../index.ts';
+import type { ContainerRow } from '../containers.queries.ts';
 import { viewerActsFor } from '#custody';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';

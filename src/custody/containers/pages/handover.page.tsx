@@ -1,5 +1,5 @@
 // Offering a container, and answering the offer.
-import type { ContainerRow } from '../index.ts';
+import type { ContainerRow } from '../containers.queries.ts';
 import { viewerActsFor, type CustodyTables, type LotRow, type TransferRow } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, PostForm, Select } from '#web/kit/form.tsx';

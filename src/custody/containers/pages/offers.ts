@@ -1,5 +1,6 @@
 // Groups the offers for a container's lots into one task, since a container is accepted or declined as a whole.
-import { containerById, containersView } from '../index.ts';
+import { containerById } from '../containers.queries.ts';
+import { containersView } from '../index.ts';
 import { materialCustodyView, offersTo, type CustodyTables, type TransferRow } from '#custody';
 import type { Task } from '#personal/my-page';
 import type { Visit } from '#web/visit.ts';

@@ -1,5 +1,5 @@
 // The page for choosing lots to pack into a new or existing container. It lists nearby lots; a search finds others.
-import type { ContainerRow } from '../index.ts';
+import type { ContainerRow } from '../containers.queries.ts';
 import { viewerActsFor, lotById, searchLots, type CustodyTables, type LotRow } from '#custody';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';

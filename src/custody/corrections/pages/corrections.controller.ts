@@ -1,16 +1,14 @@
 // Choosing an entry, correcting it, and answering a correction.
 import { Controller } from '@nestjs/common';
 import type { VNode } from 'preact';
+import { AcknowledgeCorrection, ConfirmCorrection, DropCorrection } from '../correction.commands.ts';
 import {
-  AcknowledgeCorrection,
-  ConfirmCorrection,
   correctionById,
   correctionsView,
   findCorrections,
-  DropCorrection,
-  listLotEntries,
   findLotEntry,
   isUnread,
+  listLotEntries,
   type CorrectionTables,
 } from '../index.ts';
 import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';

@@ -1,6 +1,6 @@
 // The fields of the forms that correct an entry or strike it out.
 import { IsIn, IsUUID, Matches } from 'class-validator';
-import { CorrectEntry } from '../index.ts';
+import { CorrectEntry } from '../correction.commands.ts';
 import { defined, UNITS, type Quantity, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
 

@@ -1,5 +1,5 @@
 // Explains why a correction was rejected, and links to each later action that blocks it.
-import type { BlockingAct } from '../index.ts';
+import type { BlockingAct } from '../correction-effects.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';

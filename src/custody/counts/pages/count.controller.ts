@@ -2,17 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import {
-  ConfirmCountedLot,
-  countById,
-  listVisibleCounts,
-  DismissCountedLot,
-  lotsAt,
-  stockCountsView,
-  withOtherSheets,
-  type Comparison,
-  type Count,
-} from '../index.ts';
+import { ConfirmCountedLot, DismissCountedLot } from '../count.commands.ts';
+import { countById, listVisibleCounts, lotsAt, withOtherSheets, type Count } from '../index.ts';
+import { stockCountsView } from '../counts.view.ts';
+import type { Comparison } from '../count.events.ts';
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
   viewerActsFor,

@@ -1,6 +1,6 @@
 // The fields of a submitted count sheet, and the command that they become.
 import { IsBoolean, IsInt, IsObject, IsUUID, Min } from 'class-validator';
-import { CountPlace } from '../index.ts';
+import { CountPlace } from '../count.commands.ts';
 import { findLotUnchecked, custodyRejections, type CustodyTables } from '#custody';
 import { edgeRejections } from '#http';
 import { IsInstant, Optional } from '#validation';

@@ -1,5 +1,6 @@
 // Compares a count with the recorded stock: unconfirmed differences first, then other differences, then matching lots.
-import type { Count, CountLine, Outcome } from '../index.ts';
+import type { Count, CountLine } from '../index.ts';
+import type { Outcome } from '../count.events.ts';
 import type { CustodyTables } from '#custody';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';

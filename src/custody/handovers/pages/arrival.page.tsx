@@ -1,5 +1,5 @@
 // The page for accepting a load: the weighed amount, any refused part with its reason, and where to store it.
-import { tolerancePercent, checkArrivalAmounts } from '../index.ts';
+import { checkArrivalAmounts, tolerancePercent } from '../arrival.ts';
 import type { CustodyTables, TransferRow } from '#custody';
 import { dimensionOf, quantityOf, Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';

@@ -1,6 +1,7 @@
 // Pages and forms for offering a load, accepting it, explaining a difference and requesting material.
 import { Controller } from '@nestjs/common';
-import { AddArrivalPhotos, ExplainDifference } from '../index.ts';
+import { AddArrivalPhotos } from '../photos.commands.ts';
+import { ExplainDifference } from '../difference.commands.ts';
 import {
   lotById,
   materialCustodyView,

@@ -1,8 +1,9 @@
 // The fields of the handover forms, and the commands that they become.
 import { IntersectionType, OmitType, PickType } from '@nestjs/mapped-types';
 import { IsIn, Matches } from 'class-validator';
-import { AcceptOffer, OfferCustody, RequestMaterial } from '../../commands/index.ts';
-import { MATERIAL_CODE } from '../index.ts';
+import { AcceptOffer, OfferCustody } from '../../lots/lot.commands.ts';
+import { RequestMaterial } from '../../lots/request.commands.ts';
+import { MATERIAL_CODE } from '../../lots/material.commands.ts';
 import type { TransferRow } from '#custody';
 import { AMOUNT, compare, defined, isPositive, quantityOf, UNITS, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';

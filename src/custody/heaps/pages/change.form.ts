@@ -3,13 +3,13 @@ import { ArrayMaxSize, IsIn, IsUUID, ValidateBy, ValidateIf } from 'class-valida
 import {
   MergeLots,
   MoveLot,
-  OPERATIONS,
   RecordFind,
   RecoverTaken,
   SplitLot,
   WRITE_OFF_CAUSES,
   WriteOff,
-} from '../index.ts';
+} from '../heaps.commands.ts';
+import { OPERATIONS } from '../operations.ts';
 import { defined, type Unit } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

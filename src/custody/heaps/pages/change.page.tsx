@@ -1,6 +1,7 @@
 // One form for each way of changing a lot.
 import type { ComponentChildren } from 'preact';
-import { findMergeableLots, OPERATIONS, type TheftRow } from '../index.ts';
+import { findMergeableLots, type TheftRow } from '../index.ts';
+import { OPERATIONS } from '../operations.ts';
 import type { CustodyTables, LotRow } from '#custody';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';

@@ -1,6 +1,6 @@
 // Routes for listing, adding and viewing places.
 import { Controller } from '@nestjs/common';
-import { RegisterPlace } from '../../commands/index.ts';
+import { RegisterPlace } from '../../movements/place.commands.ts';
 import { lotsAt } from '../../counts/index.ts';
 import { maySeePlace } from '../index.ts';
 import { filterAndSumLots, materialCustodyView } from '#custody';

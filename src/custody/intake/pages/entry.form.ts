@@ -1,7 +1,7 @@
 // An entry as a keeper's phone sends it.
 import { PickType } from '@nestjs/mapped-types';
 import { IsBoolean, IsObject, IsUUID } from 'class-validator';
-import { OpenMatter } from '../index.ts';
+import { OpenMatter } from '../intake.commands.ts';
 import { IsText, Optional } from '#validation';
 import type { Draft } from './screens/index.ts';
 

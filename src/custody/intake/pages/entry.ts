@@ -1,9 +1,10 @@
 // Turns a yard entry into ordinary commands. Their ids derive from the entry's key, so resending it is harmless.
 import type { Clause, Denial } from '#community';
-import { AcceptOffer, OfferCustody } from '../../commands/index.ts';
+import { AcceptOffer, OfferCustody } from '../../lots/lot.commands.ts';
 import { materialCustodyView } from '#custody';
-import { OpenMatter, TakeInLoad, yardView } from '../index.ts';
-import { RecordHandover } from '../../sales/index.ts';
+import { OpenMatter, TakeInLoad } from '../intake.commands.ts';
+import { yardView } from '../yard.view.ts';
+import { RecordHandover } from '../../sales/sale.commands.ts';
 import { protocolStatusView } from '#governance';
 import { createValidationPipe, type Acting, type Commands, type Views } from '#http';
 import { commandIdOfRequest, defined, derivedId, Rejection } from '#kernel';

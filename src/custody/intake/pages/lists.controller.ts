@@ -1,7 +1,8 @@
 // The yard's two lists: tares and open matters.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
-import { RecordTare, RemoveTare, ResolveMatter, yardView } from '../index.ts';
+import { RecordTare, RemoveTare, ResolveMatter } from '../intake.commands.ts';
+import { yardView } from '../yard.view.ts';
 import { Acting, Command, ForRoles, notFound, type Html, type SeeOther } from '#http';
 import { IsText } from '#validation';
 import { Forms } from '#web/forms.ts';

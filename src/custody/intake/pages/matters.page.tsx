@@ -1,6 +1,7 @@
 // Open matters: material that moved although its entry was refused.
 import { findLotUnchecked, type CustodyTables } from '#custody';
-import type { EntryKind, MatterRow, YardTables } from '../index.ts';
+import type { EntryKind } from '../intake.events.ts';
+import type { MatterRow, YardTables } from '../yard.view.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';

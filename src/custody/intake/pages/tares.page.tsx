@@ -1,11 +1,11 @@
 // The page of tares: the empty weights of containers and vehicles.
-import type { YardTables } from '../index.ts';
-import { ActionButton } from '#web/kit/action-button.tsx';
 import { AmountField, formatExactQuantity } from '#web/kit/amount.tsx';
 import { EditGuard } from '#web/kit/editing.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { quantityOf } from '#kernel';
+import { ActionButton } from '#web/kit/action-button.tsx';
+import type { YardTables } from '../yard.view.ts';
 import { MOST_LISTED, mayManageYard } from './yard.queries.ts';
 
 /** Saving an existing name replaces its weight, so the form checks the whole list for concurrent changes. */

@@ -1,7 +1,7 @@
 // Routes for the yard, where keepers take in and hand over loads.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { intakeRejections } from '../index.ts';
+import { intakeRejections } from '../rejections.ts';
 import {
   Acting,
   Command,

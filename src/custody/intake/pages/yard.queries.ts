@@ -10,7 +10,8 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
-import { loadLimit, usualLoad, yardView, type YardTables } from '../index.ts';
+import { loadLimit, usualLoad } from '../improbable.ts';
+import { yardView, type YardTables } from '../yard.view.ts';
 import { protocolStatusView } from '#governance';
 import { massOf, quantityOf, UNITS } from '#kernel';
 import { unitName } from '#web/kit/amount.tsx';

@@ -1,13 +1,6 @@
 // The page that checks the books: both sides of each account, for all owners together or one by one.
-import {
-  ACCOUNTED,
-  INCOMING,
-  maySeeBooksOf,
-  sumOf,
-  type AccountFilter,
-  type CheckedAccount,
-  type Term,
-} from '../index.ts';
+import { ACCOUNTED, INCOMING, sumOf, type Term } from '../index.ts';
+import { maySeeBooksOf, type AccountFilter, type CheckedAccount } from '../ledger.queries.ts';
 import { add } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';

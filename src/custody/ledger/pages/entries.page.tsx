@@ -1,14 +1,8 @@
 // Lists ledger entries like a bank statement: what happened, the amount, and the lot's balance afterwards.
 import { isMixed, theftOf, type HeapTables } from '../../heaps/index.ts';
 import { findLotUnchecked, chainOfCustody, lotById, type LinkRow } from '#custody';
-import {
-  amountIn,
-  timingOfEntry,
-  type LedgerTables,
-  type EntryFilter,
-  type EntryKind,
-  type EntryRow,
-} from '../index.ts';
+import { amountIn, type EntryKind, type LedgerEntryRow, type LedgerTables } from '../index.ts';
+import { timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
 import type { Page } from '#runtime';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { sortByName } from '#web/kit/order.ts';
@@ -23,7 +17,7 @@ import { buildHref, lotName, lotNumber, materialName, LedgerPager, type LedgerPr
 
 interface EntryProps {
   readonly visit: Visit;
-  readonly row: EntryRow;
+  readonly row: LedgerEntryRow;
 }
 
 interface WithHeaps {
@@ -129,7 +123,7 @@ export function formatSignedAmount({ visit, row: { amount, unit } }: EntryProps)
 
 interface Listing extends LedgerProps, WithHeaps {
   readonly ledger: LedgerTables;
-  readonly page: Page<EntryRow>;
+  readonly page: Page<LedgerEntryRow>;
 }
 
 /** For a single lot, entries say who signed for it. For several lots, each entry names its lot. */

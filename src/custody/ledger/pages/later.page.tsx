@@ -1,14 +1,8 @@
 // When viewing the past, lists the late entries and corrections that have since changed the record of that time.
 import type { VNode } from 'preact';
 import { communityView, readAnyName } from '#community';
-import {
-  findRetroactiveEntries,
-  ledgerView,
-  timingOfEntry,
-  type EntryFilter,
-  type EntryKind,
-  type EntryRow,
-} from '../index.ts';
+import { findRetroactiveEntries, timingOfEntry, type EntryFilter } from '../ledger.queries.ts';
+import { ledgerView, type EntryKind, type LedgerEntryRow } from '../index.ts';
 import { runInSteps, type Views } from '#http';
 import { defined } from '#kernel';
 import { Section } from '#web/kit/section.tsx';
@@ -29,7 +23,7 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
   // The receiver may not have been registered yet at the time.
   const { tables: people } = await views.read(communityView);
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
-  const describe = (row: EntryRow): string => {
+  const describe = (row: LedgerEntryRow): string => {
     const [what, side] = [row.kind as EntryKind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
     const kind = what === 'split' || what === 'merged' ? steps[side][what](lotNumber(row.otherLot ?? '')) : kinds[what];
     const corrected = row.reweighed === null ? movements.corrected(kind) : movements.reweighed;

@@ -1,5 +1,5 @@
 // Reduces a trace of any size to a readable outline: the largest parts individually, and the rest as totals.
-import type { TraceEnd, TraceStep } from '../index.ts';
+import type { TraceEnd, TraceStep } from '../trace.ts';
 import { add, type Quantity } from '#kernel';
 
 export type Direction = 'up' | 'down';

@@ -1,6 +1,7 @@
 // Shows where a lot came from and where it went: totals first, then the steps. `?steps=up` and `?ends=up` show the full
 // lists.
-import { maySeeBooksOf, type Trace, type TraceEnd, type TraceStep } from '../index.ts';
+import { maySeeBooksOf } from '../ledger.queries.ts';
+import type { Trace, TraceEnd, TraceStep } from '../trace.ts';
 import type { Quantity } from '#kernel';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Phrase } from '#web/kit/phrase.tsx';

@@ -5,36 +5,34 @@ import { casesOnLots } from '#history/cases/pages/on-subject.tsx';
 import { holdOnLot } from '#defence/response/pages/on-lot.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Link, LotParts } from './custody-pages.ts';
-import { salesPages } from '../../sales/pages/pages.tsx';
-import { intakePages } from '../../intake/pages/pages.ts';
-import { correctionsPages } from '../../corrections/pages/pages.ts';
-import { handoversPages } from '../../handovers/pages/pages.ts';
-import { ticketsPages } from '../../tickets/pages/pages.ts';
-import { heapsPages } from '../../heaps/pages/pages.ts';
-import { countsPages } from '../../counts/pages/pages.ts';
-import { containersPages } from '../../containers/pages/pages.ts';
-import { runsPages } from '../../runs/pages/pages.ts';
-import { ledgerPages } from '../../ledger/pages/pages.ts';
-import { namesPages } from '../../names/pages/pages.ts';
-import { reportsPages } from '../../limits/pages/pages.tsx';
+import { salesParts } from '../../sales/pages/stock-parts.tsx';
+import { intakeParts } from '../../intake/pages/stock-parts.ts';
+import { correctionsParts } from '../../corrections/pages/stock-parts.ts';
+import { handoversParts } from '../../handovers/pages/stock-parts.ts';
+import { ticketsParts } from '../../tickets/pages/stock-parts.ts';
+import { heapsParts } from '../../heaps/pages/stock-parts.ts';
+import { countsParts } from '../../counts/pages/stock-parts.ts';
+import { containersParts } from '../../containers/pages/stock-parts.ts';
+import { runsParts } from '../../runs/pages/stock-parts.ts';
+import { ledgerParts } from '../../ledger/pages/stock-parts.ts';
+import { namesParts } from '../../names/pages/stock-parts.ts';
+import { reportsParts } from '../../limits/pages/stock-parts.tsx';
 
 const ALL = [
-  salesPages,
-  intakePages,
-  correctionsPages,
-  handoversPages,
-  ticketsPages,
-  heapsPages,
-  countsPages,
-  containersPages,
-  runsPages,
-  ledgerPages,
-  namesPages,
-  reportsPages,
+  salesParts,
+  intakeParts,
+  correctionsParts,
+  handoversParts,
+  ticketsParts,
+  heapsParts,
+  countsParts,
+  containersParts,
+  runsParts,
+  ledgerParts,
+  namesParts,
+  reportsParts,
   casesOnLots,
 ];
-
-export const custodyRoutes = ALL.flatMap(({ routes }) => routes);
 
 export const custodyLinks = (visit: Visit): Link[] => ALL.flatMap(({ links }) => links?.(visit) ?? []);
 
@@ -45,13 +43,13 @@ export async function custodyTasks(visit: Visit): Promise<Task[]> {
 
 /** Sub-features whose actions are hidden while a lot is on hold, because they would be rejected. */
 const STOPPED_BY_HOLD = [
-  salesPages,
-  intakePages,
-  correctionsPages,
-  handoversPages,
-  heapsPages,
-  containersPages,
-  runsPages,
+  salesParts,
+  intakeParts,
+  correctionsParts,
+  handoversParts,
+  heapsParts,
+  containersParts,
+  runsParts,
 ];
 
 export async function loadLotPageParts(visit: Visit, lot: LotRow, tables: CustodyTables): Promise<LotParts[]> {

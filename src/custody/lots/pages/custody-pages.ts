@@ -2,7 +2,6 @@
 import type { VNode } from 'preact';
 import type { CustodyTables, LotRow } from '#custody';
 import type { Task } from '#personal/my-page';
-import type { FeaturePages } from '#web/feature-pages.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface Link {
@@ -26,7 +25,7 @@ export interface LotParts {
   readonly isOnHold?: boolean;
 }
 
-export interface CustodyPages extends Pick<FeaturePages, 'routes'> {
+export interface StockParts {
   /** Links to the sub-feature's pages, shown on the stock page. */
   readonly links?: (visit: Visit) => readonly Link[];
   /** The reader's tasks, as for any feature. The stock page shows them too. */

@@ -1,9 +1,9 @@
 // Adding a material, a place, a facility or a buyer from within another form.
 import { applyDecorators, Injectable } from '@nestjs/common';
 import { IsUUID, ValidateIf } from 'class-validator';
-import { RegisterParty } from '#community/commands';
+import { RegisterParty } from '#community/parties/party.commands.ts';
 import { pickNoticeLanguage } from '#community';
-import { RegisterPlace } from '../../commands/index.ts';
+import { RegisterPlace } from '../../movements/place.commands.ts';
 import { materialCustodyView } from '#custody';
 import { createValidationPipe, Commands, edgeRejections, type Acting } from '#http';
 import { defined, derivedId } from '#kernel';

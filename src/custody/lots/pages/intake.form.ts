@@ -1,5 +1,5 @@
 // The fields of the form for a new material, and the command that they become.
-import { IsWasteCode, RegisterMaterial } from '../../commands/index.ts';
+import { IsWasteCode, RegisterMaterial } from '../material.commands.ts';
 import { IsText, Optional } from '#validation';
 import { materialCodeOf, type Named } from '../../intake/pages/screens/index.ts';
 

@@ -1,15 +1,9 @@
 // Routes for a lot's page, whose permanent URL is on the lot's label, and for the actions on that page.
 import { Controller } from '@nestjs/common';
 import { admissionsOf, coversMaterial, type Clause } from '#community';
-import {
-  AcceptOffer,
-  ConfirmTransfer,
-  DeclineOffer,
-  GiveUpOwnership,
-  OfferCustody,
-  RequestMaterial,
-  WithdrawOffer,
-} from '../../commands/index.ts';
+import { AcceptOffer, ConfirmTransfer, DeclineOffer, OfferCustody, WithdrawOffer } from '../lot.commands.ts';
+import { GiveUpOwnership } from '../../trust/trust.commands.ts';
+import { RequestMaterial } from '../request.commands.ts';
 import {
   chainOfCustody,
   lotById,
@@ -18,7 +12,7 @@ import {
   type CustodyTables,
   type LotRow,
 } from '#custody';
-import { RecordAcceptance } from '../../sales/index.ts';
+import { RecordAcceptance } from '../../sales/sale.commands.ts';
 import {
   votesAwaitingBallot,
   barriersCovering,

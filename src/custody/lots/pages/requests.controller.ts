@@ -1,6 +1,6 @@
 // Routes for material requests: their outcomes, and the ones that await the reader's answer.
 import { Controller } from '@nestjs/common';
-import { DeclineRequest, WithdrawRequest } from '../../commands/index.ts';
+import { DeclineRequest, WithdrawRequest } from '../request.commands.ts';
 import {
   lotById,
   materialCustodyView,

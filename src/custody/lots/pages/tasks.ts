@@ -1,7 +1,7 @@
 // Tasks that come from offers, requests and the yard.
 import { materialCustodyView, offersTo, type CustodyTables } from '#custody';
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/tasks.ts';
 import { Visit } from '#web/visit.ts';
 import { custodyTasks } from './capabilities.ts';
 import { offersOfUnpackedLots } from '../../containers/pages/offers.ts';

@@ -1,7 +1,7 @@
 // The forms that correct a material's name, a place's name, and a load's source.
 import { maySeePlace } from '../../heaps/index.ts';
 import { lotById, materialCustodyView } from '#custody';
-import { CorrectSource, RenameMaterial, RenamePlace } from '../index.ts';
+import { CorrectSource, RenameMaterial, RenamePlace } from '../name.commands.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { lotName } from '../../lots/pages/naming.ts';

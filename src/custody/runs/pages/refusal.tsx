@@ -1,7 +1,7 @@
 // Explains why a run or yield form was rejected: invalid fields, the rules that refused it, or the lots that block it.
 import type { VNode } from 'preact';
 import { lotNumberOf } from '#custody';
-import type { Obstacle } from '../index.ts';
+import type { Obstacle } from '../recording/correcting.ts';
 import { mandatesView, protocolStatusView } from '#governance';
 import { ErrorSummary } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';

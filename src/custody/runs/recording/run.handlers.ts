@@ -1,14 +1,16 @@
 // Command handlers for runs.
+import { CommandHandler } from '@nestjs/cqrs';
 import { loadEligibleConfirmers } from '#community';
+import { DeciderHandler } from '#http';
 import type { Act } from '#kernel';
-import { handles, type Load } from '#runtime';
+import type { Load, StreamsOf } from '#runtime';
 import { correctionFold, correctionStream } from '../../corrections/correction.events.ts';
-import { loadTrailContext } from '../../corrections/corrections.handlers.ts';
+import { loadTrailContext } from '../../corrections/corrections.context.ts';
 import { loadHolder } from '../../lots/holder.ts';
 import { loadIntake } from '../../lots/intake.ts';
 import { loadMovementContext } from '../../movements/in-hand.ts';
 import { facilityFold, facilityStream } from '../facilities/facility.ts';
-import { runCorrectionDecider, hasChangedHands, lineCorrectionId } from './correcting.ts';
+import { hasChangedHands, lineCorrectionId, runCorrectionDecider } from './correcting.ts';
 import { productId, runRecordingDecider, type RunContext } from './recording.ts';
 import {
   ConfirmRunCorrection,
@@ -39,31 +41,54 @@ function loadRunContext({ facility, lots, growing }: RunScope, load: Load, act: 
   };
 }
 
-export const runBindings = [
-  handles(runRecordingDecider, [RecordRun], {
-    stream: (_, act) => runStream(act.newId()),
-    context({ facility, inputs, outputs }, load, act) {
-      const lots = [...inputs.map(({ lot }) => lot), ...outputs.map((_, n) => productId(act, n))];
-      return loadRunContext({ facility, lots, growing: outputs }, load, act);
-    },
-  }),
-  handles(runCorrectionDecider, [ReviewRun, CorrectRun, StrikeOutRun, ConfirmRunCorrection, DropRunCorrection], {
-    stream: ({ run }) => runStream(run),
-    context(command, load, act, run) {
-      const { facility = 'none', inputs = [], outputs = [], entries = {} } = run ?? {};
-      const proposedBy = run && !('reason' in command) ? (run.waiting ?? run).by : act.actor;
-      const lines = [...inputs, ...outputs].map(({ lot }) =>
-        loadTrailContext({ lot, entry: entries[lot], proposedBy }, load, act),
-      );
-      // The append also writes to these corrections' streams, so load them to guard against concurrent changes.
-      for (const { trail } of lines.filter(hasChangedHands))
-        load(correctionFold, correctionStream(lineCorrectionId(act, trail.entry.lot)));
-      const lots = [...new Set(lines.flatMap(({ trail }) => [trail.entry.lot, trail.end]))];
-      return {
-        ...loadRunContext({ facility, lots, growing: [] }, load, act),
-        seconds: loadEligibleConfirmers(proposedBy, load),
-        lines,
-      };
-    },
-  }),
-];
+@CommandHandler(RecordRun)
+export class RecordRunHandler extends DeciderHandler(runRecordingDecider, RecordRun, {
+  stream: (_, act) => runStream(act.newId()),
+  context({ facility, inputs, outputs }, load, act) {
+    const lots = [...inputs.map(({ lot }) => lot), ...outputs.map((_, n) => productId(act, n))];
+    return loadRunContext({ facility, lots, growing: outputs }, load, act);
+  },
+}) {}
+
+const runCorrectionStreams: StreamsOf<typeof runCorrectionDecider> = {
+  stream: ({ run }) => runStream(run),
+  context(command, load, act, run) {
+    const { facility = 'none', inputs = [], outputs = [], entries = {} } = run ?? {};
+    const proposedBy = run && !('reason' in command) ? (run.waiting ?? run).by : act.actor;
+    const lines = [...inputs, ...outputs].map(({ lot }) =>
+      loadTrailContext({ lot, entry: entries[lot], proposedBy }, load, act),
+    );
+    // The append also writes to these corrections' streams, so load them to guard against concurrent changes.
+    for (const { trail } of lines.filter(hasChangedHands))
+      load(correctionFold, correctionStream(lineCorrectionId(act, trail.entry.lot)));
+    const lots = [...new Set(lines.flatMap(({ trail }) => [trail.entry.lot, trail.end]))];
+    return {
+      ...loadRunContext({ facility, lots, growing: [] }, load, act),
+      seconds: loadEligibleConfirmers(proposedBy, load),
+      lines,
+    };
+  },
+};
+
+@CommandHandler(ReviewRun)
+export class ReviewRunHandler extends DeciderHandler(runCorrectionDecider, ReviewRun, runCorrectionStreams) {}
+
+@CommandHandler(CorrectRun)
+export class CorrectRunHandler extends DeciderHandler(runCorrectionDecider, CorrectRun, runCorrectionStreams) {}
+
+@CommandHandler(StrikeOutRun)
+export class StrikeOutRunHandler extends DeciderHandler(runCorrectionDecider, StrikeOutRun, runCorrectionStreams) {}
+
+@CommandHandler(ConfirmRunCorrection)
+export class ConfirmRunCorrectionHandler extends DeciderHandler(
+  runCorrectionDecider,
+  ConfirmRunCorrection,
+  runCorrectionStreams,
+) {}
+
+@CommandHandler(DropRunCorrection)
+export class DropRunCorrectionHandler extends DeciderHandler(
+  runCorrectionDecider,
+  DropRunCorrection,
+  runCorrectionStreams,
+) {}

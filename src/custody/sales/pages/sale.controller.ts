@@ -1,10 +1,11 @@
 // Routes for selling or giving away a lot, and for recording a return.
 import { Controller } from '@nestjs/common';
 import { holdRejections } from '#community';
-import { OfferCustody } from '../../commands/index.ts';
+import { OfferCustody } from '../../lots/lot.commands.ts';
 import { holdOfLot, holdsView } from '../../holds/index.ts';
 import { lotById, materialCustodyView, type LotEvent, type LotRow } from '#custody';
-import { RecordHandover, saleRejections } from '../index.ts';
+import { RecordHandover } from '../sale.commands.ts';
+import { saleRejections } from '../index.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Acknowledgement, type Html } from '#http';
 import { Forms } from '#web/forms.ts';

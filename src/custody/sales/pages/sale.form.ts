@@ -2,7 +2,7 @@
 import { IntersectionType, PickType } from '@nestjs/mapped-types';
 import { IsIn } from 'class-validator';
 import type { LotRow } from '#custody';
-import { RecordHandover } from '../index.ts';
+import { RecordHandover } from '../sale.commands.ts';
 import { defined, quantityOf } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

@@ -1,5 +1,5 @@
 // The column-mapping step for a file of weighbridge tickets.
-import type { ColumnReport } from '#community/sheets';
+import type { ColumnReport } from '#community';
 import { defined } from '#kernel';
 import { ColumnsPage, SheetPage } from '#web/kit/columns.tsx';
 import { CarriedFields, type Step } from './step.tsx';

@@ -1,6 +1,7 @@
 // The page of an imported ticket file: the lots it created, and the lines that were skipped.
 import { toPageOptions } from '#community';
-import type { Skipped, TicketTables } from '../index.ts';
+import type { Skipped } from '../reading/findings.ts';
+import type { TicketTables } from '../ticket-files.view.ts';
 import { quantityOf } from '#kernel';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';

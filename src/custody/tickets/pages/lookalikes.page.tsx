@@ -1,5 +1,5 @@
 // Shows each line that may be a duplicate beside the recorded load that it resembles. No answer is preselected.
-import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../index.ts';
+import { LOOKALIKES, MOST_LISTED, type LoadFacts } from '../reading/findings.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { materialName, StepForm, type Step } from './step.tsx';
 

@@ -1,5 +1,5 @@
 // Adds the new materials that a keeper names while answering questions about a ticket file.
-import { splitAnswer } from '../index.ts';
+import { splitAnswer } from '../matching.ts';
 import { createValidationPipe, edgeRejections, type Acting, type Commands } from '#http';
 import { derivedId, Rejection } from '#kernel';
 import { FilledMaterial, toRegisterMaterialCommand } from '../../lots/pages/intake.form.ts';

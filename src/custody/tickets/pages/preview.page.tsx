@@ -1,13 +1,8 @@
 // Previews a ticket import: totals to compare with the weighbridge's own, the first loads, and the skipped lines.
-import {
-  groupByReason,
-  candidateHeapsFor,
-  MOST_LISTED,
-  NEW_HEAP,
-  NO_HEAP,
-  splitAnswer,
-  type Intake,
-} from '../index.ts';
+import { groupByReason, MOST_LISTED } from '../reading/findings.ts';
+import { candidateHeapsFor, NEW_HEAP, NO_HEAP } from '../heaps.ts';
+import { splitAnswer } from '../matching.ts';
+import type { Intake } from '../ticket-file.events.ts';
 import { add, dimensionOf, quantityOf } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';

@@ -1,7 +1,7 @@
 // Shown while an accepted file is being recorded, or while the views catch up. It reads no view itself.
-import type { Progress } from '../index.ts';
-import { ButtonLink } from '#web/kit/button-link.tsx';
 import type { Visit } from '#web/visit.ts';
+import { ButtonLink } from '#web/kit/button-link.tsx';
+import type { Progress } from '../progress.ts';
 
 export function ProgressPage({ visit, progress }: { readonly visit: Visit; readonly progress: Progress }) {
   const { tickets: words } = visit.words.custody;

@@ -1,5 +1,5 @@
 // Asks the keeper about anything ambiguous in a ticket file. No answer is preselected.
-import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../index.ts';
+import { MOST_LISTED, NUMBERS, TONS, WEIGHTS, type Question } from '../reading/findings.ts';
 import { UNITS } from '#kernel';
 import { formatExactQuantity, formatExactNumber, unitName } from '#web/kit/amount.tsx';
 import { Field, ErrorSummary } from '#web/kit/form.tsx';

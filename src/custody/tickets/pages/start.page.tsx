@@ -1,5 +1,8 @@
 // The page for choosing a ticket file, and the page that lists the errors in one.
-import { MOST_LISTED, TICKET_UPLOAD, type TicketFileOptions, type TicketTables } from '../index.ts';
+import { MOST_LISTED } from '../reading/findings.ts';
+import { TICKET_UPLOAD } from '../rejections.ts';
+import type { TicketTables } from '../ticket-files.view.ts';
+import type { TicketFileOptions } from '../ticket-file.commands.ts';
 import { TABLE_TYPES } from '#web/kit/columns.tsx';
 import { FileField } from '#web/kit/file.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';

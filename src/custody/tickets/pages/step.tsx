@@ -1,7 +1,11 @@
 // Components shared by the steps of a ticket file import.
 import type { ComponentChildren } from 'preact';
 import type { CustodyTables } from '#custody';
-import { LEFT_OUT, type CheckedUpload, type Intake, type Skipped, type TicketFileOptions } from '../index.ts';
+import { LEFT_OUT } from '../matching.ts';
+import type { Intake } from '../ticket-file.events.ts';
+import type { Skipped } from '../reading/findings.ts';
+import type { CheckedUpload } from '../ticket-uploads.service.ts';
+import type { TicketFileOptions } from '../ticket-file.commands.ts';
 import type { Quantity } from '#kernel';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
 import { CarriedColumns, ColumnMappingSummary } from '#web/kit/columns.tsx';

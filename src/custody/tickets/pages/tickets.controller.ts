@@ -1,11 +1,11 @@
 // Routes for importing a ticket file: choose it, answer questions about it, preview it and record it.
 import { Controller, Req } from '@nestjs/common';
-import { ModuleRef } from '@nestjs/core';
 import type { FastifyRequest } from 'fastify';
 import type { VNode } from 'preact';
-import { unlessLagging } from '#community/sheets';
+import { unlessLagging } from '#community';
 import { materialCustodyView } from '#custody';
-import { assertKeeper, ticketFilesView, TicketUploads, type CheckedUpload, type Upload } from '../index.ts';
+import { assertKeeper, TicketUploads, type CheckedUpload, type Upload } from '../ticket-uploads.service.ts';
+import { ticketFilesView } from '../ticket-files.view.ts';
 import {
   Acting,
   Command,
@@ -43,7 +43,7 @@ const RECORDING_WAIT_MS = 2_000;
 export class TicketFilePages {
   constructor(
     private readonly commands: Commands,
-    private readonly modules: ModuleRef,
+    private readonly uploads: TicketUploads,
     private readonly pages: Pages,
     private readonly adding: InlineRegistration,
     private readonly visits: Visits,
@@ -135,10 +135,6 @@ export class TicketFilePages {
     if (first?.about === 'lookalikes') return this.show(visit, LookalikesPage(step));
     if (questions.length > 0) return this.show(visit, QuestionsPage(step));
     return this.show(visit, intakes.length > 0 ? PreviewPage(step) : NothingNewPage(step));
-  }
-
-  private get uploads(): TicketUploads {
-    return this.modules.get(TicketUploads, { strict: false });
   }
 
   private show(visit: Visit, main: VNode, more: Partial<Shown> = {}): Html {

@@ -2,7 +2,10 @@
 import { IntersectionType, OmitType } from '@nestjs/mapped-types';
 import { Transform } from 'class-transformer';
 import { IsArray, IsIn, IsObject, IsString, Matches } from 'class-validator';
-import { splitAnswer, TICKET_UPLOAD, TicketFileOptions, type Upload } from '../index.ts';
+import { splitAnswer } from '../matching.ts';
+import { TICKET_UPLOAD } from '../rejections.ts';
+import { TicketFileOptions } from '../ticket-file.commands.ts';
+import type { Upload } from '../ticket-uploads.service.ts';
 import { edgeRejections, type FileContent } from '#http';
 import type { Rejection } from '#kernel';
 import { Optional } from '#validation';

@@ -1,5 +1,5 @@
 // The findings from checking a ticket file: lines to skip, lines to correct, and questions for the keeper.
-import type { ColumnReport, Layout } from '#community/sheets';
+import type { ColumnReport, Layout } from '#community';
 import { UNITS, type Instant, type Quantity } from '#kernel';
 
 export const SKIP_REASONS = [

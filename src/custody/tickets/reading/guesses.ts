@@ -1,6 +1,6 @@
 // Guesses the meaning of each column in a ticket file. A known heading is trusted, and the keeper is asked to confirm
 // any other guess.
-import { FILTER, type SurveyedColumn, type Guess, type Meaning, type TableKind } from '#community/sheets';
+import { FILTER, type Guess, type Meaning, type SurveyedColumn, type TableKind } from '#community';
 import { parseAmountCell } from './amounts.ts';
 import { isTimeOfDay, parseDateCells } from './dates.ts';
 import { SUBHEADINGS } from './tables.ts';

@@ -1,7 +1,7 @@
 // Reads the tickets in a file. Pairs of weighings become one load, cancelled tickets are removed, and each ticket gets
 // an identity.
 import { compare, inBaseUnit, massOf, subtract } from '#kernel';
-import { NO_MEMORY, type ColumnAnswers } from '#community/sheets';
+import { NO_MEMORY, type ColumnAnswers } from '#community';
 import { EntryReader, type Entry } from './entries.ts';
 import type { Findings, Notation } from './findings.ts';
 import { readRows, type Knowledge, type Row } from './rows.ts';

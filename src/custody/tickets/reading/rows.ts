@@ -1,11 +1,5 @@
 // Turns a file's tables into rows with named cells, separating out titles and totals.
-import {
-  resolveColumns,
-  SurveyedColumn,
-  type ColumnAnswers,
-  type ColumnStep,
-  type LayoutMemory,
-} from '#community/sheets';
+import { resolveColumns, SurveyedColumn, type ColumnAnswers, type ColumnStep, type LayoutMemory } from '#community';
 import { parseAmountCell } from './amounts.ts';
 import { parseDateCells, type WrittenDate } from './dates.ts';
 import type { Findings } from './findings.ts';

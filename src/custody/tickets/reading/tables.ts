@@ -1,6 +1,6 @@
 // Splits a file's text into tables. Handles two-line headings, repeated headings, and subheadings between the loads.
 import { CsvError, parse } from 'csv-parse/sync';
-import { MOST_COLUMNS, readSheetText } from '#community/sheets';
+import { MOST_COLUMNS, readSheetText } from '#community';
 import { MOST_LINES, ticketRejections } from '../rejections.ts';
 import { parseAmountCell } from './amounts.ts';
 import { parseDateCells } from './dates.ts';

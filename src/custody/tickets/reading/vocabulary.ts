@@ -1,5 +1,5 @@
 // The words that ticket files use for columns, units and states, in English, German, Portuguese and French.
-import { warningWordsPattern } from '#community/sheets';
+import { warningWordsPattern } from '#community';
 import type { FileUnit } from './amounts.ts';
 
 const wordsIn = (text: string): string[] =>

@@ -1,6 +1,6 @@
 // The organisers' forms for a call for help.
 import { h } from 'preact';
-import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../commands/index.ts';
+import { ChangeCallForHelp, EndCallForHelp, NeedAsked, OpenCallForHelp, RemovePledge } from '../call.commands.ts';
 import { callById, callsView, OCCASIONS, pledgesTo, type CallDetails } from '../index.ts';
 import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';

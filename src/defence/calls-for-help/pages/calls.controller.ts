@@ -1,7 +1,7 @@
 // Members' pages for calls for help.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { MarkPledgeArrived } from '../commands/index.ts';
+import { MarkPledgeArrived } from '../call.commands.ts';
 import { callCode, callsView, listCalls, linkPath, pledgesTo, receiptOf } from '../index.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, ForLinkedPersons, Secrets, SeeOther, type Html } from '#http';

@@ -1,7 +1,7 @@
 // The page behind a call's link. It needs no account: a cookie remembers the receipts of this browser's pledges.
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { WithdrawPledge } from '../commands/index.ts';
+import { WithdrawPledge } from '../call.commands.ts';
 import {
   boardOf,
   callByLink,

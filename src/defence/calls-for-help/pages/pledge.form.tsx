@@ -1,5 +1,5 @@
 // The pledge form, and the list of the reader's own pledges.
-import { PledgeHelp } from '../commands/index.ts';
+import { PledgeHelp } from '../call.commands.ts';
 import type { Board, Link, PledgeRow } from '../index.ts';
 import { createValidationPipe, submittedFieldsOf } from '#http';
 import { after, instantOf, msOf, type Instant } from '#kernel';

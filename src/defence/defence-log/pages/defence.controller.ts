@@ -1,8 +1,7 @@
 // Defence pages: refused requests with the rules behind them, and sabotage reports with their witnesses. Visibility is
 // the same as in the API.
 import { Controller } from '@nestjs/common';
-import { heapsView, listThefts, type TheftRow } from '#custody/heaps';
-import { materialCustodyView, requestableMaterials } from '#custody';
+import { heapsView, listThefts, materialCustodyView, requestableMaterials, type TheftRow } from '#custody';
 import {
   attemptCountsFor,
   attemptCountsSince,
@@ -15,12 +14,12 @@ import {
   listSabotageReports,
   type DefenceTables,
 } from '../index.ts';
-import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/commands/index.ts';
+import { AddSabotageEvidence, CorroborateSabotage } from '../../sabotage/sabotage.commands.ts';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, Secrets, Views, type Html } from '#http';
 import { isPositive, maySee } from '#kernel';
 import { activeGroups, listReportedAttempts, siphoningView, summariseGroup } from '../../siphoning/index.ts';
-import { Trends } from '../../siphoning/services/index.ts';
+import { Trends } from '../../siphoning/trends.service.ts';
 import { casesOnRefusal } from '#history/cases/pages/on-subject.tsx';
 import { incidentHeadline, incidentLinkForReport, openIncidentsSection } from '../../incidents/pages/links.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';

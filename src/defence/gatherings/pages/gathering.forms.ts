@@ -1,6 +1,6 @@
 // The forms for planning, changing and cancelling a gathering.
 import { materialCustodyView } from '#custody';
-import { CancelGathering, ChangeGathering, PlanGathering, PlannedItem } from '../commands/index.ts';
+import { CancelGathering, ChangeGathering, PlanGathering, PlannedItem } from '../gathering.commands.ts';
 import { gatheringById, gatheringsView, type GatheringDetails } from '../index.ts';
 import { notFound } from '#http';
 import { after, defined } from '#kernel';

@@ -1,9 +1,9 @@
 // The pages for gatherings. They are public, except for the calls for help and the material report.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
-import { PostAnnouncement, TakeDownAnnouncement } from '../commands/index.ts';
+import { PostAnnouncement, TakeDownAnnouncement } from '../gathering.commands.ts';
 import { allGatherings, upcomingGatherings, gatheringsView, isUpcomingOrRunning, isOrganiser } from '../index.ts';
-import { MaterialReports } from '../services/index.ts';
+import { MaterialReports } from '../material.service.ts';
 import { Acting, Command, ForLinkedPersons, type Html, type SeeOther } from '#http';
 import { maySee } from '#kernel';
 import { helpSection } from '../../calls-for-help/pages/section.tsx';

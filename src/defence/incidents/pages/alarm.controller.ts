@@ -1,7 +1,7 @@
 // The page for raising the alarm, reached from a site's QR label or directly.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
-import { RaiseAlarm } from '../commands/index.ts';
+import { RaiseAlarm } from '../incident.commands.ts';
 import { emergencyNumber, incidentsView, type Alarm } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -1,7 +1,7 @@
 // Forms for closing an incident, and for editing alarm plans and the emergency number.
 import { assertMembersOnly } from '#governance';
 import { notFound } from '#http';
-import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../commands/index.ts';
+import { CloseFalseAlarm, CloseIncident, SaveAlarmPlan, SetEmergencyNumber } from '../incident.commands.ts';
 import { emergencyNumber, incidentsView } from '../index.ts';
 import { defined } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';

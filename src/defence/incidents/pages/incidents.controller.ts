@@ -4,7 +4,7 @@ import { alertsView } from '#personal/alerts';
 import { defenceLogView } from '../../defence-log/index.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { AddIncidentNote, CloseFalseAlarm, CloseIncident } from '../commands/index.ts';
+import { AddIncidentNote, CloseFalseAlarm, CloseIncident } from '../incident.commands.ts';
 import { incidentAlarms, emergencyNumber, incidentsView, listIncidents, incidentNotes, planSiteIds } from '../index.ts';
 import { defined } from '#kernel';
 import { AlertReach } from '#personal/alerts/pages/reached.tsx';

@@ -1,7 +1,6 @@
 // The places and facilities that have an alarm label, each with its alarm plan.
 import { isActiveParty } from '#community';
-import { materialCustodyView } from '#custody';
-import { facilityById, productionView } from '#custody/runs';
+import { facilityById, materialCustodyView, productionView } from '#custody';
 import {
   incidentsView,
   findAlarmPlan,

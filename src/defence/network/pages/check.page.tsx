@@ -1,6 +1,5 @@
 // The gate check page: the answer in one large word, the reason, and the form for the next label.
-import { ANY_OUTSIDER, type LotLeaving } from '#custody/leaving';
-import { findLotUnchecked, type CustodyTables } from '#custody';
+import { ANY_OUTSIDER, findLotUnchecked, type CustodyTables, type LotLeaving } from '#custody';
 import type { GovernanceTables, mandatesView } from '#governance';
 import { Rejection } from '#kernel';
 import type { GateCheck } from '../index.ts';

@@ -1,11 +1,10 @@
 // Pages for the network of places, and for the check at a gate.
 import { Controller } from '@nestjs/common';
-import { containersView } from '#custody/containers';
-import { materialCustodyView } from '#custody';
+import { containersView, materialCustodyView } from '#custody';
 import { mandatesView, assertMembersOnly, protocolStatusView } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, type Html, type SeeOther } from '#http';
 import { isUuid, Rejection } from '#kernel';
-import { MarkGate } from '../commands/index.ts';
+import { MarkGate } from '../gate.commands.ts';
 import { checkAtGate } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

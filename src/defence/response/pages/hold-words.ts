@@ -1,5 +1,5 @@
 // Describes who ordered a hold and until when, for pages and for the `LotOnHold` rejection.
-import { holdsView } from '#custody/holds';
+import { holdsView } from '#custody';
 import type { Measure } from '#governance';
 import type { Instant } from '#kernel';
 import type { Visit } from '#web/visit.ts';

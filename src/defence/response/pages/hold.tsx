@@ -1,8 +1,7 @@
 // The hold section of an incident's page: the lots on hold, or links for ordering or renewing a hold.
 import type { ComponentChildren, VNode } from 'preact';
 import { isHoldActive, isSameSite, needsVoteUntil } from '#community';
-import { holdsView, lotsOnHold, recentHolds, type HoldRow } from '#custody/holds';
-import { materialCustodyView, type LotRow } from '#custody';
+import { holdsView, lotsOnHold, materialCustodyView, recentHolds, type HoldRow, type LotRow } from '#custody';
 import type { IncidentRow } from '../../incidents/index.ts';
 import { quantityOf } from '#kernel';
 import { newProposalPath } from '#governance/enactment/pages/guardian.ts';

@@ -1,6 +1,5 @@
 // The hold notice on a lot's page: who ordered the hold, and which actions are still allowed.
-import { holdOfLot, holdsView } from '#custody/holds';
-import { viewerActsFor, type LotRow } from '#custody';
+import { holdOfLot, holdsView, viewerActsFor, type LotRow } from '#custody';
 import type { Link, LotParts } from '#custody/lots/pages/custody-pages.ts';
 import { changePath } from '#custody/heaps/pages/change.form.ts';
 import { possibleChanges } from '#custody/heaps/pages/possible-changes.ts';

@@ -1,6 +1,6 @@
 // The forms for an incident's countdown, tasks and hold.
 import { holdRejections, LONGEST_HOLD_HOURS } from '#community';
-import { holdsView } from '#custody/holds';
+import { holdsView } from '#custody';
 import { maySeeIncidents } from '../../incidents/index.ts';
 import { responseRejections, responseView } from '../index.ts';
 import {
@@ -13,7 +13,7 @@ import {
   SetCountdown,
   StopCountdown,
   TakeIncidentTask,
-} from '../../incidents/commands/index.ts';
+} from '../response.commands.ts';
 import { after } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { requireIncident } from '../../incidents/pages/subject.ts';

@@ -1,7 +1,7 @@
 // The form for reporting sabotage on the spot: where it happened, what happened, and a photo.
 import { Controller } from '@nestjs/common';
 import { ArrayMaxSize, ArrayUnique, IsArray, IsUUID, Matches } from 'class-validator';
-import { ReportSabotage } from '../commands/index.ts';
+import { ReportSabotage } from '../sabotage.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { IsText, Optional } from '#validation';
 import { listActiveParties } from '#web/kit/members.ts';

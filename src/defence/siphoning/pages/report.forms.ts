@@ -1,7 +1,7 @@
 // The forms for reporting an attempt made at the gate or by phone, and for withdrawing that report.
 import { materialCustodyView } from '#custody';
 import { defined } from '#kernel';
-import { ReportAttempt, WithdrawAttemptReport } from '../commands/index.ts';
+import { ReportAttempt, WithdrawAttemptReport } from '../report.commands.ts';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { filterByName } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';

@@ -12,7 +12,7 @@ import {
   summariseGroup,
   withPatternEntries,
 } from '../index.ts';
-import { Trends } from '../services/index.ts';
+import { Trends } from '../trends.service.ts';
 import { Pages } from '#web/pages.ts';
 import { Histories } from '#history/record/pages/histories.ts';
 import { Page, Visiting } from '#web/routing.ts';

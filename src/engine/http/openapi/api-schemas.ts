@@ -117,12 +117,12 @@ export class ApiSchemas {
    * a bug
    */
   used(): Record<string, Schema> {
-    // Registering a schema can add more names to the set, and this loop visits those too.
-    for (const name of this.named) {
-      if (this.components.has(name)) continue;
-      const of = this.inside.get(name);
-      if (!of) throw new Error(`nothing describes ${name}`);
-      this.ref(of);
+    // Registering a schema can refer to more names, or reveal the class of a name that is still waiting.
+    const waiting = () => [...this.named].filter((name) => !this.components.has(name));
+    for (let names = waiting(); names.length > 0; names = waiting()) {
+      const known = names.flatMap((name) => this.inside.get(name) ?? []);
+      if (known.length === 0) throw new Error(`nothing describes ${names.join(', ')}`);
+      for (const of of known) this.ref(of);
     }
     return Object.fromEntries([...this.components].toSorted(([a], [b]) => (a < b ? -1 : 1)));
   }

@@ -1,7 +1,7 @@
 // The page where readers choose who votes for them: on one proposal, on a topic, or on everything.
 import { Controller } from '@nestjs/common';
 import { delegationsOf, delegationsView, findVisibleProposal, proposalIn, protocolStatusView } from '#governance';
-import { GiveDelegation, RevokeDelegation } from '../../commands/index.ts';
+import { GiveDelegation, RevokeDelegation } from '../delegation.commands.ts';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { areManyMembers, searchMembers } from '#web/kit/members.ts';
 import { Forms } from '#web/forms.ts';

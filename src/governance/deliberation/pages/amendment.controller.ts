@@ -9,7 +9,7 @@ import {
   revisionFor,
   textsView,
 } from '#governance';
-import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../../commands/index.ts';
+import { AcceptAmendment, RejectAmendment, WithdrawAmendment } from '../amendment.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Secrets, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

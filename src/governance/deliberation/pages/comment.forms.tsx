@@ -1,5 +1,5 @@
 // Editing, withdrawing, hiding and restoring a comment.
-import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../../commands/index.ts';
+import { AppealHiding, DecideAppeal, EditComment, HideComment, WithdrawComment } from '../comment.commands.ts';
 import { findCommentWithHistory, commentsView, HIDDEN_COMMENT_STATES, type CommentState } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';

@@ -1,6 +1,6 @@
 // Serves a comment's page, and loads comments for that page and for the proposal's page.
 import { Controller, Injectable } from '@nestjs/common';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import {
   authorsOfRestrictedText,
   findCommentWithHistory,

@@ -1,6 +1,6 @@
 // Serves a dispute's page, including the form on which arbiters rule.
 import { Controller } from '@nestjs/common';
-import { GiveOpinion } from '../../commands/index.ts';
+import { GiveOpinion } from '../dispute.commands.ts';
 import { BALLOTS_KEY, findDispute, disputesView, protocolStatusView, recountInquiry, type Recount } from '#governance';
 import { Acting, Command, ForLinkedPersons, Inquiries, notFound, Secrets, SeeOther, Views, type Html } from '#http';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';

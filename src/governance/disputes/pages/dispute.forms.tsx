@@ -1,5 +1,5 @@
 // Forms for opening or joining a dispute, and for correcting a complaint.
-import { CorrectDispute, OpenDispute } from '../../commands/index.ts';
+import { CorrectDispute, OpenDispute } from '../dispute.commands.ts';
 import {
   disputesView,
   fewestBallotsToChangeOutcome,

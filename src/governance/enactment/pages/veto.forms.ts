@@ -1,6 +1,6 @@
 // The form on which a guardian vetoes a proposal that has passed.
 import { VETO_GROUNDS } from '#community';
-import { VetoProposal } from '../../commands/index.ts';
+import { VetoProposal } from '../enactment.commands.ts';
 import type { EnactmentDelays, ProposalRow } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';

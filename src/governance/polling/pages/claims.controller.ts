@@ -10,9 +10,9 @@ import {
   protocolStatusView,
   type FindingShown,
 } from '#governance';
-import { FindOnClaim } from '../../commands/index.ts';
+import { FindOnClaim } from '../claim.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

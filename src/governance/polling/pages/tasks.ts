@@ -1,7 +1,7 @@
 // Tasks of polling officers, trustees and the stewards who oversee a vote.
 import { pollingView, currentVoteKey, protocolStatusView, VOTING_STATES } from '#governance';
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
 import { stationsOf, stationsPath } from './papers/station.ts';
 import { objectionsPath } from './roll/open-roll.ts';

@@ -1,6 +1,6 @@
 // Pages on which trustees offer and release their keys.
 import { Controller } from '@nestjs/common';
-import { BringTrusteeKey, ReleaseTrusteeKey } from '../../commands/index.ts';
+import { BringTrusteeKey, ReleaseTrusteeKey } from '../privacy.commands.ts';
 import { assertMembersOnly, trusteeRejections } from '#governance';
 import { Acting, Command, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';

@@ -1,6 +1,6 @@
 // The fields of the form that calls a vote, and their conversion to a FreezeProposal command.
 import { IsBoolean, IsInt, IsISO8601, IsObject, IsUUID, Matches, Max, Min, ValidateIf } from 'class-validator';
-import { FreezeProposal } from '../../commands/index.ts';
+import { FreezeProposal } from '../proposal.commands.ts';
 import { Optional } from '#validation';
 import { parseTypedTime } from '#web/kit/backdate-field.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -3,10 +3,10 @@ import {
   FindInadmissible,
   RenewProtocol,
   TakeOverProposal,
-  WithdrawBallot,
   WithdrawProposal,
   WithdrawSponsorship,
-} from '../../commands/index.ts';
+} from '../proposal.commands.ts';
+import { WithdrawBallot } from '../../voting/ballot.commands.ts';
 import { instantOf, msOf } from '#kernel';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject, loadProtocolSubject } from './subjects.ts';

@@ -23,7 +23,8 @@ import {
   type ProposalPage as Found,
   type InterimTally,
 } from '#governance';
-import { AdmitProposal, MakeComment, SubmitProposal } from '../../commands/index.ts';
+import { AdmitProposal, SubmitProposal } from '../proposal.commands.ts';
+import { MakeComment } from '../../deliberation/comment.commands.ts';
 import { Acting, Command, ForLinkedPersons, LogReader, notFound, Secrets, SeeOther, type Html } from '#http';
 import { buildReceiptStatement } from '#personal/my-page';
 import { renderProposalDisputes } from '../../disputes/pages/on-proposal.page.tsx';

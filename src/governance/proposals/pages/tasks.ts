@@ -1,6 +1,6 @@
 // The tasks that proposals and votes put on the reader's to-do list.
 import type { Task, Waiting } from '#personal/my-page';
-import { taskListMapper } from '#web/feature-pages.ts';
+import { taskListMapper } from '#web/tasks.ts';
 import type { Visit } from '#web/visit.ts';
 
 export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {

@@ -1,7 +1,7 @@
 // Serves the page on which a steward records who is present.
 import { Controller } from '@nestjs/common';
 import { IsObject, IsUUID, isUUID, ValidateBy } from 'class-validator';
-import { MarkAbsent, MarkPresent } from '../../commands/index.ts';
+import { MarkAbsent, MarkPresent } from '../session.commands.ts';
 import { sessionActionsFor, attendeesAt, protocolStatusView, sessionsView } from '#governance';
 import {
   Acting,

@@ -1,5 +1,5 @@
 // The form that confirms closing a session, and lists what would be left undone.
-import { CloseSession } from '../../commands/index.ts';
+import { CloseSession } from '../session.commands.ts';
 import { protocolStatusView, sessionsView } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';

@@ -1,5 +1,5 @@
 // Closing a vote early: the button (or the reason to wait), its form, and the task for stewards.
-import { CloseEarly } from '../../commands/index.ts';
+import { CloseEarly } from '../../proposals/proposal.commands.ts';
 import { closableVotes, earlyCloseOutlookOf, protocolStatusView, type ProposalRow } from '#governance';
 import type { Task } from '#personal/my-page';
 import { commandForm } from '#web/command-form/command-form.ts';

@@ -18,7 +18,7 @@ import {
   type SessionRow,
   type SessionTables,
 } from '#governance';
-import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../../commands/index.ts';
+import { CallOffSession, CheckIn, CheckOut, NoteItem, OpenSession, PutToVote } from '../session.commands.ts';
 import {
   Acting,
   Command,
@@ -32,7 +32,7 @@ import {
   type SeeOther,
 } from '#http';
 import { contentHash } from '#kernel';
-import { Proofs } from '#history/proofs/services';
+import { Proofs } from '#history/proofs/proofs.service.ts';
 import type { Mark } from '#web/frame/core.tsx';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -1,5 +1,5 @@
 // The forms of a show of hands: calling it, naming its tellers, and entering their counts.
-import { CallShowOfHands, CountHands, NameTellers } from '../../commands/index.ts';
+import { CallShowOfHands, CountHands, NameTellers } from '../meeting.commands.ts';
 import { pollingView, upcomingSessions, sessionsView, tellersOf } from '#governance';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProposalSubject } from '../../proposals/pages/subjects.ts';

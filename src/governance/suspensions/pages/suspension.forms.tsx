@@ -1,6 +1,6 @@
 // The form on which a guardian suspends a faulty clause.
 import type { Clause } from '#community';
-import { SuspendClause } from '../../commands/index.ts';
+import { SuspendClause } from '../suspension.commands.ts';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';
 import { loadProtocolSubject } from '../../proposals/pages/subjects.ts';

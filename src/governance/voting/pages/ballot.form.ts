@@ -1,6 +1,6 @@
 // The fields that the ballot form submits, and their conversion to a CastBallot command.
 import { ArrayMaxSize, IsArray, IsIn, IsObject, IsUUID, Matches, MaxLength, ValidateIf } from 'class-validator';
-import { CastBallot } from '../../commands/index.ts';
+import { CastBallot } from '../ballot.commands.ts';
 import { Optional } from '#validation';
 import { encodeChoice } from './choice.ts';
 

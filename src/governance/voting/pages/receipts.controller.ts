@@ -3,7 +3,7 @@ import { Controller } from '@nestjs/common';
 import { Command, LogReader, Public, type Html } from '#http';
 import { checkReceiptAgainstLog, type CheckedReceipt } from '#personal/my-page';
 import { parseReceipt } from '#history/proofs';
-import { Proofs } from '#history/proofs/services';
+import { Proofs } from '#history/proofs/proofs.service.ts';
 import { IsText } from '#validation';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';

@@ -11,11 +11,11 @@ import {
   type Selection,
   type Subject,
 } from '../index.ts';
-import { timingOf } from '#custody/ledger';
+import { timingOf } from '#custody';
 import { findVisibleProposal, regenerateTitles, type Measure, type ProposalRow } from '#governance';
 import { Html, Inquiries, LogReader, notFound, timeOfPosition } from '#http';
 import { instantOf, isUuid, type Recorded } from '#kernel';
-import { Proofs } from '../../proofs/services/index.ts';
+import { Proofs } from '../../proofs/proofs.service.ts';
 import { describeMeasureEffects } from '#governance/proposals/pages/effect.ts';
 import { isStatement } from '#governance/proposals/pages/state.ts';
 import { createEventDescriber } from '../../record/pages/sentences.ts';

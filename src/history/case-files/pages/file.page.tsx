@@ -1,7 +1,7 @@
 // The readable page of a case file, meant for a mediator. It is self-contained: no scripts, links or external
 // resources.
 import type { Selection } from '../index.ts';
-import type { Timing } from '#custody/ledger';
+import type { Timing } from '#custody';
 import type { Instant, Recorded } from '#kernel';
 import { findRepeatedBookings } from '../../record/pages/repeats.ts';
 import type { DescribeEvent } from '../../record/pages/sentences.ts';

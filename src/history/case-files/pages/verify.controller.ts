@@ -2,10 +2,10 @@
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { caseFileCheck, caseFileRejections, LARGEST_FILE, rejectIfUnreadable } from '../index.ts';
-import { readUploadBytes, type UploadLimit } from '#community/sheets';
+import { readUploadBytes, type UploadLimit } from '#community';
 import { HourlyLimits, Inquiries, Public, SentFile, type FileContent, type Html } from '#http';
 import { formatPublicKey } from '../../proofs/index.ts';
-import { Proofs } from '../../proofs/services/index.ts';
+import { Proofs } from '../../proofs/proofs.service.ts';
 import { Pages } from '#web/pages.ts';
 import { FileForm, Page, Visiting } from '#web/routing.ts';
 import { Visit } from '#web/visit.ts';

@@ -1,8 +1,8 @@
 // Pages and forms for cases.
 import { Controller } from '@nestjs/common';
-import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../commands/index.ts';
+import { AddCaseStatement, GiveCaseOpinion, OpenCase, WithdrawCase } from '../case.commands.ts';
 import { caseById, casesView, listCases, caseStatements, type CaseRow } from '../index.ts';
-import { CaseOutlooks } from '../services/index.ts';
+import { CaseOutlooks } from '../outlook.service.ts';
 import { assertMembersOnly } from '#governance';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { defined, isUuid, type Rejection } from '#kernel';

@@ -1,12 +1,12 @@
 // The section on a lot's, handover's or refusal's page that lists its cases and links to opening one.
 import type { VNode } from 'preact';
-import { casesView, listCases, isOurPartyInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
 import { listTransfers, type TransferRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
-import type { CustodyPages } from '#custody/lots/pages/custody-pages.ts';
+import type { StockParts } from '#custody/lots/pages/custody-pages.ts';
+import type { Visit } from '#web/visit.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Section } from '#web/kit/section.tsx';
-import type { Visit } from '#web/visit.ts';
+import { casesView, listCases, isOurPartyInView, sideOf, type CaseRow, type NamedSubject } from '../index.ts';
 import { CaseItems, UnrepresentedParties } from './parts.tsx';
 import { newCasePath, readSubjectTables } from './subject.ts';
 
@@ -76,9 +76,7 @@ export const casesOnRefusal = async (visit: Visit, { key, party }: RefusedReques
   ]);
 
 /** Adds cases to a lot's page. People land there after a sale, so it also offers to dispute the latest handover. */
-export const casesOnLots: CustodyPages = {
-  routes: [],
-
+export const casesOnLots: StockParts = {
   async onLot(visit, { key: lot, owner, custodian }, tables) {
     const { cases: words } = visit.words;
     const rows = await casesOn(visit, { lot });

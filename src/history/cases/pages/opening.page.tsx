@@ -1,6 +1,6 @@
 // The form that opens a case. It says in advance who would judge, or that nobody can.
 import type { NamedSubject } from '../index.ts';
-import type { CaseOutlook } from '../services/index.ts';
+import type { CaseOutlook } from '../outlook.service.ts';
 import { defined, type Rejection } from '#kernel';
 import { refusalText } from '#web/frame/refused.tsx';
 import { ButtonLink } from '#web/kit/button-link.tsx';

@@ -1,8 +1,7 @@
 // Suggests the corrections or proposals that would carry out an upheld complaint, since a ruling changes nothing by
 // itself.
 import type { CaseRow } from '../index.ts';
-import { correctionsView, findCorrections, listLotEntries } from '#custody/corrections';
-import type { DecidingBarrier, DecidingClause } from '#custody';
+import { correctionsView, findCorrections, listLotEntries, type DecidingBarrier, type DecidingClause } from '#custody';
 import { protocolStatusView } from '#governance';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { entryPath, summariseCorrection } from '#custody/corrections/pages/corrections.ts';

@@ -1,6 +1,6 @@
 // Shows the community's public key and checkpoint, on pages and in printed minutes.
 import { formatPublicKey } from '../index.ts';
-import type { Proofs } from '../services/index.ts';
+import type { Proofs } from '../proofs.service.ts';
 import type { Visit } from '#web/visit.ts';
 
 export interface KeyAndCheckpoint {

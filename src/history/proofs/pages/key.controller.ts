@@ -1,7 +1,7 @@
 // The page that shows the community's public key and checkpoint.
 import { Controller } from '@nestjs/common';
 import { notFound, PublicUrl, type Html } from '#http';
-import { Proofs } from '../services/index.ts';
+import { Proofs } from '../proofs.service.ts';
 import { Pages } from '#web/pages.ts';
 import { shareableOriginOf } from '#community/people/pages/shareable-origin.ts';
 import { Page, Visiting } from '#web/routing.ts';

@@ -1,10 +1,10 @@
 // Loads entries of the record for a page, as sentences.
 import { Injectable } from '@nestjs/common';
 import { LogReader, timeOfPosition } from '#http';
-import { timingOf, type Timing } from '#custody/ledger';
+import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded } from '#kernel';
 import type { BallotRun, RecordQuery } from '../index.ts';
-import { RecordReader } from '../services/index.ts';
+import { RecordReader } from '../record.service.ts';
 import type { Replay } from '#web/frame/past-bar.tsx';
 import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';

@@ -1,7 +1,7 @@
 // The list of undelivered alerts, and the forms on My page that switch alerts on and off.
 import { Controller } from '@nestjs/common';
 import { ModuleRef } from '@nestjs/core';
-import { SwitchPushOff, SwitchPushOn } from '../commands/index.ts';
+import { SwitchPushOff, SwitchPushOn } from '../subscription.commands.ts';
 import { alertsView, listUndeliveredAlerts } from '../index.ts';
 import { Acting, Command, edgeRejections, ForLinkedPersons, SeeOther, type Html } from '#http';
 import { defined, maySee } from '#kernel';

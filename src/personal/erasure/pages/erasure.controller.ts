@@ -1,7 +1,7 @@
 // The page for requesting an erasure, and for carrying it out or dropping it.
 import { Controller } from '@nestjs/common';
 import { communityRejections } from '#community';
-import { DropErasureRequest, ErasePerson, RequestErasure } from '../commands/index.ts';
+import { DropErasureRequest, ErasePerson, RequestErasure } from '../erasure.commands.ts';
 import { erasuresView } from '../index.ts';
 import { Acting, Command, Commands, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';

@@ -1,7 +1,7 @@
 // Manages the secret URLs that let a calendar app subscribe to the reader's deadlines.
 import { Controller } from '@nestjs/common';
 import { Acting, Command, ForLinkedPersons, PublicUrl, Secrets, SeeOther, type Html } from '#http';
-import { GiveCalendarAddress, RevokeCalendarAddress } from '../commands/index.ts';
+import { GiveCalendarAddress, RevokeCalendarAddress } from '../calendar-address.commands.ts';
 import { CALENDAR_KEY, calendarAddressesView, calendarSecret, findCalendarOwner } from '../index.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

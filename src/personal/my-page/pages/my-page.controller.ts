@@ -4,16 +4,10 @@ import type { FastifyRequest } from 'fastify';
 import { publicPushKey, PUSH_KEY } from '../../alerts/dispatch/index.ts';
 import { alertsView } from '../../alerts/index.ts';
 import { listActsOfPerson, actsView, OPTIONAL_NOTICES } from '#community';
-import {
-  AppealDecision,
-  ChooseNotices,
-  ConfirmContact,
-  EnterContact,
-  SignOut,
-  StopRelinking,
-  StopStriking,
-  WithdrawContact,
-} from '#community/commands';
+import { AppealDecision, StopStriking } from '#community/membership/standing.commands.ts';
+import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
+import { SignOut } from '#community/people/sign-in.commands.ts';
+import { StopRelinking } from '#community/people/relinking.commands.ts';
 import { delegationsView, protocolStatusView } from '#governance';
 import {
   Acting,
@@ -30,7 +24,7 @@ import {
   SeeOther,
   type Html,
 } from '#http';
-import { Standing } from '#community/services';
+import { Standing } from '#community/people/standing.service.ts';
 import { derivedId } from '#kernel';
 import { readOwnContact, needsNewCode, readOwnNotices, noticesView, shouldWarnOfNoMail } from '../../notices/index.ts';
 import { caseTasks } from '#history/cases/pages/tasks.ts';

@@ -1,7 +1,7 @@
 // Serves two lists: notices that were not delivered, and who has read restricted information.
 import { Controller } from '@nestjs/common';
 import { COMMON_MATTERS, listDisclosures, disclosuresView } from '#community';
-import { Disclosures } from '#community/services';
+import { Disclosures } from '#community/people/disclosures.service.ts';
 import { edgeRejections, Post, SeeOther, type Html } from '#http';
 import { listRecordedNotices, noticesView } from '../index.ts';
 import { Pages } from '#web/pages.ts';

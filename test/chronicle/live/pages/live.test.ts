@@ -2,7 +2,7 @@
 import { setTimeout } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Duration } from '#kernel';
-import { LiveReports } from '#chronicle/live/services';
+import { LiveReports } from '#chronicle/live/live.service.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../media/pictures.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { ServerResponse } from 'node:http';
 import { mock } from 'node:test';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
-import { Neighbourhood } from '#chronicle/neighbours/services';
+import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
 import { Commons } from '../../../journeys/people.ts';
 import { newSigner, openOtherTown, type OtherTown } from '../other-town.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';

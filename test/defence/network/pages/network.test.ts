@@ -1,6 +1,6 @@
 // The network over HTTP: the map, a barrier chosen on it, and the check at a gate.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { ANY_OUTSIDER } from '#custody/leaving';
+import { ANY_OUTSIDER } from '#custody';
 import type { GateCheck } from '#defence/network';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';

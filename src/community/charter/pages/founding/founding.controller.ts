@@ -3,7 +3,7 @@
 import { Body, Controller, Inject, Optional, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { applyRulesChange, readFoundingProgress, INVITATION_KEY, joinPath } from '#community';
-import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '#community/commands';
+import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from '../../founding.commands.ts';
 import {
   Acting,
   createValidationPipe,

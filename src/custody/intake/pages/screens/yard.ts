@@ -1,5 +1,6 @@
 // The data exchanged between the server and the keeper's phone. The yard's screens run on both.
-import type { EntryKind, LoadLimit } from '../../index.ts';
+import type { EntryKind } from '../../intake.events.ts';
+import type { LoadLimit } from '../../improbable.ts';
 import type { Quantity, Unit } from '#kernel';
 
 export interface Named {

@@ -1,4 +1,5 @@
-import { FACILITY_TYPES, runRejections, allowedNextStates } from '../../index.ts';
+import { allowedNextStates, FACILITY_TYPES } from '../../index.ts';
+import { runRejections } from '../../rejections.ts';
 import { inBaseUnit } from '#kernel';
 import { AmountField } from '#web/kit/amount.tsx';
 import { EditGuard, SavedValue } from '#web/kit/editing.tsx';

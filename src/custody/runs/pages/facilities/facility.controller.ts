@@ -1,7 +1,8 @@
 // Routes for facilities: their descriptions, stock and production runs.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
-import { listVisibleFacilities, facilityById, productionView, RetireRecipe, listVisibleRuns } from '../../index.ts';
+import { facilityById, listVisibleFacilities, listVisibleRuns, productionView } from '../../index.ts';
+import { RetireRecipe } from '../../facilities/facility.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { Forms } from '#web/forms.ts';
 import { sortByName } from '#web/kit/order.ts';

@@ -1,14 +1,8 @@
 // The fields of a facility's description form, and the command that they become.
 import { Transform } from 'class-transformer';
 import { ArrayMaxSize, IsIn, Matches } from 'class-validator';
-import {
-  DescribeFacility,
-  FACILITY_STATES,
-  FACILITY_TYPES,
-  OnFacility,
-  type FacilityState,
-  type FacilityType,
-} from '../../index.ts';
+import { DescribeFacility, OnFacility } from '../../facilities/facility.commands.ts';
+import { FACILITY_STATES, FACILITY_TYPES, type FacilityState, type FacilityType } from '../../index.ts';
 import { defined } from '#kernel';
 import { IsText, Optional } from '#validation';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

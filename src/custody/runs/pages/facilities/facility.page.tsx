@@ -1,4 +1,5 @@
-import { sumLinesByMaterial, NO_MASS, totalMass, type Batch, type FacilityShown, type RunShown } from '../../index.ts';
+import { NO_MASS, sumLinesByMaterial, totalMass, type Batch } from '../../balance.ts';
+import type { FacilityShown, RunShown } from '../../index.ts';
 import { compare, inBaseUnit, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AlarmLinks } from '#defence/incidents/pages/links.tsx';

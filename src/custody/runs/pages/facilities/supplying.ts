@@ -1,8 +1,8 @@
 // Moves community stock to a facility. A keeper acts for both sides, so one form offers the lot and accepts it.
 import { Injectable } from '@nestjs/common';
-import { AcceptOffer, OfferCustody } from '#custody/commands';
+import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { findLotUnchecked, custodyRejections, materialCustodyView } from '#custody';
-import { runRejections } from '../../index.ts';
+import { runRejections } from '../../rejections.ts';
 import { Commands, Views, type Acting } from '#http';
 import { defined, derivedId, Rejection } from '#kernel';
 import { parseTypedQuantity } from '#web/kit/amount.tsx';

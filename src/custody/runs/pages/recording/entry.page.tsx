@@ -1,7 +1,11 @@
 // The forms for recording and correcting a run. A recipe's amounts are only hints: the user types the weighed amounts.
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
-import { MOST_LINES, MOST_LOTS, runRejections, totalMass, type Line, type LotLine, type Recipe } from '../../index.ts';
+import { MOST_LINES } from '../../balance.commands.ts';
+import { MOST_LOTS } from '#custody/movements/movement.ts';
+import { runRejections } from '../../rejections.ts';
+import { totalMass, type Line, type Recipe } from '../../balance.ts';
+import type { LotLine } from '../../recording/run.ts';
 import { massOf, quantityOf, UNITS, type Quantity } from '#kernel';
 import { AmountField, formatExactQuantity, unitName } from '#web/kit/amount.tsx';
 import { BackdateField } from '#web/kit/backdate-field.tsx';

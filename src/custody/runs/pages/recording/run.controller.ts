@@ -1,16 +1,10 @@
 // Routes for production runs: recording, viewing, reviewing and correcting them.
 import { Controller } from '@nestjs/common';
 import { materialCustodyView } from '#custody';
-import {
-  AddRecipe,
-  sumLinesByMaterial,
-  ConfirmRunCorrection,
-  DropRunCorrection,
-  productionView,
-  ReviewRun,
-  runById,
-  StrikeOutRun,
-} from '../../index.ts';
+import { AddRecipe } from '../../facilities/facility.commands.ts';
+import { productionView, runById } from '../../index.ts';
+import { sumLinesByMaterial } from '../../balance.ts';
+import { ConfirmRunCorrection, DropRunCorrection, ReviewRun, StrikeOutRun } from '../../recording/run.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

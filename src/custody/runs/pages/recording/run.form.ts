@@ -3,7 +3,10 @@
 import { applyDecorators } from '@nestjs/common';
 import { plainToInstance, Transform } from 'class-transformer';
 import { ArrayMaxSize, IsBoolean, IsIn, IsUUID, Matches, ValidateIf, ValidateNested } from 'class-validator';
-import { CorrectRun, MOST_LINES, MOST_LOTS, NamedRecipe, OnFacility, RecordRun, RunMistake } from '../../index.ts';
+import { CorrectRun, RecordRun, RunMistake } from '../../recording/run.commands.ts';
+import { MOST_LINES } from '../../balance.commands.ts';
+import { MOST_LOTS } from '#custody/movements/movement.ts';
+import { NamedRecipe, OnFacility } from '../../facilities/facility.commands.ts';
 import { edgeRejections } from '#http';
 import { defined, UNITS, type Unit } from '#kernel';
 import { materialCodeOf, type Named } from '#custody/intake/pages/screens';

@@ -1,16 +1,7 @@
 import type { VNode } from 'preact';
-import {
-  sumLinesByMaterial,
-  proposedMass,
-  totalMass,
-  USUAL_TOLERANCE,
-  type Line,
-  type Loss,
-  type ProductionTables,
-  type RunCorrection,
-  type RunEvent,
-  type RunShown,
-} from '../../index.ts';
+import { proposedMass, sumLinesByMaterial, totalMass, USUAL_TOLERANCE, type Line, type Loss } from '../../balance.ts';
+import type { ProductionTables, RunShown } from '../../index.ts';
+import type { RunCorrection, RunEvent } from '../../recording/run.ts';
 import { isPositive, massOf } from '#kernel';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';

@@ -1,9 +1,9 @@
 // Routes for yields: all the shares, and the account of each district or purpose.
 import { Controller } from '@nestjs/common';
 import { IsUUID, Matches } from 'class-validator';
-import { OfferCustody } from '#custody/commands';
+import { OfferCustody } from '#custody/lots/lot.commands.ts';
 import { materialCustodyView } from '#custody';
-import { deliveriesTo, yieldShares, type YieldsQuery } from '../../index.ts';
+import { deliveriesTo, yieldShares, type YieldsQuery } from '../../yields/yields.queries.ts';
 import { Acting, Command, ForLinkedPersons, notFound, Views, type Html, type SeeOther } from '#http';
 import { isUuid } from '#kernel';
 import { IsText } from '#validation';

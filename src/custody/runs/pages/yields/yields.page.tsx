@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 import type { LotRow } from '#custody';
-import type { Delivery, YieldShare } from '../../index.ts';
+import type { Delivery, YieldShare } from '../../yields/yields.queries.ts';
 import { isPositive, isUuid, massOf, quantityOf } from '#kernel';
 import type { Page } from '#runtime';
 import { AmountField } from '#web/kit/amount.tsx';

@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { EvidenceFiles } from '#defence/defence-log/services';
-import { CorrectBatch, EnterBatch } from '#governance/commands';
+import { EvidenceFiles } from '#community/evidence/evidence.service.ts';
+import { CorrectBatch, EnterBatch } from '../../polling.commands.ts';
 import { pollingRejections } from '#governance';
 import {
   Acting,

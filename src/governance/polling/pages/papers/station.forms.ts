@@ -1,6 +1,6 @@
 // Forms on which stewards name a polling station's officers, and an officer or steward ends the count.
 import { ArrayMaxSize, ArrayMinSize, IsArray, IsUUID } from 'class-validator';
-import { CloseCanvass, OpenStation } from '#governance/commands';
+import { CloseCanvass, OpenStation } from '../../polling.commands.ts';
 import { isAboutViewer, type ProposalRow } from '#governance';
 import { contentHash } from '#kernel';
 import { IsText } from '#validation';

@@ -1,5 +1,5 @@
 // Opening the roll for inspection, objecting to it, and ruling on an objection.
-import { FindOnObjection, LayOpenRoll, ObjectToRoll } from '#governance/commands';
+import { FindOnObjection, LayOpenRoll, ObjectToRoll } from '../../objection.commands.ts';
 import { assertMembersOnly, objectionRejections, type ObjectionKind } from '#governance';
 import { notFound } from '#http';
 import { commandForm } from '#web/command-form/command-form.ts';

@@ -2,7 +2,7 @@
 import { Controller, Req } from '@nestjs/common';
 import { IsString } from 'class-validator';
 import type { FastifyRequest } from 'fastify';
-import { CastProvisionalBallot } from '#governance/commands';
+import { CastProvisionalBallot } from '../../claim.commands.ts';
 import { assertMembersOnly } from '#governance';
 import {
   Acting,

@@ -3,7 +3,7 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import type { Clause } from '#community';
 import type { ProposedText } from '#governance';
-import { DraftProposal } from '#governance/commands';
+import { DraftProposal } from '../../proposal.commands.ts';
 import { Acting, ForLinkedPersons, notFound, SeeOther, type Html } from '#http';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';

@@ -13,7 +13,8 @@ import {
   type ProposalRow,
   type ProposedText,
 } from '#governance';
-import { ProposeAmendment, RebaseProposal, ReviseProposal, SponsorProposal } from '#governance/commands';
+import { ProposeAmendment } from '#governance/deliberation/amendment.commands.ts';
+import { RebaseProposal, ReviseProposal, SponsorProposal } from '../../proposal.commands.ts';
 import { Acting, Command, ForLinkedPersons, notFound, type Html, type SeeOther } from '#http';
 import { describeRuleChanges } from '#community/charter/pages/changes.ts';
 import { Forms } from '#web/forms.ts';

@@ -1,6 +1,6 @@
 // The field for choosing a proposal's subject: a member, party, protocol, barrier or emergency decision.
 import type { Clause, Office } from '#community';
-import { recentHolds } from '#custody/holds';
+import { recentHolds } from '#custody';
 import type { Measure, SuspendedClause } from '#governance';
 import { clauseInWords, humaniseCode } from '#web/kit/clause.ts';
 import { Field, Select } from '#web/kit/form.tsx';

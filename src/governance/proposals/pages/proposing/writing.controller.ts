@@ -3,7 +3,7 @@ import { Controller, Req } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
 import { previewInquiry } from '#custody';
 import { proposalActionsFor, findVisibleProposal, protocolStatusView, type Measure } from '#governance';
-import { DraftProposal } from '#governance/commands';
+import { DraftProposal } from '../../proposal.commands.ts';
 import { Acting, ForLinkedPersons, Inquiries, notFound, type Html, type SeeOther } from '#http';
 import { after } from '#kernel';
 import { proposalHeadlineOf, describeMeasureEffects } from '../effect.ts';

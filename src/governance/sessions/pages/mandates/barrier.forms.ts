@@ -2,7 +2,7 @@
 import { ArrayMaxSize, IsArray, IsIn, IsUUID, Matches } from 'class-validator';
 import { TRANSITS, type CharterEvent, type Transit } from '#community';
 import { materialCustodyView } from '#custody';
-import { OrderBarrier } from '#governance/commands';
+import { OrderBarrier } from '../../mandate.commands.ts';
 import { proposalRejections } from '#governance';
 import { after } from '#kernel';
 import { IsInstant, IsText, Optional } from '#validation';

@@ -1,5 +1,5 @@
 // Words for taking in files of tickets, in Portuguese.
-import { SUBHEADINGS } from '#custody/tickets';
+import { SUBHEADINGS } from '#custody';
 import type { Words } from '../../en/index.ts';
 import { columns } from '../columns.ts';
 

@@ -1,6 +1,6 @@
 // Lets the writer name new materials and outside parties in the form. They are registered when the form is submitted.
 import { registrablePartyKinds } from '#community';
-import { RegisterParty } from '#community/commands';
+import { RegisterParty } from '#community/parties/party.commands.ts';
 import { createValidationPipe, edgeRejections, rejectionOf } from '#http';
 import { Field } from '#web/kit/form.tsx';
 import type { Named } from '#web/kit/members.ts';

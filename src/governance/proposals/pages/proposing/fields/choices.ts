@@ -1,6 +1,5 @@
 // Loads the materials, parties, members and rules that a proposal can refer to.
-import { holdsView, type HoldTables } from '#custody/holds';
-import { materialCustodyView } from '#custody';
+import { holdsView, materialCustodyView, type HoldTables } from '#custody';
 import { mandatesView, protocolStatusView, type GovernanceTables } from '#governance';
 import { isUuid } from '#kernel';
 import type { ReaderOf } from '#runtime';

@@ -1,2 +1,0 @@
-// Commands that pages send.
-export { DescribeMedium, WithdrawMedium } from '../medium.commands.ts';

@@ -1,2 +1,0 @@
-// The commands on neighbours, for the pages.
-export { NeighbourAddress, RemoveNeighbour } from '../neighbour.commands.ts';

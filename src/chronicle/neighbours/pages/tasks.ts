@@ -1,0 +1,16 @@
+// The reader's tasks that come from neighbours.
+import type { Task } from '#personal/my-page';
+import { allNeighbours, mayChooseNeighbours, neighboursView } from '../index.ts';
+import type { Visit } from '#web/visit.ts';
+import { recentConflict } from './parts.tsx';
+
+export async function neighboursTasks(visit: Visit): Promise<Task[]> {
+  if (!mayChooseNeighbours(visit.viewer)) return [];
+  const { breaches, look } = visit.words.neighbours;
+  return allNeighbours(await visit.read(neighboursView)).flatMap((neighbour) => {
+    const conflict = recentConflict(visit, neighbour);
+    if (!conflict) return [];
+    const [title, href] = [breaches[conflict.breach].title(neighbour.name), `/neighbours/${neighbour.key}`];
+    return { kind: 'neighbours-histories', urgency: 'normal', title, action: look, href };
+  });
+}

@@ -1,2 +1,0 @@
-// Services that pages inject.
-export { Neighbourhood } from '../neighbourhood.service.ts';

@@ -1,0 +1,31 @@
+// Command handlers for founding a community.
+import { CommandHandler } from '@nestjs/cqrs';
+import { DeciderHandler } from '#http';
+import type { StreamsOf } from '#runtime';
+import { invitationCodeHasher, loadCommandInvitation } from '../people/people.context.ts';
+import { person, personStream } from '../people/person.ts';
+import { CHARTER_STREAM } from './charter.ts';
+import { AcceptCharter, FoundCommunity, ReplaceFounderInvitation } from './founding.commands.ts';
+import { foundingDecider } from './founding.ts';
+
+const foundingStreams: StreamsOf<typeof foundingDecider> = {
+  stream: () => CHARTER_STREAM,
+  context: (command, load, { actor }) => ({
+    codeHashOf: invitationCodeHasher(load),
+    person: load(person, personStream(actor)),
+    isTaken: loadCommandInvitation(command, load).status === 'accepted',
+  }),
+};
+
+@CommandHandler(FoundCommunity)
+export class FoundCommunityHandler extends DeciderHandler(foundingDecider, FoundCommunity, foundingStreams) {}
+
+@CommandHandler(AcceptCharter)
+export class AcceptCharterHandler extends DeciderHandler(foundingDecider, AcceptCharter, foundingStreams) {}
+
+@CommandHandler(ReplaceFounderInvitation)
+export class ReplaceFounderInvitationHandler extends DeciderHandler(
+  foundingDecider,
+  ReplaceFounderInvitation,
+  foundingStreams,
+) {}

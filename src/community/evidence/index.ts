@@ -1,0 +1,9 @@
+// What other features may use of evidence.
+import type { Registered } from '#runtime';
+import { evidenceEvents } from './evidence.ts';
+
+export * from './evidence-types.ts';
+export * from './evidence.ts';
+export { withoutMetadata } from './picture.ts';
+
+export const evidenceRegistry: Registered = { events: [evidenceEvents] };

@@ -1,0 +1,29 @@
+// The Nest module for membership.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { membershipRegistry } from './index.ts';
+import { MemberController, PartyController } from './membership.controller.ts';
+import * as handlers from './membership.handlers.ts';
+import { RoleController } from './role.controller.ts';
+import { MembershipController, StrikingController, SuspensionOfMemberController } from './standing.controller.ts';
+import { MemberStandingPages } from './pages/member.controller.ts';
+import { MemberPages } from './pages/members.controller.ts';
+import { membershipForms } from './pages/membership.forms.ts';
+import { SuspensionPages } from './pages/suspension.controller.ts';
+
+@Module(
+  featureModule({
+    registry: membershipRegistry,
+    handlers: [handlers],
+    controllers: [
+      MemberController,
+      MembershipController,
+      SuspensionOfMemberController,
+      StrikingController,
+      RoleController,
+      PartyController,
+    ],
+    pages: [MemberPages, MemberStandingPages, SuspensionPages, ...membershipForms],
+  }),
+)
+export class MembershipModule {}

@@ -1,0 +1,19 @@
+// The Nest module for parties.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { PartyCorrectionController } from './correcting.controller.ts';
+import * as correctingHandlers from './correcting.handlers.ts';
+import { partiesRegistry } from './index.ts';
+import * as partiesHandlers from './parties.handlers.ts';
+import { PartyPages } from './pages/parties.controller.ts';
+import { partyForms } from './pages/party.forms.ts';
+
+@Module(
+  featureModule({
+    registry: partiesRegistry,
+    handlers: [partiesHandlers, correctingHandlers],
+    controllers: [PartyCorrectionController],
+    pages: [PartyPages, ...partyForms],
+  }),
+)
+export class PartiesModule {}

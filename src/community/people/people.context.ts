@@ -1,0 +1,27 @@
+// Loads the state that the decisions in people.handlers.ts need.
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { charter, CHARTER_STREAM } from '../charter/charter.ts';
+import { membership, memberStream } from '../membership/membership.ts';
+import {
+  codeHash,
+  invitation,
+  INVITATION_KEY,
+  invitationCode,
+  invitationStream,
+  type Invitation,
+} from './invitation.ts';
+
+export const loadCharter = (load: Load) => load(charter, CHARTER_STREAM);
+
+export const loadActorMembership = (load: Load, { actor }: Act) => load(membership, memberStream(actor));
+
+export const invitationCodeHasher =
+  (load: Load) =>
+  (id: string): string =>
+    codeHash(invitationCode(load.key(INVITATION_KEY), id));
+
+export const loadCommandInvitation = (command: object, load: Load): Invitation =>
+  'invitation' in command && typeof command.invitation === 'string'
+    ? load(invitation, invitationStream(command.invitation))
+    : invitation.initial;

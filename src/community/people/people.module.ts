@@ -1,0 +1,49 @@
+// The Nest module for people.
+import { Global, Module } from '@nestjs/common';
+import { CallerStanding, featureModule, LogDisclosures, Renewals } from '#http';
+import { provideTasks } from '#web/tasks.ts';
+import { DisclosureController } from './disclosure.controller.ts';
+import { Disclosures } from './disclosures.service.ts';
+import { peopleRegistry } from './index.ts';
+import { InvitationController } from './invitation.controller.ts';
+import { NamingController } from './naming.controller.ts';
+import * as namingHandlers from './naming.handlers.ts';
+import * as peopleHandlers from './people.handlers.ts';
+import { RelinkingController, RelinkingsController } from './relinking.controller.ts';
+import { SignInController } from './sign-in.controller.ts';
+import { SignInRenewals } from './sign-in-renewals.service.ts';
+import { Standing } from './standing.service.ts';
+import { TokenController } from './token.controller.ts';
+import { AccountPages } from './pages/account.controller.ts';
+import { JoiningPages } from './pages/joining.controller.ts';
+import { RelinkingPages } from './pages/relinking.controller.ts';
+import { SignInMailer } from './pages/sign-in-mailer.ts';
+import { SignInPages } from './pages/sign-in.controller.ts';
+import { peopleTasks } from './pages/tasks.ts';
+
+@Global()
+@Module(
+  featureModule({
+    registry: peopleRegistry,
+    handlers: [peopleHandlers, namingHandlers],
+    controllers: [
+      InvitationController,
+      TokenController,
+      SignInController,
+      RelinkingController,
+      RelinkingsController,
+      NamingController,
+      DisclosureController,
+    ],
+    pages: [AccountPages, JoiningPages, RelinkingPages, SignInPages],
+    providers: [
+      Disclosures,
+      { provide: LogDisclosures, useExisting: Disclosures },
+      { provide: Renewals, useClass: SignInRenewals },
+      { provide: Standing, useExisting: CallerStanding },
+      SignInMailer,
+      provideTasks(peopleTasks),
+    ],
+  }),
+)
+export class PeopleModule {}

@@ -1,0 +1,41 @@
+// The Nest module for the register.
+import { Global, Module } from '@nestjs/common';
+import { featureModule, Inquiries, Secrets } from '#http';
+import { SYSTEM_ACTOR } from '#kernel';
+import { provideTasks } from '#web/tasks.ts';
+import { registerRegistry } from './index.ts';
+import { Namesakes } from './namesakes.ts';
+import { RegisterImports } from './register-imports.service.ts';
+import { RegisterController } from './register.controller.ts';
+import * as handlers from './register.handlers.ts';
+import { REGISTER_KEY } from './register.ts';
+import { stagedPersonsInquiry } from './staged-persons.ts';
+import { ClaimPages } from './pages/claim.controller.ts';
+import { ImportPages } from './pages/import.controller.ts';
+import { LetterPages } from './pages/letters.controller.ts';
+import { RegisterPages } from './pages/register.controller.ts';
+import { registerTasks } from './pages/tasks.ts';
+
+/** Creates the one index of names that all routes share. */
+const createNamesakes = (secrets: Secrets, inquiries: Inquiries): Namesakes =>
+  new Namesakes(
+    (sealed) => secrets.open(sealed),
+    () => secrets.key(REGISTER_KEY),
+    (asked, asOf) => inquiries.answer(stagedPersonsInquiry, asked, { by: SYSTEM_ACTOR, asOf }),
+  );
+
+@Global()
+@Module(
+  featureModule({
+    registry: registerRegistry,
+    handlers: [handlers],
+    controllers: [RegisterController],
+    pages: [RegisterPages, ImportPages, LetterPages, ClaimPages],
+    providers: [
+      { provide: Namesakes, inject: [Secrets, Inquiries], useFactory: createNamesakes },
+      RegisterImports,
+      provideTasks(registerTasks),
+    ],
+  }),
+)
+export class RegisterModule {}

@@ -1,0 +1,24 @@
+// What containers add to the stock page and to a lot's page.
+import { containerById } from '../containers.queries.ts';
+import { containersView } from '../index.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { PackedIn } from './containers.page.tsx';
+import { containerOfferTasks } from './offers.ts';
+import { mayPack } from './pack.page.tsx';
+
+export const containersParts: StockParts = {
+  links: (visit) =>
+    visit.viewer.person === undefined
+      ? []
+      : [{ href: visit.to('/containers'), text: visit.words.custody.containers.title, isRare: true }],
+
+  tasks: containerOfferTasks,
+
+  async onLot(visit, lot) {
+    if (mayPack(visit, lot))
+      return { acts: [{ href: `/containers/new?lot=${lot.key}`, text: visit.words.custody.containers.pack.act }] };
+    const row =
+      lot.container === null ? undefined : containerById(await visit.read(containersView), visit.viewer, lot.container);
+    return { notice: row && PackedIn({ visit, row }) };
+  },
+};

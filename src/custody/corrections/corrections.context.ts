@@ -1,0 +1,33 @@
+// Loads the state that the decisions in corrections.handlers.ts need.
+import { loadEligibleConfirmers } from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { accountFold, accountStream } from '../limits/account.events.ts';
+import { loadHolder } from '../lots/holder.ts';
+import { loadIntake } from '../lots/intake.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold } from '../lots/lot.ts';
+import { custodyRejections } from '../rejections.ts';
+import { affectedTakings } from './correction-effects.ts';
+import type { CorrectionContext, TrailContext } from './correction.ts';
+import { entryPartyOf, loadTrail } from './history.ts';
+import { correctionRejections } from './rejections.ts';
+
+type EntryToCorrect = { readonly lot: string; readonly entry?: number | undefined; readonly proposedBy?: string };
+
+export function loadTrailContext(target: EntryToCorrect, load: Load, act: Act): TrailContext {
+  const { proposedBy = act.actor } = target;
+  const trail = loadTrail(target.lot, target.entry, load);
+  const lot = load(lotFold, lotStream(trail?.end ?? target.lot));
+  if (lot.status === 'absent') throw custodyRejections.NoSuchLot();
+  if (!trail) throw correctionRejections.NoEntryToCorrect();
+  // The correction changes these accounts. Loading them makes the append fail if one changes concurrently.
+  for (const { party } of affectedTakings(trail)) load(accountFold, accountStream(party));
+  return { ...act, ...loadIntake(lot, load, { ...act, actor: proposedBy }), trail, lot };
+}
+
+export function loadCorrectionContext(target: EntryToCorrect, load: Load, act: Act): CorrectionContext {
+  const context = loadTrailContext(target, load, act);
+  const heldBy = loadHolder(entryPartyOf(context.trail), context.charter, load);
+  return { ...context, heldBy, seconds: loadEligibleConfirmers(target.proposedBy ?? act.actor, load) };
+}

@@ -1,0 +1,62 @@
+// What corrections add to the stock page and to a lot's page.
+import { correctionsView, findCorrections, listLotEntries, mayCorrect, unreadCorrections } from '../index.ts';
+import { findLotUnchecked, materialCustodyView, type CustodyTables } from '#custody';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { entryPath, mayConfirmCorrection, summariseCorrection } from './corrections.ts';
+import { CorrectionsOfLot, WaitingCorrections } from './lists.page.tsx';
+
+const MOST_ON_A_LOT = 20;
+const MOST_WAITING = 200;
+
+function wasMergedInto(custody: CustodyTables, load: string, heap: string): boolean {
+  let lot = findLotUnchecked(custody, load)?.mergedInto;
+  while (lot && lot !== heap) lot = findLotUnchecked(custody, lot)?.mergedInto;
+  return lot === heap;
+}
+
+export const correctionsParts: StockParts = {
+  async tasks(visit) {
+    const {
+      viewer,
+      words: {
+        custody: { corrections: words },
+      },
+    } = visit;
+    const [tables, custody] = await Promise.all([visit.read(correctionsView), visit.read(materialCustodyView)]);
+    const isOfficer = viewer.roles.includes('keeper') || viewer.roles.includes('steward');
+    const toConfirm = isOfficer
+      ? findCorrections(tables, viewer, { state: 'waiting' }).rows.filter((row) => mayConfirmCorrection(visit, row))
+      : [];
+    return [...toConfirm, ...unreadCorrections(tables, viewer)].map((row) => {
+      const [summary, href] = [summariseCorrection(visit, custody, row), `/corrections/${row.key}`];
+      return row.state === 'waiting'
+        ? {
+            href,
+            kind: 'corrections',
+            urgency: 'normal',
+            title: `${words.asks(visit.name(row.proposedBy))} ${summary}`,
+            action: words.check,
+          }
+        : { href, kind: 'corrected', urgency: 'low', title: `${words.concernsYou} ${summary}`, action: words.read };
+    });
+  },
+
+  async onLot(visit, { key: lot }, custody) {
+    const { viewer } = visit;
+    const tables = await visit.read(correctionsView);
+    const [entry, another] = listLotEntries(tables, viewer, lot).rows.filter((row) => mayCorrect(viewer, row));
+    const found = [{ lot }, { bookedOn: lot }].flatMap(
+      (where) => findCorrections(tables, viewer, where, { limit: MOST_ON_A_LOT }).rows,
+    );
+    const waiting = findCorrections(tables, viewer, { state: 'waiting' }, { limit: MOST_WAITING }).rows;
+    found.push(...waiting.filter((row) => wasMergedInto(custody, row.lot, lot)));
+    const rows = [...new Map(found.map((row) => [row.key, row])).values()].toSorted((a, b) => b.since - a.since);
+    return {
+      acts: entry
+        ? [{ href: another ? `/lots/${lot}/entries` : entryPath(entry), text: visit.words.custody.corrections.correct }]
+        : [],
+      notice: WaitingCorrections({ visit, custody, rows }),
+      section: CorrectionsOfLot({ visit, custody, rows }),
+    };
+  },
+};

@@ -1,0 +1,36 @@
+// What stock counts add to the stock page and to a lot's page.
+import { stockCountsView } from '../counts.view.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { WaitingCount } from './count.page.tsx';
+import { mayConfirm } from './may-confirm.ts';
+
+export const countsParts: StockParts = {
+  links: (visit) =>
+    visit.viewer.person === undefined
+      ? []
+      : [{ href: visit.to('/counts'), text: visit.words.custody.counts.title, isRare: !visit.viewer.member }],
+
+  async tasks(visit) {
+    if (!visit.viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { waits, review } = visit.words.custody.counts;
+    const { rows } = (await visit.read(stockCountsView)).count.list({ where: { state: 'waiting' } });
+    return rows
+      .filter((count) => mayConfirm(visit, count))
+      .map(({ key, countedBy, location, waiting }) => ({
+        kind: 'counts',
+        urgency: 'normal',
+        title: waits(visit.name(countedBy), location, waiting),
+        href: `/counts/${key}`,
+        action: review,
+      }));
+  },
+
+  async onLot(visit, lot) {
+    if (!visit.viewer.member) return {};
+    const [line] = (await visit.read(stockCountsView)).line.list({
+      where: { lot: lot.key, outcome: 'waiting' },
+      limit: 1,
+    }).rows;
+    return { notice: line && WaitingCount({ visit, line }) };
+  },
+};

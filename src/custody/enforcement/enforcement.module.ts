@@ -1,0 +1,16 @@
+// The Nest module for enforcement.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { GrandfatheredController } from './grandfathered.controller.ts';
+import * as handlers from './grandfathering.handlers.ts';
+import { enforcementRegistry } from './index.ts';
+import { PreviewController } from './preview.controller.ts';
+
+@Module(
+  featureModule({
+    registry: enforcementRegistry,
+    handlers: [handlers],
+    controllers: [PreviewController, GrandfatheredController],
+  }),
+)
+export class EnforcementModule {}

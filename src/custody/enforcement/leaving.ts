@@ -1,0 +1,168 @@
+// Checks whether lots may leave the community, with a dry run of a handover to an outsider. Nothing is recorded.
+import {
+  coversMaterialOrInputs,
+  barriersRaised,
+  bindingsOf,
+  barrierCoversMaterial,
+  materialAndInputs,
+  type Charter,
+  type Clause,
+} from '#community';
+import { defined, SYSTEM_ACTOR, type Act, type Event, type Fold, type Instant, type Rejection } from '#kernel';
+import type { Inquiry, Load, WholeLog } from '#runtime';
+import { containerRejections } from '../containers/rejections.ts';
+import { countsTowardsQuotaOrShare } from '../containers/shipping.ts';
+import { toRejection, checkTransfer, leavesCommunity } from './check-transfer.ts';
+import { rejectionIfOnHold } from '../holds/on-hold.ts';
+import { isOutside, type Holder } from '../lots/holder.ts';
+import { lotStream, type Passes } from '../lots/lot.events.ts';
+import { isEmpty, lotFold, type HeldLot } from '../lots/lot.ts';
+import { buildRecipientCheck } from '../lots/receiving.ts';
+import { loadAnswerContext, loadOfferContext, type TransferContext } from '../lots/transfer.context.ts';
+import { decideAuthorisedOffer } from '../lots/transfer.ts';
+
+/**
+ * The reasons why a lot may or may not leave.
+ * `depends`: a barrier or clause stops some outsiders, and no recipient was named.
+ * `not-for-sale`: custody may pass but ownership may not, and there is no offer to say which is intended.
+ */
+export const LEAVING_GROUNDS = ['refused', 'depends', 'not-for-sale', 'free', 'offered', 'handed-over'] as const;
+
+export interface LotLeaving {
+  readonly lot: string;
+  readonly ground: (typeof LEAVING_GROUNDS)[number];
+  /** The recipient's id, or null for any outsider. */
+  readonly to: string | null;
+  readonly refusal: ReturnType<Rejection['toJSON']> | null;
+}
+
+interface LeavingQuery {
+  readonly lots: readonly string[];
+  /** The recipient. Defaults to the outsider who holds the lot or was offered it. */
+  readonly to?: string;
+  readonly now: Instant;
+}
+
+const NIL = '00000000-0000-0000-0000-000000000000';
+
+/** Pass this as `to` to check for a recipient who is not registered. */
+export const ANY_OUTSIDER = NIL;
+
+/** An outsider with no exemption, no quota and no history. */
+const STRANGER: Holder = {
+  kind: 'external',
+  id: ANY_OUTSIDER,
+  party: {
+    status: 'registered',
+    party: NIL,
+    kind: 'external',
+    name: '',
+    representatives: [],
+    affiliates: [],
+    formerly: [],
+    carriedOut: [],
+  },
+};
+
+/**
+ * Dry-runs an offer and its acceptance. Uses the terms of the lot's open offer if it is to the same party, and
+ * otherwise `passes`.
+ */
+function whyHandoverWouldFail(lot: HeldLot, to: string, passes: Passes, load: Load, act: Act): Rejection | undefined {
+  const { offer, ...unoffered } = lot;
+  const open = offer?.to === to ? offer : undefined;
+  const terms = { to, passes: open?.passes ?? passes, ...defined({ purpose: open?.purpose }) };
+  const transfer = open?.transfer ?? NIL;
+  const loaded = loadOfferContext(lot, { ...terms, transfer }, load, act);
+  const context = { ...act, ...loaded, ...(to === ANY_OUTSIDER && { recipient: STRANGER }) };
+
+  const offering = decideAuthorisedOffer(open ? unoffered : lot, terms, context, transfer);
+  if (!offering.accepted) return offering.rejection;
+  if (lot.container !== undefined && countsTowardsQuotaOrShare(lot, terms.passes, context))
+    return containerRejections.LotMustTravelAlone();
+  const seconds = loadAnswerContext(lot, { transfer }, load, act).seconds.map(({ standing }) => standing);
+  const violations = checkTransfer(context.charter, act.now, {
+    ...buildRecipientCheck(lot, terms.passes, context),
+    act: 'acceptance',
+    seconds,
+  });
+  return violations && toRejection(violations);
+}
+
+/**
+ * Checks only the barriers, since the clauses already allowed the handover. A newer barrier still stops goods that the
+ * community owns.
+ */
+function checkBarriersAfterHandover(lot: HeldLot, context: TransferContext): Rejection | undefined {
+  const { material, madeOf } = lot;
+  const { charter, custodian: holder, now } = context;
+  const leaves = leavesCommunity(lot, context, STRANGER);
+  const violations = checkTransfer(charter, now, {
+    act: 'offer',
+    gets: 'custody',
+    material,
+    madeOf,
+    holder,
+    ...leaves,
+  });
+  return violations?.barriers && toRejection({ ...violations, clauses: [] });
+}
+
+/** Whether a clause could refuse a particular outsider although it allows an unknown one. */
+function dependsOnRecipient(clause: Clause): boolean {
+  if (clause.kind === 'barrier-response' || clause.kind === 'reporting') return Boolean(clause.closes);
+  return clause.kind === 'untouchable' || clause.kind === 'dwell';
+}
+
+function isForbiddenToSomeOutsiders(lot: HeldLot, charter: Charter, now: Instant): boolean {
+  const clauses = bindingsOf(charter, now).flatMap((binding) => binding.clauses);
+  return (
+    barriersRaised(charter, now).some((barrier) =>
+      materialAndInputs(lot).some((one) => barrierCoversMaterial(barrier, one)),
+    ) || clauses.some((clause) => dependsOnRecipient(clause) && coversMaterialOrInputs(clause, lot))
+  );
+}
+
+function checkLotMayLeave(lot: HeldLot, namedRecipient: string | undefined, load: Load, act: Act): LotLeaving {
+  const context = { ...act, ...loadAnswerContext(lot, { transfer: NIL }, load, act) };
+  const to = namedRecipient ?? [context.recipient, context.custodian].find(isOutside)?.id;
+  const answer = (ground: LotLeaving['ground'], refusal?: Rejection): LotLeaving => ({
+    lot: lot.lot,
+    ground: refusal ? 'refused' : ground,
+    to: to ?? null,
+    refusal: refusal?.toJSON() ?? null,
+  });
+  if (to === lot.custodian && isOutside(context.custodian) && !isEmpty(lot))
+    return answer('handed-over', rejectionIfOnHold(lot, context) ?? checkBarriersAfterHandover(lot, context));
+  const refusalOf = (passes: Passes) => whyHandoverWouldFail(lot, to ?? ANY_OUTSIDER, passes, load, act);
+  const refusal = refusalOf('custody');
+  if (refusal || lot.offer) return answer('offered', refusal);
+  if (to === undefined && isForbiddenToSomeOutsiders(lot, context.charter, act.now)) return answer('depends');
+  return answer(refusalOf('ownership-and-custody')?.name === 'DeniedByProtocol' ? 'not-for-sale' : 'free');
+}
+
+/**
+ * A loader that reads each fold from the log only once, however many lots are checked. Custody's contexts need only
+ * folds.
+ */
+function createCachingLoader(log: WholeLog): Load {
+  const states = new Map<string, unknown>();
+  const load: WholeLog['fold'] = <E extends Event, S>(fold: Fold<E, S>, stream: string) => {
+    const key = `${fold.name} ${stream}`;
+    if (!states.has(key)) states.set(key, log.fold(fold, stream));
+    return states.get(key) as S;
+  };
+  return load as Load;
+}
+
+export const mayLeaveInquiry: Inquiry<LeavingQuery, readonly LotLeaving[]> = {
+  name: 'may-leave',
+  answer(log, { lots, to, now }) {
+    const load = createCachingLoader(log);
+    const act: Act = { actor: SYSTEM_ACTOR, now, commandId: NIL, newId: () => NIL };
+    return lots.flatMap((id) => {
+      const lot = load(lotFold, lotStream(id));
+      return lot.status === 'held' ? [checkLotMayLeave(lot, to, load, act)] : [];
+    });
+  },
+};

@@ -1,0 +1,63 @@
+// What handovers add to the stock page and to a lot's page.
+import { materialCustodyView, openDifferences, offersAwaitingConfirmation } from '#custody';
+import { protocolStatusView } from '#governance';
+import type { Task } from '#personal/my-page';
+import type { Visit } from '#web/visit.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { materialInSentence, describeMaterialAmount } from '../../lots/pages/naming.ts';
+import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { mayRequestMaterial } from './ask-link.tsx';
+import { renderEndedOffers } from './ended.page.tsx';
+import { differenceInWords, breakDownLoad } from './load.tsx';
+
+const MAX_TASKS = 20;
+
+async function offersToConfirm(visit: Visit): Promise<Task[]> {
+  const {
+    viewer,
+    people,
+    now,
+    words: {
+      materials: { waits },
+    },
+  } = visit;
+  if (!viewer.member) return [];
+  const [tables, governance] = [await visit.read(materialCustodyView), await visit.read(protocolStatusView)];
+  return offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS).map((offer) => ({
+    kind: 'confirmations',
+    urgency: 'normal',
+    title: waits.second(describeMaterialAmount(visit, tables, offer)),
+    href: `/lots/${offer.lot}`,
+    action: waits.confirm,
+    deadline: offer.expiresAt ?? undefined,
+  }));
+}
+
+async function differencesToExplain(visit: Visit): Promise<Task[]> {
+  const { viewer, words } = visit;
+  const tables = await visit.read(materialCustodyView);
+  return partiesForReaderTasks(visit)
+    .flatMap((from) => openDifferences(tables, viewer, { from, limit: MAX_TASKS }).rows)
+    .map((row) => {
+      const received = words.custody.handovers.record.received(
+        visit.name(row.to),
+        materialInSentence(visit, tables, row.material),
+      );
+      return {
+        kind: 'differences',
+        urgency: 'normal',
+        title: `${received} ${differenceInWords(visit, breakDownLoad(row))}`,
+        href: `/transfers/${row.key}/arrival`,
+        action: words.materials.waits.answer,
+      };
+    });
+}
+
+export const handoversParts: StockParts = {
+  links: (visit) =>
+    mayRequestMaterial(visit) ? [{ href: '/requests/new', text: visit.words.custody.handovers.asking.title }] : [],
+
+  onLot: (visit, lot, tables) => ({ section: renderEndedOffers(visit, lot, tables) }),
+
+  tasks: async (visit) => [...(await offersToConfirm(visit)), ...(await differencesToExplain(visit))],
+};

@@ -1,6 +1,0 @@
-// Registers the intake events and the yard view for worker threads.
-import type { Registered } from '#runtime';
-import { intakeEvents } from './intake.events.ts';
-import { yardView } from './yard.view.ts';
-
-export const intakeRegistry: Registered = { events: [intakeEvents], views: [yardView], processes: [], inquiries: [] };

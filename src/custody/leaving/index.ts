@@ -1,2 +1,0 @@
-// Exports the check of whether a lot may leave the community.
-export * from './leaving.ts';

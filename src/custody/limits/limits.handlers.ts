@@ -1,0 +1,105 @@
+// Command handlers for quotas, stays, reports and yields.
+import { CommandHandler } from '@nestjs/cqrs';
+import { charter, CHARTER_STREAM, clauseKey } from '#community';
+import { DeciderHandler } from '#http';
+import { SYSTEM_ACTOR } from '#kernel';
+import { handles, runInSteps, type Load, type StreamsOf } from '#runtime';
+import { checkTransferLimits, closuresIn } from '../enforcement/check-transfer.ts';
+import { loadHolder } from '../lots/holder.ts';
+import { lotStream } from '../lots/lot.events.ts';
+import { lotFold, type Lot } from '../lots/lot.ts';
+import { holdsOrReceivedSince } from '../lots/lots.queries.ts';
+import { materialCustodyView } from '../lots/material-custody.view.ts';
+import { loadCharterAndMembership, shareRecipientOf } from '../lots/transfer.context.ts';
+import { NoteAttempt, ReserveTaking, SettleTaking } from './account.commands.ts';
+import { accountStream } from './account.events.ts';
+import { accountDecider, loadAccountSummary } from './account.ts';
+import { DueReport, FileReport, JudgeReport, OweReport } from './report.commands.ts';
+import { findReportingClause, reportDecider, reportsStream } from './report.ts';
+import { JudgeStay, NoteOverdue } from './stay.commands.ts';
+import { stayDecider } from './stay.ts';
+import { EnterYield } from './yield.commands.ts';
+import { yieldDecider, yieldStream } from './yield.ts';
+
+/** Follows a merged lot to the heap that it finally ended up in. Undefined if the lot was never merged. */
+function loadHeapOf(lot: Lot, load: Load): Lot | undefined {
+  if (lot.status === 'absent' || lot.mergedInto === undefined) return undefined;
+  const heap = load(lotFold, lotStream(lot.mergedInto));
+  return loadHeapOf(heap, load) ?? heap;
+}
+
+/**
+ * Loads the lot that an account command refers to. For a one-step handover, returns the lot as it will be once offered.
+ */
+function loadLotForTaking(command: ReserveTaking | NoteOverdue, load: Load): Lot {
+  if (!(command instanceof ReserveTaking) || !command.unoffered) return load(lotFold, lotStream(command.lot));
+  const { source, ...terms } = command.unoffered;
+  const lot = load(lotFold, lotStream(source));
+  if (lot.status === 'absent') return lot;
+  const ends = { transfer: command.transfer, from: lot.custodian, owner: lot.owner, ...terms };
+  return { ...lot, lot: command.lot, offer: { ...ends, offeredBy: SYSTEM_ACTOR, confirmedBy: [] } };
+}
+
+const reportStreams: StreamsOf<typeof reportDecider> = {
+  stream: ({ party }) => reportsStream(party),
+  context: async ({ party, protocol, clause }, load, act, state) => {
+    const standing = loadCharterAndMembership(load, act);
+    const reportClause = findReportingClause(standing.charter, { party, protocol, clause });
+    const owed = state[clauseKey(protocol, clause)];
+    const holds = async (position: number): Promise<boolean> =>
+      reportClause !== undefined &&
+      owed !== undefined &&
+      load.closedSet(materialCustodyView, position, (tables) =>
+        runInSteps(holdsOrReceivedSince(tables, party, reportClause, owed.last)),
+      );
+    return {
+      ...standing,
+      holder: loadHolder(party, standing.charter, load),
+      holds: owed?.fellDue !== undefined && (await holds(owed.fellDue)),
+    };
+  },
+};
+
+@CommandHandler(FileReport)
+export class FileReportHandler extends DeciderHandler(reportDecider, FileReport, reportStreams) {}
+
+export const serviceCommands = [
+  handles(stayDecider, [JudgeStay], {
+    stream: ({ lot }) => lotStream(lot),
+    context: (_, load) => ({ charter: load(charter, CHARTER_STREAM) }),
+  }),
+  handles(accountDecider, [ReserveTaking, SettleTaking, NoteOverdue, NoteAttempt], {
+    stream: (command) => accountStream(command.party),
+    context: (command, load, { now }) => {
+      if (command instanceof NoteAttempt)
+        return { lot: lotFold.initial, closures: closuresIn(load(charter, CHARTER_STREAM)) };
+      const lot = loadLotForTaking(command, load);
+      if (!('transfer' in command)) return { lot, heap: loadHeapOf(lot, load) };
+      if (lot.status === 'absent' || lot.offer?.transfer !== command.transfer) return { lot };
+      const charterState = load(charter, CHARTER_STREAM);
+      const { material, madeOf, offer } = lot;
+      const { quantity = lot.quantity }: ReserveTaking = command;
+      const holder = loadHolder(offer.to, charterState, load);
+      const allotTo = shareRecipientOf(lot, offer, charterState);
+      const { takings, allotted } = loadAccountSummary(
+        holder,
+        { charter: charterState, material, now, transfer: command.transfer, allotTo },
+        load,
+      );
+      const check = {
+        act: 'acceptance',
+        material,
+        madeOf,
+        quantity,
+        holder,
+        gets: offer.passes,
+        takings,
+        allotted,
+      } as const;
+      const owned = allotTo === command.party ? { owned: true as const } : {};
+      return { lot, ...owned, denied: checkTransferLimits(charterState, now, check) };
+    },
+  }),
+  handles(reportDecider, [OweReport, DueReport, JudgeReport], reportStreams),
+  handles(yieldDecider, [EnterYield], { stream: (command) => yieldStream(command) }),
+];

@@ -1,0 +1,19 @@
+// The Nest module for limits.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { limitsRegistry } from './index.ts';
+import * as handlers from './limits.handlers.ts';
+import { QuotaController } from './quota.controller.ts';
+import { ReportController } from './report.controller.ts';
+import { ReportPages } from './pages/reports.controller.ts';
+import { reportForm } from './pages/stock-parts.tsx';
+
+@Module(
+  featureModule({
+    registry: limitsRegistry,
+    handlers: [handlers],
+    controllers: [QuotaController, ReportController],
+    pages: [ReportPages, reportForm],
+  }),
+)
+export class LimitsModule {}

@@ -1,0 +1,78 @@
+// What reports add to the stock page and to a lot's page.
+import { coversMaterial } from '#community';
+import { accountsView, dutiesOf, listDueReports, isRepresented } from '#custody';
+import { protocolStatusView } from '#governance';
+import { notFound } from '#http';
+import { isUuid, maySee } from '#kernel';
+import { commandForm } from '#web/command-form/command-form.ts';
+import { clauseInWords } from '#web/kit/clause.ts';
+import { Section } from '#web/kit/section.tsx';
+import { FileReport } from '../report.commands.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { isKeeper } from '../../sales/pages/sale-options.ts';
+import { partiesForReaderTasks } from '../../lots/pages/handled-parties.ts';
+import { clauseOfDuty, filingPath, mayFileReport, MOST_DUTIES, protocolTitleOfDuty } from './duties.ts';
+import { DueReports } from './reports.page.tsx';
+
+export const reportForm = commandForm(FileReport, {
+  path: 'reports/due/:party/:protocol/:clause',
+  section: 'materials',
+  async subject(visit) {
+    const { party = '', protocol = '', clause = '' } = visit.params;
+    if (!isUuid(party) || !maySee(visit.viewer, ['community', { party }])) return notFound('party', party);
+    const [duty, governance] = [{ party, protocol, clause }, await visit.read(protocolStatusView)];
+    const asks = clauseOfDuty(governance, duty);
+    return {
+      title: `${visit.name(party)}: ${protocolTitleOfDuty(governance, duty)}`,
+      href: `/reports?party=${party}`,
+      details: asks && <p class="quote">{clauseInWords(visit, asks)}</p>,
+    };
+  },
+  text: (words) => words.custody.reports.form,
+  sample: () => ({ statement: '-' }),
+});
+
+export const reportsParts: StockParts = {
+  links: (visit) =>
+    visit.viewer.person === undefined
+      ? []
+      : [{ href: visit.to('/reports'), text: visit.words.custody.reports.title, isRare: true }],
+
+  /** Keepers are also reminded of reports that are due from parties without an account. */
+  async tasks(visit) {
+    const tables = await visit.read(accountsView);
+    const own = partiesForReaderTasks(visit).flatMap((party) => dutiesOf(tables, party, MOST_DUTIES));
+    const passedOn = (isKeeper(visit) ? listDueReports(tables, visit.viewer, MOST_DUTIES) : []).filter(
+      ({ key, party }) =>
+        !own.some((one) => one.key === key) && mayFileReport(visit, party) && !isRepresented(visit, party),
+    );
+    const { reports: words } = visit.words.custody;
+    return [...own, ...passedOn].map((duty) => ({
+      kind: 'reports',
+      urgency: 'normal',
+      title: visit.words.today.waits.reports.title(
+        duty.party === visit.viewer.person ? undefined : visit.name(duty.party),
+      ),
+      href: filingPath(duty),
+      action: words.form.title,
+      deadline: duty.due,
+    }));
+  },
+
+  async onLot(visit, { custodian, material, amount }) {
+    if (amount === '0' || !maySee(visit.viewer, ['community', { party: custodian }])) return {};
+    const [tables, governance] = [await visit.read(accountsView), await visit.read(protocolStatusView)];
+    const duties = dutiesOf(tables, custodian, MOST_DUTIES).filter((duty) => {
+      const clause = clauseOfDuty(governance, duty);
+      return clause !== undefined && coversMaterial(clause, material);
+    });
+    if (duties.length === 0) return {};
+    return {
+      section: (
+        <Section title={visit.words.custody.reports.dueTitle}>
+          <DueReports visit={visit} governance={governance} duties={duties} />
+        </Section>
+      ),
+    };
+  },
+};

@@ -1,0 +1,37 @@
+// The Nest module for lots.
+import { Global, Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
+import { FlowController } from './flow.controller.ts';
+import { lotsRegistry } from './index.ts';
+import { BalanceController, LotController } from './lot.controller.ts';
+import * as lotsHandlers from './lots.handlers.ts';
+import { MaterialController } from './material.controller.ts';
+import { RequestController } from './request.controller.ts';
+import * as retiringHandlers from './retiring.handlers.ts';
+import { TransferController } from './transfer.controller.ts';
+import { InlineRegistration } from './pages/inline-registration.ts';
+import { IntakePages } from './pages/intake.controller.ts';
+import { LotPages } from './pages/lot.controller.ts';
+import { RequestPages } from './pages/requests.controller.ts';
+import { StockPages } from './pages/stock.controller.ts';
+import { materialsTasks } from './pages/tasks.ts';
+
+@Global()
+@Module(
+  featureModule({
+    registry: lotsRegistry,
+    handlers: [lotsHandlers, retiringHandlers],
+    controllers: [
+      MaterialController,
+      LotController,
+      TransferController,
+      RequestController,
+      BalanceController,
+      FlowController,
+    ],
+    pages: [IntakePages, StockPages, LotPages, RequestPages],
+    providers: [InlineRegistration, provideTasks(materialsTasks)],
+  }),
+)
+export class LotsModule {}

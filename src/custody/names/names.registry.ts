@@ -1,5 +1,0 @@
-// Registers the source correction event for worker threads.
-import type { Registered } from '#runtime';
-import { sourceEvents } from './source.ts';
-
-export const namesRegistry: Registered = { events: [sourceEvents], views: [], processes: [], inquiries: [] };

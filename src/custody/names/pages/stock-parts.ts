@@ -1,0 +1,20 @@
+// What renaming adds to the stock page and to a lot's page.
+import { materialCustodyView } from '#custody';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+
+export const namesParts: StockParts = {
+  async tasks(visit) {
+    const { viewer, words } = visit;
+    if (!viewer.roles.includes('steward')) return [];
+    const { material, renaming } = await visit.read(materialCustodyView);
+    return [...renaming.scan()]
+      .filter(({ by }) => by !== viewer.person)
+      .map(({ key, name, by }) => ({
+        kind: 'material-names',
+        urgency: 'normal',
+        title: words.custody.names.proposed(visit.name(by), material.get(key)?.name ?? key, name),
+        href: `/materials/${key}`,
+        action: words.materials.waits.confirm,
+      }));
+  },
+};

@@ -1,0 +1,53 @@
+// What runs add to the stock page and to a lot's page.
+import { productionView, runById, listVisibleRuns } from '../index.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { ownFacilityLinks } from './facilities/own-facility-links.ts';
+import { mayMove, mayConfirmRun } from './permissions.ts';
+import { MadeIn } from './recording/run.page.tsx';
+
+export const runsParts: StockParts = {
+  links(visit) {
+    const { facilities, yields } = visit.words.custody.runs;
+    return visit.viewer.member
+      ? [
+          { href: visit.to('/facilities'), text: facilities.title },
+          { href: visit.to('/yields'), text: yields.title, isRare: true },
+        ]
+      : ownFacilityLinks(visit);
+  },
+
+  async tasks(visit) {
+    const {
+      viewer,
+      words: {
+        custody: {
+          runs: { waiting },
+        },
+      },
+    } = visit;
+    if (!viewer.roles.some((role) => role === 'keeper' || role === 'steward')) return [];
+    const { rows } = listVisibleRuns(await visit.read(productionView), viewer, { needsSecond: true }, { limit: 20 });
+    return rows
+      .filter((run) => mayConfirmRun(visit, run))
+      .map((run) => ({
+        kind: 'runs',
+        urgency: 'normal',
+        title: (run.waiting ? waiting.correction : waiting.unusual)(visit.name(run.facility)),
+        href: `/runs/${run.run}`,
+        action: waiting.act,
+      }));
+  },
+
+  async onLot(visit, { key: lot, madeOf, custodian, amount, transfer }) {
+    const isAtFacility = visit.people.party.get(custodian)?.kind === 'facility' && amount !== '0' && transfer === null;
+    const acts =
+      isAtFacility && mayMove(visit, custodian)
+        ? [{ href: `/facilities/${custodian}/runs/new`, text: visit.words.custody.runs.form.title }]
+        : [];
+    if (madeOf === null) return { acts };
+    const tables = await visit.read(productionView);
+    const [product] = tables.product.scan({ lot });
+    const run = product && runById(tables, visit.viewer, product.run);
+    return { acts, notice: run && MadeIn({ visit, run }) };
+  },
+};

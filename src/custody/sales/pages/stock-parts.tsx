@@ -1,0 +1,34 @@
+// What sales add to the stock page and to a lot's page.
+import { listTransfers, type CustodyTables, type LotRow } from '#custody';
+import type { Visit } from '#web/visit.ts';
+import type { StockParts } from '../../lots/pages/custody-pages.ts';
+import { partyAsObject } from '../../lots/pages/naming.ts';
+import { describeRecordedOnBehalf } from './recorded-on-behalf.ts';
+import { listBuyers, isLotAvailable, isKeeper, mayRecordReturn } from './sale-options.ts';
+
+/**
+ * Describes the lot's last handover if a keeper recorded it, or else tells members that only keepers can record a sale.
+ */
+function saleNoticeOf(visit: Visit, lot: LotRow, tables: CustodyTables): string | undefined {
+  const { sales } = visit.words.custody;
+  const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
+  const entered = describeRecordedOnBehalf(visit, latest);
+  if (entered && latest?.state === 'offered') return sales.waits(partyAsObject(visit, latest.to));
+  if (entered && latest?.state === 'accepted') return entered;
+  const couldBeSold = lot.owner === visit.community?.community && isLotAvailable(visit, lot);
+  return couldBeSold && visit.viewer.member && !isKeeper(visit) ? sales.keepersOnly : undefined;
+}
+
+export const salesParts: StockParts = {
+  onLot(visit, lot, tables) {
+    const { sale, back } = visit.words.custody.sales;
+    const notice = saleNoticeOf(visit, lot, tables);
+    return {
+      acts: [
+        ...(listBuyers(visit, lot) ? [{ href: `/lots/${lot.key}/sale`, text: sale.title, isMain: true }] : []),
+        ...(mayRecordReturn(visit, lot) ? [{ href: `/lots/${lot.key}/return`, text: back.title }] : []),
+      ],
+      notice: notice === undefined ? undefined : <p class="quote">{notice}</p>,
+    };
+  },
+};

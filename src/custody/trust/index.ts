@@ -1,0 +1,9 @@
+// What other features may use of lots held in trust.
+import type { Registered } from '#runtime';
+import { trustProcesses } from './trust.process.ts';
+import { holdingsEvents } from './trust.ts';
+
+export * from './trust.process.ts';
+export * from './trust.ts';
+
+export const trustRegistry: Registered = { events: [holdingsEvents], processes: [...trustProcesses] };

@@ -1,2 +1,0 @@
-// Providers that pages use.
-export { MaterialReports } from '../material.service.ts';

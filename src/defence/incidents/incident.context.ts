@@ -1,0 +1,53 @@
+// Loads the state that the decisions in incident.handlers.ts need.
+import { isKnownParty, isMember, membership, memberStream, party, partyStream } from '#community';
+import { facilityFold, facilityStream, placeFold, placeStream } from '#custody';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { planFold, planStream } from './alarm-plan.ts';
+import type { Scene } from './alarm.decider.ts';
+import { incidentStream, sceneOf, sceneStream, type IncidentKind } from './incident.events.ts';
+import { incidentFold, sceneFold, type Incident } from './incident.ts';
+import { planSiteIds, resolveSite, type SiteLookup } from './site.ts';
+
+export const loadMembership = (load: Load, { actor }: Act) => ({ membership: load(membership, memberStream(actor)) });
+
+export const isInGoodStanding = (load: Load, person: string): boolean =>
+  isMember(load(membership, memberStream(person)));
+
+export const siteLookupInLog = (load: Load): SiteLookup => ({
+  facility(id) {
+    const known = load(party, partyStream(id));
+    if (!isKnownParty(known) || known.kind !== 'facility') return undefined;
+    return { name: known.name, place: load(facilityFold, facilityStream(id)).description?.place };
+  },
+  place(id) {
+    const place = load(placeFold, placeStream(id));
+    return place.status === 'absent' ? undefined : place;
+  },
+});
+
+/**
+ * Loads the site, its contacts and any open incident there. This guards the append on the scene's stream, so if two
+ * alarms race, the second is retried and joins the first. `newIncidentId` is loaded too, because an event may only
+ * touch loaded streams.
+ */
+export function loadScene(siteId: string | undefined, kind: IncidentKind, newIncidentId: string, load: Load): Scene {
+  const site = siteId === undefined ? {} : resolveSite(siteId, siteLookupInLog(load));
+  const plan = planSiteIds(site ?? {})
+    .map((id) => load(planFold, planStream(id)))
+    .find((one) => one !== null);
+  const open = load(sceneFold, sceneStream(sceneOf(site ?? {}, kind)));
+  return {
+    site,
+    contacts: (plan?.contacts ?? []).filter((person) => isInGoodStanding(load, person)),
+    open: load(incidentFold, incidentStream(open ?? newIncidentId)),
+  };
+}
+
+export const stream = ({ incident }: { readonly incident: string }): string => incidentStream(incident);
+
+/** Loads the scene's stream as well, because the closing event touches it. */
+export function closingContext(_: object, load: Load, act: Act, state: Incident) {
+  if (state.status !== 'absent') load(sceneFold, sceneStream(sceneOf(state, state.kind)));
+  return loadMembership(load, act);
+}

@@ -1,0 +1,13 @@
+// The reader's tasks that come from incidents.
+import { incidentsView, listIncidents } from '../index.ts';
+import type { ReadTasks } from '#web/tasks.ts';
+import { incidentTitle } from './subject.ts';
+
+export const incidentsTasks: ReadTasks = async (visit) =>
+  listIncidents(await visit.read(incidentsView), visit.viewer, { state: 'open' }).rows.map((row) => ({
+    kind: 'incidents',
+    urgency: 'alarm',
+    title: incidentTitle(visit, row),
+    action: visit.words.incidents.see,
+    href: visit.to(`/incidents/${row.key}`),
+  }));

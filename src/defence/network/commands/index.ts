@@ -1,2 +1,0 @@
-// The commands that pages send. They are not in the main index, because worker threads cannot load decorators.
-export { MarkGate } from '../gate.commands.ts';

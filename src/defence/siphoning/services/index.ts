@@ -1,2 +1,0 @@
-// Services that pages inject.
-export { Trends } from '../trends.service.ts';

@@ -1,0 +1,17 @@
+// The Nest module for delegation.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { CarriedController, DelegateController, DelegationController } from './delegation.controller.ts';
+import * as handlers from './delegation.handlers.ts';
+import { delegationRegistry } from './index.ts';
+import { DelegationPages } from './pages/delegation.controller.ts';
+
+@Module(
+  featureModule({
+    registry: delegationRegistry,
+    handlers: [handlers],
+    controllers: [DelegationController, DelegateController, CarriedController],
+    pages: [DelegationPages],
+  }),
+)
+export class DelegationModule {}

@@ -1,0 +1,30 @@
+// The Nest module for deliberation.
+import { Global, Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { AdmissionController } from './admission.controller.ts';
+import { AmendmentController } from './amendment.controller.ts';
+import { CommentController } from './comment.controller.ts';
+import * as handlers from './deliberation.handlers.ts';
+import { deliberationRegistry } from './index.ts';
+import { ProtocolHistoryController, RevisionController } from './texts.controller.ts';
+import { AmendmentPages } from './pages/amendment.controller.ts';
+import { commentForms } from './pages/comment.forms.tsx';
+import { CommentPages, CommentReader } from './pages/comments.controller.ts';
+
+@Global()
+@Module(
+  featureModule({
+    registry: deliberationRegistry,
+    handlers: [handlers],
+    controllers: [
+      RevisionController,
+      ProtocolHistoryController,
+      AdmissionController,
+      CommentController,
+      AmendmentController,
+    ],
+    pages: [CommentPages, ...commentForms, AmendmentPages],
+    providers: [CommentReader],
+  }),
+)
+export class DeliberationModule {}

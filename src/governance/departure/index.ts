@@ -1,0 +1,9 @@
+// What other features may use of what happens when a member leaves.
+import type { Registered } from '#runtime';
+import { departureProcesses } from './undertakings.process.ts';
+import { undertakingsEvents } from './undertakings.ts';
+
+export * from './undertakings.process.ts';
+export * from './undertakings.ts';
+
+export const departureRegistry: Registered = { events: [undertakingsEvents], processes: [...departureProcesses] };

@@ -1,0 +1,79 @@
+// Loads the state that the decisions in dispute.handlers.ts need.
+import { communityView } from '#community';
+import type { Load } from '#runtime';
+import { claimJudgesIn, claims, claimsStream } from '../polling/claim.ts';
+import { objections, objectionsStream } from '../polling/objections.ts';
+import { pollingStream } from '../polling/polling.events.ts';
+import { polling, stationsIn } from '../polling/polling.ts';
+import { BALLOTS_KEY } from '../privacy/secrecy.ts';
+import { voteKey } from '../proposals/ballots.rows.ts';
+import { recountInquiry } from '../voting/recount.ts';
+import { DrawArbiters, RecountVote } from './dispute.commands.ts';
+import type { Bench, RecountOnRecord } from './dispute.events.ts';
+import type { Disputes } from './dispute.ts';
+import { drawSecretOf } from './draw-secrets.ts';
+
+export const NOBODY = { arbiter: [], steward: [] };
+
+/** The arbiters and stewards who were in good standing when the dispute was opened. */
+export function candidatesFor(
+  state: Disputes,
+  id: string,
+  load: Load,
+): Promise<Readonly<Record<Bench, string[]>>> | Readonly<Record<Bench, string[]>> {
+  const dispute = state.find((one) => one.dispute === id);
+  if (!dispute) return NOBODY;
+  // Look them up by role: few people hold one, and scanning a whole town would block other requests.
+  return load.closedSet(communityView, dispute.opened.position, ({ role: held }) => {
+    const holding = (role: Bench): string[] =>
+      [...held.scan({ role })].flatMap(({ person, resting }) => (resting ? [] : person));
+    return { arbiter: holding('arbiter'), steward: holding('steward') };
+  });
+}
+
+/**
+ * The people who helped to run the disputed vote: polling officers, whoever named them, and judges of claims and
+ * objections.
+ */
+export function voteOfficialsOf(
+  state: Disputes,
+  { proposal: of, dispute: id }: DrawArbiters,
+  load: Load,
+): readonly string[] {
+  const round = state.find((one) => one.dispute === id)?.round ?? 0;
+  const stations = stationsIn(load(polling, pollingStream(of)), round);
+  const onRoll = load(objections, objectionsStream(of)).made.flatMap(({ findings }) => Object.keys(findings));
+  return [
+    ...stations.flatMap(({ officers, namedBy }) => [...officers, ...namedBy]),
+    ...claimJudgesIn(load(claims, claimsStream(of)), round),
+    ...onRoll,
+  ];
+}
+
+/** Recounts the disputed vote's ballots and roll from the log alone. */
+export async function recountDisputedVote(
+  state: Disputes,
+  command: RecountVote,
+  load: Load,
+): Promise<RecountOnRecord | undefined> {
+  const dispute = state.find((one) => one.dispute === command.dispute);
+  if (!dispute) return undefined;
+  const { recounted, agrees } = await load.inquire(
+    recountInquiry,
+    { proposal: command.proposal, under: {}, key: load.key(BALLOTS_KEY) },
+    dispute.opened.position,
+  );
+  // Leave out the ballots' hash. The recount is public, and with few voters the hash would reveal how each one voted.
+  const { ballotsHash: _, ...publicResult } = recounted;
+  return { recounted: publicResult, agrees };
+}
+
+/** The service's secret for a dispute's draw. The nth dispute about a vote gets the nth secret. */
+export function secretFor(state: Disputes, { proposal: of, dispute: id }: DrawArbiters, load: Load): string {
+  const round = state.find((one) => one.dispute === id)?.round ?? 0;
+  return drawSecretOf(
+    load.key('lot'),
+    voteKey(of, round),
+    state.filter((one) => one.round === round).findIndex((one) => one.dispute === id) + 1,
+  );
+}

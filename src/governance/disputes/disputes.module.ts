@@ -1,0 +1,22 @@
+// The Nest module for disputes.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
+import { DisputeController } from './dispute.controller.ts';
+import * as disputeHandlers from './dispute.handlers.ts';
+import { disputesRegistry } from './index.ts';
+import * as undoEmergencyHandlers from './undo-emergency.handlers.ts';
+import { DisputePages } from './pages/dispute.controller.ts';
+import { correctionForm, disputeForm } from './pages/dispute.forms.tsx';
+import { disputeTasks } from './pages/tasks.ts';
+
+@Module(
+  featureModule({
+    registry: disputesRegistry,
+    handlers: [undoEmergencyHandlers, disputeHandlers],
+    controllers: [DisputeController],
+    pages: [disputeForm, correctionForm, DisputePages],
+    providers: [provideTasks(disputeTasks)],
+  }),
+)
+export class DisputesModule {}

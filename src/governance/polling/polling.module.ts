@@ -1,0 +1,39 @@
+// The Nest module for paper votes.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
+import { ClaimController } from './claim.controller.ts';
+import { pollingRegistry } from './index.ts';
+import { ObjectionController } from './objection.controller.ts';
+import * as objectionHandlers from './objection.handlers.ts';
+import { PollingController } from './polling.controller.ts';
+import * as pollingHandlers from './polling.handlers.ts';
+import { ClaimPages } from './pages/claims.controller.ts';
+import { BatchPages } from './pages/papers/count.controller.ts';
+import { closeCanvassForm, newStationForm, officersForm } from './pages/papers/station.forms.ts';
+import { StationPages } from './pages/papers/stations.controller.ts';
+import { findingForm, objectionForm, openRollForm } from './pages/roll/objection.forms.tsx';
+import { RollPages } from './pages/roll/roll.controller.ts';
+import { pollingTasks } from './pages/tasks.ts';
+
+@Module(
+  featureModule({
+    registry: pollingRegistry,
+    handlers: [objectionHandlers, pollingHandlers],
+    controllers: [PollingController, ClaimController, ObjectionController],
+    pages: [
+      StationPages,
+      BatchPages,
+      newStationForm,
+      officersForm,
+      closeCanvassForm,
+      RollPages,
+      openRollForm,
+      objectionForm,
+      findingForm,
+      ClaimPages,
+    ],
+    providers: [provideTasks(pollingTasks)],
+  }),
+)
+export class PollingModule {}

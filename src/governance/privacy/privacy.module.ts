@@ -1,0 +1,17 @@
+// The Nest module for secret and sealed votes.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { privacyRegistry } from './index.ts';
+import { PrivacyController } from './privacy.controller.ts';
+import * as handlers from './privacy.handlers.ts';
+import { TrusteePages } from './pages/keys.controller.ts';
+
+@Module(
+  featureModule({
+    registry: privacyRegistry,
+    handlers: [handlers],
+    controllers: [PrivacyController],
+    pages: [TrusteePages],
+  }),
+)
+export class PrivacyModule {}

@@ -1,0 +1,88 @@
+// Loads the state that the decisions in proposal.handlers.ts need.
+import {
+  charter,
+  CHARTER_STREAM,
+  isMember,
+  isRegistered,
+  material,
+  materialStream,
+  membership,
+  memberStream,
+  party,
+  partyStream,
+  REGISTER_STREAM,
+  registerFold,
+} from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { objections, objectionsStream } from '../polling/objections.ts';
+import { serviceKeyFor } from '../privacy/privacy.context.ts';
+import { trusteeKeyDecider, trusteeKeyStream } from '../privacy/trustee.ts';
+import type { Sealers } from '../privacy/trustees.ts';
+import { partiesAndMaterialsIn, partiesConcernedBy, personsConcernedBy, type ProposedText } from './measure.ts';
+import { AdmitProposal, FreezeProposal, StatedText } from './proposal.commands.ts';
+import type { Proposal } from './proposal.ts';
+import { loadRepresentatives } from './representatives.ts';
+import { loadAllRequirements, loadDirectRequirements } from './requirements.ts';
+import { MAX_REFERENCES } from './text-checks.ts';
+
+/** Finds unknown parties and materials in a measure: a clause about a misspelt code would enforce nothing. */
+function findUnknownReferences({ measure }: Pick<ProposedText, 'measure'>, load: Load) {
+  const { parties, materials } = partiesAndMaterialsIn(measure);
+  const named = parties.length + materials.length;
+  if (named > MAX_REFERENCES) return { unregistered: [], uncatalogued: [], tooManyNamed: named };
+  const unregistered = parties.filter((id) => !isRegistered(load(party, partyStream(id))));
+  const uncatalogued = materials.filter((code) => load(material, materialStream(code)).status === 'absent');
+  return { unregistered, uncatalogued };
+}
+
+/** Loads the people, parties, materials and other proposals that a text refers to. */
+export function loadTextReferences(text: Pick<ProposedText, 'measure' | 'requires'>, load: Load) {
+  const { measure } = text;
+  const persons = Object.fromEntries(personsConcernedBy(measure).map((id) => [id, load(membership, memberStream(id))]));
+  const parties = Object.fromEntries(partiesConcernedBy(measure).map((id) => [id, load(party, partyStream(id))]));
+  return {
+    ...findUnknownReferences(text, load),
+    concerned: { persons, parties },
+    required: loadAllRequirements(text, load),
+  };
+}
+
+/** Empty references, for commands that carry no text. */
+export const NO_TEXT_REFERENCES = { unregistered: [], uncatalogued: [], concerned: { persons: {}, parties: {} } };
+
+/** The keys that a sealed vote can use: the trustees', or the service's. */
+const loadSealingKeys = ({ trusteeKeys = [] }: FreezeProposal, load: Load, state: Proposal): Sealers => ({
+  brought: Object.fromEntries(
+    trusteeKeys.flatMap((key) => {
+      const held = load(trusteeKeyDecider, trusteeKeyStream(key));
+      return held.status !== 'absent' && isMember(load(membership, memberStream(held.trustee))) ? [[key, held]] : [];
+    }),
+  ),
+  serviceKey: () => (state.status === 'absent' ? '' : serviceKeyFor(state.proposal, state.round + 1, load)),
+});
+
+export const loadDeliberationContext = (command: object, load: Load, { actor, now }: Act, state: Proposal) => {
+  const actorMembership = load(membership, memberStream(actor));
+  return {
+    charter: load(charter, CHARTER_STREAM),
+    membership: actorMembership,
+    ...(command instanceof FreezeProposal
+      ? {
+          sealers: loadSealingKeys(command, load, state),
+          register: load(registerFold, REGISTER_STREAM),
+          objections: load(objections, objectionsStream(command.proposal)),
+        }
+      : {}),
+    ...(command instanceof AdmitProposal || command instanceof FreezeProposal
+      ? { representatives: loadRepresentatives(state, load, now) }
+      : {}),
+    // Non-members are refused anyway, so skip the lookups for them.
+    ...(command instanceof StatedText && isMember(actorMembership)
+      ? loadTextReferences(command, load)
+      : NO_TEXT_REFERENCES),
+    ...(command instanceof FreezeProposal && state.status !== 'absent'
+      ? { required: loadDirectRequirements(state.text, load) }
+      : {}),
+  };
+};

@@ -1,0 +1,30 @@
+// The Nest module for proposals.
+import { Global, Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
+import { CalendarController } from './calendar.controller.ts';
+import { proposalsRegistry } from './index.ts';
+import { ProposalController } from './proposal.controller.ts';
+import * as proposalHandlers from './proposal.handlers.ts';
+import { ProtocolController, ResolutionController } from './protocol.controller.ts';
+import * as renewalHandlers from './renewal.handlers.ts';
+import { proposalForms } from './pages/proposal.forms.ts';
+import { ProposalPages } from './pages/proposals.controller.ts';
+import { ChangingPages } from './pages/proposing/changing.controller.ts';
+import { RewritingPages } from './pages/proposing/rewriting.controller.ts';
+import { Sheets } from './pages/proposing/sheets.ts';
+import { WritingPages } from './pages/proposing/writing.controller.ts';
+import { ProtocolPages } from './pages/protocols.controller.ts';
+import { decisionsTasks } from './pages/tasks.ts';
+
+@Global()
+@Module(
+  featureModule({
+    registry: proposalsRegistry,
+    handlers: [renewalHandlers, proposalHandlers],
+    controllers: [CalendarController, ProposalController, ProtocolController, ResolutionController],
+    pages: [ProposalPages, ProtocolPages, ...proposalForms, ChangingPages, WritingPages, RewritingPages],
+    providers: [Sheets, provideTasks(decisionsTasks)],
+  }),
+)
+export class ProposalsModule {}

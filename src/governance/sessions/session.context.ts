@@ -1,0 +1,46 @@
+// Loads the state that the decisions in session.handlers.ts need.
+import {
+  admissionsOf,
+  charter,
+  CHARTER_STREAM,
+  communityView,
+  membership,
+  memberStream,
+  type Admission,
+} from '#community';
+import type { Act } from '#kernel';
+import type { Load } from '#runtime';
+import { CallOffSession, CloseSession, ConveneSession, EndSession, ReviseAgenda } from './session.commands.ts';
+import { findActiveSession, type Session, type Sessions } from './session.events.ts';
+
+export const loadCharterAndMembership = (load: Load, { actor }: Act) => ({
+  charter: load(charter, CHARTER_STREAM),
+  membership: load(membership, memberStream(actor)),
+});
+
+const agendaProposalIds = (state: Sessions, session: string): string[] =>
+  (findActiveSession(state, session)?.agenda ?? []).flatMap((item) => ('proposal' in item ? item.proposal : []));
+
+/** The ids of the proposals to load for a command on a session. */
+export function proposalIdsFor(command: object, state: Sessions): readonly string[] {
+  if (command instanceof ConveneSession || command instanceof ReviseAgenda) return command.proposals;
+  const isEnding =
+    command instanceof CloseSession || command instanceof EndSession || command instanceof CallOffSession;
+  return isEnding ? agendaProposalIds(state, command.session) : [];
+}
+
+export const droppedProposalIds = (command: object, state: Sessions): readonly string[] =>
+  command instanceof ReviseAgenda
+    ? agendaProposalIds(state, command.session).filter((id) => !command.proposals.includes(id))
+    : [];
+
+/** People entered from a register have no admission on their own stream, but the view knows theirs. */
+export async function loadAdmissions(
+  session: Session | undefined,
+  person: string,
+  load: Load,
+): Promise<readonly Admission[]> {
+  const { admissions } = load(membership, memberStream(person));
+  if (admissions || !session) return admissions ?? [];
+  return load.closedSet(communityView, load.positionAt(session.beginsAt), (tables) => admissionsOf(tables, person));
+}

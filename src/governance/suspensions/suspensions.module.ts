@@ -1,0 +1,17 @@
+// The Nest module for suspended clauses.
+import { Module } from '@nestjs/common';
+import { featureModule } from '#http';
+import { suspensionsRegistry } from './index.ts';
+import { SuspensionController } from './suspension.controller.ts';
+import * as handlers from './suspension.handlers.ts';
+import { suspensionForm } from './pages/suspension.forms.tsx';
+
+@Module(
+  featureModule({
+    registry: suspensionsRegistry,
+    handlers: [handlers],
+    controllers: [SuspensionController],
+    pages: [suspensionForm],
+  }),
+)
+export class SuspensionsModule {}

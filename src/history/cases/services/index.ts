@@ -1,2 +1,0 @@
-// Services that pages inject.
-export { CaseOutlooks, type CaseOutlook } from '../outlook.service.ts';

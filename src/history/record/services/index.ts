@@ -1,2 +1,0 @@
-// The record's providers, for other modules' controllers.
-export * from '../record.service.ts';

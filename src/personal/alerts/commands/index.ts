@@ -1,2 +1,0 @@
-// Command classes for the pages' forms. They are kept out of the main index, which worker threads must be able to load.
-export { SwitchPushOff, SwitchPushOn } from '../subscription.commands.ts';

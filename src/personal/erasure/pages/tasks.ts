@@ -1,0 +1,19 @@
+// The reader's tasks that come from requests for erasure.
+import { erasuresView } from '../index.ts';
+import type { Task } from '../../my-page/index.ts';
+import type { Visit } from '#web/visit.ts';
+
+export async function erasureTasks(visit: Visit): Promise<Task[]> {
+  const { viewer, words } = visit;
+  if (!viewer.roles.includes('steward')) return [];
+  const { erasure } = await visit.read(erasuresView);
+  return [...erasure.scan({ state: 'requested' })]
+    .filter(({ by }) => by !== viewer.person)
+    .map(({ key: person }) => ({
+      kind: 'erasures',
+      urgency: 'normal',
+      href: `/persons/${person}/erasure`,
+      title: words.erasure.task(visit.name(person)),
+      action: words.erasure.taskAction,
+    }));
+}

@@ -1,0 +1,17 @@
+// Gives Today and the `/my-page` API the same tasks.
+import type { FastifyRequest } from 'fastify';
+import type { Instant } from '#kernel';
+import type { Task, TaskSource, Waiting } from '#personal/my-page';
+import type { ReadTasks } from './tasks.ts';
+import type { Visits } from './visits.ts';
+
+export class FeatureTasks implements TaskSource {
+  constructor(
+    private readonly visits: Visits,
+    readonly read: ReadTasks,
+  ) {}
+
+  async tasksFor(request: FastifyRequest, position: number, now: Instant, waiting: Waiting): Promise<readonly Task[]> {
+    return this.read(await this.visits.beginForApiRoute(request, position, now), waiting);
+  }
+}

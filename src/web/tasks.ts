@@ -1,0 +1,42 @@
+// How a feature puts tasks on Today and My page.
+import type { Provider, Type } from '@nestjs/common';
+import { valuesProvidedBy } from '#http';
+import { sortByUrgency, type Task, type Urgency, type Waiting } from '#personal/my-page';
+import type { Visit } from './visit.ts';
+
+/**
+ * Lists the reader's tasks. Called for signed-in users on every visit to Today, so keep it cheap.
+ * `waiting` holds the lists that `/my-page` publishes. A new feature should read its own view instead.
+ */
+export type ReadTasks = (visit: Visit, waiting: Waiting) => readonly Task[] | Promise<readonly Task[]>;
+
+class ProvidedTasks {
+  constructor(readonly read: ReadTasks) {}
+}
+
+/** For the `providers` of a feature's module. */
+export const provideTasks = (read: ReadTasks): Provider => ({
+  provide: Symbol('tasks'),
+  useValue: new ProvidedTasks(read),
+});
+
+/** Reads the tasks of all these modules, the most urgent first. Equally urgent tasks keep the modules' order. */
+export function combineTasks(modules: readonly Type[]): ReadTasks {
+  const provided = valuesProvidedBy(modules, ProvidedTasks);
+  return async (visit, waiting) => {
+    const lists = await Promise.all(provided.map(async ({ read }) => read(visit, waiting)));
+    return sortByUrgency(lists.flat());
+  };
+}
+
+type Listed = Exclude<keyof Waiting, 'charter' | 'batches'>;
+
+/** Returns a function that turns one of the `waiting` lists into tasks. */
+export const taskListMapper =
+  ({ words }: Visit, waiting: Waiting) =>
+  <K extends Listed>(
+    kind: K,
+    urgency: Urgency,
+    describe: (row: Waiting[K][number]) => Pick<Task, 'title' | 'href' | 'deadline'>,
+  ): Task[] =>
+    waiting[kind].map((row) => ({ kind, urgency, action: words.today.waits[kind].act, ...describe(row) }));
