@@ -2,7 +2,7 @@
 import { Command, CommanderError, InvalidArgumentError } from 'commander';
 import { EXIT, toFailure } from '#cli/failure.ts';
 import { addBackupCommands } from '#cli/backup.command.ts';
-import { addBallotCommands } from '#cli/ballot.command.ts';
+import { addBallotCommand, addTrusteeCommands } from '#cli/ballot.command.ts';
 import { addCustodyCommand } from '#cli/custody.command.ts';
 import { addEraseCommand } from '#cli/erase.command.ts';
 import { addLogCommands } from '#cli/log.command.ts';
@@ -44,7 +44,8 @@ addProofCommand(verify);
 addWitnessCommand(program);
 addBackupCommands(program);
 addRecountCommand(program);
-addBallotCommands(program);
+addBallotCommand(program);
+addTrusteeCommands(program);
 addStoryCommand(program);
 program.addCommand(verify);
 for (const command of everyCommand(program))

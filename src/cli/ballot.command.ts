@@ -56,7 +56,7 @@ function requireToken({ token }: TokenOptions): string {
 const fetchSealing = (service: ServiceClient, proposal: string, token: string): Promise<SealingResponse> =>
   service.ask<SealingResponse>({ method: 'GET', path: `/proposals/${proposal}/sealing`, token });
 
-export function addBallotCommands(program: Command): void {
+export function addBallotCommand(program: Command): void {
   const ballot = addTokenOptions(
     program
       .command('ballot')
@@ -91,7 +91,9 @@ export function addBallotCommands(program: Command): void {
       // voter must see.
       printNote(`Your ballot is ${sealing ? 'sealed, and ' : ''}cast: ${choice}`);
     });
+}
 
+export function addTrusteeCommands(program: Command): void {
   const trustee = program
     .command('trustee')
     .description('Act as a trustee of a sealed vote: provide a key, and release it after the vote closes');

@@ -49,7 +49,7 @@ const fractionParser = (pattern: RegExp, example: string) => (text: string) => {
 };
 
 export function addRecountCommand(program: Command): void {
-  const command = addConfigOptions(
+  const command: Command = addConfigOptions(
     program
       .command('recount')
       .argument('<proposal>', 'ProposalId', (text) => {
@@ -87,58 +87,60 @@ export function addRecountCommand(program: Command): void {
       'read the log only up to this position, to recount an earlier round',
       parsePositionArgument,
     )
-    .action(async (proposal: string, options: RecountOptions) => {
-      const config = readCommandConfig(command, RECOUNT_OPTIONS);
-      const reader = openConfiguredLog(config, resolveLogFile(config));
-      try {
-        const asOf = Math.min(options.asOf ?? Infinity, reader.head().position);
-        const asked = {
-          proposal,
-          under: parseRuleParts(options),
-          ...(options.method ? { method: options.method } : {}),
-        };
-        const { certificate, certificateHash, round, recounted, agrees, leftOut, otherwise } = await runRecount(
-          readLogAsOf(reader, catalogue, asOf),
-          asked,
-          config,
-        );
-        const [stated, found] = [toTableCells(certificate), toTableCells(recounted)];
-        printLine(
-          formatTable(
-            ['', ...Object.keys(stated)],
-            [
-              ['certificate', ...Object.values(stated)],
-              ['recounted', ...Object.values(found)],
-            ],
-          ),
-        );
-        for (const line of 'election' in recounted ? describeElection(recounted.election) : []) printLine(line);
-        const { frozenAt, pollsClosedAt, rule, extended } = certificate;
-        printLine(
-          `Round ${round}, frozen at ${formatNumber(frozenAt)}, closed at ${formatNumber(pollsClosedAt)}${extended === undefined ? '' : `, after ${EXTENDED[extended]}`}, by ${describeRule(rule)}`,
-        );
-        printLine(`Certificate ${certificateHash}`);
-        printLine(`Ballots     ${recounted.ballotsHash}`);
-        for (const line of describePaperAndProvisional(recounted)) printLine(line);
-        if (leftOut)
-          throw new Failure(
-            'RecountDiffers',
-            `ballots were left out as spoiled that the keys on record open: those of ${leftOut.join(', ')}`,
-          );
-        if (recounted.spoiled)
-          printLine(`Spoiled     ${formatNumber(recounted.spoiled)}: the keys on record open none of them`);
-        if (otherwise) {
-          const { rule: asked, outcome, election } = otherwise;
-          printLine(
-            `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${election?.elected === undefined ? '' : `, ${election.elected}`}`,
-          );
-        }
-        if (!agrees) throw new Failure('RecountDiffers', 'the certificate does not say what the ballots on record say');
-        printLine('The certificate agrees.');
-      } finally {
-        reader.close();
-      }
-    });
+    .action((proposal: string, options: RecountOptions) => printRecount(command, proposal, options));
+}
+
+async function printRecount(command: Command, proposal: string, options: RecountOptions): Promise<void> {
+  const config = readCommandConfig(command, RECOUNT_OPTIONS);
+  const reader = openConfiguredLog(config, resolveLogFile(config));
+  try {
+    const asOf = Math.min(options.asOf ?? Infinity, reader.head().position);
+    const asked = {
+      proposal,
+      under: parseRuleParts(options),
+      ...(options.method ? { method: options.method } : {}),
+    };
+    const { certificate, certificateHash, round, recounted, agrees, leftOut, otherwise } = await runRecount(
+      readLogAsOf(reader, catalogue, asOf),
+      asked,
+      config,
+    );
+    const [stated, found] = [toTableCells(certificate), toTableCells(recounted)];
+    printLine(
+      formatTable(
+        ['', ...Object.keys(stated)],
+        [
+          ['certificate', ...Object.values(stated)],
+          ['recounted', ...Object.values(found)],
+        ],
+      ),
+    );
+    for (const line of 'election' in recounted ? describeElection(recounted.election) : []) printLine(line);
+    const { frozenAt, pollsClosedAt, rule, extended } = certificate;
+    printLine(
+      `Round ${round}, frozen at ${formatNumber(frozenAt)}, closed at ${formatNumber(pollsClosedAt)}${extended === undefined ? '' : `, after ${EXTENDED[extended]}`}, by ${describeRule(rule)}`,
+    );
+    printLine(`Certificate ${certificateHash}`);
+    printLine(`Ballots     ${recounted.ballotsHash}`);
+    for (const line of describePaperAndProvisional(recounted)) printLine(line);
+    if (leftOut)
+      throw new Failure(
+        'RecountDiffers',
+        `ballots were left out as spoiled that the keys on record open: those of ${leftOut.join(', ')}`,
+      );
+    if (recounted.spoiled)
+      printLine(`Spoiled     ${formatNumber(recounted.spoiled)}: the keys on record open none of them`);
+    if (otherwise) {
+      const { rule: asked, outcome, election } = otherwise;
+      printLine(
+        `By ${describeRule(asked)}${election ? `, ${METHODS[election.method]}` : ''}: ${outcome}${election?.elected === undefined ? '' : `, ${election.elected}`}`,
+      );
+    }
+    if (!agrees) throw new Failure('RecountDiffers', 'the certificate does not say what the ballots on record say');
+    printLine('The certificate agrees.');
+  } finally {
+    reader.close();
+  }
 }
 
 /** Describes the paper ballots and the provisional ballots. */

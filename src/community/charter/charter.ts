@@ -252,6 +252,43 @@ const isTemporaryEmergencyChange = ({ emergencies }: FoundedCharter, event: Char
   event.type === 'BarrierRestored' ||
   (event.type === 'ProtocolEnded' && emergencies.some(({ proposal }) => proposal === event.data.proposal));
 
+function applySuspensionEvent(
+  state: FoundedCharter,
+  event: Recorded<Extract<CharterEvent, { type: 'ClauseSuspended' | 'SuspensionRatified' | 'SuspensionEnded' }>>,
+): FoundedCharter {
+  switch (event.type) {
+    case 'ClauseSuspended': {
+      const { protocol, clause, until, by } = event.data;
+      const isSame = (one: Suspension): boolean => one.protocol === protocol && one.clause === clause;
+      const { since = instantOf(event.time), by: others = [] } = state.suspensions.find(isSame) ?? {};
+      return {
+        ...state,
+        suspensions: [
+          ...state.suspensions.filter((one) => !isSame(one)),
+          { protocol, clause, until, over: false, since, by: [...others, by] },
+        ],
+      };
+    }
+    case 'SuspensionRatified': {
+      const { proposal, protocol, clause, until } = event.data;
+      const longer = (one: Suspension): Suspension =>
+        one.protocol === protocol && one.clause === clause
+          ? { ...one, until, ratified: { by: proposal, before: one.until } }
+          : one;
+      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(longer) }, proposal, {
+        charterRevision: state.revision,
+      });
+    }
+    case 'SuspensionEnded': {
+      const { protocol, clause, charterRevision } = event.data;
+      if (findProtocolInForce(state, protocol)?.charterRevision !== charterRevision) return state;
+      const ended = (one: Suspension): Suspension =>
+        one.protocol === protocol && one.clause === clause ? { ...one, over: true } : one;
+      return { ...state, suspensions: state.suspensions.map(ended) };
+    }
+  }
+}
+
 function applyCharterEvent(
   state: FoundedCharter,
   event: Recorded<Exclude<CharterEvent, { type: 'CommunityFounded' }>>,
@@ -300,35 +337,10 @@ function applyCharterEvent(
       const { protocol, charterRevision } = event.data;
       return markPartChanged(removeProtocol(state, protocol), `protocol ${protocol}`, charterRevision);
     }
-    case 'ClauseSuspended': {
-      const { protocol, clause, until, by } = event.data;
-      const isSame = (one: Suspension): boolean => one.protocol === protocol && one.clause === clause;
-      const { since = instantOf(event.time), by: others = [] } = state.suspensions.find(isSame) ?? {};
-      return {
-        ...state,
-        suspensions: [
-          ...state.suspensions.filter((one) => !isSame(one)),
-          { protocol, clause, until, over: false, since, by: [...others, by] },
-        ],
-      };
-    }
-    case 'SuspensionRatified': {
-      const { proposal, protocol, clause, until } = event.data;
-      const longer = (one: Suspension): Suspension =>
-        one.protocol === protocol && one.clause === clause
-          ? { ...one, until, ratified: { by: proposal, before: one.until } }
-          : one;
-      return recordEnactmentResult({ ...state, suspensions: state.suspensions.map(longer) }, proposal, {
-        charterRevision: state.revision,
-      });
-    }
-    case 'SuspensionEnded': {
-      const { protocol, clause, charterRevision } = event.data;
-      if (findProtocolInForce(state, protocol)?.charterRevision !== charterRevision) return state;
-      const ended = (one: Suspension): Suspension =>
-        one.protocol === protocol && one.clause === clause ? { ...one, over: true } : one;
-      return { ...state, suspensions: state.suspensions.map(ended) };
-    }
+    case 'ClauseSuspended':
+    case 'SuspensionRatified':
+    case 'SuspensionEnded':
+      return applySuspensionEvent(state, event);
     case 'RulesChanged': {
       const { rules, proposal, charterRevision } = event.data;
       return { ...recordChangeByProposal(state, proposal, 'rules', charterRevision), rules };

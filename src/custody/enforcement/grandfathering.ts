@@ -301,12 +301,8 @@ export function* reviewStock(
   });
   const checkHolding = (row: LotRow, party: string, as: Holding['as']): void => {
     const { key: lot, material } = row;
-    const clauses = forbiddingClauses(
-      'acceptance',
-      row,
-      party,
-      as === 'owner' ? 'ownership' : as === 'custodian' ? 'custody' : 'ownership-and-custody',
-    );
+    const passes = as === 'owner' ? 'ownership' : as === 'custodian' ? 'custody' : 'ownership-and-custody';
+    const clauses = forbiddingClauses('acceptance', row, party, passes);
     if (clauses.length > 0) holdings.push({ lot, material, party, as, clauses });
   };
   let last: LotId | undefined;
@@ -337,11 +333,8 @@ export function* reviewStock(
     if (row.overdue !== null)
       stays.push({ lot, since: heldFrom, leaveBy: deadline !== undefined && deadline < at ? deadline : at });
     else if (deadline !== undefined) stays.push({ lot, since: heldFrom, leaveBy: deadline });
-    for (const asked of reportsRequired(
-      state,
-      { id: custodian, kind: custodian === state.community ? 'community' : 'member' },
-      material,
-    )) {
+    const kind = custodian === state.community ? 'community' : 'member';
+    for (const asked of reportsRequired(state, { id: custodian, kind }, material)) {
       if (asked.protocol === protocol)
         reporters.set(`${asked.clause} ${custodian}`, { party: custodian, clause: asked.clause });
     }

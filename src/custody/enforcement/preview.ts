@@ -101,12 +101,10 @@ export const previewInquiry: Inquiry<PreviewQuery, Preview> = {
     const proposed = proposedProtocolOf(state.text, option);
     const { title, protocol, clauses } = proposed;
     const from = msOf(since);
-    const [replay, judged, refused, byClause] = [
-      new ReplayState(),
-      zeroCounts(),
-      zeroCounts(),
-      new Map(clauses.map(({ id }) => [id, 0])),
-    ];
+    const replay = new ReplayState();
+    const judged = zeroCounts();
+    const refused = zeroCounts();
+    const byClause = new Map(clauses.map(({ id }) => [id, 0]));
     const cases: PreviewCase[] = [];
     const refuse = (found: PreviewCase): void => {
       refused[found.act] += 1;

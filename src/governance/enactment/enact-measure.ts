@@ -10,6 +10,7 @@ import {
   type Act,
   type Decision,
   type Duration,
+  type Instant,
 } from '#kernel';
 import {
   applyRulesChange,
@@ -105,6 +106,26 @@ function repeatHold(id: string, proposal: string, state: CharterInForce, now: st
   return { type: 'HoldRepeated', data: { proposal, hold, incident, location, until } };
 }
 
+function liftBarrier(
+  barrier: string,
+  proposal: string,
+  state: CharterInForce,
+  now: Instant,
+  effect: Duration | undefined,
+): CharterEvent {
+  // If an unratified emergency decision raised the barrier, an emergency lifts it for the rest of its term.
+  const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
+  return {
+    type: 'BarrierLifted',
+    data: {
+      proposal,
+      barrier,
+      ...(effect ? { until: unratified?.until ?? after(now, effect) } : {}),
+      charterRevision: state.revision + 1,
+    },
+  };
+}
+
 /**
  * Builds the charter event that enacts a measure. For an emergency decision, `effect` is the longest it lasts without
  * ratification.
@@ -146,20 +167,8 @@ function toCharterEvent(
         data: { proposal, title, ...barrier, ...capByEmergencyLimit(until, now, effect), charterRevision },
       };
     }
-    case 'lift-barrier': {
-      const { barrier } = measure;
-      // If an unratified emergency decision raised the barrier, an emergency lifts it for the rest of its term.
-      const unratified = state.barriers.find((one) => one.barrier === barrier && one.ifRatified !== undefined);
-      return {
-        type: 'BarrierLifted',
-        data: {
-          proposal,
-          barrier,
-          ...(effect ? { until: unratified?.until ?? after(now, effect) } : {}),
-          charterRevision,
-        },
-      };
-    }
+    case 'lift-barrier':
+      return liftBarrier(measure.barrier, proposal, state, now, effect);
     case 'mandate-rally': {
       const { purpose, place, until } = measure;
       return {

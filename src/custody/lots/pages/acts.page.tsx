@@ -92,15 +92,9 @@ function RecipientField({ visit, acts: { recipients } }: Pick<Props, 'visit' | '
 }
 
 export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<NextLoad>) {
-  const {
-    words: {
-      materials: { offer: words },
-      custody: {
-        handovers: { offer: load },
-      },
-    },
-    say,
-  } = visit;
+  const { say } = visit;
+  const words = visit.words.materials.offer;
+  const load = visit.words.custody.handovers.offer;
   const held = quantityOf(row);
   const { may, recipients, purposes } = acts;
   if (!may.offer.may)

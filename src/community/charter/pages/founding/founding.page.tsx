@@ -36,7 +36,29 @@ export function NoCommunityPage({ visit, isByAccount }: { readonly visit: Visit;
   );
 }
 
-export function FoundingFormPage({ visit, timeZone }: { readonly visit: Visit; readonly timeZone: string }) {
+interface FormProps {
+  readonly visit: Visit;
+  readonly timeZone: string;
+}
+
+function LanguageAndZone({ visit, timeZone }: FormProps) {
+  const { founding } = visit.words;
+  const { language } = visit.say;
+  return (
+    <>
+      <Select visit={visit} name="language" label={founding.language} value={language} options={languageOptions()} />
+      <Select
+        visit={visit}
+        name="timeZone"
+        label={founding.timeZone}
+        value={timeZone}
+        options={timeZoneOptions(timeZone)}
+      />
+    </>
+  );
+}
+
+export function FoundingFormPage({ visit, timeZone }: FormProps) {
   const { founding } = visit.words;
   const { language } = visit.say;
   const [before, after] = founding.rest(founding.few(FOUNDERS), nameOfLanguage(language));
@@ -97,20 +119,7 @@ export function FoundingFormPage({ visit, timeZone }: { readonly visit: Visit; r
             max={100}
             required
           />
-          <Select
-            visit={visit}
-            name="language"
-            label={founding.language}
-            value={language}
-            options={languageOptions()}
-          />
-          <Select
-            visit={visit}
-            name="timeZone"
-            label={founding.timeZone}
-            value={timeZone}
-            options={timeZoneOptions(timeZone)}
-          />
+          <LanguageAndZone visit={visit} timeZone={timeZone} />
         </details>
         <div class="acts">
           <button class="btn wide">{founding.begin}</button>
