@@ -11,7 +11,7 @@ import {
 } from '#governance/proposals/proposal.commands.ts';
 import { bindingsOf, Feature, valuesProvidedBy } from '#http';
 import { catalogue, features, processes, views } from '#registry.ts';
-import { Commons } from '../journeys/people.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const src = new URL('../../src/', import.meta.url);
 
@@ -46,13 +46,13 @@ test('every feature’s module is part of the application', () => {
 });
 
 test('a command is sent on the bus as an instance of its own class', async () => {
-  const commons = await Commons.found();
+  const town = await openTown();
   try {
     const seen: unknown[] = [];
-    commons.place.service.service.edge.app.get(CommandBus).subscribe((command) => seen.push(command.constructor));
-    await commons.town.proposal('lamps-out', []);
+    town.service.service.edge.app.get(CommandBus).subscribe((command) => seen.push(command.constructor));
+    await town.proposal('lamps-out', []);
     expect(seen).toEqual([DraftProposal, SubmitProposal, AdmitProposal, FreezeProposal]);
   } finally {
-    await commons.close();
+    await town.close();
   }
 });

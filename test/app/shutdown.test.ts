@@ -8,7 +8,8 @@ import { afterEach, beforeEach, describe, expect, test } from '@jest/globals';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { spawnTestService, startTestService } from '../support/service.ts';
 import { listen } from '../support/sse.ts';
-import { call, positionOf, Town, type Reply } from '../support/town.ts';
+import { call, positionOf, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
 let data: string;
@@ -20,7 +21,7 @@ afterEach(() => rmSync(data, { recursive: true, force: true }));
 describe.each(['SIGTERM', 'SIGINT'] as const)('at %s', (signal) => {
   test('the service finishes what it accepted, ends its feed, and exits with 0', async () => {
     const service = await spawnTestService({ data });
-    const town = await Town.found(service, {});
+    const town = await TestTown.found(service, {});
     const reader = await listen(`${service.url}/feed`);
     const acknowledged: Reply[] = [];
     let stopping = false;

@@ -10,7 +10,8 @@ import { catalogue } from '#registry.ts';
 import { openSecretsDirectory } from '#runtime';
 import { openStores } from '#app/stores.ts';
 import { smtpServer } from '../support/smtp-server.ts';
-import { done, Town } from '../support/town.ts';
+import { done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 import { stated, type BenchOptions, type Emit } from './harness.ts';
 import { configOf, newDirectory, startProduct } from './product.ts';
@@ -19,13 +20,13 @@ import { configOf, newDirectory, startProduct } from './product.ts';
 const MEMBERS = 2_000;
 const WAITING = 1_000;
 
-async function foundTown(data: string): Promise<Town> {
+async function foundTown(data: string): Promise<TestTown> {
   const product = await startProduct(data);
   const { secrets, namespace, audience } = configOf(data);
   const issuer = new SigningIssuer(openSecretsDirectory(secrets, { create: false }), namespace, audience);
   const founderToken = () => issuer.firstFounderToken(instantOf(Date.now() + 86_400_000));
   const rules = { reading: { seconds: 0 }, voting: { days: 1 } };
-  const town = await Town.found({ url: `http://127.0.0.1:${product.port}`, founderToken }, rules);
+  const town = await TestTown.found({ url: `http://127.0.0.1:${product.port}`, founderToken }, rules);
   await product.stop();
   return town;
 }

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { testIssuer, type TestIssuer } from '../support/openid-issuer.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { done } from '../support/town.ts';
+import { done } from '../support/requests.ts';
 
 interface Invitation {
   readonly invitation: string;

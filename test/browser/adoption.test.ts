@@ -1,20 +1,21 @@
 // A steward adopts another town's protocol on a phone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('adopting a protocol', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
 
   beforeAll(async () => {
-    commons = await Commons.found();
+    town = await openTown();
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('passes the accessibility check on every page', async () => {
-    const { service } = commons.place;
-    await commons.enacts('ours', [{ kind: 'two-person', id: 'two', materials: 'all', second: 'member' }]);
-    const page = await signIn(await browser.page(PHONE), service, commons.zara.id);
+    const { service } = town;
+    await town.enacts('ours', [{ kind: 'two-person', id: 'two', materials: 'all', second: 'member' }]);
+    const page = await signIn(await browser.page(PHONE), service, town.zara.id);
     const passes = async (heading: string): Promise<void> => {
       await page.getByRole('heading', { name: heading }).waitFor();
       await page.waitForLoadState();

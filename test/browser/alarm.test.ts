@@ -3,37 +3,37 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('the alarm', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   let network: WeakNetwork;
   beforeAll(async () => {
-    yard = await openYard();
-    network = await weakNetwork(yard.service.url);
-    await yard.does(yard.kim, `POST /incidents/plans/${yard.loom}`, { firstStep: 'Stop the loom.' });
+    town = await openTownWithYard();
+    network = await weakNetwork(town.service.url);
+    await town.does(town.kim, `POST /incidents/plans/${town.loom}`, { firstStep: 'Stop the loom.' });
   });
   afterAll(async () => {
     network.close();
-    await yard.close();
+    await town.close();
   });
 
   /** For each incident at a place, how many alarms it has. */
   async function alarmsAt(place: string): Promise<number[]> {
-    const { rows } = await yard.reads<{ rows: { key: string; location: string }[] }>(yard.kim, '/incidents');
+    const { rows } = await town.reads<{ rows: { key: string; location: string }[] }>(town.kim, '/incidents');
     const there = rows.filter(({ location }) => location === place);
-    const read = there.map(({ key }) => yard.reads<{ alarms: unknown[] }>(yard.kim, `/incidents/${key}`));
+    const read = there.map(({ key }) => town.reads<{ alarms: unknown[] }>(town.kim, `/incidents/${key}`));
     return (await Promise.all(read)).map(({ alarms }) => alarms.length);
   }
 
   test('is one tap from the label, and is raised once however the network is cut', async () => {
     const page = await browser.page(PHONE, { expects: /net::ERR_/ });
-    const [name = '', value = ''] = (await browserOf(yard.service, yard.mara.id)).cookie.split('=');
+    const [name = '', value = ''] = (await browserOf(town.service, town.mara.id)).cookie.split('=');
     await page.context().addCookies([{ name, value, url: network.url }]);
     const nobodyTold = page.getByRole('heading', { name: 'Nobody has been told yet' });
 
     // The alarm arrives, but its answer is lost, and the member reloads the page.
-    await page.goto(`${network.url}/alarm/${yard.place}`);
+    await page.goto(`${network.url}/alarm/${town.place}`);
     await page.evaluate('navigator.serviceWorker.ready.then(() => undefined)');
     const last = await page.getByRole('button', { name: 'Something else' }).boundingBox();
     expect(last && last.y + last.height).toBeLessThan(PHONE.height);
@@ -49,7 +49,7 @@ inBrowser('the alarm', (browser) => {
 
     // A label that this phone has never scanned opens without a network, with its plan.
     network.cut();
-    await page.goto(`${network.url}/alarm/${yard.loom}`);
+    await page.goto(`${network.url}/alarm/${town.loom}`);
     expect(await page.locator('.where').textContent()).toBe('Loom');
     await page.getByRole('button', { name: 'Somebody is hurt' }).click();
     await nobodyTold.waitFor();

@@ -2,7 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 const subscription = {
@@ -34,17 +35,17 @@ const PUSH_AND_TAP = `(() => {
 })()`;
 
 inBrowser('alerts', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   beforeAll(async () => {
-    commons = await Commons.found();
+    town = await openTown();
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('are switched on with one tap on My page, which says when the browser blocks or loses them', async () => {
-    const { service } = commons.place;
+    const { service } = town;
     const page = await browser.page(PHONE);
     await page.addInitScript(STAND_IN);
-    await signIn(page, service, commons.zara.id);
+    await signIn(page, service, town.zara.id);
     await page.goto(`${service.url}/my-page`);
     const button = page.getByRole('button', { name: 'Switch on alerts' });
 
@@ -56,7 +57,7 @@ inBrowser('alerts', (browser) => {
     await button.click();
     await page.getByText('Alerts are on for this device.').waitFor();
     expect(await barriers(page)).toEqual([]);
-    const { body } = await commons.zara.reads('/my-page/push', await commons.place.head());
+    const { body } = await town.zara.reads('/my-page/push', await town.head());
     expect(body).toMatchObject({ publicKey: await page.evaluate('localStorage.vapid'), subscriptions: [{}] });
     // Its worker leaves every page to the workers that keep offline copies.
     const scopes = 'navigator.serviceWorker.getRegistrations().then((all) => all.map(({ scope }) => scope))';

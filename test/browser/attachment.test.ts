@@ -1,7 +1,8 @@
 // A photo on its way from a phone to a report, and from there to other members.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { POSITION, withPosition } from '../support/photo.ts';
 
@@ -10,17 +11,17 @@ const choose = (page: Page, name: string, buffer: Buffer) =>
   page.getByLabel('photo, video').setInputFiles({ name, mimeType: '', buffer });
 
 inBrowser('an attachment', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   beforeAll(async () => {
-    commons = await Commons.found();
-    await commons.town.party('facility', 'Sorting hall');
+    town = await openTown();
+    await town.party('facility', 'Sorting hall');
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   async function reporting(statement: string): Promise<Page> {
     const page = await browser.page(PHONE);
-    await signIn(page, commons.place.service, commons.oren.id);
-    await page.goto(`${commons.place.service.url}/sabotage/new`);
+    await signIn(page, town.service, town.oren.id);
+    await page.goto(`${town.service.url}/sabotage/new`);
     await page.getByLabel('Where?').selectOption({ label: 'Sorting hall' });
     await page.getByLabel('What happened?').fill(statement);
     return page;
@@ -47,8 +48,8 @@ inBrowser('an attachment', (browser) => {
     const size = (image: HTMLImageElement) => image.decode().then(() => [image.naturalWidth, image.naturalHeight]);
     expect(await picture.evaluate(size)).toEqual([200, 300]);
     const path = (await picture.getAttribute('src')) ?? '';
-    expect(String((await commons.zara.reads(path)).body)).not.toContain(POSITION);
-    expect(String((await commons.zara.reads(path.replace('/picture', ''))).body)).toContain(POSITION);
+    expect(String((await town.zara.reads(path)).body)).not.toContain(POSITION);
+    expect(String((await town.zara.reads(path.replace('/picture', ''))).body)).toContain(POSITION);
   });
 
   test('that is too large is turned down with the limit, and another can be added later', async () => {

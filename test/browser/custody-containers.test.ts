@@ -2,16 +2,17 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('a container', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
-  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), yard.service, id);
+  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), town.service, id);
 
   async function shows(page: Page, text: string): Promise<void> {
     await page.getByText(text).first().waitFor();
@@ -19,12 +20,12 @@ inBrowser('a container', (browser) => {
   }
 
   test('is packed, moved, handed over and unpacked', async () => {
-    const glass = await yard.lot(await yard.material('Glass'), 240);
-    for (const name of ['Copper', 'Textile']) await yard.lot(await yard.material(name), 80);
-    await yard.does(yard.kim, 'POST /places', { name: 'Quay', party: yard.community });
-    const kim = await signedIn(yard.kim);
+    const glass = await town.lot(await town.material('Glass'), 240);
+    for (const name of ['Copper', 'Textile']) await town.lot(await town.material(name), 80);
+    await town.does(town.kim, 'POST /places', { name: 'Quay', party: town.community });
+    const kim = await signedIn(town.kim);
     const press = (name: string, page = kim) => page.getByRole('button', { name, exact: true }).click();
-    await kim.goto(`${yard.service.url}/lots/${glass}`);
+    await kim.goto(`${town.service.url}/lots/${glass}`);
     await kim.getByRole('link', { name: 'Pack', exact: true }).click();
     await kim.getByLabel('80 kg of copper').check();
     await shows(kim, 'Lots to pack');
@@ -43,11 +44,11 @@ inBrowser('a container', (browser) => {
     await press('Offer the container');
     await kim.getByRole('heading', { name: 'On offer' }).waitFor();
 
-    const mara = await signedIn(yard.mara);
+    const mara = await signedIn(town.mara);
     await mara.getByText('one thing is waiting').waitFor();
-    await mara.goto(`${yard.service.url}/lots`);
+    await mara.goto(`${town.service.url}/lots`);
     expect(await mara.getByText('An offer to').allInnerTexts()).toEqual(['An offer to you: Pallet 12']);
-    await mara.goto(`${yard.service.url}/lots/${glass}`);
+    await mara.goto(`${town.service.url}/lots/${glass}`);
     await mara.getByRole('link', { name: 'Answer' }).click();
     await shows(mara, 'Accept everything');
     await press('Accept everything', mara);

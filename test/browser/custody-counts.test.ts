@@ -2,16 +2,17 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('a count of stock', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
-  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), yard.service, id);
+  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), town.service, id);
 
   async function shows(page: Page, text: string): Promise<void> {
     await page.getByText(text).first().waitFor();
@@ -25,11 +26,11 @@ inBrowser('a count of stock', (browser) => {
       ['Textile', 64],
       ['Timber', 900],
     ] as const) {
-      await yard.lot(await yard.material(name), amount);
+      await town.lot(await town.material(name), amount);
     }
-    await yard.lot(await yard.material('Magnets'), 5, { location: 'East yard annex' });
-    const kim = await signedIn(yard.kim);
-    await kim.goto(`${yard.service.url}/counts`);
+    await town.lot(await town.material('Magnets'), 5, { location: 'East yard annex' });
+    const kim = await signedIn(town.kim);
+    await kim.goto(`${town.service.url}/counts`);
     await shows(kim, 'Nothing has been counted yet.');
     await kim.getByRole('button', { name: 'Open the count sheet' }).click();
     await shows(kim, 'how much is there?');
@@ -45,7 +46,7 @@ inBrowser('a count of stock', (browser) => {
     await kim.getByText('Waiting for a second person').waitFor();
     expect(await kim.getByRole('button', { name: 'Confirm the count' }).count()).toBe(0);
 
-    const lee = await signedIn(yard.lee);
+    const lee = await signedIn(town.lee);
     await lee.getByRole('link', { name: 'Check the count' }).click();
     await shows(lee, '787.5 kg');
     await lee.getByRole('button', { name: 'Confirm the count' }).click();
@@ -53,18 +54,18 @@ inBrowser('a count of stock', (browser) => {
   });
 
   test('tells the second keeper what confirming would book after late entries', async () => {
-    const { kim, place, commons, does, makes } = yard;
-    const lot = await yard.lot(await yard.material('Bricks'), 3000);
-    const occurredAt = commons.place.in({ hours: 1 });
-    await commons.place.passes({ hours: 2 });
+    const { kim, place, does, makes } = town;
+    const lot = await town.lot(await town.material('Bricks'), 3000);
+    const occurredAt = town.in({ hours: 1 });
+    await town.passes({ hours: 2 });
     const count = await makes(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(1000) }] });
-    const lee = await signedIn(yard.lee);
+    const lee = await signedIn(town.lee);
     for (const [used, outlook] of [
       [1500, '500 kg will be booked as lost'],
       [500, 'nothing is booked'],
     ] as const) {
       await does(kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(used), occurredAt });
-      await lee.goto(`${yard.service.url}/counts/${count}`);
+      await lee.goto(`${town.service.url}/counts/${count}`);
       await shows(lee, `If you confirm it now, ${outlook}`);
     }
   });

@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const press = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click();
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).click();
@@ -18,22 +19,22 @@ async function shows(page: Page, text: string): Promise<void> {
 }
 
 inBrowser('handing over', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   async function opens(who: Somebody, path: string): Promise<Page> {
     const page = await browser.page(PHONE);
-    await signIn(page, yard.service, who.id);
-    await page.goto(new URL(path, yard.service.url).href);
+    await signIn(page, town.service, who.id);
+    await page.goto(new URL(path, town.service.url).href);
     return page;
   }
 
   test('part of a heap arrives short and wet, and the giver responds to the difference', async () => {
-    await yard.does(yard.mara, 'POST /places', { name: 'Workshop', party: yard.mara.id });
-    const kim = await opens(yard.kim, `/lots/${await yard.lot(await yard.material('PET flakes'), 20_000)}`);
+    await town.does(town.mara, 'POST /places', { name: 'Workshop', party: town.mara.id });
+    const kim = await opens(town.kim, `/lots/${await town.lot(await town.material('PET flakes'), 20_000)}`);
     await kim.getByLabel('To whom?').selectOption({ label: 'Mara' });
     await kim.getByLabel('Amount to hand over').fill('123,000');
     await lends(kim);
@@ -42,7 +43,7 @@ inBrowser('handing over', (browser) => {
     await lends(kim);
     await kim.getByText('offered it to Mara').waitFor();
 
-    const mara = await opens(yard.mara, kim.url());
+    const mara = await opens(town.mara, kim.url());
     await follow(mara, 'Check and accept');
     await mara.getByLabel('The scale shows').fill('11,400');
     await mara.getByText('Refuse a part').click();
@@ -63,7 +64,7 @@ inBrowser('handing over', (browser) => {
     await follow(mara, 'See the lot');
     await shows(mara, 'Workshop');
 
-    await kim.goto(yard.service.url);
+    await kim.goto(town.service.url);
     await kim.locator('a[href$="/arrival"]').click();
     await kim.locator('.evidence img').nth(1).waitFor();
     await shows(kim, 'It is 900 kg short.');
@@ -73,11 +74,11 @@ inBrowser('handing over', (browser) => {
   });
 
   test('an outside party asks for an amount that takes three loads, and accepts one without script', async () => {
-    const cullet = await yard.material('Cullet');
-    await yard.lot(cullet, 5000);
-    await yard.lot(cullet, 3000, { location: 'North bay' });
-    await yard.lot(cullet, 400, { location: 'West bay' });
-    const rana = await opens(yard.rana, '/');
+    const cullet = await town.material('Cullet');
+    await town.lot(cullet, 5000);
+    await town.lot(cullet, 3000, { location: 'North bay' });
+    await town.lot(cullet, 400, { location: 'West bay' });
+    const rana = await opens(town.rana, '/');
     await follow(rana, 'Ask for material');
     await rana.getByLabel('Material', { exact: true }).selectOption({ label: 'Cullet' });
     await rana.getByLabel('How much?').fill('2.5');
@@ -87,7 +88,7 @@ inBrowser('handing over', (browser) => {
     await press(rana, 'Ask for it');
     await rana.getByRole('heading', { name: '2.5 tonnes of cullet' }).waitFor();
 
-    const kim = await opens(yard.kim, '/');
+    const kim = await opens(town.kim, '/');
     await kim.getByText('2.5 tonnes of cullet').waitFor();
     await kim.goto(rana.url());
     await shows(kim, 'Choose a lot');

@@ -2,17 +2,17 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('heaps', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   let page: Page;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
-  const open = (path: string) => page.goto(yard.service.url + path);
+  const open = (path: string) => page.goto(town.service.url + path);
   const follow = (name: string) => page.getByRole('link', { name, exact: true }).click();
   const press = (name: string) => page.getByRole('button', { name }).click();
 
@@ -23,9 +23,9 @@ inBrowser('heaps', (browser) => {
   }
 
   async function keeperWithHeap(options: { expects?: RegExp } = { expects: /status of 4/ }): Promise<string> {
-    const heap = await yard.lot(await yard.material(), 1200);
+    const heap = await town.lot(await town.material(), 1200);
     page = await browser.page(PHONE, options);
-    await signIn(page, yard.service, yard.kim.id);
+    await signIn(page, town.service, town.kim.id);
     return `/lots/${heap}`;
   }
 
@@ -90,8 +90,8 @@ inBrowser('heaps', (browser) => {
 
   test('a part comes from several loads only if they were in the heap when it left', async () => {
     await keeperWithHeap({});
-    const material = await yard.material();
-    const [heap, load] = [await yard.lot(material, 900), await yard.lot(material, 300)];
+    const material = await town.material();
+    const [heap, load] = [await town.lot(material, 900), await town.lot(material, 300)];
     async function split(): Promise<string> {
       await open(`/lots/${heap}/change/split`);
       await page.getByLabel('Amount').fill('10');
@@ -100,7 +100,7 @@ inBrowser('heaps', (browser) => {
       return page.url();
     }
     const early = await split();
-    await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+    await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
     await split();
     expect(await page.getByText('From several loads.').count()).toBe(1);
     await page.goto(early);

@@ -8,7 +8,8 @@ import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { weakNetwork, type WeakNetwork } from '../support/weak-network.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const CUT = { expects: /net::ERR_/ };
 
@@ -34,31 +35,29 @@ async function weigh(page: Page, amount: string, material: string): Promise<void
 }
 
 inBrowser('the yard', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   let network: WeakNetwork;
   beforeAll(async () => {
-    yard = await openYard();
-    network = await weakNetwork(yard.service.url);
+    town = await openTownWithYard();
+    network = await weakNetwork(town.service.url);
     for (const name of ['Glass', 'Copper', 'Timber', 'Textile']) {
-      await yard.does(yard.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
+      await town.does(town.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
     }
-    await yard.commons.enacts('second-hands', [
-      { kind: 'two-person', id: 'copper', materials: ['copper'], second: 'keeper' },
-    ]);
+    await town.enacts('second-hands', [{ kind: 'two-person', id: 'copper', materials: ['copper'], second: 'keeper' }]);
   });
   beforeEach(() => network.restore());
   afterAll(async () => {
     network.close();
-    await yard.close();
+    await town.close();
   });
 
-  const rows = async (path: string) => (await yard.reads<{ rows: Record<string, unknown>[] }>(yard.kim, path)).rows;
+  const rows = async (path: string) => (await town.reads<{ rows: Record<string, unknown>[] }>(town.kim, path)).rows;
 
   const htmlOf = async (page: Page, path: string) =>
     (await page.request.get(network.url + path, { headers: { accept: 'text/html' } })).text();
 
   async function openAs({ id }: Somebody, page: Page): Promise<Page> {
-    const [name = '', value = ''] = (await browserOf(yard.service, id)).cookie.split('=');
+    const [name = '', value = ''] = (await browserOf(town.service, id)).cookie.split('=');
     await page.context().addCookies([{ name, value, url: network.url }]);
     await page.goto(`${network.url}/yard`);
     await page.evaluate(`navigator.serviceWorker.ready.then(async () => {
@@ -68,8 +67,8 @@ inBrowser('the yard', (browser) => {
   }
 
   test('loses and doubles nothing when the network is cut in the middle of entries', async () => {
-    await yard.does(yard.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    await town.does(town.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     await weigh(page, '62,400', 'Glass');
     await page.getByLabel('What is it in?').selectOption({ index: 1 });
     await page.getByRole('heading', { name: 'Over 40,000 kg in one load?' }).waitFor();
@@ -114,14 +113,14 @@ inBrowser('the yard', (browser) => {
     await entry(page, 'Recorded', 'Not accepted yet').waitFor();
     expect(await rows('/lots?material=glass')).toMatchObject([
       { amount: '200', location: 'Glass bay' },
-      { amount: '4800', offeredTo: yard.mara.id },
+      { amount: '4800', offeredTo: town.mara.id },
     ]);
   });
 
   test('accepts a scanned load with a photo, and waits for the second keeper', async () => {
-    const lot = await yard.lot('copper', 12_300, { custodian: yard.mara.id });
-    const transfer = await yard.makes(yard.mara, `POST /lots/${lot}/offers`, { to: yard.community, passes: 'custody' });
-    const page = await openAs(yard.kim, await browser.page(PHONE));
+    const lot = await town.lot('copper', 12_300, { custodian: town.mara.id });
+    const transfer = await town.makes(town.mara, `POST /lots/${lot}/offers`, { to: town.community, passes: 'custody' });
+    const page = await openAs(town.kim, await browser.page(PHONE));
     await holdUp(page, await htmlOf(page, `/lots/${lot}`));
     await follow(page, 'Scan');
     await page.getByLabel('The scale shows').fill('11,400');
@@ -133,19 +132,19 @@ inBrowser('the yard', (browser) => {
       .setInputFiles({ name: 'wet.png', mimeType: 'image/png', buffer: await page.screenshot() });
     await press(page, 'Accept 10,200 kg');
     await waiting(page, 'Waiting for a second person').waitFor();
-    await yard.does(yard.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);
+    await town.does(town.lee, `POST /lots/${lot}/offers/${transfer}/confirmation`);
     await wake(page);
     await entry(page, 'Recorded', 'from Mara').waitFor();
     const [accepted, refused] = [
-      { amount: '10200', custodian: yard.community },
-      { amount: '1200', custodian: yard.mara.id },
+      { amount: '10200', custodian: town.community },
+      { amount: '1200', custodian: town.mara.id },
     ];
     expect(await rows('/lots?material=copper')).toMatchObject([accepted, refused]);
   });
 
   test('reads small and tilted labels without a network, and says when it cannot scan', async () => {
-    const lot = await yard.lot(await yard.material('Slate'), 75);
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const lot = await town.lot(await town.material('Slate'), 75);
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     const label = await htmlOf(page, `/lots/${lot}`);
     network.cut();
     await (await page.context().newCDPSession(page)).send('Network.clearBrowserCache');
@@ -178,15 +177,15 @@ inBrowser('the yard', (browser) => {
   });
 
   test('says why an entry was refused, and keeps it as an open matter if the material has left', async () => {
-    const lot = await yard.lot('timber', 329);
-    const page = await openAs(yard.kim, await browser.page(PHONE));
+    const lot = await town.lot('timber', 329);
+    const page = await openAs(town.kim, await browser.page(PHONE));
     await follow(page, 'Scan');
     await page.getByLabel('Lot number').fill(`${lot.slice(0, 4)} ${lot.slice(4, 8)}`);
     await isAccessible(page);
     await follow(page, '329 kg of timber');
     await page.getByLabel('To whom?').selectOption('Meridian');
     await page.getByLabel('Will they own it?').selectOption('no');
-    await yard.does(yard.lee, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
+    await town.does(town.lee, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: 'custody' });
     await press(page, 'Hand over 329 kg');
     await page.getByText('This lot is already on offer').waitFor();
     await isAccessible(page);
@@ -202,8 +201,8 @@ inBrowser('the yard', (browser) => {
   });
 
   test('asks for the source of every load, and shows later corrections', async () => {
-    await yard.lot('timber', 1);
-    const page = await openAs(yard.kim, await browser.page(PHONE));
+    await town.lot('timber', 1);
+    const page = await openAs(town.kim, await browser.page(PHONE));
     await follow(page, 'Take in');
     await page.getByLabel('The scale shows').fill('215');
     await page.getByRole('radio', { name: 'Timber' }).check();
@@ -219,22 +218,22 @@ inBrowser('the yard', (browser) => {
       [{ quantity: kg(125) }, '125 kg'],
       [{ reason: 'Entered twice' }, 'Struck out'],
     ] as const) {
-      await yard.does(yard.kim, `POST ${lot}/corrections`, correction);
+      await town.does(town.kim, `POST ${lot}/corrections`, correction);
       await wake(page);
       await entry(page, 'Recorded', shown).waitFor();
     }
   });
 
   test('counts loads towards a request without a network, and asks whether the buyer will own them', async () => {
-    const lot = await yard.lot('timber', 20_000);
+    const lot = await town.lot('timber', 20_000);
     const asked = {
-      party: yard.meridian,
+      party: town.meridian,
       material: 'timber',
       quantity: { amount: '11', unit: 'TNE' },
       purpose: 'Roofs',
     };
-    const request = await yard.makes(yard.rana, 'POST /requests', asked);
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const request = await town.makes(town.rana, 'POST /requests', asked);
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     network.cut();
     for (const [amount, shown] of [
       ['4,000', 'Meridian asked for 11 tonnes'],
@@ -253,14 +252,14 @@ inBrowser('the yard', (browser) => {
     network.restore();
     await wake(page);
     await entry(page, 'Recorded', '7,000').waitFor();
-    const { state, loads } = await yard.reads<{ state: string; loads: string[] }>(yard.kim, `/requests/${request}`);
+    const { state, loads } = await town.reads<{ state: string; loads: string[] }>(town.kim, `/requests/${request}`);
     expect([state, loads.length]).toEqual(['offered', 2]);
-    expect(await yard.reads(yard.kim, `/transfers/${loads[0]}`)).toMatchObject({ passes: 'ownership-and-custody' });
+    expect(await town.reads(town.kim, `/transfers/${loads[0]}`)).toMatchObject({ passes: 'ownership-and-custody' });
   });
 
   test('holds back a handover until the refused load it depends on has been confirmed', async () => {
-    const brass = await yard.material('Brass');
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const brass = await town.material('Brass');
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     network.cut();
     await weigh(page, '900', 'Brass');
     await press(page, 'Take in 900 kg');
@@ -268,7 +267,7 @@ inBrowser('the yard', (browser) => {
     await follow(page, '900 kg of brass');
     await page.getByLabel('To whom?').selectOption('Mara');
     await press(page, 'Hand over 900 kg');
-    for (const amount of [1, 2, 3]) await yard.lot(brass, amount);
+    for (const amount of [1, 2, 3]) await town.lot(brass, amount);
     network.restore();
     await wake(page);
     await waiting(page, 'Waiting for an earlier entry').waitFor();
@@ -277,12 +276,12 @@ inBrowser('the yard', (browser) => {
     await press(page, 'Take in 900 kg');
     await entry(page, 'Recorded', 'Not accepted yet').waitFor();
     expect((await rows(`/lots?material=${brass}`)).slice(3)).toMatchObject([
-      { amount: '900', offeredTo: yard.mara.id },
+      { amount: '900', offeredTo: town.mara.id },
     ]);
   });
 
   test('keeps entries for their keeper when a sign-in ends and the phone changes hands', async () => {
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     network.cut();
     await weigh(page, '1,180', 'Textile');
     await press(page, 'Take in 1,180 kg');
@@ -294,7 +293,7 @@ inBrowser('the yard', (browser) => {
     await page.getByRole('heading', { name: 'Kim is no longer signed in' }).waitFor();
     expect(await page.evaluate('caches.keys()')).toEqual([]);
 
-    await openAs(yard.lee, page);
+    await openAs(town.lee, page);
     await page.getByText('One entry is waiting for somebody else').waitFor();
     await page.goto(`${network.url}/my-page`);
     await page.getByText('Leaving this device?').click();
@@ -305,13 +304,13 @@ inBrowser('the yard', (browser) => {
     );
     expect(await rows('/lots?material=textile')).toEqual([]);
 
-    await openAs(yard.kim, page);
+    await openAs(town.kim, page);
     await entry(page, 'Recorded', '1,180 kg').waitFor();
     expect(await rows('/lots?material=textile')).toMatchObject([{ amount: '1180' }]);
   });
 
   test('takes in a new material and sells it to a new buyer, without a network', async () => {
-    const page = await openAs(yard.kim, await browser.page(PHONE, CUT));
+    const page = await openAs(town.kim, await browser.page(PHONE, CUT));
     network.cut();
     await follow(page, 'Take in');
     await page.getByLabel('The scale shows').fill('80');
@@ -337,11 +336,11 @@ inBrowser('the yard', (browser) => {
   });
 
   test('holds a load entered before a count until its keeper says whether it was counted', async () => {
-    const material = await yard.material('Cork');
-    const heap = await yard.lot(material, 1000);
+    const material = await town.material('Cork');
+    const heap = await town.lot(material, 1000);
     const page = await browser.page(PHONE, CUT);
     await page.addInitScript('delete Navigator.prototype.storage');
-    await openAs(yard.kim, page);
+    await openAs(town.kim, page);
     await page.getByText('This browser may delete entries').waitFor();
     const manifest = await page.request.get(network.url + (await page.getAttribute('link[rel=manifest]', 'href')));
     expect(await manifest.json()).toMatchObject({ start_url: '/yard' });
@@ -354,8 +353,8 @@ inBrowser('the yard', (browser) => {
     await page.getByLabel('Where from?').selectOption({ index: 1 });
     await press(page, 'Take in 300 kg');
     await waiting(page, '300 kg').waitFor();
-    await yard.commons.place.passes({ hours: 1 });
-    await yard.does(yard.lee, 'POST /counts', { place: yard.place, lots: [{ lot: heap, quantity: kg(1200) }] });
+    await town.passes({ hours: 1 });
+    await town.does(town.lee, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1200) }] });
     network.restore();
     await wake(page);
     await page.getByRole('heading', { name: 'Was the load in the heap when it was counted?' }).waitFor();
@@ -366,12 +365,12 @@ inBrowser('the yard', (browser) => {
   });
 
   test('leads to the part that was sold, and to the vote behind a refusal', async () => {
-    const brass = await yard.material('Brass');
-    await yard.commons.enacts('brass-stays', [
+    const brass = await town.material('Brass');
+    await town.enacts('brass-stays', [
       { kind: 'untouchable', id: 'stays', materials: [brass], parties: 'all-external', exceptions: [] },
     ]);
-    const lots = [await yard.lot(await yard.material('Lead'), 80), await yard.lot(brass, 80)];
-    const page = await openAs(yard.kim, await browser.page(PHONE));
+    const lots = [await town.lot(await town.material('Lead'), 80), await town.lot(brass, 80)];
+    const page = await openAs(town.kim, await browser.page(PHONE));
     for (const lot of lots) {
       await page.goto(`${network.url}/yard/hand-over?lot=${lot}`);
       await page.getByLabel('How much goes?').fill('50');
@@ -385,7 +384,7 @@ inBrowser('the yard', (browser) => {
     await isAccessible(page);
 
     const sold = (await rows('/lots?search=lead')).find(({ amount }) => amount === '50');
-    await yard.does(yard.zara, `PUT /parties/${String(sold?.['owner'])}/name`, { name: 'Huber' });
+    await town.does(town.zara, `PUT /parties/${String(sold?.['owner'])}/name`, { name: 'Huber' });
     await wake(page);
     await follow(page, '50 kg of lead to Huber');
     await page.getByRole('heading', { name: /50\skg of lead/ }).waitFor();

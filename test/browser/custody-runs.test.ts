@@ -2,7 +2,8 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).last().click();
 const press = (page: Page, name: string) => page.getByRole('button', { name }).click();
@@ -14,24 +15,24 @@ async function shows(page: Page, text: string): Promise<void> {
 }
 
 inBrowser('a Bioloom', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
     for (const name of ['Pellets', 'Silk'])
-      await yard.does(yard.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'polymer' });
-    await yard.lot('pellets', 500, { custodian: yard.loom });
+      await town.does(town.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'polymer' });
+    await town.lot('pellets', 500, { custodian: town.loom });
     const shares = ['clinic', 'north-quay'].map((to) => ({ to, share: { n: 1, d: 2 } }));
-    await yard.commons.enacts('fair-shares', [
+    await town.enacts('fair-shares', [
       { kind: 'allocation', id: 'silk', materials: ['silk'], days: 30, shares },
       { kind: 'untouchable', id: 'pellets', materials: ['pellets'], parties: 'all-external' },
     ]);
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
-  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), yard.service, id);
+  const signedIn = async ({ id }: Somebody) => signIn(await browser.page(PHONE), town.service, id);
 
   async function describeLoom(kim: Page): Promise<void> {
-    await kim.goto(`${yard.service.url}/facilities`);
+    await kim.goto(`${town.service.url}/facilities`);
     await shows(kim, 'No details yet');
     await follow(kim, 'Loom');
     await follow(kim, 'Edit details');
@@ -59,7 +60,7 @@ inBrowser('a Bioloom', (browser) => {
   }
 
   test('is described, runs by a recipe, is corrected and reviewed, and its yield is claimed', async () => {
-    const kim = await signedIn(yard.kim);
+    const kim = await signedIn(town.kim);
     await describeLoom(kim);
     await recordAndKeepAsRecipe(kim);
     await follow(kim, 'Use this recipe');
@@ -75,7 +76,7 @@ inBrowser('a Bioloom', (browser) => {
     await press(kim, 'Save the correction');
     await kim.getByText('A correction needs a second person').waitFor();
 
-    const lee = await signedIn(yard.lee);
+    const lee = await signedIn(town.lee);
     await follow(lee, 'Look at the run');
     await shows(lee, 'Silk: 28 kg → 280 kg');
     await press(lee, 'Confirm it');
@@ -85,8 +86,8 @@ inBrowser('a Bioloom', (browser) => {
     await lee.getByRole('row', { name: 'Silk' }).getByRole('link').click();
     await shows(lee, 'This lot was made from pellets');
 
-    await yard.reads(yard.kim, '/yields');
-    await kim.goto(`${yard.service.url}/yields`);
+    await town.reads(town.kim, '/yields');
+    await kim.goto(`${town.service.url}/yields`);
     await shows(kim, '360 kg made or taken in');
     await follow(kim, 'Clinic');
     await kim.getByLabel('Amount').fill('50');
@@ -96,25 +97,25 @@ inBrowser('a Bioloom', (browser) => {
   });
 
   test('with many lots fits a typical run on about two screens, and shows more lines without scripts', async () => {
-    const { commons, zara } = yard;
-    const mill = await commons.town.party('facility', 'Mill');
+    const { zara } = town;
+    const mill = await town.party('facility', 'Mill');
     const { body: seat } = await zara.posts(`/parties/${mill}/invitations`, {
       scope: ['transfers'],
-      until: commons.place.in({ days: 30 }),
+      until: town.in({ days: 30 }),
     });
-    await yard.kim.accepts(seat.invitation, seat.code, 'Kim');
-    await commons.place.passes({});
+    await town.kim.accepts(seat.invitation, seat.code, 'Kim');
+    await town.passes({});
     const linesOf = (...names: string[]) =>
-      Promise.all(names.map(async (name) => ({ material: await yard.material(name), quantity: kg(10) })));
+      Promise.all(names.map(async (name) => ({ material: await town.material(name), quantity: kg(10) })));
     const [inputs, outputs] = [await linesOf('Rags', 'Straw', 'Starch'), await linesOf('Paper', 'Card')];
     for (const { material } of inputs)
-      for (const amount of [50, 40, 10]) await yard.lot(material, amount, { custodian: mill });
+      for (const amount of [50, 40, 10]) await town.lot(material, amount, { custodian: mill });
     const paper = { name: 'Paper', tolerance: 5, inputs, outputs, losses: [{ name: 'Water', mass: kg(10) }] };
-    const recipe = await yard.makes(yard.kim, `POST /facilities/${mill}/recipes`, paper);
+    const recipe = await town.makes(town.kim, `POST /facilities/${mill}/recipes`, paper);
 
     const kim = await browser.page(PHONE, { scripts: false });
-    await kim.context().addCookies(await (await signedIn(yard.kim)).context().cookies());
-    await kim.goto(`${yard.service.url}/facilities/${mill}/runs/new?recipe=${recipe}`);
+    await kim.context().addCookies(await (await signedIn(town.kim)).context().cookies());
+    await kim.goto(`${town.service.url}/facilities/${mill}/runs/new?recipe=${recipe}`);
     expect((await kim.getByRole('main').boundingBox())?.height).toBeLessThan(2.1 * PHONE.height);
     for (const fold of ['Other lots (6)', 'Straw (2)', 'Another loss']) await kim.getByText(fold).first().click();
     await kim.getByRole('checkbox', { name: 'All 10 kg' }).check();

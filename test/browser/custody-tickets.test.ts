@@ -3,7 +3,7 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
 import { workbook } from '../support/workbook.ts';
-import { kg, openYard, type Yard } from '../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 const FILE = [
   'East gate',
@@ -14,19 +14,18 @@ const FILE = [
 ];
 
 inBrowser('a file of tickets', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   test('is corrected, clarified and recorded once', async () => {
     const {
       service: { url },
       kim,
-      commons,
-    } = yard;
-    const glass = await yard.material('Glass');
+    } = town;
+    const glass = await town.material('Glass');
     const page = await browser.page(PHONE);
     const press = (name: string) => page.getByRole('button', { name }).click();
     const sees = async (heading: string): Promise<void> => {
@@ -39,7 +38,7 @@ inBrowser('a file of tickets', (browser) => {
         .setInputFiles({ name: 'gate.csv', mimeType: 'text/csv', buffer: Buffer.from(lines.join('\n')) });
       await press('Check the file');
     };
-    await signIn(page, commons.place.service, kim.id);
+    await signIn(page, town.service, kim.id);
     await page.goto(`${url}/ticket-files`);
 
     await upload([...FILE, '3;31/4/24;Harbour;Sand;5']);
@@ -74,7 +73,7 @@ inBrowser('a file of tickets', (browser) => {
     await sees('2 loads are ready to record');
     await press('Record 2 loads');
     await sees('2 loads are on record');
-    expect(await yard.reads(kim, '/materials/sand')).toMatchObject({ name: 'Sand', wasteCode: '170504' });
+    expect(await town.reads(kim, '/materials/sand')).toMatchObject({ name: 'Sand', wasteCode: '170504' });
     expect(await page.getByRole('listitem').filter({ hasText: 'ticket 1' }).innerText()).toMatch(
       /Glass\s+1,800\skg\s+3 April 2024, Mill Lane/,
     );
@@ -99,18 +98,18 @@ inBrowser('a file of tickets', (browser) => {
     await sees('1 load is ready to record');
     await press('Record 1 load');
     await page.getByRole('heading', { name: '1 load is on record' }).waitFor();
-    expect(await yard.reads(kim, `/lots?material=${glass}`)).toMatchObject({ rows: [{ amount: '2500' }] });
+    expect(await town.reads(kim, `/lots?material=${glass}`)).toMatchObject({ rows: [{ amount: '2500' }] });
   });
 
   test('in a workbook with unknown headings is read as the keeper says, and overrides no count', async () => {
-    const { service, kim, commons, place } = yard;
-    const cork = await yard.material('Cork');
+    const { service, kim, place } = town;
+    const cork = await town.material('Cork');
     await uploadTickets(service.url, kim.token, `place=${place}`, [
       'Date;Source;Material;Net kg',
       '1.4.24;Ott;Cork;1000',
     ]);
-    const heap = (await yard.reads<{ rows: { key: string }[] }>(kim, `/lots?material=${cork}`)).rows[0]?.key;
-    await yard.does(kim, 'POST /counts', { place, lots: [{ lot: heap, quantity: kg(1010) }] });
+    const heap = (await town.reads<{ rows: { key: string }[] }>(kim, `/lots?material=${cork}`)).rows[0]?.key;
+    await town.does(kim, 'POST /counts', { place, lots: [{ lot: heap, quantity: kg(1010) }] });
     const day = new Date('2024-04-05');
     const buffer = await workbook({
       Notes: [['Printed at the gate']],
@@ -127,7 +126,7 @@ inBrowser('a file of tickets', (browser) => {
       await page.getByRole('heading', { name: heading }).waitFor();
       expect(await barriers(page)).toEqual([]);
     };
-    await signIn(page, commons.place.service, kim.id);
+    await signIn(page, town.service, kim.id);
     await page.goto(`${service.url}/ticket-files`);
     await page.getByLabel('File of tickets').setInputFiles({ name: 'gate.xlsx', mimeType: 'application/zip', buffer });
     await press('Check the file');
@@ -149,6 +148,6 @@ inBrowser('a file of tickets', (browser) => {
     await page.getByLabel('No, add to the counted amount').check();
     await press('Record 1 load');
     await sees('1 load is on record');
-    expect(await yard.reads(kim, `/lots?material=${cork}`)).toMatchObject({ rows: [{ amount: '1040.125' }] });
+    expect(await town.reads(kim, `/lots?material=${cork}`)).toMatchObject({ rows: [{ amount: '1040.125' }] });
   });
 });

@@ -3,14 +3,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { openChronicle, unpack, type Chronicle } from '../chronicle/documentaries/town.ts';
+import { openTownWithStory, unpack, type TownWithStory } from '../chronicle/documentaries/town.ts';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 
 inBrowser('a documentary', (browser) => {
-  let town: Chronicle, stick: TemporaryDirectory;
+  let town: TownWithStory, stick: TemporaryDirectory;
   beforeAll(async () => {
-    [town, stick] = [await openChronicle(), temporaryDirectory()];
+    [town, stick] = [await openTownWithStory(), temporaryDirectory()];
   });
   afterAll(async () => {
     stick.remove();

@@ -2,19 +2,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE } from '../support/browser.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('a live page', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
 
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   test('keeps no connection open, blanks a removed line, and holds back new lines until a tap', async () => {
-    const { commons, zara, does, makes } = yard;
-    const [startsAt, endsAt] = [commons.place.in({}), commons.place.in({ days: 1 })];
+    const { zara, does, makes } = town;
+    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
     const id = await makes(zara, 'POST /gatherings', { title: 'Fair', where: 'The hall', startsAt, endsAt });
     await does(zara, 'POST /live', { occasion: 'gathering', page: id, sentence: 'We are open.', delayMinutes: 0 });
     const post = (text: string) => makes(zara, `POST /live/${id}/lines`, { text });
@@ -24,7 +24,7 @@ inBrowser('a live page', (browser) => {
     const page = await browser.page(PHONE);
     const asked: string[] = [];
     page.on('request', (request) => asked.push(new URL(request.url()).pathname));
-    await page.goto(`${yard.service.url}/live/${id}`);
+    await page.goto(`${town.service.url}/live/${id}`);
     await page.evaluate('document.fonts.ready.then(() => undefined)');
     // Visitors share one copy of the page for a second, and a reload within it would show nothing new.
     const copyExpired = sleep(1_100);

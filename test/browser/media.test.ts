@@ -1,20 +1,21 @@
 // Attaching a picture on a phone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { box, EVERYTHING_PUBLIC, newPicture } from '../chronicle/media/pictures.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('a chronicler on a phone', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   beforeAll(async () => {
-    commons = await Commons.found({ rules: { publicity: EVERYTHING_PUBLIC } });
+    town = await openTown({ rules: { publicity: EVERYTHING_PUBLIC } });
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('is told why a HEIC is refused, attaches a JPEG instead, and gets the link to hand over', async () => {
-    const { service } = commons.place;
-    const { body } = await commons.zara.posts('/stories', { title: 'Open day', text: 'Many came.' });
-    const page = await signIn(await browser.page(PHONE, { expects: /415/ }), service, commons.zara.id);
+    const { service } = town;
+    const { body } = await town.zara.posts('/stories', { title: 'Open day', text: 'Many came.' });
+    const page = await signIn(await browser.page(PHONE, { expects: /415/ }), service, town.zara.id);
     await page.goto(`${service.url}/stories/${body.id}/draft`);
     const choose = (name: string, buffer: Buffer) =>
       page.getByLabel('Picture, sound or film').setInputFiles({ name, mimeType: 'image/jpeg', buffer });

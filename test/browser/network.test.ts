@@ -3,19 +3,19 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 import { holdUp } from '../support/camera.ts';
 import { browserOf } from '../support/plain-browser.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 inBrowser('the network', (browser) => {
-  let yard: Yard;
+  let town: TownWithYard;
   beforeAll(async () => {
-    yard = await openYard();
+    town = await openTownWithYard();
   });
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   test('a keeper chooses a place on the map by keyboard, and scans a label at the gate', async () => {
-    const lot = await yard.lot(await yard.material('Slate'), 75);
-    const page = await signIn(await browser.page(PHONE), yard.service, yard.kim.id);
-    await page.goto(`${yard.service.url}/network`);
+    const lot = await town.lot(await town.material('Slate'), 75);
+    const page = await signIn(await browser.page(PHONE), town.service, town.kim.id);
+    await page.goto(`${town.service.url}/network`);
     await page
       .getByRole('group', { name: 'Map of our places' })
       .getByRole('link', { name: 'Choose East yard' })
@@ -26,7 +26,7 @@ inBrowser('the network', (browser) => {
     await page.getByRole('link', { name: 'Check a load at the gate' }).click();
     const scan = page.getByRole('button', { name: 'Scan a label' });
     await scan.waitFor();
-    await holdUp(page, (await (await browserOf(yard.service, yard.kim.id)).open(`/lots/${lot}`)).html);
+    await holdUp(page, (await (await browserOf(town.service, town.kim.id)).open(`/lots/${lot}`)).html);
     await scan.click();
     await page.getByText('75 kg of slate').waitFor();
     expect(await page.getByRole('alert').textContent()).toBe('Yes');

@@ -4,22 +4,23 @@ import type { Page } from 'playwright-core';
 import { noticeKey, noticeStream } from '#personal/notices';
 import { barriers, DESK, inBrowser, PHONE, signIn, type Viewport } from '../support/browser.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
 inBrowser('people', (browser) => {
   let here: ServiceHere;
-  let town: Town;
+  let town: TestTown;
   beforeAll(async () => {
     here = await startTestService();
-    town = await Town.found(here);
+    town = await TestTown.found(here);
   });
   afterAll(() => here.close());
 
   const linkOn = async (page: Page): Promise<string> =>
     (await page.locator('a[data-share]').getAttribute('data-share')) ?? '';
 
-  async function signedIn({ person }: Townsperson, viewport: Viewport = PHONE): Promise<Page> {
+  async function signedIn({ id: person }: Townsperson, viewport: Viewport = PHONE): Promise<Page> {
     const page = await browser.page(viewport);
     await signIn(page, here, person);
     return page;
@@ -64,7 +65,7 @@ inBrowser('people', (browser) => {
   test('Mara has lost every device: one steward gives her a link, another recognises her by a number', async () => {
     const mara = await town.member('Mara');
     const [zara, oren, fresh] = [await signedIn(town.zara), await signedIn(town.oren, DESK), await browser.page(PHONE)];
-    await zara.goto(`${here.url}/members/${mara.person}`);
+    await zara.goto(`${here.url}/members/${mara.id}`);
     await isSound(zara);
     await zara.getByText('They cannot sign in').click();
     await zara.getByRole('button', { name: 'Let them back in' }).click();
@@ -82,7 +83,7 @@ inBrowser('people', (browser) => {
     await oren.getByRole('button', { name: `I recognise them: ${number}` }).click();
     // Her new device reloads by itself for each entry, and the last one is the notice to her.
     const { log } = here.service.stores;
-    await until(() => log.readStream(noticeStream(noticeKey('relinking', mara.person))).length > 0);
+    await until(() => log.readStream(noticeStream(noticeKey('relinking', mara.id))).length > 0);
     await fresh.locator(`body[data-position="${log.head().position}"]`).waitFor();
     await fresh.getByRole('heading', { name: 'Two stewards have recognised you.' }).waitFor();
     await isSound(fresh);
@@ -91,7 +92,7 @@ inBrowser('people', (browser) => {
   test('the page of a suspension awaiting a second steward is accessible', async () => {
     const nils = await town.member('Nils');
     const [zara, oren] = [await signedIn(town.zara), await signedIn(town.oren)];
-    await zara.goto(`${here.url}/members/${nils.person}/suspension`);
+    await zara.goto(`${here.url}/members/${nils.id}/suspension`);
     await isSound(zara);
     await zara.getByLabel('What have they done?').selectOption('Took material');
     await zara.getByLabel('What happened?').fill('Two bales, at night.');

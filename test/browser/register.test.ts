@@ -1,27 +1,29 @@
 // From the town's file to somebody on it who votes on a phone: a steward brings the register, two confirm it, and a printed letter lets Pia in.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
-import { Commons, type Person } from '../journeys/people.ts';
+import type { Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, DESK, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 const file = (text: string) => ({ name: 'register.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
 
 inBrowser('a town’s register', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   beforeAll(async () => {
-    commons = await Commons.found();
+    town = await openTown();
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   const signedIn = async (who: Person, viewport = DESK): Promise<Page> => {
     const page = await browser.page(viewport);
-    await signIn(page, commons.place.service, who.id);
+    await signIn(page, town.service, who.id);
     return page;
   };
   const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true }).waitFor();
 
   test('is corrected, previewed and confirmed by other stewards, and people then join by letter', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     const desk = await signedIn(zara);
     await desk.goto(`${zara.url}/members`);
     await desk.getByRole('link', { name: 'Bring in the town’s register' }).click();
@@ -114,16 +116,16 @@ inBrowser('a town’s register', (browser) => {
   });
 
   test('lets a person who scans the code join with one tap', async () => {
-    const desk = await signedIn(commons.zara);
-    await desk.goto(`${commons.zara.url}/register/letters?since=0`);
+    const desk = await signedIn(town.zara);
+    await desk.goto(`${town.zara.url}/register/letters?since=0`);
     const code =
       (await desk.getByRole('article').filter({ hasText: 'Jürgen Müller' }).locator('.code').textContent()) ?? '';
     const phone = await browser.page(PHONE);
-    await phone.goto(`${commons.zara.url}/sign-in`);
+    await phone.goto(`${town.zara.url}/sign-in`);
     await phone.getByRole('link', { name: 'Enter the code' }).click();
     await phone.getByLabel('Code from the letter').waitFor();
     expect(await barriers(phone)).toEqual([]);
-    await phone.goto(`${commons.zara.url}/letter#${code}`);
+    await phone.goto(`${town.zara.url}/letter#${code}`);
     await phone.reload();
     await phone.getByRole('button', { name: 'Continue' }).click();
     await heading(phone, 'Jürgen Müller, there is one more step.');

@@ -1,20 +1,21 @@
 // A steward writes a story on a phone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('writing a story', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
 
   beforeAll(async () => {
-    commons = await Commons.found();
+    town = await openTown();
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('loses nothing when the page is left, and puts a quote where the cursor is', async () => {
-    const { url } = commons.place.service;
-    const vote = (await commons.decides({ kind: 'resolution' })).page.key as string;
-    const page = await signIn(await browser.page(PHONE), commons.place.service, commons.iva.id);
+    const { url } = town.service;
+    const vote = (await town.decides({ kind: 'resolution' })).page.key as string;
+    const page = await signIn(await browser.page(PHONE), town.service, town.iva.id);
     await page.goto(`${url}/proposals/${vote}`);
     await page.getByRole('link', { name: 'Quote this' }).click();
     await page.getByLabel('Title of the new story').fill('Our first vote');

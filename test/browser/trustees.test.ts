@@ -3,21 +3,22 @@ import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { newPrivateKey, publicKeyOf, sealBallot } from '#governance';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 inBrowser('trustees', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   let proposal: string;
 
   beforeAll(async () => {
-    commons = await Commons.found();
+    town = await openTown();
     const draft = { title: 'A ferry', prose: 'Daily.', privacy: 'sealed', measure: { kind: 'resolution' } };
-    proposal = `/proposals/${(await commons.oren.posts('/proposals', draft)).body.id}`;
-    await commons.oren.posts(`${proposal}/submission`);
-    await commons.zara.posts(`${proposal}/admission`);
+    proposal = `/proposals/${(await town.oren.posts('/proposals', draft)).body.id}`;
+    await town.oren.posts(`${proposal}/submission`);
+    await town.zara.posts(`${proposal}/admission`);
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   async function release(page: Page, privateKey: string) {
     await page
@@ -27,8 +28,8 @@ inBrowser('trustees', (browser) => {
   }
 
   test('a key stays with its trustee until the close, and then opens the ballots', async () => {
-    const { zara, oren, iva, place } = commons;
-    const page = await signIn(await browser.page(PHONE), place.service, iva.id);
+    const { zara, oren, iva } = town;
+    const page = await signIn(await browser.page(PHONE), town.service, iva.id);
     const sent: string[] = [];
     page.on('request', (request) => sent.push(request.postData() ?? ''));
     await page.goto(zara.url + proposal);
@@ -53,10 +54,10 @@ inBrowser('trustees', (browser) => {
     await zara.posts(`${proposal}/trustee-keys`, { key: publicKeyOf(zaras) });
     await oren.posts(`${proposal}/trustee-keys`, { key: publicKeyOf(orens) });
     await zara.posts(`${proposal}/freeze`, { trusteeKeys: [hers, zaras, orens].map(publicKeyOf) });
-    const { vote, sealing } = (await zara.reads(`${proposal}/sealing`, await place.passes({ days: 3 }))).body;
+    const { vote, sealing } = (await zara.reads(`${proposal}/sealing`, await town.passes({ days: 3 }))).body;
     for (const voter of [zara, oren, iva])
       await voter.puts(`${proposal}/ballot`, { choice: await sealBallot(sealing, { vote, voter: voter.id }, 'yes') });
-    await place.passes({ days: 7 });
+    await town.passes({ days: 7 });
 
     await page.goto(zara.url + proposal);
     await page.getByRole('link', { name: 'Release your key' }).click();
@@ -67,7 +68,7 @@ inBrowser('trustees', (browser) => {
     await release(page, file);
     await page.getByText('Key released').waitFor();
     await zara.posts(`${proposal}/trustee-keys/release`, { privateKey: zaras });
-    const { body } = await zara.reads(proposal, await place.passes({ minutes: 1 }));
+    const { body } = await zara.reads(proposal, await town.passes({ minutes: 1 }));
     expect(body.certificate).toMatchObject({ yes: 3, no: 0 });
   });
 });

@@ -1,7 +1,9 @@
 // A guardian stops a decision from its page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { WORDS } from '#web/words';
-import { Commons, type Person } from '../journeys/people.ts';
+import type { Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { barriers, inBrowser, PHONE, signIn } from '../support/browser.ts';
 
 const override = { quorum: { n: 1, d: 3 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } };
@@ -11,25 +13,25 @@ const rules = {
 };
 
 inBrowser('a veto', (browser) => {
-  let commons: Commons;
+  let town: TestTown;
   let mara: Person;
   let address: string;
 
   beforeAll(async () => {
-    commons = await Commons.found({ rules });
-    mara = await commons.member('Mara');
-    await commons.elects({ guardian: [mara.id] });
-    address = `${commons.place.service.url}/proposals/${(await commons.decides({ kind: 'resolution' })).page.key}`;
+    town = await openTown({ rules });
+    mara = await town.member('Mara');
+    await town.elects({ guardian: [mara.id] });
+    address = `${town.service.url}/proposals/${(await town.decides({ kind: 'resolution' })).page.key}`;
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('is offered to guardians only, on the charter’s grounds, and then shown to all', async () => {
-    const iva = await signIn(await browser.page(PHONE), commons.place.service, commons.iva.id);
+    const iva = await signIn(await browser.page(PHONE), town.service, town.iva.id);
     await iva.goto(`${address}/veto`);
     expect(await iva.locator('main').innerText()).toContain(WORDS.en.refusals('GuardianRequired'));
     expect(await iva.getByLabel('Your reasons').count()).toBe(0);
 
-    const page = await signIn(await browser.page(PHONE), commons.place.service, mara.id);
+    const page = await signIn(await browser.page(PHONE), town.service, mara.id);
     await page.goto(address);
     await page.getByRole('link', { name: 'Veto this decision' }).click();
     await page.getByLabel('It is against the law').check();

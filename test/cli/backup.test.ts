@@ -9,14 +9,14 @@ import { KEY_PURPOSES, PublishedFiles } from '#runtime';
 import { addPicture, EVERYTHING_PUBLIC } from '../chronicle/media/pictures.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { Town } from '../support/town.ts';
+import { TestTown } from '../support/town.ts';
 import { biolithic } from './biolithic.ts';
 
 const KEY = 'secrets/service/issuer.key';
 
 let files: ReturnType<typeof temporaryDirectory>;
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let backup: string;
 let photo: string;
 /** Ids of published pictures. */
@@ -38,7 +38,7 @@ function copyOfBackup(name: string): string {
 beforeAll(async () => {
   files = temporaryDirectory();
   service = await startTestService();
-  town = await Town.found(service, { publicity: EVERYTHING_PUBLIC });
+  town = await TestTown.found(service, { publicity: EVERYTHING_PUBLIC });
   kept = await addPicture(service.url, town.zara);
   regretted = await addPicture(service.url, town.zara);
   const headers = { authorization: `Bearer ${town.zara.token}`, 'idempotency-key': 'fence' };
@@ -110,10 +110,10 @@ test.each([
   ['damaged', (key: string) => writeFileSync(key, '')],
 ])('a person whose key is %s is named, and the rest is saved', async (how, spoil) => {
   const keys = join(copyOfBackup(`key-${how}`), 'secrets');
-  for (const key of globSync(`${keys}/person/*/${town.oren.person}.key`)) spoil(key);
+  for (const key of globSync(`${keys}/person/*/${town.oren.id}.key`)) spoil(key);
   const outcome = await backUp(at(`saved-${how}`), '--secrets', keys);
-  expect(outcome).toMatchObject(failure(1, town.oren.person));
-  expect(outcome.stderr).not.toContain(town.zara.person);
+  expect(outcome).toMatchObject(failure(1, town.oren.id));
+  expect(outcome.stderr).not.toContain(town.zara.id);
   expect(readdirSync(at(`saved-${how}`))).toEqual([expect.stringMatching(/Z$/)]);
 });
 

@@ -5,17 +5,19 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { begin } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { sealBallot, type Sealing } from '#governance';
-import { Commons, type Person } from '../journeys/people.ts';
+import type { Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let files: ReturnType<typeof temporaryDirectory>;
 
 beforeAll(async () => {
   files = temporaryDirectory();
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
+  town = await openTown({ rules: { token: { days: 365 } } });
 });
 afterAll(async () => {
-  await commons.close();
+  await town.close();
   files.remove();
 });
 
@@ -28,7 +30,7 @@ const types = async (who: Person, ...args: readonly string[]) => {
 };
 
 test('a sealed vote runs from the trustees’ keys to the count', async () => {
-  const { zara, oren, iva, place } = commons;
+  const { zara, oren, iva } = town;
   const { body } = await oren.posts('/proposals', {
     title: 'Quietly',
     prose: 'So.',
@@ -50,7 +52,7 @@ test('a sealed vote runs from the trustees’ keys to the count', async () => {
   expect(readdirSync(hers)).toEqual([`${trusteeKeys[0]}.key`]);
   expect(statSync(join(hers, `${trusteeKeys[0]}.key`)).mode & 0o077).toBe(0);
   expect((await zara.posts(`/proposals/${proposal}/freeze`, { trusteeKeys })).status).toBe(200);
-  await place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   expect(await types(zara, 'ballot', proposal, 'yes', '--print')).toMatch(/^sealed\.[\w-]+$/);
   expect(await types(zara, 'ballot', proposal, 'yes-and-no')).toContain('2 biolithic: InvalidChoice');
   expect(await types(oren, 'ballot', proposal, 'well')).toContain(
@@ -70,23 +72,23 @@ test('a sealed vote runs from the trustees’ keys to the count', async () => {
       })
     ).status,
   ).toBe(200);
-  await place.passes({ days: 7 });
+  await town.passes({ days: 7 });
   expect(await types(iva, 'trustee', 'release', proposal, '--keys', files.path)).toContain('2 biolithic: NoKey');
   for (const [who, keys] of [
     [iva, hers],
     [oren, his],
   ] as const)
     expect(await types(who, 'trustee', 'release', proposal, '--keys', keys)).toBe('Your key is released.');
-  const counted = await place.passes({ seconds: 1 });
+  const counted = await town.passes({ seconds: 1 });
   expect((await zara.reads(`/proposals/${proposal}`, counted)).body).toMatchObject({
     certificate: { yes: 1, no: 1, spoiled: 1 },
   });
-  const { stdout } = await begin(['recount', proposal, '--data', place.service.data]).ended;
+  const { stdout } = await begin(['recount', proposal, '--data', town.service.data]).ended;
   expect(stdout).toContain('Spoiled     1: the keys on record open none of them\nThe certificate agrees.');
 });
 
 test('a secret vote can only be recounted with access to the service’s secrets', async () => {
-  const { zara, oren, iva, place } = commons;
+  const { zara, oren, iva } = town;
   const { body } = await oren.posts('/proposals', {
     title: 'Discreetly',
     prose: 'So.',
@@ -96,16 +98,16 @@ test('a secret vote can only be recounted with access to the service’s secrets
   const proposal = body.id as string;
   await oren.posts(`/proposals/${proposal}/submission`);
   for (const step of ['admission', 'freeze']) await zara.posts(`/proposals/${proposal}/${step}`);
-  await place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   for (const [who, choice] of [
     [zara, 'yes'],
     [oren, 'yes'],
     [iva, 'no'],
   ] as const)
     expect(await types(who, 'ballot', proposal, choice)).toBe(`Your ballot is cast: ${choice}`);
-  await place.passes({ days: 7 });
+  await town.passes({ days: 7 });
   const recounts = async (...args: readonly string[]) =>
-    await begin(['recount', proposal, '--data', place.service.data, ...args]).ended;
+    await begin(['recount', proposal, '--data', town.service.data, ...args]).ended;
   expect((await recounts()).stdout).toMatch(/recounted +2 +1 +0 +3 +passed/);
   expect(await recounts('--secrets', join(files.path, 'none'))).toMatchObject({
     code: 1,

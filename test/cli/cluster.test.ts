@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Store, TestServer } from '../support/eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { Town } from '../support/town.ts';
+import { TestTown } from '../support/town.ts';
 import { begin, biolithic } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 
@@ -24,7 +24,7 @@ beforeAll(async () => {
     join(place.path, 'evidence'),
   ];
   replica = await startTestService({ data: join(place.path, 'replica'), argv });
-  await Town.found(replica);
+  await TestTown.found(replica);
 });
 
 afterAll(async () => {

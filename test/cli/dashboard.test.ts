@@ -15,7 +15,9 @@ import { startService, type Service } from '#app/service.ts';
 import { CHILD_ENV } from '../support/child-env.ts';
 import { TestServer } from '../support/eventstoredb-server/index.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, done, Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
 const PASSWORD = 'rusty-gate-hinge';
@@ -23,7 +25,7 @@ const PASSWORD = 'rusty-gate-hinge';
 let place: TemporaryDirectory;
 let cluster: TestServer;
 let service: Service;
-let town: Town;
+let town: TestTown;
 let keeper: Townsperson;
 let dashboard: ChildProcess | undefined;
 let logged = '';
@@ -43,10 +45,10 @@ beforeAll(async () => {
     if (url?.startsWith('/feed')) feedSockets.push(socket);
   });
   const founderToken = () => service.issuer!.firstFounderToken(instantOf(Date.now() + 3_600_000));
-  town = await Town.found({ url: service.url, founderToken });
+  town = await TestTown.found({ url: service.url, founderToken });
   keeper = await town.member('Kim', ['keeper']);
-  await town.material('copper');
-  await town.material('oil');
+  await town.addsMaterial('copper');
+  await town.addsMaterial('oil');
 
   const guide = readFileSync(new URL('../../docs/api.md', import.meta.url), 'utf8');
   const [, script = ''] = /^```js\n(\/\/ stock\.mjs.*?)^```/ms.exec(guide) ?? [];

@@ -6,7 +6,9 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { personStream } from '#community';
 import { openSecretsDirectory } from '#runtime';
 import { startTestService } from '../support/service.ts';
-import { call, Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 import { biolithic } from './biolithic.ts';
 
@@ -25,15 +27,15 @@ const namesIn = (directory: string) =>
 beforeAll(async () => {
   const here = await startTestService({ data });
   try {
-    const town = await Town.found(here);
+    const town = await TestTown.found(here);
     [zara, mara] = [town.zara, await town.member('Mara')];
     packed = here.service.stores.secrets.sealAll([
-      { person: mara.person, text: 'Mara' },
-      { person: zara.person, text: 'Zara' },
+      { person: mara.id, text: 'Mara' },
+      { person: zara.id, text: 'Zara' },
     ]) as string[];
     await biolithic('backup', '--all', backups, '--data', data);
     backup = join(backups, readdirSync(backups)[0] ?? '');
-    await biolithic('erase', mara.person, '--yes', '--data', data, '--url', here.url);
+    await biolithic('erase', mara.id, '--yes', '--data', data, '--url', here.url);
     writeFileSync(list, (await biolithic('erase', '--list', '--data', data)).stdout);
   } finally {
     await here.close();
@@ -49,8 +51,8 @@ test('a restore destroys the keys on the list, and the service then records the 
   const here = await startTestService({ data: restored });
   try {
     const { log } = here.service.stores;
-    await until(() => log.touchedAt(personStream(mara.person)) > 0, 'the erasure');
-    const { body } = await call(here.url, 'GET', `/members/${mara.person}?waitFor=${log.head().position}`, zara);
+    await until(() => log.touchedAt(personStream(mara.id)) > 0, 'the erasure');
+    const { body } = await call(here.url, 'GET', `/members/${mara.id}?waitFor=${log.head().position}`, zara);
     expect(body).toMatchObject({ name: null, status: 'left' });
     expect((await call(here.url, 'GET', '/my-page', mara)).status).toBe(401);
   } finally {

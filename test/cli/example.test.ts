@@ -8,7 +8,7 @@ import { ServiceClient } from '#cli/service-client.ts';
 import { readExample } from '#cli/story/example.ts';
 import { readConfig } from '#app/config.ts';
 import type { ExamplePart } from '#http';
-import { Person, told } from '../journeys/people.ts';
+import { Person, told } from '../support/person.ts';
 import { copyExample, startExample } from '../support/example.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import type { Running } from './biolithic.ts';

@@ -14,9 +14,11 @@ import { Browser } from '../support/plain-browser.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { done, Town, type Reply, type Townsperson } from '../support/town.ts';
 import { until } from '../support/until.ts';
-import { kg } from '../support/yard.ts';
+import type { Townsperson } from '../support/person.ts';
+import { done, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
+import { kg } from '../support/town-builders.ts';
 import { begin, biolithic } from './biolithic.ts';
 
 const place = temporaryDirectory();
@@ -42,15 +44,15 @@ const kimsBrowser = () => new Browser(service.url, { authorization: `Bearer ${ki
 beforeAll(async () => {
   [first, cluster] = [await TestServer.start(), await TestServer.start()];
   service = await start('origin', first);
-  const town = await Town.found(service);
+  const town = await TestTown.found(service);
   kim = await town.member('Kim', ['keeper']);
-  await town.material('glass');
-  heap = await town.lot('glass', kim);
+  await town.addsMaterial('glass');
+  heap = await town.ownLot('glass', kim);
   firstSplit = await split('the-first-split');
   await splitOnStaleGrounds();
   const meridian = await town.party('external', 'Meridian');
   const { token } = await town.representative(meridian, 'Rana');
-  const lot = await town.lot('glass', kim);
+  const lot = await town.ownLot('glass', kim);
   const offer = await asKim('POST', `/lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
   const transfer = offer.body['id'] as string;
   await done(service.url, 'POST', `/lots/${lot}/offers/${transfer}/acceptance`, { token });
@@ -79,7 +81,7 @@ async function splitOnStaleGrounds(): Promise<void> {
     guards: [{ stream: 'log-opened', revision: 'none' }],
     commandId: randomUUID(),
     attempt: 0,
-    metadata: { actor: kim.person },
+    metadata: { actor: kim.id },
   });
   await expect(append).rejects.toThrow(RevisionConflict);
 }

@@ -8,22 +8,23 @@ import { views } from '#registry.ts';
 import { biolithic, STACK, type Outcome } from './biolithic.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { call, done, positionOf, Town } from '../support/town.ts';
+import { call, done, positionOf } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const VIEWS = [...views.map(({ name }) => name), 'obligations'];
 const LOTS = 20;
 
 let place: ReturnType<typeof temporaryDirectory>;
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let head: number;
 
 beforeAll(async () => {
   place = temporaryDirectory();
   service = await startTestService({ data: place.path });
-  town = await Town.found(service);
-  await town.material('pet-flakes');
-  for (let n = 0; n < LOTS; n += 1) await town.lot('pet-flakes', town.zara);
+  town = await TestTown.found(service);
+  await town.addsMaterial('pet-flakes');
+  for (let n = 0; n < LOTS; n += 1) await town.ownLot('pet-flakes', town.zara);
   const last = await done(service.url, 'POST', '/parties', {
     token: town.zara.token,
     body: { kind: 'carrier', name: 'Tidal' },

@@ -10,7 +10,7 @@ import {
 } from '#custody/lots/lot.commands.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from '#custody/lots/request.commands.ts';
 import { after, instantOf, Rejection, type Quantity, type Unit } from '#kernel';
-import { COMMUNITY, Commons, idOf, silkStays } from './commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, silkStays } from './in-memory-town.ts';
 
 export const HOLDERS = [
   { name: 'community', kind: 'community', id: COMMUNITY },
@@ -160,7 +160,7 @@ export type HistoryAct = typeof act extends fc.Arbitrary<infer A> ? A : never;
 
 export class History {
   static readonly acts = fc.array(act, { minLength: 10, maxLength: 60, size: 'max' });
-  readonly commons: Commons;
+  readonly town: InMemoryTown;
   /** What was so after each act that changed something. */
   readonly moments: { readonly position: number; readonly world: World }[] = [];
   readonly taken: { readonly material: string; readonly quantity: Quantity }[] = [];
@@ -168,16 +168,15 @@ export class History {
   private readonly requests: ModelRequest[] = [];
   private readonly transfers: ModelTransfer[] = [];
 
-  private constructor(commons: Commons) {
-    this.commons = commons;
+  private constructor(town: InMemoryTown) {
+    this.town = town;
   }
 
   static async play(acts: readonly HistoryAct[]): Promise<History> {
-    const commons = await Commons.found();
-    for (const name of ['zara', 'mo']) await commons.member(name);
-    for (const { name, kind } of HOLDERS)
-      if (kind !== 'community' && kind !== 'member') await commons.party(name, kind);
-    const history = new History(commons);
+    const town = await InMemoryTown.found();
+    for (const name of ['zara', 'mo']) await town.member(name);
+    for (const { name, kind } of HOLDERS) if (kind !== 'community' && kind !== 'member') await town.party(name, kind);
+    const history = new History(town);
     for (const holder of [0, 1, 2, 3])
       await history.does({ do: 'take', owner: holder, custodian: holder, quantity: holder, silk: holder % 2 === 0 });
     for (const one of acts) {
@@ -187,7 +186,7 @@ export class History {
         requests: history.requests,
         transfers: history.transfers,
       });
-      history.moments.push({ position: commons.log.head().position, world: { lots, requests, transfers } });
+      history.moments.push({ position: town.log.head().position, world: { lots, requests, transfers } });
     }
     return history;
   }
@@ -202,8 +201,8 @@ export class History {
   }
 
   private async attempt(one: HistoryAct): Promise<void> {
-    const { commons } = this;
-    if (one.do === 'enact') return commons.enact('silk-stays', silkStays());
+    const { town } = this;
+    if (one.do === 'enact') return town.enact('silk-stays', silkStays());
     if (one.do === 'take') return this.take(one);
     if ('request' in one) return this.settleRequest(one);
     const lot = this.lots[one.lot % Math.max(this.lots.length, 1)];
@@ -215,7 +214,7 @@ export class History {
     const body = { lot: lot.id, transfer: offer.transfer };
     if (one.do === 'accept') {
       const location = one.moves ? `with ${offer.to}` : undefined;
-      await commons.does(agentFor(offer.to), AcceptOffer, location === undefined ? body : { ...body, location });
+      await town.does(agentFor(offer.to), AcceptOffer, location === undefined ? body : { ...body, location });
       lot.location = location ?? lot.location;
       lot.custodian = offer.to;
       if (offer.passes === 'ownership-and-custody') lot.owner = offer.to;
@@ -224,16 +223,16 @@ export class History {
       return this.settle(lot, 'accepted', 'met');
     }
     if (one.do === 'decline') {
-      await commons.does(agentFor(offer.to), DeclineOffer, body);
+      await town.does(agentFor(offer.to), DeclineOffer, body);
       return this.settle(lot, 'declined', 'open');
     }
     if (one.do === 'withdraw') {
-      await commons.does(agentFor(lot.custodian), WithdrawOffer, body);
+      await town.does(agentFor(lot.custodian), WithdrawOffer, body);
       return this.settle(lot, 'withdrawn', 'open');
     }
-    if (offer.expiresAt !== undefined && Date.parse(offer.expiresAt) > commons.clock.now())
-      commons.clock.advanceTo(offer.expiresAt);
-    await commons.does('system', LapseOffer, body);
+    if (offer.expiresAt !== undefined && Date.parse(offer.expiresAt) > town.clock.now())
+      town.clock.advanceTo(offer.expiresAt);
+    await town.does('system', LapseOffer, body);
     this.settle(lot, 'lapsed', 'open');
   }
 
@@ -241,7 +240,7 @@ export class History {
     const [amount, unit, method] = STATED[quantity] as (typeof STATED)[number];
     const [of, by] = [HOLDERS[owner]?.id ?? '', HOLDERS[custodian]?.id ?? ''];
     const material = silk ? 'biosilk' : 'pet-flakes';
-    const id = await this.commons.lot({ owner: of, custodian: by, material, quantity: { amount, unit }, method });
+    const id = await this.town.lot({ owner: of, custodian: by, material, quantity: { amount, unit }, method });
     this.lots.push({ id, material, amount, unit, owner: of, custodian: by, location: 'Common store', asked: [] });
     this.taken.push({ material, quantity: { amount, unit } });
   }
@@ -250,15 +249,15 @@ export class History {
     lot: ModelLot,
     { to, whole, answers, deadline }: Extract<HistoryAct, { do: 'offer' }>,
   ): Promise<void> {
-    const { commons } = this;
+    const { town } = this;
     const passes = whole ? 'ownership-and-custody' : 'custody';
     const answered = answers ? this.requests.find(({ id }) => lot.asked.includes(id)) : undefined;
     const receiver = answered?.party ?? HOLDERS[to]?.id ?? '';
     const terms = {
       ...(answered ? { request: answered.id } : {}),
-      ...(deadline ? { expiresAt: after(instantOf(commons.clock.now()), { hours: 1 }) } : {}),
+      ...(deadline ? { expiresAt: after(instantOf(town.clock.now()), { hours: 1 }) } : {}),
     };
-    const transfer = await commons.makes(agentFor(lot.custodian), OfferCustody, {
+    const transfer = await town.makes(agentFor(lot.custodian), OfferCustody, {
       lot: lot.id,
       to: receiver,
       passes,
@@ -280,7 +279,7 @@ export class History {
   }
 
   private async ask(lot: ModelLot, party: string): Promise<void> {
-    const id = await this.commons.makes(agentFor(party), RequestMaterial, { party, lot: lot.id, purpose: 'Samples' });
+    const id = await this.town.makes(agentFor(party), RequestMaterial, { party, lot: lot.id, purpose: 'Samples' });
     this.requests.push({ id, lot: lot.id, party, holder: lot.custodian, state: 'open' });
     lot.asked.push(id);
   }
@@ -292,8 +291,8 @@ export class History {
     const request = this.requests[n % Math.max(this.requests.length, 1)];
     const lot = this.lots.find(({ id }) => id === request?.lot);
     if (!request || !lot) return;
-    if (how === 'refuse') await this.commons.does(agentFor(lot.custodian), DeclineRequest, { request: request.id });
-    else await this.commons.does(agentFor(request.party), WithdrawRequest, { request: request.id });
+    if (how === 'refuse') await this.town.does(agentFor(lot.custodian), DeclineRequest, { request: request.id });
+    else await this.town.does(agentFor(request.party), WithdrawRequest, { request: request.id });
     request.state = how === 'refuse' ? 'declined' : 'withdrawn';
     lot.asked = lot.asked.filter((id) => id !== request.id);
   }

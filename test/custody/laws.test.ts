@@ -9,14 +9,14 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { interleave } from '../support/interleaving.ts';
 import { differingViews } from '../support/rebuilt.ts';
-import { kg, openYard, type Yard } from '../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 import { foldInto, lotsNamedBy, randomActs } from './random-acts.ts';
 import { SEED } from '../support/seed.ts';
 
 const WRITERS = 4;
 
 /** The dealer is an outsider without an account. */
-let yard: Yard & { readonly dealer: string };
+let town: TownWithYard & { readonly dealer: string };
 let silk: string;
 let materials: string[];
 let enactedAt: number;
@@ -26,7 +26,7 @@ const lots = new Map<string, HeldLot>();
 const answers: { act: string; status: number; name: unknown }[] = [];
 
 function follow(): void {
-  const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0);
+  const stored = town.service.service.stores.log.readAll(history.at(-1)?.position ?? 0);
   for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
     history.push(event);
     foldInto(lots, event);
@@ -37,35 +37,35 @@ async function play(steps: number, seed: number): Promise<void> {
   const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), { seed, numRuns: steps });
   const turns = throws.map(([first = 0, ...dice]) => async () => {
     follow();
-    const acts = Object.entries(randomActs(yard, materials, history, [...lots.values()], dice));
+    const acts = Object.entries(randomActs(town, materials, history, [...lots.values()], dice));
     const [act, [who, request, sent]] = acts[first % acts.length]!;
-    const { status, body } = await yard.tries(who, request, sent);
+    const { status, body } = await town.tries(who, request, sent);
     answers.push({ act, status, name: body['name'] });
   });
-  conflicts += await interleave(yard.service.service, seed, WRITERS, turns);
+  conflicts += await interleave(town.service.service, seed, WRITERS, turns);
 }
 
 beforeAll(async () => {
-  const opened = await openYard();
-  yard = { ...opened, dealer: await opened.commons.town.party('external', 'Dealer') };
-  silk = await yard.material('Silk');
-  materials = [silk, await yard.material('Glass')];
-  await yard.lot(silk, 1000, { custodian: yard.loom });
+  const opened = await openTownWithYard();
+  town = Object.assign(opened, { dealer: await opened.party('external', 'Dealer') });
+  silk = await town.material('Silk');
+  materials = [silk, await town.material('Glass')];
+  await town.lot(silk, 1000, { custodian: town.loom });
   await play(300, SEED);
-  for (const held of ['owner', 'custodian']) await yard.lot(silk, 1000, { [held]: yard.meridian });
-  const inputs = [{ lot: await yard.lot(materials[1]!, 7, { owner: yard.meridian, custodian: yard.loom }) }];
+  for (const held of ['owner', 'custodian']) await town.lot(silk, 1000, { [held]: town.meridian });
+  const inputs = [{ lot: await town.lot(materials[1]!, 7, { owner: town.meridian, custodian: town.loom }) }];
   const made = { outputs: [{ material: silk, quantity: kg(6) }], losses: [{ name: 'Water', mass: kg(1) }] };
-  const run = await yard.makes(yard.kim, 'POST /runs', { facility: yard.loom, inputs, ...made });
-  enactedAt = await yard.commons.enacts('silk-stays', [
+  const run = await town.makes(town.kim, 'POST /runs', { facility: town.loom, inputs, ...made });
+  enactedAt = await town.enacts('silk-stays', [
     { kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' },
   ]);
   // Chance seldom finds this one: the outsider has less silk afterwards, but more material.
-  await yard.does(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice' });
+  await town.does(town.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice' });
   await play(1_200, SEED + 1);
-  await yard.commons.place.passes({ hours: 1 });
+  await town.passes({ hours: 1 });
   follow();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 test('the generated history has nearly every kind of act, protocol refusals, and no errors', () => {
   expect(answers.filter(({ status, name }) => status >= 500 && name !== 'TooMuchContention')).toEqual([]);
@@ -74,18 +74,18 @@ test('the generated history has nearly every kind of act, protocol refusals, and
   // A few acts need a rare state.
   const accepted = new Set(answers.filter(({ status }) => status === 200).map(({ act }) => act));
   expect(accepted.size).toBeGreaterThanOrEqual(25);
-  expect(yard.service.service.obligations.status().aside).toEqual([]);
+  expect(town.service.service.obligations.status().aside).toEqual([]);
 });
 
 test('at every position the books add up, no lot is negative, and material passes only from its holder', () => {
-  const { folds } = yard.service.service.executor;
+  const { folds } = town.service.service.executor;
   const checked = checkCustody(history, (lot) => folds.load(lotFold, lotStream(lot)).state);
   expect(checked.fault).toBeUndefined();
   expect(checked.lots).toBe(lots.size);
 });
 
 test('the holders’ balances count each gram once', async () => {
-  const { kim, community, loom, mara, meridian, dealer, reads } = yard;
+  const { kim, community, loom, mara, meridian, dealer, reads } = town;
   const balance = async (query: string) =>
     (await reads<{ balanced: { quantity: Quantity }[] }>(kim, `/balances${query}`)).balanced;
   for (const party of [community, loom, mara.id, meridian, dealer]) {
@@ -100,7 +100,7 @@ test.each(['owner', 'custodian'] as const)(
   'no act makes an outsider the %s of more silk, or of more silk products',
   (role) => {
     const then = new Map<string, HeldLot>();
-    const isOutsiders = (lot: HeldLot) => [yard.meridian, yard.dealer].includes(lot[role]);
+    const isOutsiders = (lot: HeldLot) => [town.meridian, town.dealer].includes(lot[role]);
     const isOutsidersSilk = (lot: HeldLot) => isOutsiders(lot) && [lot.material, ...(lot.madeOf ?? [])].includes(silk);
     function gainBy(event: Recorded): { quantity: Quantity } {
       const named = () => lotsNamedBy(event).flatMap((id) => then.get(id) ?? []);
@@ -123,5 +123,5 @@ test.each(['owner', 'custodian'] as const)(
 );
 
 test('views rebuilt from the log equal the live ones', async () => {
-  expect(await differingViews(yard.service.data)).toEqual([]);
+  expect(await differingViews(town.service.data)).toEqual([]);
 });

@@ -1,7 +1,8 @@
 // Every act of custody, with what it works on chosen by dice. Many are refused, and that is part of the history.
 import { evolveLot, isEmpty, lotFold, type AnyLotEvent, type HeldLot } from '#custody';
 import type { Recorded } from '#kernel';
-import { kg, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, type TownWithYard } from '../support/town-builders.ts';
 
 type Request = readonly [who: Somebody, request: string, body?: object];
 
@@ -19,13 +20,14 @@ export function foldInto(lots: Map<string, HeldLot>, event: Recorded): void {
 }
 
 export function randomActs(
-  yard: Yard & { readonly dealer: string },
+  town: TownWithYard & { readonly dealer: string },
   materials: readonly string[],
   history: readonly Recorded[],
   all: readonly HeldLot[],
   dice: readonly number[],
+  place = town.place,
 ) {
-  const { kim, lee, mara, rana, community, meridian, dealer, loom, place } = yard;
+  const { kim, lee, mara, rana, community, meridian, dealer, loom } = town;
   let thrown = 0;
   const pick = <T>(from: readonly T[]) => from[(dice[thrown++ % dice.length] as number) % from.length] as T;
   const amount = () => kg(pick(['0.001', '7', '12.5', '90', '600']));
@@ -43,7 +45,7 @@ export function randomActs(
     lotThat((one) => one.place === place),
     lotThat((one) => one.custodian === dealer),
   ];
-  const when = pick([{}, { occurredAt: yard.commons.place.in({ hours: -1 }) }]);
+  const when = pick([{}, { occurredAt: town.in({ hours: -1 }) }]);
   const on = (what: string, body: object): Request => [
     by(lot.custodian),
     `POST /lots/${lot.lot}/${what}`,

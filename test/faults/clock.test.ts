@@ -5,7 +5,8 @@ import { instantOf, SimulatedClock } from '#kernel';
 import { ClockWatch } from '#runtime';
 import { SteeredClock } from '../engine/runtime/service.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { call, done, positionOf, Town } from '../support/town.ts';
+import { call, done, positionOf } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const HOUR = 3_600_000;
 
@@ -70,12 +71,12 @@ describe('a wall clock that jumps', () => {
 describe('a service whose clock jumps', () => {
   let clock: SteeredClock;
   let service: ServiceHere;
-  let town: Town;
+  let town: TestTown;
 
   beforeAll(async () => {
     clock = new SteeredClock(instantOf(Date.now()));
     service = await startTestService({ clock });
-    town = await Town.found(service);
+    town = await TestTown.found(service);
   });
   afterAll(() => service?.close());
 

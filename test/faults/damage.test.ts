@@ -10,7 +10,8 @@ import { biolithic } from '../cli/biolithic.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, startTestService, type ServiceThere, type TestService } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, catchingUp, dataOf, done, positionOf, Town, type Reply } from '../support/town.ts';
+import { call, catchingUp, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const LOTS = 600;
 const PAGE = 4096;
@@ -18,7 +19,7 @@ const VIEW = 'material-custody';
 
 let place: TemporaryDirectory;
 let service: TestService;
-let town: Town;
+let town: TestTown;
 /** By number: LotIds of what is at `place <number>`. */
 const lots: string[] = [];
 let last: number;
@@ -27,7 +28,7 @@ const read = (path: string): Promise<Reply> => call(service.url, 'GET', path, { 
 
 /** Takes a lot in, and gives the position. */
 async function take(n: number): Promise<number> {
-  const { token, person } = town.zara;
+  const { token, id: person } = town.zara;
   const reply = await done(service.url, 'POST', '/lots', {
     token,
     body: {
@@ -66,8 +67,8 @@ function overwrite(file: string, ...changes: readonly { readonly at: number; rea
 beforeAll(async () => {
   place = temporaryDirectory();
   service = await startTestService({ data: join(place.path, 'whole') });
-  town = await Town.found(service);
-  await town.material('pet-flakes');
+  town = await TestTown.found(service);
+  await town.addsMaterial('pet-flakes');
   last = await takeAll(0, LOTS);
   // A clean stop puts everything into the files themselves.
   await service.close();
@@ -161,11 +162,11 @@ describe('a view file that is damaged under the running service', () => {
     overwrite(file, ...places.map((at) => ({ at, bytes: Buffer.from('g') })));
     const offered = await done(service.url, 'POST', `/lots/${lot}/offers`, {
       token: town.zara.token,
-      body: { to: town.oren.person, passes: 'custody' },
+      body: { to: town.oren.id, passes: 'custody' },
     });
     await untilReady();
     expect((await read(`/lots/${lot}?waitFor=${positionOf(offered)}`)).body).toMatchObject({
-      offeredTo: town.oren.person,
+      offeredTo: town.oren.id,
     });
     expect(await differingViews(service.data, [VIEW])).toEqual([]);
   });
@@ -181,7 +182,7 @@ describe('a view file that is damaged under the running service', () => {
       })),
     );
     // A text that was altered looks like any other, so what is read may be wrong until the view is built anew.
-    const lists = ['/lots?limit=500', `/lots?limit=500&asOf=${last - 300}`, `/lots?custodian=${town.zara.person}`];
+    const lists = ['/lots?limit=500', `/lots?limit=500&asOf=${last - 300}`, `/lots?custodian=${town.zara.id}`];
     for (const path of [...lists, ...lots.slice(0, 60).map((lot) => `/lots/${lot}`)]) {
       const { status, body } = await read(path);
       if (status >= 500) expect([path, status, body['name']]).toEqual([path, 503, 'ViewLagging']);

@@ -11,17 +11,18 @@ import { commandIdOfRequest } from '#kernel';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, positionOf, Town, type Reply } from '../support/town.ts';
+import { call, positionOf, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 let place: TemporaryDirectory;
 let service: ServiceThere;
-let town: Town;
+let town: TestTown;
 
 beforeAll(async () => {
   place = temporaryDirectory();
   service = await spawnTestService({ data: place.path, argv: ['--log-level', 'warn'] });
-  town = await Town.found(service);
-  await town.material('pet-flakes');
+  town = await TestTown.found(service);
+  await town.addsMaterial('pet-flakes');
 });
 
 afterAll(async () => {
@@ -42,7 +43,7 @@ interface Sent {
 const sent = (location: string): Sent => ({ key: randomUUID(), location });
 
 const take = ({ key, location }: Sent): Promise<Reply> => {
-  const { token, person } = town.zara;
+  const { token, id: person } = town.zara;
   return call(service.url, 'POST', '/lots', {
     token,
     key,
@@ -163,7 +164,7 @@ test('the service refuses writes with a named error, keeps serving reads, and re
   ]);
   const log = openLogReader(logFileIn(place.path));
   for (const { key } of [...before, ...during])
-    expect(log.findCommand(commandIdOfRequest(town.zara.person, key))?.events).toHaveLength(1);
+    expect(log.findCommand(commandIdOfRequest(town.zara.id, key))?.events).toHaveLength(1);
   log.close();
   await verifyLog(logFileIn(place.path));
   expect(await differingViews(place.path)).toEqual([]);

@@ -18,7 +18,7 @@ import { toRecordedEvent } from '#runtime';
 import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { done } from '../support/town.ts';
+import { done } from '../support/requests.ts';
 
 const filesOf = (sample: string) =>
   JSON.parse(brotliDecompressSync(readFileSync(new URL(sample, import.meta.url))).toString()) as Readonly<

@@ -6,14 +6,16 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
-import { call, Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 let service: ServiceThere;
 let zara: Townsperson;
 
 beforeAll(async () => {
   service = await spawnTestService();
-  ({ zara } = await Town.found(service));
+  ({ zara } = await TestTown.found(service));
 });
 
 afterAll(() => service?.close());

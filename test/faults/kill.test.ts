@@ -12,7 +12,9 @@ import { everything } from '../contract/requests.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { spawnTestService, startTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, dataOf, done, positionOf, showing, Town, type Reply, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, dataOf, done, positionOf, showing, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
 const ROUNDS = 8;
@@ -52,7 +54,7 @@ function expectWhole(byCommand: ReadonlyMap<string, readonly StoredEvent[]>): vo
 describe('a service killed in the middle of its work', () => {
   let place: TemporaryDirectory;
   let service: ServiceThere;
-  let town: Town;
+  let town: TestTown;
   let proposals: string[];
   let voters: Townsperson[];
   const all: Sent[] = [];
@@ -60,8 +62,8 @@ describe('a service killed in the middle of its work', () => {
   beforeAll(async () => {
     place = temporaryDirectory();
     service = await spawnTestService({ data: place.path });
-    town = await Town.found(service, { reading: { seconds: 0 }, voting: { hours: 1 } });
-    await town.material('pet-flakes');
+    town = await TestTown.found(service, { reading: { seconds: 0 }, voting: { hours: 1 } });
+    await town.addsMaterial('pet-flakes');
     voters = [town.zara, town.oren, town.iva, await town.member('Kaito')];
     proposals = await Promise.all(['keep-it', 'share-it', 'mend-it'].map((protocol) => town.proposal(protocol, [])));
     for (const proposal of proposals)
@@ -90,15 +92,15 @@ describe('a service killed in the middle of its work', () => {
       material: 'pet-flakes',
       quantity: { amount: '10', unit: 'KGM' },
       method: 'weighed',
-      owner: zara.person,
-      custodian: zara.person,
+      owner: zara.id,
+      custodian: zara.id,
       location: `place ${location}`,
       provenance: 'collected',
       model: 'segregated',
     });
     if (!taken) return false;
     const { lot } = dataOf(taken);
-    const offered = await send(zara, 'POST', `/lots/${lot}/offers`, { to: oren.person, passes: 'custody' });
+    const offered = await send(zara, 'POST', `/lots/${lot}/offers`, { to: oren.id, passes: 'custody' });
     return (
       offered !== undefined &&
       (await send(oren, 'POST', `/lots/${lot}/offers/${dataOf(offered)['transfer']}/acceptance`, {})) !== undefined
@@ -179,7 +181,7 @@ describe('a service killed in the middle of its work', () => {
     expect(await service.stop('SIGTERM')).toBe(0);
     const byCommand = Map.groupBy(eventsIn(place.path), ({ commandId }) => commandId);
     for (const { by, key, reply } of all.filter(isAcknowledged)) {
-      expect(byCommand.get(commandIdOfRequest(by.person, key))?.at(-1)?.position).toBe(positionOf(reply));
+      expect(byCommand.get(commandIdOfRequest(by.id, key))?.at(-1)?.position).toBe(positionOf(reply));
     }
     expectWhole(byCommand);
     await verifyLog(logFileIn(place.path));

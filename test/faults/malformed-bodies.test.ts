@@ -6,7 +6,8 @@ import { mutations, validBody, type Json, type Mutated } from '../support/bodies
 import { inApi, newAjv, routesOf, type ApiDescription, type Route } from '../support/openapi.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { call, Town } from '../support/town.ts';
+import { call } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 /** Parts of paths that are no ids. */
 const NAMED: Readonly<Record<string, string>> = { role: 'keeper', scope: 'all', medium: 'a1'.repeat(32), number: '1' };
@@ -22,7 +23,7 @@ let routes: Route[];
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
   await service.passTime('2030-01-01T00:00:00Z');
-  const { zara, oren } = await Town.found(service);
+  const { zara, oren } = await TestTown.found(service);
   // One of the routes makes Zara resign, so later ones need another steward.
   tokens = [zara.token, await service.operatorToken(), oren.token];
   document = (await call(service.url, 'GET', '/openapi.json')).body as unknown as ApiDescription;

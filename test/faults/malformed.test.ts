@@ -7,7 +7,8 @@ import { readConfig } from '#app/config.ts';
 import { quickRequest } from '../support/quick-request.ts';
 import { SEED } from '../support/seed.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { call, Town } from '../support/town.ts';
+import { call } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 interface Operation {
   readonly parameters?: readonly { readonly name: string; readonly in: string }[];
@@ -24,12 +25,12 @@ interface Route {
 const ENDLESS = ['/feed'];
 
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let routes: Route[];
 
 beforeAll(async () => {
   service = await startTestService();
-  town = await Town.found(service);
+  town = await TestTown.found(service);
   const { body } = await call(service.url, 'GET', '/openapi.json');
   routes = Object.entries(body['paths'] as Record<string, Record<string, Operation>>).flatMap(([path, operations]) =>
     Object.entries(operations).map(([method, operation]) => ({ method: method.toUpperCase(), path, operation })),

@@ -3,7 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, done, Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const PERSONS = 6_000;
 const register = (name: string): string =>
@@ -11,7 +13,7 @@ const register = (name: string): string =>
 
 let place: TemporaryDirectory;
 let service: ServiceThere;
-let town: Town;
+let town: TestTown;
 let zara: Townsperson;
 let oren: Townsperson;
 let iva: Townsperson;
@@ -39,7 +41,7 @@ const numbered = async (n: number): Promise<number> =>
 beforeAll(async () => {
   place = temporaryDirectory();
   service = await spawnTestService({ data: place.path });
-  town = await Town.found(service, { reading: { seconds: 0 } });
+  town = await TestTown.found(service, { reading: { seconds: 0 } });
   ({ zara, oren, iva } = town);
 });
 afterAll(async () => {
@@ -74,7 +76,7 @@ test('a register is imported in full, no matter when the service is killed', asy
 
 test('resuming an interrupted import asks about a namesake who was admitted meanwhile', async () => {
   await killedAfter(2, () => brings('Neighbour'));
-  const { person } = await town.at(service.url).member('Neighbour 7');
+  const { id: person } = await town.at(service.url).member('Neighbour 7');
   expect(await brings('Neighbour')).toMatchObject({
     name: 'InvalidRegister',
     details: { faults: [{ line: 9, fault: 'namesake', persons: [person] }] },

@@ -4,14 +4,15 @@ import { msOf, type Recorded } from '#kernel';
 import type { ProposalEvent } from '#governance';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
-import { done, Town } from '../support/town.ts';
+import { done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 let replicas: Replicas;
-let town: Town;
+let town: TestTown;
 
 beforeAll(async () => {
   replicas = await Replicas.start(1_500);
-  town = await Town.found(replicas.services[0] as ServiceHere, {
+  town = await TestTown.found(replicas.services[0] as ServiceHere, {
     reading: {},
     voting: { hours: 1 },
     lateSwing: { n: 0, d: 1 },

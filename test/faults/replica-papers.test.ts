@@ -5,18 +5,20 @@ import fc from 'fast-check';
 import { differingViews } from '../support/rebuilt.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
-import { call, done, Town, type Reply, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, done, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const RULES = { reading: { seconds: 0 }, voting: { minutes: 10 }, lateSwing: { n: 0, d: 1 }, canvass: { hours: 1 } };
 
 let replicas: Replicas;
-let town: Town;
+let town: TestTown;
 let voters: Townsperson[];
 let officers: readonly [Townsperson, Townsperson];
 
 beforeAll(async () => {
   replicas = await Replicas.start(1_500);
-  town = await Town.found(replicas.services[0] as ServiceHere, RULES);
+  town = await TestTown.found(replicas.services[0] as ServiceHere, RULES);
   officers = [await town.member('Asta'), await town.member('Bela')];
   voters = [
     town.zara,
@@ -59,19 +61,14 @@ test('marks, ballots and papers add up, even when sent concurrently and during t
       for (const { token } of [town.zara, town.oren])
         await done(replicas.urls[0] as string, 'PUT', on('stations/hall'), {
           token,
-          body: { name: 'Hall', officers: officers.map(({ person }) => person) },
+          body: { name: 'Hall', officers: officers.map(({ id: person }) => person) },
         });
       const does = ({ voter: n, to, what }: Act): Promise<Reply>[] => {
         const voter = voters[n] as Townsperson;
         if (what === 'cast') return [send(to, voter, 'PUT', on('ballot'), { choice: 'yes' })];
         // One officer here, the other there.
         return officers.map((officer, which) =>
-          send(
-            (to + which) % 2,
-            officer,
-            what === 'mark' ? 'PUT' : 'DELETE',
-            on(`stations/hall/voters/${voter.person}`),
-          ),
+          send((to + which) % 2, officer, what === 'mark' ? 'PUT' : 'DELETE', on(`stations/hall/voters/${voter.id}`)),
         );
       };
       await Promise.all(early.flatMap(does));

@@ -11,7 +11,9 @@ import { differingViews } from '../support/rebuilt.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { expectAccepted, expectEqualAnswers, inStorms, storm, type Copy } from '../support/storm.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { call, dataOf, done, positionOf, showing, Town, type Reply, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, dataOf, done, positionOf, showing, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 /** It stands still while people vote, however long a busy machine takes over that. */
 const clock = new SteeredClock(instantOf(Date.now()));
@@ -19,7 +21,7 @@ let server: TestServer;
 let place: TemporaryDirectory;
 let replicas: ServiceHere[];
 let urls: string[];
-let town: Town;
+let town: TestTown;
 let voters: Townsperson[];
 
 beforeAll(async () => {
@@ -37,8 +39,8 @@ beforeAll(async () => {
     );
   }
   urls = replicas.map(({ url }) => url);
-  town = await Town.found(replicas[0] as ServiceHere, { reading: { seconds: 0 }, voting: { seconds: 1 } });
-  await town.material('pet-flakes');
+  town = await TestTown.found(replicas[0] as ServiceHere, { reading: { seconds: 0 }, voting: { seconds: 1 } });
+  await town.addsMaterial('pet-flakes');
   voters = [
     town.zara,
     town.oren,
@@ -91,8 +93,8 @@ describe('in a resend storm over two replicas', () => {
             material: 'pet-flakes',
             quantity: { amount: '1', unit: 'TNE' },
             method: 'weighed',
-            owner: zara.person,
-            custodian: zara.person,
+            owner: zara.id,
+            custodian: zara.id,
             location: `place ${n}`,
             provenance: 'collected',
             model: 'segregated',
@@ -101,13 +103,7 @@ describe('in a resend storm over two replicas', () => {
         );
         expectAccepted(taken);
         const { lot } = dataOf(taken[0] as Reply);
-        const offered = await send(
-          zara,
-          'POST',
-          `/lots/${lot}/offers`,
-          { to: oren.person, passes: 'custody' },
-          offering,
-        );
+        const offered = await send(zara, 'POST', `/lots/${lot}/offers`, { to: oren.id, passes: 'custody' }, offering);
         expectAccepted(offered);
         const accepted = await send(
           oren,
@@ -123,7 +119,7 @@ describe('in a resend storm over two replicas', () => {
       const replies = (await Promise.all(places.map(take))).flat();
       const lots = await rowsOnBoth('/lots?limit=500', replies);
       expect(lots.map(({ location }) => location).toSorted()).toEqual(places.map((n) => `place ${n}`).toSorted());
-      expect(lots.every(({ custodian }) => custodian === oren.person)).toBe(true);
+      expect(lots.every(({ custodian }) => custodian === oren.id)).toBe(true);
     });
   });
 
@@ -160,7 +156,7 @@ describe('in a resend storm over two replicas', () => {
   test('a refused request is on record once', async () => {
     const party = await town.party('external', 'Helix Corporation');
     const agent = await town.representative(party, 'Agent');
-    const lot = await town.lot('pet-flakes', town.zara);
+    const lot = await town.ownLot('pet-flakes', town.zara);
     const clause = {
       kind: 'untouchable',
       id: 'flakes',
@@ -197,8 +193,8 @@ describe('in a resend storm over two replicas', () => {
                 material: 'pet-flakes',
                 quantity: { amount: '1', unit: 'TNE' },
                 method: 'weighed',
-                owner: town.zara.person,
-                custodian: town.zara.person,
+                owner: town.zara.id,
+                custodian: town.zara.id,
                 location: `shed ${n}`,
                 provenance: 'collected',
                 model: 'segregated',

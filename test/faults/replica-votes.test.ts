@@ -7,7 +7,9 @@ import { expectLawful } from '../support/laws.ts';
 import { differingViews } from '../support/rebuilt.ts';
 import { BOTH, Replicas } from '../support/replicas.ts';
 import type { ServiceHere } from '../support/service.ts';
-import { call, charterNow, dataOf, done, positionOf, Town, type Reply, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, charterNow, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 import { until } from '../support/until.ts';
 
 const RULES = {
@@ -28,18 +30,16 @@ const RULES = {
 };
 
 let replicas: Replicas;
-let town: Town;
+let town: TestTown;
 let voters: Townsperson[];
 let [gerda, gustav, aino]: Townsperson[] = [];
 
 beforeAll(async () => {
   // Its clock is as wrong as a clock may be that is not known to be wrong.
   replicas = await Replicas.start(1_500);
-  town = await Town.found(replicas.services[0] as ServiceHere, RULES);
+  town = await TestTown.found(replicas.services[0] as ServiceHere, RULES);
   [gerda, gustav, aino] = [await town.member('Gerda'), await town.member('Gustav'), await town.member('Aino')];
-  await town.elects({ guardian: [gerda.person, gustav.person], arbiter: [aino.person] }, () =>
-    replicas.passes({ minutes: 5 }),
-  );
+  await town.elects({ guardian: [gerda.id, gustav.id], arbiter: [aino.id] }, () => replicas.passes({ minutes: 5 }));
   voters = [town.zara, town.oren, town.iva, gerda, gustav, aino, await town.member('Mara')];
 });
 afterAll(() => replicas?.close());
@@ -216,7 +216,7 @@ describe('over two replicas', () => {
 test('a replica whose clock is minutes ahead closes no vote early, and refuses no ballot cast in time', async () => {
   const wrong = await Replicas.start(5 * 60_000);
   try {
-    const place = await Town.found(wrong.services[0] as ServiceHere, RULES);
+    const place = await TestTown.found(wrong.services[0] as ServiceHere, RULES);
     const proposal = await place.proposal('keep-it', []);
     await place.until(`/proposals/${proposal}`, place.zara.token, ({ state }) => state === 'voting');
     wrong.leap({ minutes: 6 });

@@ -3,8 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, test } from '@jest/globals';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { done, Town } from '../support/town.ts';
-import { kg } from '../support/yard.ts';
+import { done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
+import { kg } from '../support/town-builders.ts';
 
 const directory = temporaryDirectory();
 let service: ServiceThere;
@@ -16,7 +17,7 @@ afterAll(async () => {
 
 test('a run that is cut off takes from all its lots or none, and counts once when it is sent again', async () => {
   service = await spawnTestService({ data: directory.path });
-  const town = await Town.found(service);
+  const town = await TestTown.found(service);
   const { token } = await town.member('Kim', ['keeper']);
   const post = async (path: string, body: object, more = {}) =>
     (await done(service.url, 'POST', path, { token, body, ...more })).body;
@@ -27,7 +28,7 @@ test('a run that is cut off takes from all its lots or none, and counts once whe
     { token: town.zara.token },
   );
   await post(`/invitations/${seat['invitation'] as string}/acceptance`, { code: seat['code'], name: 'Kim' });
-  for (const material of ['pellets', 'silk']) await town.material(material);
+  for (const material of ['pellets', 'silk']) await town.addsMaterial(material);
   const sack = {
     material: 'pellets',
     quantity: kg(100),

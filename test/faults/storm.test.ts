@@ -4,17 +4,19 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { instantOf } from '#kernel';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { expectAccepted, expectEqualAnswers, inStorms, storm } from '../support/storm.ts';
-import { call, done, showing, Town, type Townsperson } from '../support/town.ts';
+import type { Townsperson } from '../support/person.ts';
+import { call, done, showing } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let voters: Townsperson[];
 
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
   await service.passTime(instantOf(Date.now()));
-  town = await Town.found(service, { reading: { seconds: 0 }, voting: { hours: 1 } });
-  await town.material('pet-flakes');
+  town = await TestTown.found(service, { reading: { seconds: 0 }, voting: { hours: 1 } });
+  await town.addsMaterial('pet-flakes');
   voters = [
     town.zara,
     town.oren,
@@ -39,8 +41,8 @@ describe('in a resend storm', () => {
               material: 'pet-flakes',
               quantity: { amount: '1', unit: 'TNE' },
               method: 'weighed',
-              owner: town.zara.person,
-              custodian: town.zara.person,
+              owner: town.zara.id,
+              custodian: town.zara.id,
               location: `place ${n}`,
               provenance: 'collected',
               model: 'segregated',
@@ -81,7 +83,7 @@ describe('in a resend storm', () => {
   test('a refused request is recorded once, and every resend gets the same refusal', async () => {
     const party = await town.party('external', 'Helix Corporation');
     const agent = await town.representative(party, 'Agent');
-    const lot = await town.lot('pet-flakes', town.zara);
+    const lot = await town.ownLot('pet-flakes', town.zara);
     const proposal = await town.proposal('untouchable', [
       { kind: 'untouchable', id: 'flakes', materials: ['pet-flakes'], parties: 'all-external', exceptions: [] },
     ]);

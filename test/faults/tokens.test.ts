@@ -12,7 +12,8 @@ import { routesOf, type ApiDescription, type Route } from '../support/openapi.ts
 import { quickRequest } from '../support/quick-request.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { listen } from '../support/sse.ts';
-import { call, Town } from '../support/town.ts';
+import { call } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const HOUR = 3_600_000;
 const now = (): number => Math.floor(Date.now() / 1000);
@@ -91,14 +92,14 @@ function altered(token: string, claims: JWTPayload): string {
 describe('a service with its own issuer refuses, on every route, a token', () => {
   let service: ServiceHere;
   let elsewhere: ServiceHere;
-  let town: Town;
+  let town: TestTown;
   let issuer: SigningIssuer;
 
   beforeAll(async () => {
     service = await startTestService();
     // Another community under the same name: all that differs is its keys.
     elsewhere = await startTestService();
-    town = await Town.found(service);
+    town = await TestTown.found(service);
     issuer = service.service.issuer as SigningIssuer;
   });
   afterAll(async () => {
@@ -109,7 +110,7 @@ describe('a service with its own issuer refuses, on every route, a token', () =>
   const claims = (): JWTPayload => ({
     iss: issuer.issuer,
     aud: service.service.config.audience,
-    sub: town.zara.person,
+    sub: town.zara.id,
     exp: now() + 600,
   });
   /** With this service's own key. */
@@ -119,7 +120,7 @@ describe('a service with its own issuer refuses, on every route, a token', () =>
       namespace,
       audience,
     );
-    return (await own.mint(town.zara.person, randomUUID(), instantOf(until))).token;
+    return (await own.mint(town.zara.id, randomUUID(), instantOf(until))).token;
   };
   const { namespace, audience } = readConfig([], {});
 
@@ -142,7 +143,7 @@ describe('a service with its own issuer refuses, on every route, a token', () =>
       async () => sign(claims(), 'EdDSA', (await generateKeyPair('EdDSA')).privateKey),
     ],
     ['of another algorithm', async () => sign(claims(), 'ES256', (await generateKeyPair('ES256')).privateKey)],
-    ['whose person was altered', async () => altered(await signedAs(namespace, audience), { sub: town.oren.person })],
+    ['whose person was altered', async () => altered(await signedAs(namespace, audience), { sub: town.oren.id })],
     [
       'whose end was altered',
       async () => altered(await signedAs(namespace, audience, Date.now() - 60_000), { exp: now() + 600 }),

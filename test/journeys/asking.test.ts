@@ -1,12 +1,14 @@
 // Who asks before acting, and who asks afterwards why it was refused: nothing is done by asking, and nobody learns what is not theirs to read.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const DRY = { headers: { 'Biolithic-Dry-Run': 'true' } };
 const untouchable = { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external' };
 
-let commons: Commons;
+let town: TestTown;
 let kim: Person;
 let rana: Person;
 let meridian: string;
@@ -22,32 +24,32 @@ const foretold = ({ status, body }: Response): string => {
 };
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  kim = await commons.member('Kim', ['keeper']);
-  await commons.town.material('silk');
-  lot = await commons.town.lot('silk', commons.town.oren, '80');
-  meridian = await commons.town.party('external', 'Meridian');
-  rana = await commons.representative(meridian, 'Rana');
+  town = await openTown();
+  kim = await town.member('Kim', ['keeper']);
+  await town.addsMaterial('silk');
+  lot = await town.ownLot('silk', town.oren, '80');
+  meridian = await town.party('external', 'Meridian');
+  rana = await town.representative(meridian, 'Rana');
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a command that somebody is not sure about', () => {
   test('when Oren dry-runs a proposal, then he sees what would be recorded, and nothing is recorded', async () => {
     const draft = { title: 'Lamps', prose: 'Out at ten.', measure: { kind: 'resolution' } };
-    const before = await commons.place.head();
-    const tried = await commons.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' });
+    const before = await town.head();
+    const tried = await town.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' });
     expect(foretold(tried)).toBe('would: ProposalDrafted');
     expect(tried.type).toBe('application/vnd.biolithic.dry-run+json');
     expect(tried.body).toMatchObject({
       accepted: true,
       asOf: before,
-      events: [{ data: { title: 'Lamps', proposer: commons.oren.id } }],
+      events: [{ data: { title: 'Lamps', proposer: town.oren.id } }],
     });
-    expect(await commons.place.head()).toBe(before);
-    const done = await commons.oren.posts('/proposals', draft, { key: 'lamps' });
+    expect(await town.head()).toBe(before);
+    const done = await town.oren.posts('/proposals', draft, { key: 'lamps' });
     expect(done.body).toMatchObject({ id: tried.body.events[0].data.proposal, events: tried.body.events });
     // Asked once more, under the key that it was done under.
-    expect((await commons.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' })).body).toMatchObject({
+    expect((await town.oren.posts('/proposals', draft, { ...DRY, key: 'lamps' })).body).toMatchObject({
       accepted: true,
       doneAt: done.body.position,
     });
@@ -55,7 +57,7 @@ describe('given a command that somebody is not sure about', () => {
 
   test('when it would be refused, then he is told by which rule, as if he had done it', async () => {
     const freeze = `/proposals/${meridian}/freeze`;
-    const [tried, done] = [await commons.oren.posts(freeze, {}, DRY), await commons.oren.posts(freeze)];
+    const [tried, done] = [await town.oren.posts(freeze, {}, DRY), await town.oren.posts(freeze)];
     expect(foretold(tried)).toBe('would not: NoSuchProposal');
     expect(tried.body.refusal).toEqual({
       name: done.body.name,
@@ -70,11 +72,11 @@ describe('given a command that somebody is not sure about', () => {
   test('when it would create a token or a code, then the dry run returns none', async () => {
     const token = await kim.posts('/tokens', { person: kim.id }, DRY);
     expect([foretold(token), token.body.token]).toEqual(['would: TokenMinted', undefined]);
-    const invited = await commons.zara.posts('/invitations', {}, DRY);
+    const invited = await town.zara.posts('/invitations', {}, DRY);
     expect([foretold(invited), invited.body.code]).toEqual(['would: InvitationIssued', undefined]);
-    const real = await commons.zara.posts('/invitations');
+    const real = await town.zara.posts('/invitations');
     const accept = (sending: object) =>
-      commons.place.anybody.posts(
+      town.anybody.posts(
         `/invitations/${real.body.invitation}/acceptance`,
         { code: real.body.code, name: 'Pia' },
         sending,
@@ -85,15 +87,15 @@ describe('given a command that somebody is not sure about', () => {
   });
 
   test('when the dry run itself is malformed, then it is refused as usual, and never run as the real command', async () => {
-    const before = await commons.place.head();
+    const before = await town.head();
     const asks = (said: string, path = '/invitations', body = {}) =>
-      commons.zara.posts(path, body, { headers: { 'Biolithic-Dry-Run': said } });
+      town.zara.posts(path, body, { headers: { 'Biolithic-Dry-Run': said } });
     expect(told(await asks('perhaps'))).toBe('400 MalformedRequest');
     expect(told(await asks('true', '/proposals', { title: 'Only' }))).toBe('400 MalformedRequest');
-    expect(told(await commons.place.anybody.posts('/invitations', {}, DRY))).toBe('401 TokenRequired');
-    const operator = await commons.place.operator();
-    expect(told(await operator.posts('/clock', { to: commons.place.in({ days: 1 }) }, DRY))).toBe('422 NoDryRun');
-    expect(await commons.place.head()).toBe(before);
+    expect(told(await town.anybody.posts('/invitations', {}, DRY))).toBe('401 TokenRequired');
+    const operator = await town.operator();
+    expect(told(await operator.posts('/clock', { to: town.in({ days: 1 }) }, DRY))).toBe('422 NoDryRun');
+    expect(await town.head()).toBe(before);
     expect(told(await asks('false'))).toBe('200 InvitationIssued');
   });
 });
@@ -101,13 +103,13 @@ describe('given a command that somebody is not sure about', () => {
 describe('given silk that no outside party may have', () => {
   let refused: Response;
   beforeAll(async () => {
-    await commons.enacts('sovereignty', [{ ...untouchable, mandates: [{ party: meridian, protocol: 'silk-road' }] }]);
+    await town.enacts('sovereignty', [{ ...untouchable, mandates: [{ party: meridian, protocol: 'silk-road' }] }]);
   });
   const ask = (sending: object = {}) => rana.posts('/requests', { party: meridian, lot, purpose: 'To ship.' }, sending);
 
   test('when Rana dry-runs a request, then she learns that it would be refused and recorded, and nothing is recorded yet', async () => {
     expect(foretold(await ask(DRY))).toBe('would not: DeniedByProtocol, with SiphonAttempted');
-    expect((await commons.oren.reads('/refused-requests', await commons.place.head())).body.rows).toEqual([]);
+    expect((await town.oren.reads('/refused-requests', await town.head())).body.rows).toEqual([]);
     refused = await ask();
     expect(told(refused)).toBe('422 DeniedByProtocol');
   });
@@ -136,12 +138,12 @@ describe('given silk that no outside party may have', () => {
     });
     expect((await rana.reads(`/refusals/${refused.body.position}`)).body).toEqual(why);
     // Another text changes nothing about why it was refused then.
-    const closed = await commons.enacts('sovereignty', [{ ...untouchable, exceptions: [meridian] }]);
+    const closed = await town.enacts('sovereignty', [{ ...untouchable, exceptions: [meridian] }]);
     expect((await rana.reads(`/refusals/${attempt}`, closed)).body).toEqual(why);
   });
 
   test('when an uninvolved person asks, or the entry is not a refusal, then it is not found', async () => {
-    const other = await commons.representative(await commons.town.party('external', 'Aurelia'), 'Aurel');
+    const other = await town.representative(await town.party('external', 'Aurelia'), 'Aurel');
     for (const [who, path] of [
       [other, refused.body.position],
       [kim, 1],

@@ -1,8 +1,10 @@
 // Somebody who is not on the roll and should be votes all the same: it counts if the claim is upheld, and once.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let [mara, early, late, other, rex]: Person[] = [];
 let proposal: string;
 
@@ -11,28 +13,27 @@ const claims = (who: Person | undefined, choice = 'yes') =>
   (who as Person).puts(on('provisional-ballot'), { choice, grounds: 'I was admitted at the spring meeting.' });
 const finds = (steward: Person, of: Person | undefined, finding = 'upheld') =>
   steward.posts(on(`claims/${(of as Person).id}/findings`), { finding, reason: 'The minutes say so.' });
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found({
+  town = await openTown({
     rules: {
       canvass: { days: 2 },
       contest: { ordinary: { days: 1 }, close: {} },
       disputes: { arbiters: 1, ruling: { days: 1 } },
     },
   });
-  mara = await commons.member('Mara');
-  proposal = await commons.town.proposal('ferry', []);
+  mara = await town.member('Mara');
+  proposal = await town.proposal('ferry', []);
   [early, late, other, rex] = [
-    await commons.member('Early'),
-    await commons.member('Late'),
-    await commons.member('Other'),
-    await commons.member('Rex'),
+    await town.member('Early'),
+    await town.member('Late'),
+    await town.member('Other'),
+    await town.member('Rex'),
   ];
-  await commons.place.passes({ days: 3 });
+  await town.passes({ days: 3 });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('while the polls are open, people wrongly left off the roll cast provisional ballots, which nobody can read', async () => {
   expect(told(await (late as Person).puts(on('ballot'), { choice: 'yes' }))).toBe('403 NotOnRoll');
@@ -41,12 +42,12 @@ test('while the polls are open, people wrongly left off the roll cast provisiona
   for (const one of [other, rex]) await claims(one, 'no');
   expect(told(await claims(mara))).toBe('409 OnRollAlready');
   expect(told(await claims(late, 'perhaps'))).toBe('422 InvalidChoice');
-  for (const one of [commons.zara, commons.oren]) await one.puts(on('ballot'), { choice: 'yes' });
-  await commons.iva.puts(on('ballot'), { choice: 'no' });
-  const { text } = await commons.zara.reads('/events?types=governance.provisional-ballot-cast.v1');
+  for (const one of [town.zara, town.oren]) await one.puts(on('ballot'), { choice: 'yes' });
+  await town.iva.puts(on('ballot'), { choice: 'no' });
+  const { text } = await town.zara.reads('/events?types=governance.provisional-ballot-cast.v1');
   expect(text).toContain('secret.');
   expect(text).not.toMatch(/"(yes|no)"|spring meeting/);
-  expect((await commons.zara.reads(`/proposals/${proposal}`, await commons.place.head())).body.counts).toEqual({
+  expect((await town.zara.reads(`/proposals/${proposal}`, await town.head())).body.counts).toEqual({
     yes: 2,
     no: 1,
     abstain: 0,
@@ -54,16 +55,16 @@ test('while the polls are open, people wrongly left off the roll cast provisiona
 });
 
 const standing = async (who: Person | undefined) =>
-  (await (who as Person).reads(on('ballot'), await commons.place.head())).body.standing as string;
+  (await (who as Person).reads(on('ballot'), await town.head())).body.standing as string;
 
 test('a claim can be decided before anybody knows how close the vote is, and its ballot then counts like any other', async () => {
   await claims(early, 'no');
-  expect(await commons.iva.awaits('claims', await commons.place.head())).toContainEqual({
+  expect(await town.iva.awaits('claims', await town.head())).toContainEqual({
     proposal,
     voter: (early as Person).id,
   });
-  expect(told(await finds(commons.zara, early))).toBe('200 ClaimJudged');
-  expect(told(await finds(commons.iva, early))).toBe('200 ClaimJudged, ClaimSettled');
+  expect(told(await finds(town.zara, early))).toBe('200 ClaimJudged');
+  expect(told(await finds(town.iva, early))).toBe('200 ClaimJudged, ClaimSettled');
   expect(await standing(early)).toBe('counts');
   expect(told(await claims(early, 'yes'))).toBe('200 ProvisionalBallotCast');
   expect((await (mara as Person).reads('/events?types=governance.provisional-ballot-cast.v1')).text).toContain(
@@ -73,52 +74,50 @@ test('a claim can be decided before anybody knows how close the vote is, and its
 
 test('after the close two stewards decide each claim, never in their own case', async () => {
   expect(await standing(late)).toBe('provisional');
-  expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({ state: 'canvass' });
+  expect(await shown(await town.passes({ days: 7 }))).toMatchObject({ state: 'canvass' });
   expect(told(await claims(late))).toBe('409 VotingNotOpen');
   expect(told(await (late as Person).reads(on('claims')))).toBe('403 StewardRequired');
-  expect((await commons.oren.reads(on('claims'))).body.rows).toHaveLength(4);
+  expect((await town.oren.reads(on('claims'))).body.rows).toHaveLength(4);
   // It is Oren's proposal.
   expect(
     await Promise.all(
-      [commons.zara, commons.iva, commons.oren, mara as Person].map(async (who) => (await who.awaits('claims')).length),
+      [town.zara, town.iva, town.oren, mara as Person].map(async (who) => (await who.awaits('claims')).length),
     ),
   ).toEqual([3, 3, 0, 0]);
   expect(told(await finds(mara as Person, late))).toBe('403 StewardRequired');
-  expect(told(await finds(commons.zara, mara))).toBe('404 NoSuchClaim');
-  expect(told(await finds(commons.zara, late))).toBe('200 ClaimJudged');
-  expect(told(await finds(commons.zara, late))).toBe('409 ClaimIsSettled');
+  expect(told(await finds(town.zara, mara))).toBe('404 NoSuchClaim');
+  expect(told(await finds(town.zara, late))).toBe('200 ClaimJudged');
+  expect(told(await finds(town.zara, late))).toBe('409 ClaimIsSettled');
   // It is his proposal.
-  expect(told(await finds(commons.oren, late))).toBe('403 OwnCase');
-  expect(told(await finds(commons.iva, late, 'rejected'))).toBe('200 ClaimJudged');
+  expect(told(await finds(town.oren, late))).toBe('403 OwnCase');
+  expect(told(await finds(town.iva, late, 'rejected'))).toBe('200 ClaimJudged');
   // Whoever has the last word on it does not read first what the ballot says, by trying it out.
-  const tried = await commons.iva.posts(
+  const tried = await town.iva.posts(
     on(`claims/${(late as Person).id}/findings`),
     { finding: 'upheld', reason: 'So it is.' },
     { headers: { 'Biolithic-Dry-Run': 'true' } },
   );
   expect(tried.text).toContain('ClaimSettled');
   expect(tried.text).not.toMatch(/"choice":"(yes|no)"/);
-  expect(told(await finds(commons.iva, late))).toBe('200 ClaimJudged, ClaimSettled');
-  expect(told(await finds(commons.zara, late, 'rejected'))).toBe('409 ClaimIsSettled');
-  for (const steward of [commons.zara, commons.iva]) await finds(steward, other, 'rejected');
-  expect(await commons.zara.awaits('claims', await commons.place.head())).toEqual([
-    { proposal, voter: (rex as Person).id },
-  ]);
-  const early = await commons.zara.posts(on('canvass/closure'));
+  expect(told(await finds(town.iva, late))).toBe('200 ClaimJudged, ClaimSettled');
+  expect(told(await finds(town.zara, late, 'rejected'))).toBe('409 ClaimIsSettled');
+  for (const steward of [town.zara, town.iva]) await finds(steward, other, 'rejected');
+  expect(await town.zara.awaits('claims', await town.head())).toEqual([{ proposal, voter: (rex as Person).id }]);
+  const early = await town.zara.posts(on('canvass/closure'));
   expect([told(early), early.body.details]).toEqual([
     '409 CanvassIncomplete',
     { differences: [], undecided: 1, corrections: 0 },
   ]);
-  expect((await (late as Person).reads(on('provisional-ballot'), await commons.place.head())).body).toMatchObject({
+  expect((await (late as Person).reads(on('provisional-ballot'), await town.head())).body).toMatchObject({
     state: 'upheld',
     grounds: 'I was admitted at the spring meeting.',
     findings: [{ reason: 'The minutes say so.' }, { finding: 'rejected' }, {}],
   });
-  expect((await commons.zara.reads('/events?types=governance.claim-judged.v1')).text).not.toContain('minutes');
+  expect((await town.zara.reads('/events?types=governance.claim-judged.v1')).text).not.toContain('minutes');
 });
 
 test('an upheld ballot counts and its voter joins the roll, and the certificate lists the other claims by outcome', async () => {
-  const certified = await shown(await commons.place.passes({ days: 2 }));
+  const certified = await shown(await town.passes({ days: 2 }));
   expect(certified).toMatchObject({
     rollSize: 4,
     certificate: {
@@ -149,17 +148,17 @@ test('an upheld ballot counts and its voter joins the roll, and the certificate 
     reasons: 'The minutes are wrong.',
   });
   expect(told(dispute)).toBe('200 DisputeOpened');
-  expect(told(await finds(commons.zara, rex))).toBe('409 CanvassOver');
+  expect(told(await finds(town.zara, rex))).toBe('409 CanvassOver');
 });
 
 test('if every claim is decided by the close, there is no wait for a canvass', async () => {
-  proposal = await commons.town.proposal('quay', []);
-  const last = await commons.member('Last');
-  await commons.place.passes({ days: 3 });
-  for (const one of [commons.zara, commons.oren, commons.iva]) await one.puts(on('ballot'), { choice: 'yes' });
+  proposal = await town.proposal('quay', []);
+  const last = await town.member('Last');
+  await town.passes({ days: 3 });
+  for (const one of [town.zara, town.oren, town.iva]) await one.puts(on('ballot'), { choice: 'yes' });
   await claims(last, 'no');
-  for (const steward of [commons.zara, commons.iva]) await finds(steward, last);
-  expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({
+  for (const steward of [town.zara, town.iva]) await finds(steward, last);
+  expect(await shown(await town.passes({ days: 7 }))).toMatchObject({
     state: 'contestable',
     certificate: { yes: 3, no: 1, provisional: { claimed: 1, upheld: 1 } },
   });

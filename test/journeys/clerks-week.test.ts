@@ -1,8 +1,10 @@
 // A clerk's week: what is on the board, what was decided on a matter, what falls due, and how the votes grow.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let clerk: Person;
 let mara: Person;
 let ferry: string;
@@ -20,9 +22,9 @@ const summaries = (lines: readonly string[]): string[] =>
   lines.filter((line) => line.startsWith('SUMMARY:')).map((line) => line.slice('SUMMARY:'.length));
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  [clerk, mara] = [commons.zara, await commons.member('Mara')];
-  ferry = await commons.town.proposal('night-ferry', []);
+  town = await openTown();
+  [clerk, mara] = [town.zara, await town.member('Mara')];
+  ferry = await town.proposal('night-ferry', []);
   const drafted = await mara.posts('/proposals', {
     title: 'Fährplan für den Winter',
     prose: 'A ferry at night, and none on Sundays.',
@@ -31,7 +33,7 @@ beforeAll(async () => {
   hidden = drafted.body.id as string;
   await clerk.reads('/proposals', drafted);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('on Monday, the board', () => {
   test('finds proposals by words in any spelling, and by kind, proposer and state', async () => {
@@ -56,13 +58,13 @@ describe('on Monday, the board', () => {
   });
 
   test('hides a draft from outsiders, who cannot detect it by search or by a short page', async () => {
-    const { body } = await commons.place.anybody.reads('/proposals?search=ferry&limit=1');
+    const { body } = await town.anybody.reads('/proposals?search=ferry&limit=1');
     expect(body).toEqual({ rows: [expect.objectContaining({ title: 'night-ferry' })], total: 1 });
-    expect(await titles(commons.place.anybody, 'search=winter')).toEqual([]);
+    expect(await titles(town.anybody, 'search=winter')).toEqual([]);
   });
 
   test('searches the past by the wording at that time', async () => {
-    const before = await commons.place.head();
+    const before = await town.head();
     const revised = await mara.posts(`/proposals/${hidden}/revisions`, {
       title: 'Boats in winter',
       prose: 'None on Sundays.',
@@ -90,20 +92,20 @@ describe('on Monday, the board', () => {
 
 describe('on Tuesday, the calendar', () => {
   test('shows everybody when votes open and close, in the community’s time zone', async () => {
-    const lines = await calendar(commons.place.anybody, '/calendar');
+    const lines = await calendar(town.anybody, '/calendar');
     expect(summaries(lines)).toEqual([
       'Reading ends\\, vote opens: night-ferry',
       'Vote closes: night-ferry',
       'Latest close\\, if it turns late: night-ferry',
     ]);
-    const community = (await commons.place.anybody.reads('/community')).body as { community: string; timeZone: string };
+    const community = (await town.anybody.reads('/community')).body as { community: string; timeZone: string };
     expect(lines).toContain(`X-WR-TIMEZONE:${community.timeZone}`);
     expect(lines).toContain(`UID:${ferry}.closes@${community.community}`);
   });
 
   test('reminds a member to vote from when the vote opens until they have voted', async () => {
-    expect(told(await commons.place.anybody.reads('/my-page/calendar'))).toBe('401 TokenRequired');
-    const opened = await commons.place.passes({ days: 3 });
+    expect(told(await town.anybody.reads('/my-page/calendar'))).toBe('401 TokenRequired');
+    const opened = await town.passes({ days: 3 });
     expect(summaries(await calendar(mara, '/my-page/calendar', opened))).toContain(
       'Your ballot is awaited: night-ferry',
     );
@@ -117,29 +119,29 @@ describe('on Tuesday, the calendar', () => {
 describe('on Wednesday, the council’s session', () => {
   let session: string;
   const papers = async (paper: string, ...known: number[]) =>
-    (await commons.place.anybody.reads(`/sessions/${session}/${paper}`, ...known)).text;
+    (await town.anybody.reads(`/sessions/${session}/${paper}`, ...known)).text;
 
   test('is called with its agenda, which everybody can read, and put in the calendar', async () => {
     const call = {
       title: 'The harbour',
       place: 'Net loft',
-      beginsAt: commons.place.in({ hours: 5 }),
+      beginsAt: town.in({ hours: 5 }),
       proposals: [ferry],
       items: [{ words: 'Who mends the lamp?' }],
     };
     expect(told(await mara.posts('/sessions', call))).toBe('403 MayNotConvene');
-    expect(told(await clerk.posts('/sessions', { ...call, endsAt: commons.place.in({ hours: 4 }) }))).toBe(
+    expect(told(await clerk.posts('/sessions', { ...call, endsAt: town.in({ hours: 4 }) }))).toBe(
       '422 InvalidSessionTime',
     );
     const called = await clerk.posts('/sessions', call);
     session = called.body.id as string;
     expect(await papers('agenda', called.body.position as number)).toMatch(/night-ferry[^]*Who mends the lamp\?/);
-    expect(summaries(await calendar(commons.place.anybody, '/calendar'))).toContain('Session: The harbour');
+    expect(summaries(await calendar(town.anybody, '/calendar'))).toContain('Session: The harbour');
   });
 
   test('has minutes that say who took part and what happened during it', async () => {
     expect(told(await clerk.posts(`/sessions/${session}/opening`))).toBe('409 SessionNotBegun');
-    await commons.place.passes({ hours: 5 });
+    await town.passes({ hours: 5 });
     expect(told(await clerk.posts(`/sessions/${session}/opening`))).toBe('200 SessionOpened');
     for (const who of [clerk, mara])
       expect(told(await who.puts(`/sessions/${session}/presence`, {}))).toBe('200 CheckedIn');
@@ -155,10 +157,10 @@ describe('on Thursday, the vote’s progress over time', () => {
     (await who.reads(`/proposals/${ferry}/tally-over-time${query}`, ...known)).body;
 
   test('is shown to members while the vote is open', async () => {
-    await commons.place.passes({ days: 2 });
-    await commons.oren.puts(`/proposals/${ferry}/ballot`, { choice: 'no' });
-    const known = await commons.place.passes({ days: 1 });
-    expect(told(await commons.place.anybody.reads(`/proposals/${ferry}/tally-over-time`))).toBe('403 MembersOnly');
+    await town.passes({ days: 2 });
+    await town.oren.puts(`/proposals/${ferry}/ballot`, { choice: 'no' });
+    const known = await town.passes({ days: 1 });
+    expect(told(await town.anybody.reads(`/proposals/${ferry}/tally-over-time`))).toBe('403 MembersOnly');
     const { points, proposal, round } = await grown(clerk, '?points=4', known);
     expect({ proposal, round }).toEqual({ proposal: ferry, round: 1 });
     expect(points).toMatchObject([
@@ -170,10 +172,10 @@ describe('on Thursday, the vote’s progress over time', () => {
   });
 
   test('is shown to everybody once the vote is certified, and ends with the certificate’s counts', async () => {
-    await commons.iva.puts(`/proposals/${ferry}/ballot`, { choice: 'yes' });
-    const closed = await commons.place.passes({ days: 4 });
-    const { points } = await grown(commons.place.anybody, '?points=8', closed);
-    const { certificate } = (await commons.place.anybody.reads(`/proposals/${ferry}`, closed)).body;
+    await town.iva.puts(`/proposals/${ferry}/ballot`, { choice: 'yes' });
+    const closed = await town.passes({ days: 4 });
+    const { points } = await grown(town.anybody, '?points=8', closed);
+    const { certificate } = (await town.anybody.reads(`/proposals/${ferry}`, closed)).body;
     expect(points).toHaveLength(8);
     expect(points.at(-1)).toMatchObject({ position: certificate.pollsClosedAt, counts: { yes: 2, no: 1, abstain: 0 } });
     for (const { position, counts } of points as { position: number; counts: object }[]) {

@@ -1,39 +1,39 @@
 // A contested vote that is turned at the last moment: it goes on, once, so that everybody else can answer; and the losers can check it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let [mara, nils]: Person[] = [];
 let proposal: string;
 let closed: number;
 
 const vote = (who: Person | undefined, choice: string) =>
   (who as Person).puts(`/proposals/${proposal}/ballot`, { choice });
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  proposal = await commons.town.proposal('night-barges', []);
-  await commons.place.passes({ days: 3 });
+  town = await openTown();
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  proposal = await town.proposal('night-barges', []);
+  await town.passes({ days: 3 });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a seven-day vote whose outcome is stable until the last hours', () => {
   test('when two voters change their minds in its last tenth, then it is extended by that long', async () => {
-    for (const voter of [commons.zara, commons.oren, mara])
-      expect(told(await vote(voter, 'no'))).toBe('200 BallotCast');
-    await vote(commons.iva, 'yes');
-    await commons.place.passes({ days: 6, hours: 12 });
-    for (const voter of [commons.oren, mara]) expect(told(await vote(voter, 'yes'))).toBe('200 BallotCast');
-    const wouldHaveClosed = await commons.place.passes({ hours: 12 });
+    for (const voter of [town.zara, town.oren, mara]) expect(told(await vote(voter, 'no'))).toBe('200 BallotCast');
+    await vote(town.iva, 'yes');
+    await town.passes({ days: 6, hours: 12 });
+    for (const voter of [town.oren, mara]) expect(told(await vote(voter, 'yes'))).toBe('200 BallotCast');
+    const wouldHaveClosed = await town.passes({ hours: 12 });
     // A tenth of seven days: 16 hours and 48 minutes.
     expect(await shown(wouldHaveClosed)).toMatchObject({
       state: 'voting',
       extended: 'LateSwing',
-      closesAt: commons.place.in({ hours: 16, minutes: 48 }),
+      closesAt: town.in({ hours: 16, minutes: 48 }),
       certificate: null,
     });
     expect((await (nils as Person).reads('/my-page', wouldHaveClosed)).body.waiting.ballots).toMatchObject([
@@ -43,13 +43,13 @@ describe('given a seven-day vote whose outcome is stable until the last hours', 
 
   test('when the extension is announced, then people can still vote or change their ballots', async () => {
     expect(told(await vote(nils, 'no'))).toBe('200 BallotCast');
-    expect(told(await vote(commons.oren, 'no'))).toBe('200 BallotCast');
-    expect(told(await vote(commons.iva, 'yes'))).toBe('409 SameChoice');
+    expect(told(await vote(town.oren, 'no'))).toBe('200 BallotCast');
+    expect(told(await vote(town.iva, 'yes'))).toBe('409 SameChoice');
   });
 
   test('when the second close comes, then it closes for good, even if the outcome flipped again', async () => {
-    closed = await commons.place.passes({ hours: 16, minutes: 48 });
-    expect(told(await vote(commons.iva, 'no'))).toBe('409 VotingNotOpen');
+    closed = await town.passes({ hours: 16, minutes: 48 });
+    expect(told(await vote(town.iva, 'no'))).toBe('409 VotingNotOpen');
     expect(await shown(closed)).toMatchObject({
       state: 'failed',
       outcome: 'NotApproved',
@@ -60,16 +60,16 @@ describe('given a seven-day vote whose outcome is stable until the last hours', 
 
 describe('given a result that some do not believe', () => {
   test('then anybody can see that it flipped late, and members can see which way, every ballot, and the outcome at any moment', async () => {
-    const { text } = await commons.place.anybody.reads(`/events?types=governance.voting-extended.v1&asOf=${closed}`);
+    const { text } = await town.anybody.reads(`/events?types=governance.voting-extended.v1&asOf=${closed}`);
     const extension = JSON.parse(text) as { position: number; data: object };
     expect(extension.data).toMatchObject({ proposal, reason: 'LateSwing' });
-    const ballots = (await commons.oren.reads(`/proposals/${proposal}/ballots`, closed)).body.rows as {
+    const ballots = (await town.oren.reads(`/proposals/${proposal}/ballots`, closed)).body.rows as {
       choice: string;
     }[];
     expect(ballots.map(({ choice }) => choice).toSorted()).toEqual(['no', 'no', 'no', 'yes', 'yes']);
-    const then = (await commons.oren.reads(`/proposals/${proposal}?asOf=${extension.position - 1}`)).body;
+    const then = (await town.oren.reads(`/proposals/${proposal}?asOf=${extension.position - 1}`)).body;
     expect(then).toMatchObject({ state: 'polls-closed', counts: { yes: 3, no: 1, abstain: 0 } });
-    const before = (await commons.oren.reads(`/proposals/${proposal}?asOf=${then.swingFrom}`)).body;
+    const before = (await town.oren.reads(`/proposals/${proposal}?asOf=${then.swingFrom}`)).body;
     expect(before).toMatchObject({ state: 'voting', counts: { yes: 1, no: 3, abstain: 0 } });
   });
 
@@ -81,9 +81,7 @@ describe('given a result that some do not believe', () => {
       recounted: { yes: 2, no: 3, abstain: 0, roll: 5, outcome: 'NotApproved' },
       certificate: { outcome: 'NotApproved' },
     });
-    expect((await commons.place.anybody.reads(`/proposals/${proposal}`)).body.certificateHash).toBe(
-      body.certificateHash,
-    );
+    expect((await town.anybody.reads(`/proposals/${proposal}`)).body.certificateHash).toBe(body.certificateHash);
     expect(body.otherwise).toBeUndefined();
     expect((await recount('?quorum=4/5&floor=2/5')).body).toMatchObject({
       recounted: body.recounted,
@@ -91,7 +89,7 @@ describe('given a result that some do not believe', () => {
     });
     expect(told(await recount('?threshold=1/3'))).toBe('422 InvalidRules');
     expect(told(await recount('?threshold=half'))).toBe('400 MalformedRequest');
-    expect(told(await commons.place.anybody.reads(`/proposals/${proposal}/recount`))).toBe('401 TokenRequired');
+    expect(told(await town.anybody.reads(`/proposals/${proposal}/recount`))).toBe('401 TokenRequired');
   });
 
   test('when Mara asks what happened to her ballot, then she is told, and a late voter is told they were too late', async () => {
@@ -99,28 +97,25 @@ describe('given a result that some do not believe', () => {
     expect(entry).toMatchObject({ person: (mara as Person).id, size: 5, root: (await shown(closed)).rollRoot });
     expect(rootFromRollEntry(entry)).toBe(entry.root);
     const own = async (who: Person | undefined) =>
-      (await (who as Person).reads(`/proposals/${proposal}/ballot`, await commons.place.head())).body;
+      (await (who as Person).reads(`/proposals/${proposal}/ballot`, await town.head())).body;
     expect(await own(mara)).toMatchObject({ choice: 'yes', standing: 'counts' });
-    const late = await commons.member('Noor');
+    const late = await town.member('Noor');
     expect(await own(late)).toEqual({ choice: null, castAt: null, position: null, standing: 'too-late-a-member' });
     expect(told(await late.reads(`/proposals/${proposal}/roll-entry`))).toBe('403 NotOnRoll');
-    const rana = await commons.representative(await commons.town.party('external', 'Meridian'), 'Rana');
+    const rana = await town.representative(await town.party('external', 'Meridian'), 'Rana');
     expect(await own(rana)).toMatchObject({ standing: 'no-member' });
   });
 });
 
 describe('given another vote that is open', () => {
   test('then members are told how it stands, what it needs, and how it would stand under another rule', async () => {
-    proposal = await commons.town.proposal('day-barges', []);
-    expect(told(await commons.oren.reads(`/proposals/${proposal}/outlook`, await commons.place.head()))).toBe(
-      '409 VotingNotOpen',
-    );
-    await commons.place.passes({ days: 3 });
-    await vote(commons.oren, 'no');
+    proposal = await town.proposal('day-barges', []);
+    expect(told(await town.oren.reads(`/proposals/${proposal}/outlook`, await town.head()))).toBe('409 VotingNotOpen');
+    await town.passes({ days: 3 });
+    await vote(town.oren, 'no');
     const cast = await vote(mara, 'no');
     // Six are on the roll: two have voted no, so three yes of the four that are left would carry it.
-    const outlook = async (query = '') =>
-      (await commons.oren.reads(`/proposals/${proposal}/outlook${query}`, cast)).body;
+    const outlook = async (query = '') => (await town.oren.reads(`/proposals/${proposal}/outlook${query}`, cast)).body;
     expect(await outlook()).toMatchObject({
       yes: 0,
       no: 2,
@@ -132,8 +127,8 @@ describe('given another vote that is open', () => {
     });
     expect(await outlook('?threshold=2/3')).toMatchObject({ yesNeeded: 4 });
     expect(await outlook('?threshold=3/4')).toMatchObject({ yesNeeded: null });
-    expect(told(await commons.place.anybody.reads(`/proposals/${proposal}/outlook`))).toBe('401 TokenRequired');
-    expect(told(await commons.oren.reads(`/proposals/${proposal}/recount`))).toBe('409 NotCertified');
+    expect(told(await town.anybody.reads(`/proposals/${proposal}/outlook`))).toBe('401 TokenRequired');
+    expect(told(await town.oren.reads(`/proposals/${proposal}/recount`))).toBe('409 NotCertified');
   });
 });
 
@@ -143,16 +138,16 @@ describe('given an open vote between options', () => {
 
   test('then members see how the options stand, and after certification everybody sees how the result was reached', async () => {
     const measure = { kind: 'choose-one', method: 'ranked', options: [garden, berths] };
-    proposal = (await commons.oren.posts('/proposals', { title: 'The quay', prose: 'What becomes of it?', measure }))
-      .body.id as string;
-    await commons.oren.posts(`/proposals/${proposal}/submission`);
-    for (const step of ['admission', 'freeze']) await commons.zara.posts(`/proposals/${proposal}/${step}`);
-    await commons.place.passes({ days: 3 });
-    await vote(commons.oren, 'garden>berths>status-quo');
-    await commons.place.passes({ days: 2 });
+    proposal = (await town.oren.posts('/proposals', { title: 'The quay', prose: 'What becomes of it?', measure })).body
+      .id as string;
+    await town.oren.posts(`/proposals/${proposal}/submission`);
+    for (const step of ['admission', 'freeze']) await town.zara.posts(`/proposals/${proposal}/${step}`);
+    await town.passes({ days: 3 });
+    await vote(town.oren, 'garden>berths>status-quo');
+    await town.passes({ days: 2 });
     await vote(mara, 'berths');
     const cast = await vote(nils, 'berths>status-quo');
-    const outlook = (await commons.oren.reads(`/proposals/${proposal}/outlook`, cast)).body;
+    const outlook = (await town.oren.reads(`/proposals/${proposal}/outlook`, cast)).body;
     expect(outlook).toMatchObject({
       ballots: 3,
       abstain: 0,
@@ -168,10 +163,10 @@ describe('given an open vote between options', () => {
         ],
       },
     });
-    expect(told(await commons.place.anybody.reads(`/proposals/${proposal}/tally-over-time`))).toBe('403 MembersOnly');
+    expect(told(await town.anybody.reads(`/proposals/${proposal}/tally-over-time`))).toBe('403 MembersOnly');
 
-    const certified = await commons.place.passes({ days: 5 });
-    const { points } = (await commons.place.anybody.reads(`/proposals/${proposal}/tally-over-time?points=8`, certified))
+    const certified = await town.passes({ days: 5 });
+    const { points } = (await town.anybody.reads(`/proposals/${proposal}/tally-over-time?points=8`, certified))
       .body as { points: { election: { elected?: string } }[] };
     expect(points.map(({ election }) => election.elected)).toEqual([undefined, undefined, ...Array(6).fill('berths')]);
     expect(points.at(-1)?.election).toEqual((await shown(certified)).certificate.election);

@@ -2,58 +2,59 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { charterNow } from '../support/town.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { charterNow } from '../support/requests.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
 type Rows = { readonly rows: readonly Record<string, unknown>[] };
 
-let yard: Yard;
+let town: TownWithYard;
 let glass: string;
 
 async function open(): Promise<void> {
-  yard = await openYard();
-  glass = await yard.material();
+  town = await openTownWithYard();
+  glass = await town.material();
 }
 
 const to = (amount: number) => ({ quantity: kg(amount) });
 const STRIKE = { reason: 'Entered twice' };
-const corrects = (lot: string, body: object, by: Somebody = yard.kim) =>
-  yard.makes(by, `POST /lots/${lot}/corrections`, body);
-const confirms = (id: string, by: Somebody = yard.lee) => yard.does(by, `POST /corrections/${id}/confirmation`);
-const amountOf = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
-const shown = (id: string) => yard.reads(yard.kim, `/corrections/${id}`);
-const rows = async (path: string, by: Somebody = yard.kim) => (await yard.reads<Rows>(by, path)).rows;
+const corrects = (lot: string, body: object, by: Somebody = town.kim) =>
+  town.makes(by, `POST /lots/${lot}/corrections`, body);
+const confirms = (id: string, by: Somebody = town.lee) => town.does(by, `POST /corrections/${id}/confirmation`);
+const amountOf = async (lot: string) => (await town.reads(town.kim, `/lots/${lot}`))['amount'];
+const shown = (id: string) => town.reads(town.kim, `/corrections/${id}`);
+const rows = async (path: string, by: Somebody = town.kim) => (await town.reads<Rows>(by, path)).rows;
 async function text(path: string, accept: string): Promise<string> {
-  await yard.commons.place.passes({});
+  await town.passes({});
   return (
-    await fetch(yard.service.url + path, { headers: { accept, authorization: `Bearer ${yard.kim.token}` } })
+    await fetch(town.service.url + path, { headers: { accept, authorization: `Bearer ${town.kim.token}` } })
   ).text();
 }
 const books = async (lot: string, what: string, body: object) =>
-  (await yard.does(yard.kim, `POST /lots/${lot}/${what}`, body)).body['position'];
-const refusal = async (...request: Parameters<Yard['tries']>) =>
-  String((await yard.tries(...request)).body['type'])
+  (await town.does(town.kim, `POST /lots/${lot}/${what}`, body)).body['position'];
+const refusal = async (...request: Parameters<TownWithYard['tries']>) =>
+  String((await town.tries(...request)).body['type'])
     .split(/[/#:]/)
     .at(-1);
-const refused = (lot: string, body: object, by: Somebody = yard.kim) =>
+const refused = (lot: string, body: object, by: Somebody = town.kim) =>
   refusal(by, `POST /lots/${lot}/corrections`, body);
 const inTheWay = async (lot: string, body: object) =>
-  (await yard.tries(yard.kim, `POST /lots/${lot}/corrections`, body)).body['details'];
+  (await town.tries(town.kim, `POST /lots/${lot}/corrections`, body)).body['details'];
 const offers = (lot: string) =>
-  yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+  town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
 
 async function handedOver(material: string, amount: number, arrival: object = {}): Promise<string> {
-  const lot = await yard.lot(material, amount);
-  await yard.does(yard.rana, `POST /lots/${lot}/offers/${await offers(lot)}/acceptance`, arrival);
+  const lot = await town.lot(material, amount);
+  await town.does(town.rana, `POST /lots/${lot}/offers/${await offers(lot)}/acceptance`, arrival);
   return lot;
 }
 
 const arrivalOn = async (lot: string) =>
-  (await rows(`/lots/${lot}/entries`, yard.rana)).find(({ cause }) => cause === 'arrival')?.['entry'];
+  (await rows(`/lots/${lot}/entries`, town.rana)).find(({ cause }) => cause === 'arrival')?.['entry'];
 
 async function letters(kind: string): Promise<string> {
-  await yard.commons.place.passes({ seconds: 1 });
-  const directory = join(yard.service.data, 'mail');
+  await town.passes({ seconds: 1 });
+  const directory = join(town.service.data, 'mail');
   const files = readdirSync(directory).filter((file) => file.startsWith(kind));
   return files
     .map((file) =>
@@ -63,38 +64,35 @@ async function letters(kind: string): Promise<string> {
 }
 
 async function votesFor(rules: object): Promise<void> {
-  const {
-    commons: { zara, oren, iva, place },
-    service,
-  } = yard;
+  const { zara, oren, iva, service } = town;
   const text = { title: 'Four eyes', prose: 'Check more.', measure: { kind: 'change-rules', rules } };
-  const proposal = await yard.makes(oren, 'POST /proposals', {
+  const proposal = await town.makes(oren, 'POST /proposals', {
     ...text,
     writtenAgainst: await charterNow(service.url),
   });
   await oren.posts(`/proposals/${proposal}/submission`);
   for (const step of ['admission', 'freeze']) await zara.posts(`/proposals/${proposal}/${step}`);
-  await place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   for (const voter of [zara, oren, iva]) await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
-  await place.passes({ days: 7 });
+  await town.passes({ days: 7 });
 }
 
 describe('in a town with two keepers', () => {
   beforeAll(open);
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   test('the author corrects a small slip alone, and the past stays as it was known', async () => {
-    const lot = await yard.lot(glass, 125);
-    const before = await yard.commons.place.head();
+    const lot = await town.lot(glass, 125);
+    const before = await town.head();
     await corrects(lot, { quantity: { amount: '0.0125', unit: 'TNE' } });
     expect(await amountOf(lot)).toBe('12.5');
-    expect(await yard.reads(yard.kim, `/lots/${lot}?asOf=${before}`)).toMatchObject(kg(125));
+    expect(await town.reads(town.kim, `/lots/${lot}?asOf=${before}`)).toMatchObject(kg(125));
   });
 
   test('12,500,000 kg become 12.5 once a second keeper confirms, and only once', async () => {
-    const { kim, lee, zara, mara } = yard;
-    const material = await yard.material();
-    const lot = await yard.lot(material, 12_500_000);
+    const { kim, lee, zara, mara } = town;
+    const material = await town.material();
+    const lot = await town.lot(material, 12_500_000);
     const [id, again] = [await corrects(lot, to(12.5)), await corrects(lot, to(12.5))];
     expect(await amountOf(lot)).toBe('12500000');
     for (const who of [kim, zara, mara])
@@ -102,42 +100,42 @@ describe('in a town with two keepers', () => {
     await confirms(id);
     expect(await refusal(lee, `POST /corrections/${id}/confirmation`)).toBe('CorrectionSettled');
     expect(await refusal(lee, `POST /corrections/${again}/confirmation`)).toBe('CorrectionOvertaken');
-    expect(await yard.reads(kim, `/balances?material=${material}`)).toMatchObject({ balanced: [to(12.5)] });
+    expect(await town.reads(kim, `/balances?material=${material}`)).toMatchObject({ balanced: [to(12.5)] });
   });
 
   test('small corrections cannot add up to a large one', async () => {
-    const lot = await yard.lot(glass, 2000);
+    const lot = await town.lot(glass, 2000);
     expect(await shown(await corrects(lot, to(1500)))).toMatchObject({ state: 'made' });
     expect(await shown(await corrects(lot, to(1499)))).toMatchObject({ state: 'waiting', because: 'large' });
   });
 
   test('a correction of somebody else’s entry waits, and changes nothing if it is declined', async () => {
-    const lot = await yard.lot(glass, 20);
-    const id = await corrects(lot, to(2), yard.lee);
-    expect(await refusal(yard.mara, `POST /corrections/${id}/refusal`)).toBe('MayNotSecondCorrection');
-    await yard.does(yard.kim, `POST /corrections/${id}/refusal`);
+    const lot = await town.lot(glass, 20);
+    const id = await corrects(lot, to(2), town.lee);
+    expect(await refusal(town.mara, `POST /corrections/${id}/refusal`)).toBe('MayNotSecondCorrection');
+    await town.does(town.kim, `POST /corrections/${id}/refusal`);
     expect([await shown(id), await amountOf(lot)]).toMatchObject([
       { state: 'dropped', because: 'not-the-author' },
       '20',
     ]);
-    expect([await rows(`/corrections?lot=${lot}`, yard.rana), await rows(`/lots/${lot}/entries`, yard.rana)]).toEqual([
+    expect([await rows(`/corrections?lot=${lot}`, town.rana), await rows(`/lots/${lot}/entries`, town.rana)]).toEqual([
       [],
       [],
     ]);
   });
 
   test('a nonsensical correction is refused with a named reason', async () => {
-    const lot = await yard.lot(glass, 20);
-    expect(await refused(lot, to(2), yard.mara)).toBe('MayNotCorrect');
+    const lot = await town.lot(glass, 20);
+    expect(await refused(lot, to(2), town.mara)).toBe('MayNotCorrect');
     expect(await refused(lot, to(20))).toBe('EntrySaysSoAlready');
     expect(await refused(lot, to(0))).toBe('StrikingOutNeedsReason');
     expect(await refused(lot, { ...to(2), entry: 1 })).toBe('NoEntryToCorrect');
     expect(await refused(lot, { quantity: { amount: '2', unit: 'LTR' } })).toBe('UnitsDoNotAgree');
-    expect(await refused(yard.place, to(2))).toBe('NoSuchLot');
+    expect(await refused(town.place, to(2))).toBe('NoSuchLot');
   });
 
   test('a load is corrected, struck out and restored in the heap that it ended up in', async () => {
-    const [load, small, heap] = [await yard.lot(glass, 90), await yard.lot(glass, 100), await yard.lot(glass, 1000)];
+    const [load, small, heap] = [await town.lot(glass, 90), await town.lot(glass, 100), await town.lot(glass, 1000)];
     await books(small, 'merges', { lots: [load] });
     await books(heap, 'merges', { lots: [small] });
     for (const [body, total] of [
@@ -152,7 +150,7 @@ describe('in a town with two keepers', () => {
   });
 
   test('a refusal names the acts that block a correction, which succeeds once they are corrected', async () => {
-    const lot = await yard.lot(glass, 100);
+    const lot = await town.lot(glass, 100);
     const find = await books(lot, 'finds', { ...to(10), reason: 'Behind the shed' });
     await corrects(lot, { entry: find, ...to(1) });
     const entry = await books(lot, 'write-offs', { cause: 'used', ...to(80) });
@@ -165,7 +163,7 @@ describe('in a town with two keepers', () => {
   });
 
   test('stolen material cannot be recovered twice', async () => {
-    const lot = await yard.lot(glass, 50);
+    const lot = await town.lot(glass, 50);
     const entry = await books(lot, 'write-offs', { cause: 'taken', reason: 'The gate was open' });
     const recovery = await books(lot, 'recoveries', to(30));
     expect(await inTheWay(lot, { entry, ...STRIKE })).toMatchObject({ acts: [{ act: 'recovered' }] });
@@ -176,9 +174,9 @@ describe('in a town with two keepers', () => {
 
   test('a lot that was weighed on arrival keeps that weight, and the supposed loss disappears', async () => {
     const lot = await handedOver(glass, 1000, { arrived: kg(102), reason: 'Far less' });
-    const { position } = yard.service.service.stores.log.head();
+    const { position } = town.service.service.stores.log.head();
     await confirms(await corrects(lot, to(100)));
-    const booked = yard.service.service.stores.log
+    const booked = town.service.service.stores.log
       .readAll(position)
       .filter(({ type }) => type === 'custody.quantity-booked.v1');
     expect(booked.map(({ data }) => data)).toMatchObject([
@@ -189,8 +187,8 @@ describe('in a town with two keepers', () => {
   });
 
   test('a corrected arrival is in the giver’s account, and in what the buyer received', async () => {
-    const { kim, rana, meridian, community, does, makes } = yard;
-    const heap = await yard.lot(glass, 2000);
+    const { kim, rana, meridian, community, does, makes } = town;
+    const heap = await town.lot(glass, 2000);
     const lot = await makes(kim, `POST /lots/${heap}/splits`, { parts: [kg(1500)] });
     const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
     expect(await text(`/lots/${heap}`, 'text/html')).toContain('Offered to Meridian');
@@ -206,14 +204,14 @@ describe('in a town with two keepers', () => {
     expect(await text(`/movements?lot=${lot}`, 'text/csv')).toContain(
       'Lot,At,Material,Kind,Amount,Balance,Unit,Booked to,',
     );
-    expect(await yard.reads(rana, `/lots/${lot}/trace`)).toMatchObject({
+    expect(await town.reads(rana, `/lots/${lot}/trace`)).toMatchObject({
       up: { ends: [{ kind: 'received', share: kg(1490) }] },
     });
     expect(await text(`/lots/${heap}`, 'text/html')).toContain('Passed on to Meridian');
   });
 
   test('a heap’s page names its loads, and a correction that waits on one', async () => {
-    const [heap, load] = [await yard.lot(glass, 10), await yard.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' })];
+    const [heap, load] = [await town.lot(glass, 10), await town.lot(glass, 2150, { provenance: 'Mill', ticket: 'T7' })];
     await books(heap, 'merges', { lots: [load] });
     const correction = await corrects(load, to(1250));
     expect(await text(`/lots/${heap}`, 'text/html')).toMatch(/A correction is waiting.*Mill · ticket T7/s);
@@ -221,9 +219,9 @@ describe('in a town with two keepers', () => {
   });
 
   test('after a change of owner, the giver’s intake is corrected, along with what was given and received', async () => {
-    const { kim, mara, community, does, makes } = yard;
-    const material = await yard.material();
-    const [lot, heap] = [await yard.lot(material, 125), await yard.lot(material, 10)];
+    const { kim, mara, community, does, makes } = town;
+    const material = await town.material();
+    const [lot, heap] = [await town.lot(material, 125), await town.lot(material, 10)];
     for (const given of [lot, heap]) {
       const transfer = await makes(kim, `POST /lots/${given}/offers`, { to: mara.id, passes: 'ownership-and-custody' });
       await does(mara, `POST /lots/${given}/offers/${transfer}/acceptance`, {});
@@ -238,9 +236,9 @@ describe('in a town with two keepers', () => {
   });
 
   test('a receiver who typed 100 for 1,000 has it corrected, and the giver’s loss disappears', async () => {
-    const { kim, rana, meridian, community, does, makes } = yard;
-    const material = await yard.material();
-    const lot = await yard.lot(material, 1000);
+    const { kim, rana, meridian, community, does, makes } = town;
+    const material = await town.material();
+    const lot = await town.lot(material, 1000);
     const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
     await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, {
       arrived: kg(100),
@@ -249,11 +247,11 @@ describe('in a town with two keepers', () => {
     });
     const entry = await arrivalOn(lot);
     const headers = { accept: 'text/html', authorization: `Bearer ${rana.token}` };
-    const page = async (path: string) => (await fetch(`${yard.service.url}${path}`, { headers })).text();
+    const page = async (path: string) => (await fetch(`${town.service.url}${path}`, { headers })).text();
     expect(await page(`/lots/${lot}`)).toContain(`/lots/${lot}/entries/${String(entry)}`);
     expect(await page(`/lots/${lot}/entries/${String(entry)}`)).toMatch(/Arrival of.*Correct the amount/s);
     for (const body of [STRIKE, to(10)]) expect(await refused(lot, { entry, ...body })).toBe('ArrivalTooSmall');
-    expect(await refused(lot, { entry, ...to(1000) }, yard.mara)).toBe('MayNotCorrect');
+    expect(await refused(lot, { entry, ...to(1000) }, town.mara)).toBe('MayNotCorrect');
 
     const accountOf = (owner: string) => rows(`/ledger?material=${material}&owner=${owner}`);
     for (const [arrived, lost, found, difference] of [
@@ -270,10 +268,10 @@ describe('in a town with two keepers', () => {
   });
 
   test('a handover that was accepted as offered is corrected too, on the giver’s side', async () => {
-    const { kim, rana, meridian, community, does, makes, reads } = yard;
-    const material = await yard.material();
+    const { kim, rana, meridian, community, does, makes, reads } = town;
+    const material = await town.material();
     const offer = { to: meridian, passes: 'ownership-and-custody', ...to(1000) };
-    const transfer = await makes(kim, `POST /lots/${await yard.lot(material, 3000)}/offers`, offer);
+    const transfer = await makes(kim, `POST /lots/${await town.lot(material, 3000)}/offers`, offer);
     const { lot } = await reads<{ lot: string }>(kim, `/transfers/${transfer}`);
     await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
     expect(await rows(`/lots/${lot}/entries`, rana)).toMatchObject([{ cause: 'arrival', amount: '1000' }]);
@@ -291,7 +289,7 @@ describe('in a town with two keepers', () => {
   test('an arrival follows a corrected intake until it is weighed itself', async () => {
     const lot = await handedOver(glass, 1000);
     await confirms(await corrects(lot, to(900)));
-    expect(await rows(`/lots/${lot}/entries`, yard.rana)).toMatchObject([{ amount: '900' }]);
+    expect(await rows(`/lots/${lot}/entries`, town.rana)).toMatchObject([{ amount: '900' }]);
     await confirms(await corrects(lot, { entry: await arrivalOn(lot), ...to(890) }));
     await confirms(await corrects(lot, to(895)));
     expect(await amountOf(lot)).toBe('890');
@@ -306,7 +304,7 @@ describe('in a town with two keepers', () => {
   });
 
   test('a later holder gets a letter, and can read the correction', async () => {
-    const { rana, meridian, does } = yard;
+    const { rana, meridian, does } = town;
     await does(rana, 'PUT /my-page/contact', { address: 'rana@meridian.example' });
     await does(rana, 'POST /my-page/contact/confirmation', {
       code: /[0-9a-f]{12}/.exec(await letters('confirmation'))?.[0],
@@ -314,14 +312,14 @@ describe('in a town with two keepers', () => {
     const id = await corrects(await handedOver(glass, 90), to(9));
     await confirms(id);
     expect(await letters('correction')).toContain(`/corrections/${id}`);
-    expect(await yard.reads(rana, `/corrections/${id}`)).toMatchObject({ because: 'relied-on', told: [meridian] });
+    expect(await town.reads(rana, `/corrections/${id}`)).toMatchObject({ because: 'relied-on', told: [meridian] });
   });
 
   test('a quota counts the corrected amount, and no correction exceeds it', async () => {
-    const silk = await yard.material('Silk');
-    const quotas = [{ party: yard.meridian, quantity: kg(100), window: { days: 120 } }];
+    const silk = await town.material('Silk');
+    const quotas = [{ party: town.meridian, quantity: kg(100), window: { days: 120 } }];
     const older = await handedOver(silk, 5);
-    await yard.commons.enacts('silk-stays', [
+    await town.enacts('silk-stays', [
       { kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external', quotas },
     ]);
     const lot = await handedOver(silk, 90);
@@ -333,9 +331,9 @@ describe('in a town with two keepers', () => {
   });
 
   test('an understated load counts against the quota once corrected, even if the quota is used up by then', async () => {
-    const wool = await yard.material('Wool');
-    const quotas = [{ party: yard.meridian, quantity: kg(100), window: { days: 120 } }];
-    await yard.commons.enacts('wool-stays', [
+    const wool = await town.material('Wool');
+    const quotas = [{ party: town.meridian, quantity: kg(100), window: { days: 120 } }];
+    await town.enacts('wool-stays', [
       { kind: 'untouchable', id: 'wool', materials: [wool], parties: 'all-external', quotas },
     ]);
     const lot = await handedOver(wool, 90, { arrived: kg(9) });
@@ -347,16 +345,16 @@ describe('in a town with two keepers', () => {
   });
 
   test('shares follow, whether the lot came before the clause, after it or from a run', async () => {
-    const compost = await yard.material('Compost');
-    const [older, maras] = [await yard.lot(compost, 300), await yard.lot(compost, 70, { owner: yard.mara.id })];
+    const compost = await town.material('Compost');
+    const [older, maras] = [await town.lot(compost, 300), await town.lot(compost, 70, { owner: town.mara.id })];
     const shares = [{ to: 'gardens', share: { n: 1, d: 1 } }];
-    await yard.commons.enacts('compost', [{ kind: 'allocation', id: 'all', materials: [compost], days: 30, shares }]);
-    for (const lot of [older, maras, await yard.lot(compost, 200)]) await corrects(lot, to(20));
+    await town.enacts('compost', [{ kind: 'allocation', id: 'all', materials: [compost], days: 30, shares }]);
+    for (const lot of [older, maras, await town.lot(compost, 200)]) await corrects(lot, to(20));
     expect(await rows('/shares')).toMatchObject([{ yielded: kg(40) }]);
 
-    const { kim, loom: facility, does, makes } = yard;
+    const { kim, loom: facility, does, makes } = town;
     await does(kim, `PUT /facilities/${facility}`, { type: 'bioreactor', state: 'in-use' });
-    const input = await yard.lot(glass, 100, { custodian: facility });
+    const input = await town.lot(glass, 100, { custodian: facility });
     const run = await makes(kim, 'POST /runs', {
       facility,
       inputs: [{ lot: input }],
@@ -374,25 +372,25 @@ describe('in a town with two keepers', () => {
 
 describe('in a town with one keeper', () => {
   beforeAll(open);
-  afterAll(() => yard.close());
+  afterAll(() => town.close());
 
   test('a steward confirms corrections above the town’s threshold, and needs no second person once the other officers have gone', async () => {
-    await yard.does(yard.lee, 'POST /roles/keeper/resignation');
+    await town.does(town.lee, 'POST /roles/keeper/resignation');
     await votesFor({ largeDifference: 5 });
-    const id = await corrects(await yard.lot(glass, 20), to(14));
-    await confirms(id, yard.zara);
-    expect(await shown(id)).toMatchObject({ state: 'made', because: 'large', settledBy: yard.zara.id });
+    const id = await corrects(await town.lot(glass, 20), to(14));
+    await confirms(id, town.zara);
+    expect(await shown(id)).toMatchObject({ state: 'made', because: 'large', settledBy: town.zara.id });
 
-    const { zara, loom: facility, place, does, makes, reads } = yard;
-    const lot = await yard.lot(glass, 1000, { custodian: facility });
-    await does(yard.kim, 'POST /roles/keeper/resignation');
-    for (const steward of [yard.commons.oren, yard.commons.iva]) await does(steward, 'POST /roles/steward/resignation');
+    const { zara, loom: facility, place, does, makes, reads } = town;
+    const lot = await town.lot(glass, 1000, { custodian: facility });
+    await does(town.kim, 'POST /roles/keeper/resignation');
+    for (const steward of [town.oren, town.iva]) await does(steward, 'POST /roles/steward/resignation');
     const { body: seat } = await zara.posts(`/parties/${facility}/invitations`, {
       scope: ['transfers'],
-      until: yard.commons.place.in({ days: 9 }),
+      until: town.in({ days: 9 }),
     });
     await zara.accepts(seat.invitation, seat.code, 'Zara');
-    await yard.commons.place.passes({});
+    await town.passes({});
     await corrects(lot, to(900), zara);
     expect(await amountOf(lot)).toBe('900');
     await does(zara, 'POST /counts', { place, lots: [{ lot, ...to(800) }] });

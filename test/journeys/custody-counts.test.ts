@@ -1,45 +1,46 @@
 // Keepers count the yard while material keeps moving.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Count } from '#custody/counts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let glass: string;
 beforeAll(async () => {
-  yard = await openYard();
-  glass = await yard.material();
+  town = await openTownWithYard();
+  glass = await town.material();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 const sheet = (amounts: Record<string, number>, occurredAt?: string) => ({
-  place: yard.place,
+  place: town.place,
   occurredAt,
   lots: Object.entries(amounts).map(([lot, amount]) => ({ lot, quantity: kg(amount) })),
 });
-const counts = (...filled: Parameters<typeof sheet>) => yard.makes(yard.kim, 'POST /counts', sheet(...filled));
-const read = (count: string) => yard.reads<Count>(yard.kim, `/counts/${count}`);
+const counts = (...filled: Parameters<typeof sheet>) => town.makes(town.kim, 'POST /counts', sheet(...filled));
+const read = (count: string) => town.reads<Count>(town.kim, `/counts/${count}`);
 const outcomes = async (count: string) =>
   (await read(count)).lots.map(({ difference, outcome }) => `${difference} ${outcome}`);
-const amount = async (lot: string) => Number((await yard.reads(yard.kim, `/lots/${lot}`))['amount']);
+const amount = async (lot: string) => Number((await town.reads(town.kim, `/lots/${lot}`))['amount']);
 const refusal = async (who: Somebody, request: string, body?: object) =>
-  String((await yard.tries(who, request, body)).body['type']);
+  String((await town.tries(who, request, body)).body['type']);
 const uses = (lot: string, kilograms: number) =>
-  yard.does(yard.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(kilograms) });
+  town.does(town.kim, `POST /lots/${lot}/write-offs`, { cause: 'used', quantity: kg(kilograms) });
 
 /** Lets two hours pass, and gives the time between them. */
 async function anHourAgo(): Promise<string> {
-  const time = yard.commons.place.in({ hours: 1 });
-  await yard.commons.place.passes({ hours: 2 });
+  const time = town.in({ hours: 1 });
+  await town.passes({ hours: 2 });
   return time;
 }
 
 const delivers = (into: string, kilograms: number, occurredAt?: string) =>
-  yard.does(yard.kim, 'POST /intakes', {
+  town.does(town.kim, 'POST /intakes', {
     material: glass,
     quantity: kg(kilograms),
-    owner: yard.community,
-    custodian: yard.community,
-    place: yard.place,
+    owner: town.community,
+    custodian: town.community,
+    place: town.place,
     provenance: 'Kerbside',
     into,
     occurredAt,
@@ -47,12 +48,12 @@ const delivers = (into: string, kilograms: number, occurredAt?: string) =>
 
 test('differences are booked as lost or found, and what was not counted stays', async () => {
   const lots = await Promise.all([
-    yard.lot(glass, 100),
-    yard.lot(glass, 100),
-    yard.lot(glass, 100),
-    yard.lot(glass, 100),
+    town.lot(glass, 100),
+    town.lot(glass, 100),
+    town.lot(glass, 100),
+    town.lot(glass, 100),
   ]);
-  const { body } = await yard.does(yard.kim, 'POST /counts', sheet({ [lots[0]]: 0, [lots[1]]: 104.5, [lots[2]]: 100 }));
+  const { body } = await town.does(town.kim, 'POST /counts', sheet({ [lots[0]]: 0, [lots[1]]: 104.5, [lots[2]]: 100 }));
   expect((body['events'] as { data: { cause?: string } }[]).flatMap(({ data }) => data.cause ?? [])).toEqual([
     'lost',
     'found',
@@ -62,19 +63,19 @@ test('differences are booked as lost or found, and what was not counted stays', 
 });
 
 test('a count is compared with the books as of the counting, whatever came, left or moved since', async () => {
-  const heap = await yard.lot(glass, 1000);
+  const heap = await town.lot(glass, 1000);
   const [delivered, counted] = [await anHourAgo(), await anHourAgo()];
   await uses(heap, 300);
   await delivers(heap, 50);
   await delivers(heap, 200, delivered);
-  const place = await yard.makes(yard.kim, 'POST /places', { name: 'Shed', party: yard.community });
-  await yard.does(yard.kim, `POST /lots/${heap}/moves`, { place });
+  const place = await town.makes(town.kim, 'POST /places', { name: 'Shed', party: town.community });
+  await town.does(town.kim, `POST /lots/${heap}/moves`, { place });
   expect(await outcomes(await counts({ [heap]: 1190 }, counted))).toEqual(['-10 booked']);
   expect(await amount(heap)).toBe(940);
 });
 
 test('two counts book one difference once, in whichever order they are entered', async () => {
-  const lot = await yard.lot(glass, 100);
+  const lot = await town.lot(glass, 100);
   const [first, second, third] = [await anHourAgo(), await anHourAgo(), await anHourAgo()];
   await Promise.all([counts({ [lot]: 90 }, second), counts({ [lot]: 90 }, second)]);
   expect(await outcomes(await counts({ [lot]: 90 }, first))).toEqual(['-10 superseded']);
@@ -83,52 +84,52 @@ test('two counts book one difference once, in whichever order they are entered',
 });
 
 test('only a large difference waits, and only another keeper confirms it', async () => {
-  const [large, small] = [await yard.lot(glass, 2000), await yard.lot(glass, 2000)];
+  const [large, small] = [await town.lot(glass, 2000), await town.lot(glass, 2000)];
   const count = await counts({ [large]: 1499, [small]: 1500 });
   expect([await amount(large), await amount(small)]).toEqual([2000, 1500]);
   const confirmation = `POST /counts/${count}/lots/${large}/confirmation`;
-  for (const who of [yard.kim, yard.mara]) expect(await refusal(who, confirmation)).toContain('MayNotReviewCount');
+  for (const who of [town.kim, town.mara]) expect(await refusal(who, confirmation)).toContain('MayNotReviewCount');
   await anHourAgo();
   await uses(large, 99);
-  await yard.does(yard.lee, confirmation);
-  expect(await refusal(yard.lee, confirmation)).toContain('NoDifferenceWaiting');
+  await town.does(town.lee, confirmation);
+  expect(await refusal(town.lee, confirmation)).toContain('NoDifferenceWaiting');
   expect(await amount(large)).toBe(1400);
 });
 
 test('a large difference keeps waiting while its lot is on offer', async () => {
-  const lot = await yard.lot(glass, 2000);
+  const lot = await town.lot(glass, 2000);
   const confirmation = `POST /counts/${await counts({ [lot]: 200 })}/lots/${lot}/confirmation`;
-  const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
-  expect(await refusal(yard.lee, confirmation)).toContain('AlreadyOffered');
-  await yard.does(yard.kim, `POST /lots/${lot}/offers/${transfer}/withdrawal`);
-  await yard.does(yard.lee, confirmation);
+  const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.mara.id, passes: 'custody' });
+  expect(await refusal(town.lee, confirmation)).toContain('AlreadyOffered');
+  await town.does(town.kim, `POST /lots/${lot}/offers/${transfer}/withdrawal`);
+  await town.does(town.lee, confirmation);
   expect(await amount(lot)).toBe(200);
 });
 
 test('a recount replaces a waiting difference, and the person who counted can dismiss their own', async () => {
-  const lot = await yard.lot(glass, 2000);
+  const lot = await town.lot(glass, 2000);
   const [first, second] = [await counts({ [lot]: 200 }), await counts({ [lot]: 210 })];
   expect(await read(first)).toMatchObject({ state: 'settled', lots: [{ outcome: 'superseded' }] });
-  expect(await refusal(yard.lee, `POST /counts/${first}/lots/${lot}/confirmation`)).toContain('NoDifferenceWaiting');
-  expect(await refusal(yard.mara, `POST /counts/${second}/lots/${lot}/dismissal`)).toContain('MayNotReviewCount');
-  await yard.does(yard.kim, `POST /counts/${second}/lots/${lot}/dismissal`);
+  expect(await refusal(town.lee, `POST /counts/${first}/lots/${lot}/confirmation`)).toContain('NoDifferenceWaiting');
+  expect(await refusal(town.mara, `POST /counts/${second}/lots/${lot}/dismissal`)).toContain('MayNotReviewCount');
+  await town.does(town.kim, `POST /counts/${second}/lots/${lot}/dismissal`);
   expect([await outcomes(second), await amount(lot)]).toEqual([['-1790 dismissed'], 2000]);
 });
 
 test('a delivery that is entered late explains a waiting difference', async () => {
-  const heap = await yard.lot(glass, 1000);
+  const heap = await town.lot(glass, 1000);
   const delivered = await anHourAgo();
   const count = await counts({ [heap]: 1800 });
   await delivers(heap, 800, delivered);
-  await yard.does(yard.lee, `POST /counts/${count}/lots/${heap}/confirmation`);
+  await town.does(town.lee, `POST /counts/${count}/lots/${heap}/confirmation`);
   expect([await outcomes(count), await amount(heap)]).toEqual([['0 agrees'], 1800]);
 });
 
 test('a difference that can no longer be booked stays on record, and does not hold up the rest', async () => {
-  const [used, offered, left] = [await yard.lot(glass, 100), await yard.lot(glass, 100), await yard.lot(glass, 100)];
+  const [used, offered, left] = [await town.lot(glass, 100), await town.lot(glass, 100), await town.lot(glass, 100)];
   const counted = await anHourAgo();
   await uses(used, 95);
-  await yard.does(yard.kim, `POST /lots/${offered}/offers`, { to: yard.mara.id, passes: 'custody' });
+  await town.does(town.kim, `POST /lots/${offered}/offers`, { to: town.mara.id, passes: 'custody' });
   expect(await outcomes(await counts({ [used]: 90, [offered]: 90, [left]: 90 }, counted))).toEqual([
     '-10 gone',
     '-10 locked',
@@ -137,49 +138,49 @@ test('a difference that can no longer be booked stays on record, and does not ho
 });
 
 test('an outside party cannot gain material by counting, or read the counts of others', async () => {
-  const lot = await yard.lot(glass, 100, { custodian: yard.meridian });
-  const own = await yard.makes(yard.rana, 'POST /counts', sheet({ [lot]: 150 }));
-  const ours = await counts({ [await yard.lot(glass, 1)]: 1 });
+  const lot = await town.lot(glass, 100, { custodian: town.meridian });
+  const own = await town.makes(town.rana, 'POST /counts', sheet({ [lot]: 150 }));
+  const ours = await counts({ [await town.lot(glass, 1)]: 1 });
   expect([await outcomes(own), await amount(lot)]).toEqual([['50 forbidden'], 100]);
-  expect(await yard.reads(yard.rana, '/counts')).toMatchObject({ rows: [{ key: own }] });
-  expect((await yard.tries(yard.rana, `GET /counts/${ours}`)).status).toBe(404);
+  expect(await town.reads(town.rana, '/counts')).toMatchObject({ rows: [{ key: own }] });
+  expect((await town.tries(town.rana, `GET /counts/${ours}`)).status).toBe(404);
 });
 
 test('a count that cannot be right is refused whole', async () => {
   const before = await anHourAgo();
-  const [lot, elsewhere] = [await yard.lot(glass, 100), await yard.lot(glass, 100, { location: 'East yard annex' })];
+  const [lot, elsewhere] = [await town.lot(glass, 100), await town.lot(glass, 100, { location: 'East yard annex' })];
   const line = { lot, quantity: kg(90) };
   for (const [body, name] of [
     [sheet({}), 'NothingCounted'],
     [sheet({ [lot]: 90, [elsewhere]: 90 }), 'NotAtCountedPlace'],
     [sheet({ [lot]: 90 }, before), 'NotAtCountedPlace'],
-    [sheet({ [lot]: 90 }, yard.commons.place.in({ days: 1 })), 'NotHappenedYet'],
-    [{ place: yard.place, lots: [line, line] }, 'MalformedRequest'],
-    [{ place: yard.place, lots: [{ lot, quantity: { amount: '9', unit: 'LTR' } }] }, 'UnitsDoNotAgree'],
+    [sheet({ [lot]: 90 }, town.in({ days: 1 })), 'NotHappenedYet'],
+    [{ place: town.place, lots: [line, line] }, 'MalformedRequest'],
+    [{ place: town.place, lots: [{ lot, quantity: { amount: '9', unit: 'LTR' } }] }, 'UnitsDoNotAgree'],
   ] as const)
-    expect(await refusal(yard.kim, 'POST /counts', body)).toContain(name);
-  expect(await refusal(yard.mara, 'POST /counts', sheet({ [lot]: 90 }))).toContain('NotTheCustodian');
+    expect(await refusal(town.kim, 'POST /counts', body)).toContain(name);
+  expect(await refusal(town.mara, 'POST /counts', sheet({ [lot]: 90 }))).toContain('NotTheCustodian');
   expect(await amount(lot)).toBe(100);
 });
 
 test('a slip that is corrected after the counting is not also booked as a difference', async () => {
-  const lot = await yard.lot(glass, 210);
+  const lot = await town.lot(glass, 210);
   const counted = await anHourAgo();
-  await yard.does(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
+  await town.does(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(120) });
   expect([await outcomes(await counts({ [lot]: 120 }, counted)), await amount(lot)]).toEqual([['0 agrees'], 120]);
 });
 
 test('a count that is entered late absorbs corrections only of what came before the counting', async () => {
-  const [heap, load] = [await yard.lot(glass, 1000), await yard.lot(glass, 200)];
+  const [heap, load] = [await town.lot(glass, 1000), await town.lot(glass, 200)];
   const counted = await anHourAgo();
-  await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+  await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
   await counts({ [heap]: 990 }, counted);
   for (const [lot, kilograms] of [
     [load, 20],
     [heap, 995],
   ] as const) {
-    const correction = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, { quantity: kg(kilograms) });
-    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, { quantity: kg(kilograms) });
+    await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
     expect(await amount(heap)).toBe(1010);
   }
 });
@@ -187,26 +188,26 @@ test('a count that is entered late absorbs corrections only of what came before 
 const booked = async (count: string) => Number((await read(count)).lots[0]?.booked);
 
 async function corrects(lot: unknown, body: object): Promise<void> {
-  const correction = await yard.makes(yard.kim, `POST /lots/${String(lot)}/corrections`, {
+  const correction = await town.makes(town.kim, `POST /lots/${String(lot)}/corrections`, {
     ...body,
     reason: 'Misread',
   });
-  await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+  await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
 }
 
 async function page(path: string): Promise<string> {
   return (
-    await fetch(`${yard.service.url}${path}`, {
-      headers: { accept: 'text/html', authorization: `Bearer ${yard.kim.token}` },
+    await fetch(`${town.service.url}${path}`, {
+      headers: { accept: 'text/html', authorization: `Bearer ${town.kim.token}` },
     })
   ).text();
 }
 
 test('loads that are entered late explain what a count found, and are traced into what has left since', async () => {
-  const heap = await yard.lot(glass, 100);
+  const heap = await town.lot(glass, 100);
   const tipped = await anHourAgo();
   const count = await counts({ [heap]: 400 });
-  const part = await yard.makes(yard.kim, `POST /lots/${heap}/splits`, { parts: [kg(200)] });
+  const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(200)] });
   await delivers(heap, 7, await anHourAgo());
   const { body: first } = await delivers(heap, 220, tipped);
   expect([await amount(heap), await booked(count)]).toEqual([207, 80]);
@@ -216,34 +217,34 @@ test('loads that are entered late explain what a count found, and are traced int
   expect(await page(`/counts/${count}`)).toContain('explain this difference');
   expect(await page(`/counts/${count}`)).not.toContain('Booked as found');
   expect(await page(`/lots/${heap}`)).toContain('Found in a count');
-  expect(await page(`/counts/new?place=${yard.place}`)).toContain('Heap of several loads');
+  expect(await page(`/counts/new?place=${town.place}`)).toContain('Heap of several loads');
   const ends = [
     { lot: second['id'], share: kg(40) },
     { lot: first['id'], share: kg(110) },
     { lot: heap, share: kg(50) },
   ];
-  expect(await yard.reads(yard.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });
+  expect(await town.reads(town.kim, `/lots/${part}/trace`)).toMatchObject({ up: { ends } });
 });
 
 test('a part and a write-off that are entered late explain a loss, but never make a find', async () => {
-  const material = await yard.material();
-  const heap = await yard.lot(material, 400);
+  const material = await town.material();
+  const heap = await town.lot(material, 400);
   const occurredAt = await anHourAgo();
   const count = await counts({ [heap]: 50 });
-  await yard.does(yard.kim, `POST /lots/${heap}/offers`, {
-    to: yard.mara.id,
+  await town.does(town.kim, `POST /lots/${heap}/offers`, {
+    to: town.mara.id,
     passes: 'custody',
     quantity: kg(200),
     occurredAt,
   });
   expect([await amount(heap), await booked(count)]).toEqual([50, -150]);
-  await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, { cause: 'used', quantity: kg(160), occurredAt });
+  await town.does(town.kim, `POST /lots/${heap}/write-offs`, { cause: 'used', quantity: kg(160), occurredAt });
   const account = { held: '240', used: '160', lost: '0', found: '0', difference: '0' };
-  expect(await yard.reads(yard.kim, `/ledger?material=${material}`)).toMatchObject({ rows: [account] });
+  expect(await town.reads(town.kim, `/ledger?material=${material}`)).toMatchObject({ rows: [account] });
 });
 
 test('a late entry explains more or less of the difference as it is corrected', async () => {
-  const [heap, lot] = [await yard.lot(glass, 100), await yard.lot(glass, 100)];
+  const [heap, lot] = [await town.lot(glass, 100), await town.lot(glass, 100)];
   const occurredAt = await anHourAgo();
   const [surplus, loss] = [await counts({ [heap]: 300 }), await counts({ [lot]: 0 })];
   const { body: load } = await delivers(heap, 20, occurredAt);
@@ -256,7 +257,7 @@ test('a late entry explains more or less of the difference as it is corrected', 
     await corrects(load['id'], { quantity: kg(kilograms) });
     expect([await amount(heap), await booked(surplus)]).toEqual([held, found]);
   }
-  const { body: use } = await yard.does(yard.kim, `POST /lots/${lot}/write-offs`, {
+  const { body: use } = await town.does(town.kim, `POST /lots/${lot}/write-offs`, {
     cause: 'used',
     quantity: kg(100),
     occurredAt,
@@ -266,10 +267,10 @@ test('a late entry explains more or less of the difference as it is corrected', 
 });
 
 test('an outside party cannot get a loss back by backdating a split', async () => {
-  const lot = await yard.lot(glass, 100, { custodian: yard.meridian });
+  const lot = await town.lot(glass, 100, { custodian: town.meridian });
   const occurredAt = await anHourAgo();
-  const count = await yard.makes(yard.rana, 'POST /counts', sheet({ [lot]: 60 }));
-  await yard.does(yard.rana, `POST /lots/${lot}/splits`, { parts: [kg(40)], occurredAt });
+  const count = await town.makes(town.rana, 'POST /counts', sheet({ [lot]: 60 }));
+  await town.does(town.rana, `POST /lots/${lot}/splits`, { parts: [kg(40)], occurredAt });
   expect([await amount(lot), await booked(count)]).toEqual([20, -40]);
 });
 
@@ -277,21 +278,21 @@ test.each([
   [50, 50],
   [100, 0],
 ])('a late offer of %i kg explains why only %i of 100 were counted', async (sent, left) => {
-  const lot = await yard.lot(glass, 100);
+  const lot = await town.lot(glass, 100);
   const occurredAt = await anHourAgo();
   const count = await counts({ [lot]: left });
-  const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, {
-    to: yard.mara.id,
+  const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, {
+    to: town.mara.id,
     passes: 'custody',
     quantity: kg(sent),
     occurredAt,
   });
-  expect(await yard.reads(yard.kim, `/transfers/${transfer}`)).toMatchObject({ amount: String(sent) });
+  expect(await town.reads(town.kim, `/transfers/${transfer}`)).toMatchObject({ amount: String(sent) });
   expect(await booked(count)).toBe(0);
 });
 
 test('a late load that was entered twice counts once, whichever entry is struck out', async () => {
-  const heap = await yard.lot(glass, 100);
+  const heap = await town.lot(glass, 100);
   const occurredAt = await anHourAgo();
   const count = await counts({ [heap]: 300 });
   const [first, second] = [await delivers(heap, 200, occurredAt), await delivers(heap, 200, occurredAt)];
@@ -302,11 +303,11 @@ test('a late load that was entered twice counts once, whichever entry is struck 
 });
 
 test('a late write-off that was entered twice counts once, too', async () => {
-  const heap = await yard.lot(glass, 100);
+  const heap = await town.lot(glass, 100);
   const use = { cause: 'used', quantity: kg(30), occurredAt: await anHourAgo() };
   const count = await counts({ [heap]: 70 });
-  const { body: first } = await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, use);
-  await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, use);
+  const { body: first } = await town.does(town.kim, `POST /lots/${heap}/write-offs`, use);
+  await town.does(town.kim, `POST /lots/${heap}/write-offs`, use);
   await corrects(heap, { entry: first['position'] });
   expect([await amount(heap), await booked(count)]).toEqual([70, 0]);
 });
@@ -314,12 +315,12 @@ test('a late write-off that was entered twice counts once, too', async () => {
 test.each([30, 50, 70])(
   'a theft of %i kg in 100 that a count revealed gets its own lot, to which recovered material can return',
   async (taken) => {
-    const heap = await yard.lot(glass, 100);
+    const heap = await town.lot(glass, 100);
     const theft = { cause: 'taken', quantity: kg(taken), reason: 'Fence cut', occurredAt: await anHourAgo() };
     const count = await counts({ [heap]: 100 - taken });
-    const { body } = await yard.does(yard.kim, `POST /lots/${heap}/write-offs`, theft);
+    const { body } = await town.does(town.kim, `POST /lots/${heap}/write-offs`, theft);
     const part = (body['events'] as { data: { lot: string } }[]).at(-1)?.data.lot ?? '';
-    await yard.does(yard.kim, `POST /lots/${part}/recoveries`, {});
+    await town.does(town.kim, `POST /lots/${part}/recoveries`, {});
     expect([await amount(heap), await amount(part), await booked(count)]).toEqual([100 - taken, taken, 0]);
   },
 );

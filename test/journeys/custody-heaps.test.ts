@@ -1,31 +1,32 @@
 // Lots are split, merged, moved and written off. The sums stay right, and no clause is shaken off.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let material: string;
 beforeAll(async () => {
-  yard = await openYard();
+  town = await openTownWithYard();
 });
 beforeEach(async () => {
-  material = await yard.material();
+  material = await town.material();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 type Rows = readonly Record<string, unknown>[];
 
-const lotOf = (amount: number, more?: object) => yard.lot(material, amount, more);
-const post = (lot: string, act: string, body: object, who: Somebody = yard.kim) =>
-  yard.makes(who, `POST /lots/${lot}/${act}`, body);
-const read = (lot: string) => yard.reads(yard.kim, `/lots/${lot}`);
-const passes = (days: number) => yard.commons.place.passes({ days });
+const lotOf = (amount: number, more?: object) => town.lot(material, amount, more);
+const post = (lot: string, act: string, body: object, who: Somebody = town.kim) =>
+  town.makes(who, `POST /lots/${lot}/${act}`, body);
+const read = (lot: string) => town.reads(town.kim, `/lots/${lot}`);
+const passes = (days: number) => town.passes({ days });
 const ofMaterial = (rows: Rows) => rows.filter((row) => row['material'] === material);
-const listed = async (path: string, who: Somebody = yard.mara) =>
-  ofMaterial((await yard.reads<{ rows: Rows }>(who, path)).rows);
+const listed = async (path: string, who: Somebody = town.mara) =>
+  ofMaterial((await town.reads<{ rows: Rows }>(who, path)).rows);
 
-async function refusal(lot: string, act: string, body: object, who: Somebody = yard.kim): Promise<unknown> {
-  return (await yard.tries(who, `POST /lots/${lot}/${act}`, body)).body['name'];
+async function refusal(lot: string, act: string, body: object, who: Somebody = town.kim): Promise<unknown> {
+  return (await town.tries(who, `POST /lots/${lot}/${act}`, body)).body['name'];
 }
 
 async function give(lot: string, to: string, taker: Somebody): Promise<void> {
@@ -34,9 +35,9 @@ async function give(lot: string, to: string, taker: Somebody): Promise<void> {
 
 async function page(path: string, who?: Somebody): Promise<string> {
   await passes(0);
-  await yard.shown();
+  await town.shown();
   const headers = { accept: 'text/html', ...(who ? { authorization: `Bearer ${who.token}` } : {}) };
-  return (await fetch(yard.service.url + path, { headers })).text();
+  return (await fetch(town.service.url + path, { headers })).text();
 }
 
 describe('splitting, merging and moving', () => {
@@ -52,28 +53,28 @@ describe('splitting, merging and moving', () => {
     await post(heap, 'finds', { quantity: kg(10), reason: 'Behind the press' });
 
     expect(await read(heap)).toMatchObject(kg(199.5));
-    expect(await yard.reads(yard.mara, `/balances?material=${material}`)).toMatchObject({
+    expect(await town.reads(town.mara, `/balances?material=${material}`)).toMatchObject({
       balanced: [{ quantity: kg(200), lots: 2 }],
     });
-    const { sources, holders } = await yard.reads<{ sources: Rows; holders: Rows }>(yard.mara, '/flows');
+    const { sources, holders } = await town.reads<{ sources: Rows; holders: Rows }>(town.mara, '/flows');
     expect(ofMaterial(sources)).toMatchObject([
       { source: 'Door to door', quantity: kg(50) },
       { source: 'Harbour', quantity: kg(150) },
     ]);
-    expect(ofMaterial(holders)).toMatchObject([{ holder: yard.community, quantity: kg(200) }]);
+    expect(ofMaterial(holders)).toMatchObject([{ holder: town.community, quantity: kg(200) }]);
   });
 
   test('a refused act changes none of its lots', async () => {
     const [heap, load, hers, offered] = [
       await lotOf(100),
       await lotOf(5),
-      await lotOf(5, { owner: yard.mara.id }),
+      await lotOf(5, { owner: town.mara.id }),
       await lotOf(5),
     ];
-    await post(offered, 'offers', { to: yard.loom, passes: 'custody' });
+    await post(offered, 'offers', { to: town.loom, passes: 'custody' });
     expect(await refusal(heap, 'splits', { parts: [kg(60), kg(60)] })).toBe('NotEnoughInLot');
     expect(await refusal(heap, 'splits', { parts: [{ amount: '1', unit: 'LTR' }] })).toBe('UnitsDoNotAgree');
-    expect(await refusal(heap, 'splits', { parts: [kg(1)] }, yard.mara)).toBe('NotTheCustodian');
+    expect(await refusal(heap, 'splits', { parts: [kg(1)] }, town.mara)).toBe('NotTheCustodian');
     expect(await refusal(heap, 'merges', { lots: [load, hers] })).toBe('LotsDoNotMix');
     expect(await refusal(heap, 'merges', { lots: [load, heap] })).toBe('LotsDoNotMix');
     expect(await refusal(heap, 'merges', { lots: [load, offered] })).toBe('AlreadyOffered');
@@ -85,7 +86,7 @@ describe('splitting, merging and moving', () => {
     const [a, b] = [await lotOf(1), await lotOf(2)];
     const refused = await Promise.all([
       refusal(a, 'merges', { lots: [b] }),
-      refusal(b, 'merges', { lots: [a] }, yard.lee),
+      refusal(b, 'merges', { lots: [a] }, town.lee),
     ]);
     expect(refused.filter(Boolean)).toEqual(['LotIsEmpty']);
     expect(await listed(`/lots?material=${material}`)).toMatchObject([kg(3)]);
@@ -95,10 +96,10 @@ describe('splitting, merging and moving', () => {
     const [load, bay, heap] = [await lotOf(1), await lotOf(2), await lotOf(3)];
     await post(bay, 'merges', { lots: [load] });
     await post(heap, 'merges', { lots: [bay] });
-    await give(heap, yard.loom, yard.kim);
+    await give(heap, town.loom, town.kim);
     const search = `/lots?search=${load.slice(0, 4)}+${load.slice(4, 8).toUpperCase()}`;
-    expect(await page(search, yard.mara)).toContain(`/lots/${heap}`);
-    expect(await page(search, yard.rana)).toContain('Nothing matches');
+    expect(await page(search, town.mara)).toContain(`/lots/${heap}`);
+    expect(await page(search, town.rana)).toContain('Nothing matches');
     const told = await page(`/lots/${load}`);
     expect(told).toContain('This belongs to <b>Loom');
     expect(told).not.toMatch(new RegExp(`${heap}|${bay}|glass|merged|East yard`));
@@ -108,78 +109,78 @@ describe('splitting, merging and moving', () => {
     const [load, heap] = [await lotOf(1), await lotOf(2)];
     const before = await passes(0);
     await post(heap, 'merges', { lots: [load] });
-    expect(await page(`/lots/${load}?asOf=${before}`, yard.kim)).toContain('It was merged into lot');
-    expect(await page(`/lots/${heap}?asOf=${before}`, yard.kim)).toMatch(/It now contains 3\skg/);
-    expect(await page(`/lots/${heap}/change/split?asOf=${before}`, yard.kim)).toContain('You cannot do this');
+    expect(await page(`/lots/${load}?asOf=${before}`, town.kim)).toContain('It was merged into lot');
+    expect(await page(`/lots/${heap}?asOf=${before}`, town.kim)).toMatch(/It now contains 3\skg/);
+    expect(await page(`/lots/${heap}/change/split?asOf=${before}`, town.kim)).toContain('You cannot do this');
   });
 
   test('a place’s stock leaves out what an outside party has taken away', async () => {
     const [kept, sold] = [await lotOf(1), await lotOf(2), await lotOf(4)];
-    for (const lot of [kept, sold]) await post(lot, 'moves', { place: yard.place });
-    await give(sold, yard.meridian, yard.rana);
-    expect(await listed(`/lots?place=${yard.place}`)).toMatchObject([{ key: kept }]);
-    expect(await yard.reads(yard.mara, `/balances?place=${yard.place}&material=${material}`)).toMatchObject({
+    for (const lot of [kept, sold]) await post(lot, 'moves', { place: town.place });
+    await give(sold, town.meridian, town.rana);
+    expect(await listed(`/lots?place=${town.place}`)).toMatchObject([{ key: kept }]);
+    expect(await town.reads(town.mara, `/balances?place=${town.place}&material=${material}`)).toMatchObject({
       balanced: [{ quantity: kg(1) }],
     });
   });
 
   test('a merged lot cannot be given up, since that would give nothing', async () => {
-    const [load, heap] = [await lotOf(1, { owner: yard.mara.id }), await lotOf(2, { owner: yard.mara.id })];
+    const [load, heap] = [await lotOf(1, { owner: town.mara.id }), await lotOf(2, { owner: town.mara.id })];
     await post(heap, 'merges', { lots: [load] });
-    expect(await refusal(load, 'relinquishment', {}, yard.mara)).toBe('LotIsEmpty');
-    expect(await yard.reads(yard.mara, `/lots/${load}`)).toMatchObject({
+    expect(await refusal(load, 'relinquishment', {}, town.mara)).toBe('LotIsEmpty');
+    expect(await town.reads(town.mara, `/lots/${load}`)).toMatchObject({
       may: { giveUp: { may: false, why: 'LotIsEmpty' } },
     });
   });
 
   test('a lot’s page shows a handover once, with who signed and a link to its record', async () => {
     const lot = await lotOf(5);
-    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, {
-      to: yard.mara.id,
+    const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, {
+      to: town.mara.id,
       passes: 'ownership-and-custody',
     });
-    await yard.does(yard.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
+    await town.does(town.mara, `POST /lots/${lot}/offers/${transfer}/acceptance`, {});
     for (const path of [`/lots/${lot}`, `/movements?lot=${lot}`]) {
-      const html = await page(path, yard.lee);
+      const html = await page(path, town.lee);
       expect(html.match(/handed it to|Handed over|Mara accepted/g)).toHaveLength(1);
       expect(html).toContain(`/transfers/${transfer}/arrival">Kim handed it to Mara.`);
     }
   });
 
   test('a place shows the lots that its count lists, including those that only have its name as their location', async () => {
-    const shed = await yard.makes(yard.kim, 'POST /places', { name: 'Old shed', party: yard.community });
-    const glass = await yard.material();
-    const at = (location: string) => yard.lot(glass, 21, { location });
+    const shed = await town.makes(town.kim, 'POST /places', { name: 'Old shed', party: town.community });
+    const glass = await town.material();
+    const at = (location: string) => town.lot(glass, 21, { location });
     const [named, moved, nearby] = [await at('Old shed'), await at('Quay'), await at('Behind the Old shed')];
     await post(moved, 'moves', { place: shed });
     for (const path of [`/places/${shed}`, `/counts/new?place=${shed}`]) {
-      const html = await page(path, yard.kim);
+      const html = await page(path, town.kim);
       expect([named, moved, nearby].map((lot) => html.includes(lot))).toEqual([true, true, false]);
     }
-    expect(await page(`/places/${shed}`, yard.mara)).toMatch(/42\skg/);
-    expect(await page('/places', yard.mara)).toMatch(/Old shed<\/a><span>[^<]*2\slots/);
+    expect(await page(`/places/${shed}`, town.mara)).toMatch(/42\skg/);
+    expect(await page('/places', town.mara)).toMatch(/Old shed<\/a><span>[^<]*2\slots/);
   });
 
   test('a lot cannot leave the community by being moved', async () => {
     const lot = await lotOf(1);
-    const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });
+    const depot = await town.makes(town.rana, 'POST /places', { name: 'Depot', party: town.meridian });
     expect(await refusal(lot, 'moves', { place: depot })).toBe('PlaceIsInOtherHands');
     expect(await refusal(lot, 'moves', { place: randomUUID() })).toBe('NoSuchPlace');
-    await post(lot, 'moves', { place: yard.place });
-    expect(await refusal(lot, 'moves', { place: yard.place })).toBe('LotIsThereAlready');
-    expect(await page(`/places/${yard.place}`, yard.mara)).toContain(lot);
-    expect(await page(`/places/${depot}`, yard.mara)).not.toContain(lot);
-    expect(await page(`/places/${yard.place}`, yard.rana)).not.toContain('East yard');
+    await post(lot, 'moves', { place: town.place });
+    expect(await refusal(lot, 'moves', { place: town.place })).toBe('LotIsThereAlready');
+    expect(await page(`/places/${town.place}`, town.mara)).toContain(lot);
+    expect(await page(`/places/${depot}`, town.mara)).not.toContain(lot);
+    expect(await page(`/places/${town.place}`, town.rana)).not.toContain('East yard');
   });
 });
 
 describe('writing off', () => {
   test('a holder can report the loss of someone else’s material, but cannot consume it', async () => {
-    const [lent, hers] = [await lotOf(10, { custodian: yard.meridian }), await lotOf(10, { owner: yard.mara.id })];
-    expect(await refusal(lent, 'write-offs', { cause: 'used' }, yard.rana)).toBe('NotYoursToUse');
+    const [lent, hers] = [await lotOf(10, { custodian: town.meridian }), await lotOf(10, { owner: town.mara.id })];
+    expect(await refusal(lent, 'write-offs', { cause: 'used' }, town.rana)).toBe('NotYoursToUse');
     expect(await refusal(hers, 'write-offs', { cause: 'disposed', operation: 'D1' })).toBe('NotYoursToUse');
-    expect(await refusal(lent, 'finds', { quantity: kg(1), reason: 'In the van' }, yard.rana)).toBe('MayNotTakeIn');
-    await post(lent, 'write-offs', { cause: 'lost', reason: 'Fell overboard' }, yard.rana);
+    expect(await refusal(lent, 'finds', { quantity: kg(1), reason: 'In the van' }, town.rana)).toBe('MayNotTakeIn');
+    await post(lent, 'write-offs', { cause: 'lost', reason: 'Fell overboard' }, town.rana);
     expect(await read(lent)).toMatchObject(kg(0));
   });
 
@@ -193,29 +194,29 @@ describe('writing off', () => {
   test('stolen material stays its owner’s when the rest is given away, and can be recovered bit by bit', async () => {
     const heap = await lotOf(100);
     const taken = await post(heap, 'write-offs', { cause: 'taken', quantity: kg(30), reason: 'The fence was cut' });
-    await give(heap, yard.meridian, yard.rana);
+    await give(heap, town.meridian, town.rana);
     await post(taken, 'recoveries', { quantity: kg(10) });
     expect(await listed('/thefts')).toMatchObject([
-      { lot: taken, owner: yard.community, taken: kg(30), missing: kg(20) },
+      { lot: taken, owner: town.community, taken: kg(30), missing: kg(20) },
     ]);
-    expect(await listed('/thefts', yard.rana)).toEqual([]);
-    expect(await page(`/lots/${heap}`, yard.rana)).not.toContain(taken);
+    expect(await listed('/thefts', town.rana)).toEqual([]);
+    expect(await page(`/lots/${heap}`, town.rana)).not.toContain(taken);
     expect(await refusal(taken, 'recoveries', { quantity: kg(21) })).toBe('MoreThanWasTaken');
     await post(taken, 'recoveries', {});
-    expect(await read(taken)).toMatchObject({ ...kg(30), owner: yard.community });
+    expect(await read(taken)).toMatchObject({ ...kg(30), owner: town.community });
     expect(await refusal(taken, 'recoveries', {})).toBe('NothingIsMissing');
   });
 
   test('an incident follows corrections, and disappears when the theft is struck out', async () => {
     const lot = await lotOf(30);
-    const theft = await yard.does(yard.kim, `POST /lots/${lot}/write-offs`, {
+    const theft = await town.does(town.kim, `POST /lots/${lot}/write-offs`, {
       cause: 'taken',
       reason: 'The bay is empty',
     });
-    const recovery = await yard.does(yard.kim, `POST /lots/${lot}/recoveries`, { quantity: kg(10) });
+    const recovery = await town.does(town.kim, `POST /lots/${lot}/recoveries`, { quantity: kg(10) });
     const strikeOut = async ({ body }: typeof theft) => {
       const correction = await post(lot, 'corrections', { entry: body['position'], reason: 'Wrong bay' });
-      await yard.tries(yard.lee, `POST /corrections/${correction}/confirmation`, {});
+      await town.tries(town.lee, `POST /corrections/${correction}/confirmation`, {});
     };
     await strikeOut(recovery);
     expect(await listed('/thefts')).toMatchObject([{ taken: kg(30), missing: kg(30) }]);
@@ -236,8 +237,8 @@ describe('clauses', () => {
   const overdue = async () => new Set((await listed('/lots/overdue')).map(({ key }) => key));
 
   test('a time limit follows a part, and an old lot into a newer heap', async () => {
-    await yard.commons.enacts(material, [timeLimit()]);
-    const atLoom = { custodian: yard.loom };
+    await town.enacts(material, [timeLimit()]);
+    const atLoom = { custodian: town.loom };
     const old = await lotOf(100, atLoom);
     await passes(6);
     const [heap, fresh, part] = [
@@ -264,10 +265,10 @@ describe('clauses', () => {
 
   test('untouchable material stays untouchable in a part and in a heap', async () => {
     const [heap, load] = [await lotOf(100), await lotOf(5)];
-    await yard.commons.enacts(material, [untouchable()]);
+    await town.enacts(material, [untouchable()]);
     await post(heap, 'merges', { lots: [load] });
     for (const lot of [heap, await post(heap, 'splits', { parts: [kg(1)] })]) {
-      expect(await refusal(lot, 'offers', { to: yard.meridian, passes: 'custody' })).toBe('DeniedByProtocol');
+      expect(await refusal(lot, 'offers', { to: town.meridian, passes: 'custody' })).toBe('DeniedByProtocol');
     }
   });
 
@@ -280,16 +281,16 @@ describe('clauses', () => {
       await post(old, 'splits', { parts: [kg(30)] }),
     ];
     await post(heap, 'merges', { lots: [old] });
-    for (const part of [small, large]) await give(part, yard.meridian, yard.rana);
+    for (const part of [small, large]) await give(part, town.meridian, town.rana);
     await passes(5);
-    const quotas = [{ party: yard.meridian, quantity: kg(20), window: { days: 30 } }];
+    const quotas = [{ party: town.meridian, quantity: kg(20), window: { days: 30 } }];
     const measure = { kind: 'adopt-protocol', protocol: material, clauses: [timeLimit(), untouchable({ quotas })] };
-    const proposal = await yard.makes(yard.kim, 'POST /proposals', {
+    const proposal = await town.makes(town.kim, 'POST /proposals', {
       title: 'Keep it moving',
       prose: 'Keep it moving.',
       measure,
     });
-    const { cases } = await yard.reads<{ cases: Rows }>(yard.kim, `/proposals/${proposal}/preview`);
+    const { cases } = await town.reads<{ cases: Rows }>(town.kim, `/proposals/${proposal}/preview`);
     expect(new Set(cases.map(({ act, lot }) => [act, lot]))).toEqual(
       new Set([
         ['offer', large],

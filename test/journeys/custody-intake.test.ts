@@ -2,34 +2,36 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf } from '../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
-beforeAll(async () => void (yard = await openYard()));
-afterAll(() => yard.close());
+let town: TownWithYard;
+beforeAll(async () => void (town = await openTownWithYard()));
+afterAll(() => town.close());
 
 const load = (material: string, amount: number, more: object = {}) => ({
   material,
   quantity: kg(amount),
-  owner: yard.community,
-  custodian: yard.community,
-  place: yard.place,
+  owner: town.community,
+  custodian: town.community,
+  place: town.place,
   provenance: 'Harbour',
   ...more,
 });
-const takesIn = (...of: Parameters<typeof load>) => yard.makes(yard.kim, 'POST /intakes', load(...of));
-const answerTo = async (...request: Parameters<Yard['tries']>) => JSON.stringify((await yard.tries(...request)).body);
-const refusalOf = (...of: Parameters<typeof load>) => answerTo(yard.kim, 'POST /intakes', load(...of));
-const rows = async (path: string) => (await yard.reads<{ rows: Record<string, string>[] }>(yard.kim, path)).rows;
+const takesIn = (...of: Parameters<typeof load>) => town.makes(town.kim, 'POST /intakes', load(...of));
+const answerTo = async (...request: Parameters<TownWithYard['tries']>) =>
+  JSON.stringify((await town.tries(...request)).body);
+const refusalOf = (...of: Parameters<typeof load>) => answerTo(town.kim, 'POST /intakes', load(...of));
+const rows = async (path: string) => (await town.reads<{ rows: Record<string, string>[] }>(town.kim, path)).rows;
 const stockOf = async (material: string) => (await rows(`/lots?material=${material}`)).map(({ amount }) => amount);
 
 describe('a load', () => {
   test('goes into a heap without its tare, and keeps a record of its own', async () => {
-    const glass = await yard.material();
-    const into = await yard.lot(glass, 100, { model: 'mass-balance' });
+    const glass = await town.material();
+    const into = await town.lot(glass, 100, { model: 'mass-balance' });
     const lot = await takesIn(glass, 2400.3, { into, place: undefined, tare: { amount: '1.84', unit: 'TNE' } });
     expect(await stockOf(glass)).toEqual(['660.3']);
-    expect(await yard.reads(yard.kim, `/lots/${lot}`)).toMatchObject({
+    expect(await town.reads(town.kim, `/lots/${lot}`)).toMatchObject({
       mergedInto: into,
       provenance: 'Harbour',
       location: 'East yard',
@@ -37,62 +39,62 @@ describe('a load', () => {
   });
 
   test('counts once among many that reach a heap together', async () => {
-    const glass = await yard.material();
+    const glass = await town.material();
     const into = await takesIn(glass, 10);
     await Promise.all(Array.from({ length: 20 }, () => takesIn(glass, 10, { into })));
     expect(await stockOf(glass)).toEqual(['210']);
   });
 
   test('leaves nothing behind when it is refused', async () => {
-    const [glass, copper] = [await yard.material(), await yard.material('Copper')];
+    const [glass, copper] = [await town.material(), await town.material('Copper')];
     const into = await takesIn(glass, 100);
     expect(await refusalOf(copper, 5, { into })).toContain('LotsDoNotMix');
     expect(await refusalOf(copper, 5, { tare: kg(5) })).toContain('TareTooHeavy');
     expect(await refusalOf(copper, 5, { tare: { amount: '1', unit: 'LTR' } })).toContain('TareNeedsMass');
     expect(await refusalOf(copper, 5, { place: randomUUID() })).toContain('NoSuchPlace');
-    const depot = await yard.makes(yard.rana, 'POST /places', { name: 'Depot', party: yard.meridian });
+    const depot = await town.makes(town.rana, 'POST /places', { name: 'Depot', party: town.meridian });
     expect(await refusalOf(copper, 5, { place: depot })).toContain('PlaceIsInOtherHands');
-    expect(await answerTo(yard.mara, 'POST /intakes', load(glass, 5, { into }))).toContain('MayNotTakeIn');
-    await yard.does(yard.kim, `POST /lots/${into}/offers`, { to: yard.loom, passes: 'custody' });
+    expect(await answerTo(town.mara, 'POST /intakes', load(glass, 5, { into }))).toContain('MayNotTakeIn');
+    await town.does(town.kim, `POST /lots/${into}/offers`, { to: town.loom, passes: 'custody' });
     expect(await refusalOf(glass, 5, { into })).toContain('AlreadyOffered');
     expect([await stockOf(glass), await stockOf(copper)]).toEqual([['100'], []]);
   });
 
   test('of over 40 tonnes net has to be confirmed, except when it is registered as a lot', async () => {
-    const glass = await yard.material();
+    const glass = await town.material();
     await takesIn(glass, 52_000, { tare: kg(12_000) });
     expect(await refusalOf(glass, 40_001)).toContain('ImprobableLoad');
     await takesIn(glass, 40_001, { confirmed: true });
-    await yard.lot(glass, 90_000);
+    await town.lot(glass, 90_000);
     expect(await stockOf(glass)).toEqual(['40000', '40001', '90000']);
   });
 
   test('of over a hundred times the usual has to be confirmed, even after an earlier slip', async () => {
-    const copper = await yard.material('Copper');
-    for (const amount of [12, 12.5, 12_500]) await yard.lot(copper, amount);
+    const copper = await town.material('Copper');
+    for (const amount of [12, 12.5, 12_500]) await town.lot(copper, amount);
     expect(await refusalOf(copper, 0, { quantity: { amount: '1.251', unit: 'TNE' } })).toContain('ImprobableLoad');
     await takesIn(copper, 1250);
   });
 });
 
 test('a vehicle that is weighed again has one tare, which only the yard can change', async () => {
-  const first = await yard.makes(yard.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1800) });
-  await (await browserOf(yard.service, yard.lee.id)).send('/tares', { name: 'cart 4 ', mass: '1,840' });
+  const first = await town.makes(town.kim, 'POST /tares', { name: 'Cart 4', mass: kg(1800) });
+  await (await browserOf(town.service, town.lee.id)).send('/tares', { name: 'cart 4 ', mass: '1,840' });
   expect(await rows('/tares')).toMatchObject([{ name: 'cart 4', amount: '1840' }]);
-  expect(await answerTo(yard.kim, `POST /tares/${first}/removal`)).toContain('NoSuchTare');
-  expect(await answerTo(yard.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');
+  expect(await answerTo(town.kim, `POST /tares/${first}/removal`)).toContain('NoSuchTare');
+  expect(await answerTo(town.mara, 'POST /tares', { name: 'Cart 4', mass: kg(1) })).toContain('RoleRequired');
 });
 
 test('without scripts the form queries an improbable load, keeps what was typed, and adds the place', async () => {
-  const [material, kim] = [await yard.material(), await browserOf(yard.service, yard.kim.id)];
+  const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
   expect((await kim.open(`/lots/new?material=${material}`)).location).toBe(`/yard/take-in?material=${material}`);
   const typed = {
     material,
     amount: '62,400',
     newSource: '</script><i>',
     newPlace: 'Quay',
-    owner: yard.community,
-    custodian: yard.community,
+    owner: town.community,
+    custodian: town.community,
   };
   expect((await kim.send('/intakes', { ...typed, amount: 'lots' })).text).toContain('Enter a number above zero');
   const asked = await kim.send('/intakes', typed);
@@ -101,7 +103,7 @@ test('without scripts the form queries an improbable load, keeps what was typed,
   const confirmed = /name="confirmed" value="([^"]+)"/.exec(asked.html)?.[1] ?? '';
   expect((await kim.send('/intakes', { ...typed, confirmed, amount: '624,000' })).status).toBe(422);
   const { location } = await kim.send('/intakes', { ...typed, confirmed });
-  expect(await yard.reads(yard.kim, location ?? '')).toMatchObject({
+  expect(await town.reads(town.kim, location ?? '')).toMatchObject({
     amount: '62400',
     location: 'Quay',
     place: expect.any(String),
@@ -110,15 +112,15 @@ test('without scripts the form queries an improbable load, keeps what was typed,
 });
 
 test('a forgotten load or loss that is dated before a count explains it', async () => {
-  const [material, kim] = [await yard.material(), await browserOf(yard.service, yard.kim.id)];
+  const [material, kim] = [await town.material(), await browserOf(town.service, town.kim.id)];
   const [over, short] = [await takesIn(material, 500), await takesIn(material, 500)];
-  const when = yard.commons.place.in({ days: 1 }).slice(0, 16);
+  const when = town.in({ days: 1 }).slice(0, 16);
   const forgotten = { material, amount: '400', source: 'Harbour', into: over, when };
   expect((await kim.send('/intakes', forgotten)).html).toContain(`value="${when}"`);
   expect((await kim.send('/intakes', { ...forgotten, when: 'Monday' })).status).toBe(400);
-  await yard.commons.place.passes({ days: 2 });
-  await yard.does(yard.kim, 'POST /counts', {
-    place: yard.place,
+  await town.passes({ days: 2 });
+  await town.does(town.kim, 'POST /counts', {
+    place: town.place,
     lots: [
       { lot: over, quantity: kg(900) },
       { lot: short, quantity: kg(450) },
@@ -130,7 +132,7 @@ test('a forgotten load or loss that is dated before a count explains it', async 
 });
 
 test('outside parties see nothing of the yard, and nobody makes entries in the past', async () => {
-  const [rana, kim] = [await browserOf(yard.service, yard.rana.id), await browserOf(yard.service, yard.kim.id)];
+  const [rana, kim] = [await browserOf(town.service, town.rana.id), await browserOf(town.service, town.kim.id)];
   for (const path of ['/yard', '/tares', '/open-matters'])
     expect((await rana.open(path)).text).toContain('The yard is for members');
   expect((await kim.open('/yard/take-in?asOf=20')).text).toContain('only be made in the present');
@@ -138,7 +140,7 @@ test('outside parties see nothing of the yard, and nobody makes entries in the p
 
 describe('an entry from a phone', () => {
   const sends = ({ token }: Somebody, key: string, entry: object) =>
-    fetch(`${yard.service.url}/yard/entries`, {
+    fetch(`${town.service.url}/yard/entries`, {
       method: 'POST',
       headers: {
         authorization: `Bearer ${token}`,
@@ -146,22 +148,22 @@ describe('an entry from a phone', () => {
         'content-type': 'application/json',
         'idempotency-key': key,
       },
-      body: JSON.stringify({ keeper: yard.kim.id, ...entry }),
+      body: JSON.stringify({ keeper: town.kim.id, ...entry }),
     });
 
   test('is not accepted from the next person to sign in', async () => {
-    const material = await yard.material();
+    const material = await town.material();
     const [key, entry] = [randomUUID(), { kind: 'intake', material, quantity: kg(5), body: load(material, 5) }];
     const statuses = [];
-    for (const sender of [yard.kim, yard.lee, yard.kim]) statuses.push((await sends(sender, key, entry)).status);
+    for (const sender of [town.kim, town.lee, town.kim]) statuses.push((await sends(sender, key, entry)).status);
     expect([statuses, await stockOf(material)]).toEqual([[200, 401, 200], ['5']]);
   });
 
   test('is recorded once, although its request was closed while it waited', async () => {
-    const material = await yard.material();
+    const material = await town.material();
     const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(10)];
-    const request = await yard.makes(yard.rana, 'POST /requests', {
-      party: yard.meridian,
+    const request = await town.makes(town.rana, 'POST /requests', {
+      party: town.meridian,
       material,
       quantity: kg(50),
       purpose: 'Bottles',
@@ -171,28 +173,28 @@ describe('an entry from a phone', () => {
       material,
       quantity,
       lot,
-      body: { to: yard.meridian, passes: 'custody', quantity, request, moreToCome: true },
+      body: { to: town.meridian, passes: 'custody', quantity, request, moreToCome: true },
     };
-    await sends(yard.kim, randomUUID(), entry);
-    await yard.does(yard.lee, `POST /requests/${request}/refusal`);
+    await sends(town.kim, randomUUID(), entry);
+    await town.does(town.lee, `POST /requests/${request}/refusal`);
     const [first, again] = [
-      await (await sends(yard.kim, key, entry)).json(),
-      await (await sends(yard.kim, key, entry)).json(),
+      await (await sends(town.kim, key, entry)).json(),
+      await (await sends(town.kim, key, entry)).json(),
     ];
     expect([first, again, await stockOf(material)]).toMatchObject([{ state: 'recorded' }, first, ['80', '10', '10']]);
-    const rana = await browserOf(yard.service, yard.rana.id);
+    const rana = await browserOf(town.service, town.rana.id);
     expect((await rana.open('/')).text).toContain('No more will be sent');
     expect((await rana.open('/my-page')).html).toContain('href="/requests/new"');
   });
 
   test('that is refused after its material left stays one open matter until a keeper resolves it', async () => {
-    const material = await yard.material();
+    const material = await town.material();
     const [key, lot, quantity] = [randomUUID(), await takesIn(material, 100), kg(150)];
-    const entry = { kind: 'offer', material, quantity, lot, body: { to: yard.loom, passes: 'custody', quantity } };
-    expect(await (await sends(yard.kim, key, entry)).json()).toMatchObject({ state: 'refused' });
-    await sends(yard.kim, key, { ...entry, hasMoved: true });
+    const entry = { kind: 'offer', material, quantity, lot, body: { to: town.loom, passes: 'custody', quantity } };
+    expect(await (await sends(town.kim, key, entry)).json()).toMatchObject({ state: 'refused' });
+    await sends(town.kim, key, { ...entry, hasMoved: true });
     await takesIn(material, 100, { into: lot });
-    expect(await (await sends(yard.kim, key, { ...entry, hasMoved: true })).json()).toMatchObject({
+    expect(await (await sends(town.kim, key, { ...entry, hasMoved: true })).json()).toMatchObject({
       state: 'open-matter',
     });
     const open = await rows('/open-matters');
@@ -200,13 +202,13 @@ describe('an entry from a phone', () => {
       [{ lot, amount: '150', refusal: 'NotEnoughInLot' }],
       ['200'],
     ]);
-    const lee = await browserOf(yard.service, yard.lee.id);
+    const lee = await browserOf(town.service, town.lee.id);
     expect((await lee.open(`/lots/${lot}`)).text).toContain('One entry was refused after the material had moved');
 
     const resolving = [`POST /open-matters/${open[0]?.['key']}/resolution`, { resolution: 'It came back.' }] as const;
-    expect(await answerTo(yard.mara, ...resolving)).toContain('RoleRequired');
-    await yard.does(yard.lee, ...resolving);
-    expect(await answerTo(yard.kim, ...resolving)).toContain('MatterResolvedAlready');
+    expect(await answerTo(town.mara, ...resolving)).toContain('RoleRequired');
+    await town.does(town.lee, ...resolving);
+    expect(await answerTo(town.kim, ...resolving)).toContain('MatterResolvedAlready');
     expect(await rows('/open-matters')).toEqual([]);
   });
 });

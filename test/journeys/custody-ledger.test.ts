@@ -5,24 +5,25 @@ import { checkCustody } from '#custody/ledger';
 import type { Trace, TraceSide } from '#custody/ledger/trace.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
-import { dataOf, positionOf } from '../support/town.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { dataOf, positionOf } from '../support/requests.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let fibre: string, heap: string, load: string, boards: string, run: string;
 let asRecorded: number;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const { kim, rana, loom, meridian, does, makes } = yard;
-  fibre = await yard.material('Fibre');
-  heap = await yard.lot(fibre, 60, { custodian: loom, provenance: 'Harbour' });
-  load = await yard.lot(fibre, 40, { custodian: loom, provenance: '=Market' });
+  town = await openTownWithYard();
+  const { kim, rana, loom, meridian, does, makes } = town;
+  fibre = await town.material('Fibre');
+  heap = await town.lot(fibre, 60, { custodian: loom, provenance: 'Harbour' });
+  load = await town.lot(fibre, 40, { custodian: loom, provenance: '=Market' });
   await does(kim, `POST /lots/${heap}/merges`, { lots: [load] });
   await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
   const outputs = [
-    { material: await yard.material('Board'), quantity: { amount: '10', unit: 'H87' }, mass: kg(30) },
-    { material: await yard.material('Felt'), quantity: kg(10) },
+    { material: await town.material('Board'), quantity: { amount: '10', unit: 'H87' }, mass: kg(30) },
+    { material: await town.material('Felt'), quantity: kg(10) },
   ];
   const inputs = [{ lot: heap, quantity: kg(50) }];
   const recorded = await does(kim, 'POST /runs', {
@@ -41,17 +42,17 @@ beforeAll(async () => {
   const transfer = await makes(kim, `POST /lots/${boards}/offers`, { to: meridian, passes: 'ownership-and-custody' });
   await does(rana, `POST /lots/${boards}/offers/${transfer}/acceptance`);
   await does(kim, `POST /lots/${heap}/write-offs`, { cause: 'lost', quantity: kg(2.5), reason: 'Wind' });
-  await yard.reads(kim, '/ledger');
+  await town.reads(kim, '/ledger');
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const traceOf = (lot: string, query = '') => yard.reads<Trace>(yard.mara, `/lots/${lot}/trace${query}`);
+const traceOf = (lot: string, query = '') => town.reads<Trace>(town.mara, `/lots/${lot}/trace${query}`);
 const endsOf = ({ ends }: TraceSide) =>
   ends.map(({ kind, provenance, share }) => `${provenance ?? kind} ${share.amount} ${share.unit}`);
 const eventsOf = async (who: Somebody, path: string) =>
-  (await yard.reads<{ epcisBody: { eventList: Record<string, unknown>[] } }>(who, path)).epcisBody.eventList;
+  (await town.reads<{ epcisBody: { eventList: Record<string, unknown>[] } }>(who, path)).epcisBody.eventList;
 const textOf = async ({ token }: Somebody, path: string, headers: object) =>
-  (await fetch(yard.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } })).text();
+  (await fetch(town.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } })).text();
 
 test('a run passes material on by mass, even into counted products', async () => {
   expect(endsOf((await traceOf(boards, `?asOf=${asRecorded}`)).up)).toEqual(['=Market 15 KGM', 'Harbour 22.5 KGM']);
@@ -72,20 +73,20 @@ test('the trace follows a corrected run', async () => {
 });
 
 test('the accounts are those that the log alone gives, at every position', async () => {
-  const events = yard.service.service.stores.log
+  const events = town.service.service.stores.log
     .readAll(0)
     .flatMap((stored) => toRecordedEvent(catalogue, stored) ?? []);
   for (const { position } of events.slice(-20)) {
     const { accounts, fault } = checkCustody(events.filter((event) => event.position <= position));
     expect(fault).toBeUndefined();
-    expect(await yard.reads(yard.mara, `/ledger?asOf=${position}`)).toMatchObject({ rows: accounts });
+    expect(await town.reads(town.mara, `/ledger?asOf=${position}`)).toMatchObject({ rows: accounts });
   }
   const account = { intake: '100', used: '40', lost: '2.5', held: '57.5', difference: '0' };
-  expect(await yard.reads(yard.mara, `/ledger?material=${fibre}`)).toMatchObject({ rows: [account] });
+  expect(await town.reads(town.mara, `/ledger?material=${fibre}`)).toMatchObject({ rows: [account] });
 });
 
 test('the buyer learns nothing of the lot’s earlier history, from the API or the pages', async () => {
-  const { rana, meridian, community, reads, tries } = yard;
+  const { rana, meridian, community, reads, tries } = town;
   expect(await reads(rana, '/ledger')).toMatchObject({ rows: [{ owner: meridian, received: '10', held: '10' }] });
   expect(await reads(rana, '/movements')).toMatchObject({ rows: [{ kind: 'handed-over' }] });
   expect(await eventsOf(rana, `/parties/${community}/epcis`)).toHaveLength(1);
@@ -99,7 +100,7 @@ test('the buyer learns nothing of the lot’s earlier history, from the API or t
 
 test('spreadsheets have signed numbers in the reader’s notation, and no formulas', async () => {
   const sheet = async (list: string) =>
-    parse(await textOf(yard.mara, `/${list}.csv?material=${fibre}`, { 'accept-language': 'de' }), {
+    parse(await textOf(town.mara, `/${list}.csv?material=${fibre}`, { 'accept-language': 'de' }), {
       bom: true,
       columns: true,
       delimiter: ';',
@@ -115,8 +116,8 @@ test('spreadsheets have signed numbers in the reader’s notation, and no formul
 
 test('EPCIS reports a product’s run, its correction and its handover', async () => {
   const transformation = { type: 'TransformationEvent', transformationID: `urn:uuid:${run}` };
-  const events = await eventsOf(yard.mara, `/lots/${boards}/epcis`);
-  const destination = `urn:uuid:${yard.meridian}`;
+  const events = await eventsOf(town.mara, `/lots/${boards}/epcis`);
+  const destination = `urn:uuid:${town.meridian}`;
   expect(events).toMatchObject([
     { ...transformation, inputQuantityList: [{ quantity: 50, uom: 'KGM' }] },
     transformation,
@@ -133,17 +134,17 @@ test('EPCIS reports a product’s run, its correction and its handover', async (
   expect(events[1]?.['outputQuantityList']).toEqual([
     { epcClass: expect.stringContaining(`/lots/${boards}`), quantity: 10 },
   ]);
-  expect(await eventsOf(yard.mara, `/parties/${yard.loom}/epcis?after=${asRecorded}`)).toHaveLength(3);
+  expect(await eventsOf(town.mara, `/parties/${town.loom}/epcis?after=${asRecorded}`)).toHaveLength(3);
 });
 
 test('a merge is the same EPCIS event in the histories of both lots', async () => {
-  const [, merge] = await eventsOf(yard.mara, `/lots/${load}/epcis`);
-  expect(await eventsOf(yard.mara, `/lots/${heap}/epcis`)).toContainEqual(merge);
+  const [, merge] = await eventsOf(town.mara, `/lots/${load}/epcis`);
+  expect(await eventsOf(town.mara, `/lots/${heap}/epcis`)).toContainEqual(merge);
 });
 
 test('EPCIS uses GS1’s words as GS1 defines them, and says where the material is', async () => {
-  const { kim, does, place } = yard;
-  const lot = await yard.lot(await yard.material('Slag'), 100);
+  const { kim, does, place } = town;
+  const lot = await town.lot(await town.material('Slag'), 100);
   const writesOff = (how: object) => does(kim, `POST /lots/${lot}/write-offs`, { quantity: kg(10), ...how });
   await does(kim, `POST /lots/${lot}/moves`, { place });
   await writesOff({ cause: 'used' });
@@ -152,7 +153,7 @@ test('EPCIS uses GS1’s words as GS1 defines them, and says where the material 
   await writesOff({ cause: 'lost', reason: 'Rain' });
   await does(kim, `POST /lots/${lot}/write-offs`, { cause: 'taken', reason: 'The gate was open.' });
   await does(kim, `POST /lots/${lot}/recoveries`, {});
-  const events = await eventsOf(yard.mara, `/lots/${lot}/epcis`);
+  const events = await eventsOf(town.mara, `/lots/${lot}/epcis`);
   const inTheYard = { id: `urn:uuid:${place}` };
   expect(events.map(({ bizStep, disposition, bizLocation }) => [bizStep, disposition, bizLocation])).toEqual([
     ['collecting', undefined, { id: expect.stringMatching(/^urn:uuid:/) }],
@@ -165,6 +166,6 @@ test('EPCIS uses GS1’s words as GS1 defines them, and says where the material 
     ['receiving', 'available', inTheYard],
   ]);
   expect(events[0]).toHaveProperty(['biolithic:location'], 'East yard');
-  const steps = (await eventsOf(yard.mara, `/lots/${boards}/epcis`)).map(({ bizStep }) => bizStep);
+  const steps = (await eventsOf(town.mara, `/lots/${boards}/epcis`)).map(({ bizStep }) => bizStep);
   expect(steps).toEqual(['commissioning', 'commissioning', 'commissioning', 'other', 'accepting']);
 });

@@ -3,22 +3,23 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { RunShown } from '#custody/runs';
 import type { YieldShare } from '#custody/runs/yields/yields.queries.ts';
 import { browserOf } from '../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 beforeAll(async () => {
-  yard = await openYard();
+  town = await openTownWithYard();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 /** The refusal's name, or the type of the first event. */
-async function outcome(request: string, body?: object, who: Somebody = yard.kim) {
-  const { status, body: answer } = await yard.tries(who, request, body);
+async function outcome(request: string, body?: object, who: Somebody = town.kim) {
+  const { status, body: answer } = await town.tries(who, request, body);
   return status < 300 ? (answer['events'] as { type: string }[])[0]?.type : answer['name'];
 }
 
-const amountIn = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
-const shown = (run: string) => yard.reads<RunShown>(yard.mara, `/runs/${run}`);
+const amountIn = async (lot: string) => (await town.reads(town.kim, `/lots/${lot}`))['amount'];
+const shown = (run: string) => town.reads<RunShown>(town.mara, `/runs/${run}`);
 const offer = (lot: string, to: string, more = {}) =>
   [`POST /lots/${lot}/offers`, { to, passes: 'ownership-and-custody', ...more }] as const;
 const keptHere = (material: string, more = {}) => ({
@@ -31,16 +32,16 @@ const keptHere = (material: string, more = {}) => ({
 
 /** A facility of its own with 1,000 kg of pellets. Its usual run turns 100 kg into 80 kg of silk and 20 kg of water. */
 async function workshop(ofLot = {}) {
-  const { commons, zara, kim } = yard;
-  const facility = await commons.town.party('facility', 'Workshop');
+  const { zara, kim } = town;
+  const facility = await town.party('facility', 'Workshop');
   const { body: seat } = await zara.posts(`/parties/${facility}/invitations`, {
     scope: ['transfers'],
-    until: commons.place.in({ days: 300 }),
+    until: town.in({ days: 300 }),
   });
   await kim.accepts(seat.invitation, seat.code, 'Kim');
-  await commons.place.passes({});
-  const [pellets, silk] = [await yard.material('Pellets'), await yard.material('Silk')];
-  const lot = await yard.lot(pellets, 1000, { custodian: facility, ...ofLot });
+  await town.passes({});
+  const [pellets, silk] = [await town.material('Pellets'), await town.material('Silk')];
+  const lot = await town.lot(pellets, 1000, { custodian: facility, ...ofLot });
   const making = (made: number, lost: number) => ({
     outputs: [{ material: silk, quantity: kg(made) }],
     losses: [{ name: 'Water', mass: kg(lost) }],
@@ -56,7 +57,7 @@ async function workshop(ofLot = {}) {
       outcome(`PUT /facilities/${facility}`, { type: 'bioloom', state: 'in-use', ...more }, who),
     tries: (more = {}, who?: Somebody) => outcome('POST /runs', { ...usual, ...more }, who),
     async runs(more = {}) {
-      const run = await shown(await yard.makes(kim, 'POST /runs', { ...usual, ...more }));
+      const run = await shown(await town.makes(kim, 'POST /runs', { ...usual, ...more }));
       return { ...run, product: run.outputs[0]?.lot ?? '' };
     },
   };
@@ -65,7 +66,7 @@ async function workshop(ofLot = {}) {
 describe('a facility', () => {
   test('runs only while in use, on accepted materials within its capacity, and stays closed once closed', async () => {
     const { describes, tries, silk } = await workshop();
-    expect(await describes({}, yard.mara)).toBe('MayNotManageFacility');
+    expect(await describes({}, town.mara)).toBe('MayNotManageFacility');
     for (const [description, expected] of [
       [{ state: 'planned' }, 'FacilityNotInUse'],
       [{ takes: [silk] }, 'FacilityDoesNotTake'],
@@ -82,9 +83,9 @@ describe('a facility', () => {
 
   test('is linked for a representative who is not a member, and they can record an earlier run', async () => {
     const { facility, lot, silk } = await workshop();
-    const { id } = await yard.commons.representative(facility, 'Otto');
-    await yard.shown();
-    const otto = await browserOf(yard.service, id);
+    const { id } = await town.representative(facility, 'Otto');
+    await town.shown();
+    const otto = await browserOf(town.service, id);
     for (const path of ['/', '/lots'])
       expect((await otto.open(path)).html).toContain(`href="/facilities/${facility}/runs/new"`);
     const typed = {
@@ -94,54 +95,54 @@ describe('a facility', () => {
       when: '2020-03-04T12:00',
     };
     const { location } = await otto.send(`/facilities/${facility}/runs`, typed);
-    expect((await yard.reads<RunShown>(yard.kim, location ?? '')).at).toMatch(/^2020-03-04/);
+    expect((await town.reads<RunShown>(town.kim, location ?? '')).at).toMatch(/^2020-03-04/);
   });
 
   test('receives only the materials it accepts, and nothing while it is paused', async () => {
     const { describes, facility, pellets, silk } = await workshop();
     await describes({ takes: [pellets] });
-    expect(await outcome(...offer(await yard.lot(silk, 1), facility))).toBe('FacilityDoesNotTake');
-    const lot = await yard.lot(pellets, 1);
-    const transfer = await yard.makes(yard.kim, ...offer(lot, facility));
+    expect(await outcome(...offer(await town.lot(silk, 1), facility))).toBe('FacilityDoesNotTake');
+    const lot = await town.lot(pellets, 1);
+    const transfer = await town.makes(town.kim, ...offer(lot, facility));
     await describes({ state: 'resting' });
     expect(await outcome(`POST /lots/${lot}/offers/${transfer}/acceptance`, {})).toBe('FacilityNotInUse');
-    await expect(yard.lot(pellets, 1, { custodian: facility })).rejects.toThrow('FacilityNotInUse');
+    await expect(town.lot(pellets, 1, { custodian: facility })).rejects.toThrow('FacilityNotInUse');
   });
 });
 
 describe('a run', () => {
   test('changes nothing unless it balances and all its lots are at hand', async () => {
     const { tries, making, lot, pellets, silk, facility } = await workshop();
-    const beside = async (more: object) => ({ inputs: [{ lot }, { lot: await yard.lot(pellets, 5, more) }] });
-    expect(await tries({}, yard.mara)).toBe('MayNotRun');
+    const beside = async (more: object) => ({ inputs: [{ lot }, { lot: await town.lot(pellets, 5, more) }] });
+    expect(await tries({}, town.mara)).toBe('MayNotRun');
     expect(await tries(making(81, 20))).toBe('MoreOutThanIn');
     expect(await tries({ inputs: [] })).toBe('RunIsIncomplete');
     expect(await tries({ inputs: [{ lot }, { lot }] })).toBe('MalformedRequest');
     expect(await tries({ inputs: [{ lot, quantity: kg(1), mass: kg(100) }] })).toBe('MassContradictsQuantity');
     expect(await tries({ outputs: [{ material: silk, quantity: { amount: '4', unit: 'H87' } }] })).toBe('MassNeeded');
     expect(await tries(await beside({}))).toBe('NotAtFacility');
-    expect(await tries(await beside({ custodian: facility, owner: yard.mara.id }))).toBe('InputsOfSeveralOwners');
+    expect(await tries(await beside({ custodian: facility, owner: town.mara.id }))).toBe('InputsOfSeveralOwners');
     expect(await amountIn(lot)).toBe('1000');
   });
 
   test('takes 200 lots at once, and is hidden from outsiders', async () => {
     const { runs, making, pellets, facility } = await workshop();
     const inputs = [];
-    while (inputs.length < 200) inputs.push({ lot: await yard.lot(pellets, 1, { custodian: facility }) });
+    while (inputs.length < 200) inputs.push({ lot: await town.lot(pellets, 1, { custodian: facility }) });
     const { run, state, product } = await runs({ inputs, ...making(150, 50) });
     expect([state, await amountIn(product), await amountIn(inputs[199]?.lot ?? '')]).toEqual(['balanced', '150', '0']);
-    expect((await yard.tries(yard.rana, `GET /runs/${run}`)).status).toBe(404);
+    expect((await town.tries(town.rana, `GET /runs/${run}`)).status).toBe(404);
   });
 
   test('outside its recipe’s tolerance waits for a second person', async () => {
     const { runs, making, pellets, facility } = await workshop();
     const model = { name: 'Silk', tolerance: 3, inputs: [{ material: pellets, quantity: kg(10) }], ...making(8, 2) };
-    const recipe = await yard.makes(yard.kim, `POST /facilities/${facility}/recipes`, model);
+    const recipe = await town.makes(town.kim, `POST /facilities/${facility}/recipes`, model);
     expect((await runs({ recipe, ...making(77, 23) })).state).toBe('balanced');
     const { run, state } = await runs({ recipe, ...making(76, 24) });
     expect(state).toBe('unusual');
     expect(await outcome(`POST /runs/${run}/review`, { note: 'Wet.' })).toBe('NotASecondForRun');
-    await yard.does(yard.lee, `POST /runs/${run}/review`, { note: 'Wet.' });
+    await town.does(town.lee, `POST /runs/${run}/review`, { note: 'Wet.' });
     expect((await shown(run)).state).toBe('reviewed');
   });
 
@@ -151,11 +152,11 @@ describe('a run', () => {
     const slip = { lots: [{ lot: product, quantity: kg(790) }], reason: 'Tare.' };
     expect(await outcome(`POST /runs/${run}/corrections`, slip)).toBe('RunCorrected');
     expect(await outcome(`POST /runs/${run}/corrections`, slip)).toBe('RunUnchanged');
-    await yard.does(yard.kim, `POST /lots/${product}/finds`, { quantity: kg(1), reason: 'On the spindle.' });
-    const striking = await yard.makes(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
+    await town.does(town.kim, `POST /lots/${product}/finds`, { quantity: kg(1), reason: 'On the spindle.' });
+    const striking = await town.makes(town.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
     expect(await outcome(`POST /runs/${run}/corrections/${striking}/confirmation`)).toBe('NotASecondForRun');
     expect(await amountIn(lot)).toBe('0');
-    await yard.does(yard.lee, `POST /runs/${run}/corrections/${striking}/confirmation`);
+    await town.does(town.lee, `POST /runs/${run}/corrections/${striking}/confirmation`);
     expect([await amountIn(lot), await amountIn(product), (await shown(run)).state]).toEqual([
       '1000',
       '1',
@@ -164,7 +165,7 @@ describe('a run', () => {
   });
 
   test('that is corrected after a count explains the difference, and the lots keep what was counted', async () => {
-    const { kim, lee, place, does, makes, reads } = yard;
+    const { kim, lee, place, does, makes, reads } = town;
     const { runs, making, lot, pellets } = await workshop();
     const { run } = await runs();
     await does(kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(890) }] });
@@ -179,7 +180,7 @@ describe('a run', () => {
   });
 
   test('is corrected in the heap that its product went into, and the trace follows', async () => {
-    const { kim, lee, does, makes, reads } = yard;
+    const { kim, lee, does, makes, reads } = town;
     const { runs } = await workshop();
     const [{ product: heap }, { run, product }] = [await runs(), await runs()];
     await does(kim, `POST /lots/${heap}/merges`, { lots: [product] });
@@ -197,9 +198,9 @@ describe('a run', () => {
   });
 
   test('is corrected after its products were handed over: the holder is told, and the quota follows', async () => {
-    const { kim, lee, rana, meridian, does, makes, reads } = yard;
+    const { kim, lee, rana, meridian, does, makes, reads } = town;
     const { runs, silk } = await workshop();
-    await yard.commons.enacts(silk, [
+    await town.enacts(silk, [
       keptHere(silk, { quotas: [{ party: meridian, quantity: kg(85), window: { days: 30 } }] }),
     ]);
     const { run, product, outputs } = await runs({
@@ -227,8 +228,8 @@ describe('a run', () => {
 
   test('cannot be struck out once its product is used, and the refusal names the blocking lot', async () => {
     const { run, product } = await (await workshop()).runs();
-    await yard.does(yard.kim, `POST /lots/${product}/write-offs`, { cause: 'used', quantity: kg(1) });
-    const { body } = await yard.tries(yard.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
+    await town.does(town.kim, `POST /lots/${product}/write-offs`, { cause: 'used', quantity: kg(1) });
+    const { body } = await town.tries(town.kim, `POST /runs/${run}/cancellation`, { reason: 'Entered twice.' });
     expect(body).toMatchObject({ name: 'RunIsBuiltOn', details: { obstacles: [{ lot: product, act: 'used' }] } });
   });
 });
@@ -236,38 +237,35 @@ describe('a run', () => {
 describe('restrictions on an input', () => {
   test('bind products of products, end open offers, and are not lifted by a quota on the input', async () => {
     const { runs, pellets, silk, lot } = await workshop();
-    const cloth = { outputs: [{ material: await yard.material('Cloth'), quantity: kg(60) }] };
+    const cloth = { outputs: [{ material: await town.material('Cloth'), quantity: kg(60) }] };
     const { product } = await runs({ inputs: [{ lot: (await runs()).product }], ...cloth });
-    await yard.does(yard.kim, ...offer(product, yard.meridian));
-    const quotas = [{ party: yard.meridian, quantity: kg(5000), window: { days: 30 } }];
-    await yard.commons.enacts(pellets, [
-      keptHere(pellets, { quotas }),
-      keptHere(silk, { quotas, freesProducts: true }),
-    ]);
-    expect(await yard.reads(yard.kim, `/lots/${product}`)).toMatchObject({ transfer: null });
-    expect(await outcome(...offer(product, yard.meridian))).toBe('DeniedByProtocol');
-    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('DeniedByProtocol');
-    expect(await outcome(...offer(lot, yard.meridian))).toBe('CustodyOffered');
+    await town.does(town.kim, ...offer(product, town.meridian));
+    const quotas = [{ party: town.meridian, quantity: kg(5000), window: { days: 30 } }];
+    await town.enacts(pellets, [keptHere(pellets, { quotas }), keptHere(silk, { quotas, freesProducts: true })]);
+    expect(await town.reads(town.kim, `/lots/${product}`)).toMatchObject({ transfer: null });
+    expect(await outcome(...offer(product, town.meridian))).toBe('DeniedByProtocol');
+    expect(await outcome(...offer((await runs()).product, town.meridian))).toBe('DeniedByProtocol');
+    expect(await outcome(...offer(lot, town.meridian))).toBe('CustodyOffered');
   });
 
   test('end at a product that the clause exempts, though a barrier still covers it', async () => {
     const { runs, pellets } = await workshop();
-    await yard.commons.enacts(pellets, [keptHere(pellets, { freesProducts: true })]);
-    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('CustodyOffered');
+    await town.enacts(pellets, [keptHere(pellets, { freesProducts: true })]);
+    expect(await outcome(...offer((await runs()).product, town.meridian))).toBe('CustodyOffered');
     const scope = { materials: [pellets], parties: 'all-external' };
-    await yard.commons.decides({
+    await town.decides({
       kind: 'raise-barrier',
       scope,
       reasons: 'Shortage.',
-      until: yard.commons.place.in({ days: 30 }),
+      until: town.in({ days: 30 }),
     });
-    expect(await outcome(...offer((await runs()).product, yard.meridian))).toBe('DeniedByBarrier');
+    expect(await outcome(...offer((await runs()).product, town.meridian))).toBe('DeniedByBarrier');
   });
 
   test('ask for a second person for the product, and close it to a party that was shut out', async () => {
     const { runs, pellets, lot } = await workshop();
-    const { kim, lee, mara, rana, meridian } = yard;
-    await yard.commons.enacts(pellets, [
+    const { kim, lee, mara, rana, meridian } = town;
+    await town.enacts(pellets, [
       keptHere(pellets, { freesProducts: true }),
       { kind: 'two-person', id: 'pair', materials: [pellets], second: 'keeper' },
       {
@@ -277,18 +275,18 @@ describe('restrictions on an input', () => {
         closes: { attempts: 1, within: { days: 1 }, lasting: { days: 1 } },
       },
     ]);
-    await yard.tries(rana, 'POST /requests', { party: meridian, lot, purpose: 'Resale' });
+    await town.tries(rana, 'POST /requests', { party: meridian, lot, purpose: 'Resale' });
     const { product } = await runs();
     expect(await outcome(...offer(product, meridian))).toBe('DeniedByProtocol');
-    const transfer = await yard.makes(kim, ...offer(product, mara.id));
+    const transfer = await town.makes(kim, ...offer(product, mara.id));
     expect(await outcome(`POST /lots/${product}/offers/${transfer}/acceptance`, {}, mara)).toBe('DeniedByProtocol');
-    expect(await yard.reads(lee, `/lots/${product}`)).toMatchObject({ may: { confirm: { may: true } } });
+    expect(await town.reads(lee, `/lots/${product}`)).toMatchObject({ may: { confirm: { may: true } } });
   });
 
   test('keep an outsider from owning a protected product, by a run or by its correction', async () => {
-    const { runs, tries, silk } = await workshop({ owner: yard.meridian });
+    const { runs, tries, silk } = await workshop({ owner: town.meridian });
     const { run, product } = await runs();
-    await yard.commons.enacts(silk, [keptHere(silk)]);
+    await town.enacts(silk, [keptHere(silk)]);
     expect(await tries()).toBe('DeniedByProtocol');
     const more = { lots: [{ lot: product, quantity: kg(100) }], losses: [], reason: 'Nothing was lost.' };
     expect(await outcome(`POST /runs/${run}/corrections`, more)).toBe('DeniedByProtocol');
@@ -296,10 +294,10 @@ describe('restrictions on an input', () => {
 });
 
 test('a share follows runs and corrections, and shows what is claimed, delivered or returned', async () => {
-  const { kim, mara, rana, does, makes, reads } = yard;
+  const { kim, mara, rana, does, makes, reads } = town;
   const { runs, making, silk } = await workshop();
   const shares = [{ to: 'clinic', share: { n: 1, d: 2 } }];
-  await yard.commons.enacts(silk, [{ kind: 'allocation', id: 'silk', materials: [silk], days: 30, shares }]);
+  await town.enacts(silk, [{ kind: 'allocation', id: 'silk', materials: [silk], days: 30, shares }]);
   const { run, product } = await runs();
   await does(kim, `POST /runs/${run}/corrections`, { lots: [{ lot: product, quantity: kg(78) }], reason: 'Tare.' });
   // Spinning silk again adds nothing to share out.

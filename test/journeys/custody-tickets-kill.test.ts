@@ -4,7 +4,8 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { spawnTestService, type ServiceThere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
-import { call, done, Town } from '../support/town.ts';
+import { call, done } from '../support/requests.ts';
+import { TestTown } from '../support/town.ts';
 
 const TICKETS = 5_000;
 const LINES = [
@@ -30,8 +31,8 @@ async function head(): Promise<number> {
 }
 
 test('a file of 5,000 lines finishes by itself after a kill, with every ticket in the heap once', async () => {
-  const town = await Town.found(service);
-  const { token, person } = await town.member('Kim', ['keeper']);
+  const town = await TestTown.found(service);
+  const { token, id: person } = await town.member('Kim', ['keeper']);
   const send = async (method: string, path: string, body?: object) =>
     (await done(service.url, method, path, { token, body })).body;
   const progress = async () => ((await send('GET', '/ticket-files'))['rows'] as { partsLeft: number }[])[0];

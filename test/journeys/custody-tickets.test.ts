@@ -4,68 +4,68 @@ import { runtimeRejections } from '#runtime';
 import { LiveViews } from '#engine/runtime/views/live-views.ts';
 import { browserOf } from '../support/plain-browser.ts';
 import { uploadTickets } from '../support/ticket-file.ts';
-import { kg, openYard, type Yard } from '../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 beforeAll(async () => {
-  yard = await openYard();
+  town = await openTownWithYard();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 const upload = (
   lines: readonly string[],
   answers = '',
   headers = {},
-  { token }: { token: string | undefined } = yard.kim,
+  { token }: { token: string | undefined } = town.kim,
 ) =>
   uploadTickets(
-    yard.service.url,
+    town.service.url,
     token,
-    `place=${yard.place}${answers}`,
+    `place=${town.place}${answers}`,
     ['Ticket;Date;Source;Material;Net kg', ...lines],
     headers,
   );
 const lotsOf = async (material: string) =>
-  (await yard.reads<{ rows: { key: string }[] }>(yard.kim, `/lots?material=${material}`)).rows;
+  (await town.reads<{ rows: { key: string }[] }>(town.kim, `/lots?material=${material}`)).rows;
 const asks = (about: string, ...lines: number[]) => ({
   details: { questions: lines.map((line) => ({ about, line })) },
 });
 
 test('tickets become lots in the keeper’s name, and a dry run records nothing', async () => {
-  const slate = await yard.material('Slate');
+  const slate = await town.material('Slate');
   const lines = ['10;4.3.24;Quarry Road;SLATE;ca. 80', 'Total;;;;80'];
-  const { log } = yard.service.service.stores;
+  const { log } = town.service.service.stores;
   const { position } = log.head();
   expect(await upload(lines, '', { 'biolithic-dry-run': 'true' })).toMatchObject({
     file: null,
     intakes: [{ lines: [2], material: slate }],
   });
   expect(await lotsOf(slate)).toEqual([]);
-  expect(await upload(lines, `&custodian=${yard.loom}`)).toMatchObject({
+  expect(await upload(lines, `&custodian=${town.loom}`)).toMatchObject({
     recorded: 1,
     skipped: [{ reason: 'sum', lines: [3] }],
   });
   expect(await lotsOf(slate)).toMatchObject([
-    { amount: '80', method: 'estimated', ticket: '10', custodian: yard.loom, place: yard.place },
+    { amount: '80', method: 'estimated', ticket: '10', custodian: town.loom, place: town.place },
   ]);
-  expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(yard.kim.id);
+  expect(log.readAll(position).find(({ type }) => type.includes('lot-registered'))?.metadata.actor).toBe(town.kim.id);
 });
 
 test('a file cannot put the community’s loads at an outside party’s place', async () => {
-  await yard.material('Flint');
-  const place = await yard.makes(yard.kim, 'POST /places', { name: 'Depot', party: yard.meridian });
+  await town.material('Flint');
+  const place = await town.makes(town.kim, 'POST /places', { name: 'Depot', party: town.meridian });
   const lines = ['Ticket;Date;Source;Material;Net kg', '15;4.3.24;Ott;Flint;5'];
   const answer = await uploadTickets(
-    yard.service.url,
-    yard.kim.token,
-    `place=${place}&custodian=${yard.community}`,
+    town.service.url,
+    town.kim.token,
+    `place=${place}&custodian=${town.community}`,
     lines,
   );
   expect(answer).toMatchObject({ name: 'PlaceIsInOtherHands' });
 });
 
 test('materials and sources are matched once and remembered', async () => {
-  const cork = await yard.material('Cork');
+  const cork = await town.material('Cork');
   const lines = ['20;4.3.24;WINE CO;Stoppers;5', '21;4.3.24;WINE CO;Fee;1'];
   expect(await upload(lines)).toMatchObject({
     name: 'TicketFileUnclear',
@@ -77,14 +77,14 @@ test('materials and sources are matched once and remembered', async () => {
 });
 
 test('a waste code matches as long as only one material has it', async () => {
-  await yard.does(yard.kim, 'POST /materials', { material: 'tiles', name: 'Tiles', wasteCode: '170103' });
+  await town.does(town.kim, 'POST /materials', { material: 'tiles', name: 'Tiles', wasteCode: '170103' });
   expect(await upload(['30;4.3.24;Ott;17 01 03;5'])).toMatchObject({ recorded: 1 });
-  await yard.does(yard.kim, 'POST /materials', { material: 'basins', name: 'Basins', wasteCode: '170103' });
+  await town.does(town.kim, 'POST /materials', { material: 'basins', name: 'Basins', wasteCode: '170103' });
   expect(await upload(['31;4.3.24;Ott;17 01 03;5'])).toMatchObject({ name: 'TicketFileUnclear' });
 });
 
 test('an overlapping file adds only what is new, and says what has changed', async () => {
-  const clay = await yard.material('Clay');
+  const clay = await town.material('Clay');
   await upload(['040;4.3.24;Ott;Clay;5', '41;4.3.24;Ott;Clay;6', '42;4.3.24;Ott;Clay;7']);
   const lines = ['40;2024-03-04;Ott;Clay;5', '41;4.3.24;Ott;Clay;60', '42;4.3.24;Ott;Clay;-7', '43;4.3.24;Ott;Clay;8'];
   expect(await upload(lines)).toMatchObject(asks('lookalikes', 3));
@@ -99,7 +99,7 @@ test('an overlapping file adds only what is new, and says what has changed', asy
 });
 
 test('two weighbridges can use the same numbers, and each ticket counts once', async () => {
-  const lime = await yard.material('Lime');
+  const lime = await town.material('Lime');
   const east = [
     '1;6.3.24 08:00;Ott;Lime;5',
     '2;6.3.24 09:00;Ott;Lime;6',
@@ -118,13 +118,13 @@ test('two weighbridges can use the same numbers, and each ticket counts once', a
 });
 
 test('a column that may only count rows is asked about, and a different answer doubles nothing', async () => {
-  const peat = await yard.material('Peat');
+  const peat = await town.material('Peat');
   const send = (amounts: readonly number[], answers = '') => {
     const lines = [
       'No.;Date;Source;Material;Net kg',
       ...amounts.map((amount, row) => `${row + 1};7.3.24;Ott;Peat;${amount}`),
     ];
-    return uploadTickets(yard.service.url, yard.kim.token, `place=${yard.place}${answers}`, lines);
+    return uploadTickets(town.service.url, town.kim.token, `place=${town.place}${answers}`, lines);
   };
   expect(await send([5, 6])).toMatchObject(asks('numbers', 2));
   await send([5, 6], '&numbers=rows');
@@ -134,34 +134,34 @@ test('a column that may only count rows is asked about, and a different answer d
 });
 
 test('a load without a number is asked about when only its source differs', async () => {
-  await yard.material('Flax');
+  await town.material('Flax');
   await upload([';7.3.24 08:10;Mill Ln;Flax;5']);
   expect(await upload([';7.3.24 08:10;Mill Lane;Flax;5'])).toMatchObject(asks('lookalikes', 2));
 });
 
 test('loads go into an existing or a new heap, and each can still be corrected', async () => {
-  const [grit, bark] = [await yard.material('Grit'), await yard.material('Bark')];
+  const [grit, bark] = [await town.material('Grit'), await town.material('Bark')];
   await upload([';8.3.24;Ott;Grit;100']);
   const heap = (await lotsOf(grit))[0]?.key;
   const lines = [';8.3.24;Ott;Grit;10', ';8.3.24;Ott;Bark;20', ';8.3.24;Ott;Grit;30', ';8.3.24;Ott;Bark;40'];
   expect(await upload(lines, `&heap=${bark}=${heap}`)).toMatchObject({ name: 'LotsDoNotMix' });
-  expect(await upload(lines, `&heap=${bark}=${yard.place}`)).toMatchObject({ name: 'NoSuchLot' });
+  expect(await upload(lines, `&heap=${bark}=${town.place}`)).toMatchObject({ name: 'NoSuchLot' });
   const { file } = await upload(lines, `&heap=${grit}=${heap}&heap=${bark}=new`);
   expect([await lotsOf(grit), await lotsOf(bark)]).toMatchObject([[{ key: heap, amount: '140' }], [{ amount: '60' }]]);
-  const { rows } = await yard.reads<{ rows: { key: string }[] }>(yard.kim, `/ticket-files/${file as string}/tickets`);
-  for (const { key } of rows) await yard.does(yard.kim, `POST /lots/${key}/corrections`, { quantity: kg(1) });
+  const { rows } = await town.reads<{ rows: { key: string }[] }>(town.kim, `/ticket-files/${file as string}/tickets`);
+  for (const { key } of rows) await town.does(town.kim, `POST /lots/${key}/corrections`, { quantity: kg(1) });
   expect([await lotsOf(grit), await lotsOf(bark)]).toMatchObject([[{ amount: '102' }], [{ amount: '2' }]]);
 });
 
 test.each<[string, (heap: string, material: string) => Promise<unknown>]>([
-  ['offered', (heap) => yard.does(yard.kim, `POST /lots/${heap}/offers`, { to: yard.mara.id, passes: 'custody' })],
-  ['packed', (heap) => yard.does(yard.kim, 'POST /containers', { name: 'Skip', place: yard.place, lots: [heap] })],
+  ['offered', (heap) => town.does(town.kim, `POST /lots/${heap}/offers`, { to: town.mara.id, passes: 'custody' })],
+  ['packed', (heap) => town.does(town.kim, 'POST /containers', { name: 'Skip', place: town.place, lots: [heap] })],
   [
     'merged',
-    async (heap, material) => yard.does(yard.kim, `POST /lots/${await yard.lot(material, 1)}/merges`, { lots: [heap] }),
+    async (heap, material) => town.does(town.kim, `POST /lots/${await town.lot(material, 1)}/merges`, { lots: [heap] }),
   ],
 ])('loads stay separate lots if their heap has been %s', async (_, change) => {
-  const material = await yard.material();
+  const material = await town.material();
   const load = (amount: number) => `;9.3.24;Ott;${material};${amount}`;
   await upload([load(100)]);
   const heap = (await lotsOf(material))[0]?.key ?? '';
@@ -171,30 +171,30 @@ test.each<[string, (heap: string, material: string) => Promise<unknown>]>([
 });
 
 test('equal loads without numbers stay apart, and count once when two keepers send them together', async () => {
-  const straw = await yard.material('Straw');
+  const straw = await town.material('Straw');
   const bale = ';4.3.24;Ott;Straw;20';
-  await Promise.all([upload([bale, bale]), upload([bale, bale], '', {}, yard.lee)]);
+  await Promise.all([upload([bale, bale]), upload([bale, bale], '', {}, town.lee)]);
   expect(await lotsOf(straw)).toHaveLength(2);
   expect(await upload([bale, bale, bale])).toMatchObject({ recorded: 1 });
 });
 
 test('a ticket that was typed in by hand is not taken in again', async () => {
-  await yard.lot(await yard.material('Wool'), 9, { ticket: '50' });
-  expect(await upload([`50;${yard.commons.place.in({})};Ott;Wool;9`])).toMatchObject({
+  await town.lot(await town.material('Wool'), 9, { ticket: '50' });
+  expect(await upload([`50;${town.in({})};Ott;Wool;9`])).toMatchObject({
     recorded: 0,
     skipped: [{ reason: 'known' }],
   });
 });
 
 test('a ticket that was typed in with another amount is pointed out, and not taken in again', async () => {
-  await yard.lot(await yard.material('Mohair'), 90, { ticket: '51' });
-  const lines = [`51;${yard.commons.place.in({})};Ott;Mohair;9`];
+  await town.lot(await town.material('Mohair'), 90, { ticket: '51' });
+  const lines = [`51;${town.in({})};Ott;Mohair;9`];
   expect(await upload(lines)).toMatchObject(asks('lookalikes', 2));
   expect(await upload(lines, '&lookalikes=same')).toMatchObject({ recorded: 0, skipped: [{ reason: 'changed' }] });
 });
 
 test('one faulty or improbable line holds back the whole file', async () => {
-  const sand = await yard.material('Sand');
+  const sand = await town.material('Sand');
   const lines = ['60;4.3.24;Ott;Sand;900', '61;4.3.24;Ott;Sand;41000'];
   expect(await upload([...lines, '62;4.3.2999;Ott;Sand;5'])).toMatchObject({
     details: { faults: [{ line: 4, fault: 'future' }] },
@@ -205,17 +205,15 @@ test('one faulty or improbable line holds back the whole file', async () => {
 });
 
 test('one load that a protocol forbids holds back the whole file', async () => {
-  const [reed, silk] = [await yard.material('Reed'), await yard.material('Silk')];
-  await yard.commons.enacts('silk-stays', [
-    { id: 'stays', kind: 'untouchable', materials: [silk], parties: 'all-external' },
-  ]);
-  const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&owner=${yard.meridian}`);
+  const [reed, silk] = [await town.material('Reed'), await town.material('Silk')];
+  await town.enacts('silk-stays', [{ id: 'stays', kind: 'untouchable', materials: [silk], parties: 'all-external' }]);
+  const refusal = await upload(['70;4.3.24;Ott;Reed;5', '71;4.3.24;Ott;Silk;5'], `&owner=${town.meridian}`);
   expect(refusal).toMatchObject({ name: 'DeniedByProtocol', details: { line: 3 } });
   expect(await lotsOf(reed)).toEqual([]);
 });
 
 test('a resent upload gets the same answer, and its key cannot be used for another file', async () => {
-  await yard.material('Hemp');
+  await town.material('Hemp');
   const send = (ticket: number) => upload([`${ticket};4.3.24;Ott;Hemp;5`], '', { 'idempotency-key': 'hemp' });
   const [first, second] = await Promise.all([send(80), send(80)]);
   expect(first).toMatchObject({ recorded: 1 });
@@ -224,12 +222,12 @@ test('a resent upload gets the same answer, and its key cannot be used for anoth
 });
 
 test('a program is asked about unclear columns, and its answers are remembered once the file is recorded', async () => {
-  const jute = await yard.material('Jute');
+  const jute = await town.material('Jute');
   const send = (lines: readonly string[], answers = '', headers = {}) =>
     uploadTickets(
-      yard.service.url,
-      yard.kim.token,
-      `place=${yard.place}${answers}`,
+      town.service.url,
+      town.kim.token,
+      `place=${town.place}${answers}`,
       ['Slip;Date;Source;Material;Net kg;Deal', ...lines],
       headers,
     );
@@ -243,10 +241,10 @@ test('a program is asked about unclear columns, and its answers are remembered o
 });
 
 test('a program can opt in to being asked whether a load was in a later count', async () => {
-  const kapok = await yard.material('Kapok');
+  const kapok = await town.material('Kapok');
   await upload([';1.2.24;Ott;Kapok;1000']);
   const heap = (await lotsOf(kapok))[0]?.key ?? '';
-  await yard.does(yard.kim, 'POST /counts', { place: yard.place, lots: [{ lot: heap, quantity: kg(1010) }] });
+  await town.does(town.kim, 'POST /counts', { place: town.place, lots: [{ lot: heap, quantity: kg(1010) }] });
   const send = (inCount: string) => upload([';2.2.24;Ott;Kapok;30'], `&heap=${kapok}=${heap}&inCount=${inCount}`);
   expect(await send('ask')).toMatchObject(asks('inCount', 2));
   await send(`${heap}=yes`);
@@ -254,10 +252,10 @@ test('a program can opt in to being asked whether a load was in a later count', 
 });
 
 test('a recorded file is answered as recorded, however far behind the views are', async () => {
-  await yard.material('Sisal');
+  await town.material('Sisal');
   const send = () => upload(['89;4.3.24;Ott;Sisal;5'], '', { 'idempotency-key': 'sisal' });
   const { file } = await send();
-  const browser = await browserOf(yard.service, yard.kim.id);
+  const browser = await browserOf(town.service, town.kim.id);
   const { read } = LiveViews.prototype;
   LiveViews.prototype.read = function (this: LiveViews, view, at) {
     return view.name === 'ticket-files' ? Promise.reject(runtimeRejections.ViewLagging()) : read.bind(this)(view, at);
@@ -272,9 +270,9 @@ test('a recorded file is answered as recorded, however far behind the views are'
 });
 
 test('only keepers take in files, and only members see them', async () => {
-  const lines = [`90;4.3.24;Ott;${await yard.material()};5`];
-  expect(await upload(lines, '', {}, yard.mara)).toMatchObject({ name: 'MayNotTakeInFile' });
+  const lines = [`90;4.3.24;Ott;${await town.material()};5`];
+  expect(await upload(lines, '', {}, town.mara)).toMatchObject({ name: 'MayNotTakeInFile' });
   const path = `GET /ticket-files/${(await upload(lines))['file'] as string}/tickets`;
-  expect([(await yard.tries(yard.mara, path)).status, (await yard.tries(yard.rana, path)).status]).toEqual([200, 404]);
-  expect(await yard.reads(yard.rana, '/ticket-files')).toMatchObject({ rows: [] });
+  expect([(await town.tries(town.mara, path)).status, (await town.tries(town.rana, path)).status]).toEqual([200, 404]);
+  expect(await town.reads(town.rana, '/ticket-files')).toMatchObject({ rows: [] });
 });

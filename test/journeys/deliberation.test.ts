@@ -1,37 +1,39 @@
 // A deliberation: what members say of a proposal, what a steward hides and another restores, and how an amendment becomes the text.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const DRAFT = { title: 'Quiet nights', prose: 'No shredder runs at night.', measure: { kind: 'resolution' } };
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 let path: string;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
+  town = await openTown({ rules: { token: { days: 365 } } });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
   path = `/proposals/${(await mara.posts('/proposals', DRAFT)).body.id}`;
   await mara.posts(`${path}/submission`);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const comments = async (who: Person, as = '') =>
-  (await who.reads(`${path}/comments${as}`, ...(as === '' ? [await commons.place.head()] : []))).body.rows as Record<
+  (await who.reads(`${path}/comments${as}`, ...(as === '' ? [await town.head()] : []))).body.rows as Record<
     string,
     unknown
   >[];
 
 describe('given a submitted proposal', () => {
   test('when Nils comments, then members read it and the public does not, before and after the admission', async () => {
-    const { anybody } = commons.place;
+    const { anybody } = town;
     expect(told(await nils.posts(`${path}/comments`, { text: 'Who runs it at night?' }))).toBe('200 CommentMade');
     expect(await comments(mara)).toMatchObject([
       { author: nils.id, text: 'Who runs it at night?', shown: 'community' },
     ]);
     expect(await comments(anybody)).toEqual([]);
-    await commons.zara.posts(`${path}/admission`);
+    await town.zara.posts(`${path}/admission`);
     expect(await comments(anybody)).toEqual([]);
   });
 });
@@ -41,7 +43,7 @@ describe('given a proposal in deliberation', () => {
   let before: number;
 
   test('when Nils comments publicly and edits the comment, then everybody can read both versions', async () => {
-    const { anybody } = commons.place;
+    const { anybody } = town;
     const made = await nils.posts(`${path}/comments`, { text: 'The baker does, and he is deaf.' });
     comment = `${path}/comments/${made.body.id}`;
     expect(told(await mara.posts(`${path}/comments`, { text: 'He is not.', replyTo: made.body.id }))).toBe(
@@ -58,12 +60,12 @@ describe('given a proposal in deliberation', () => {
       { text: 'The baker does.', replyTo: null },
       { text: 'He is not.', replyTo: made.body.id },
     ]);
-    before = await commons.place.head();
+    before = await town.head();
   });
 
   test('when Zara hides it, then everybody sees that she did and why, but only Nils and stewards see its text, even as of the past', async () => {
-    const { zara, oren } = commons;
-    const { anybody } = commons.place;
+    const { zara, oren } = town;
+    const { anybody } = town;
     expect(told(await mara.posts(`${comment}/hiding`, { reason: 'About me.' }))).toBe('403 StewardRequired');
     expect(told(await zara.posts(`${comment}/hiding`, { reason: 'Names a neighbour.' }))).toBe('200 CommentHidden');
     expect((await comments(anybody))[0]).toMatchObject({
@@ -81,12 +83,12 @@ describe('given a proposal in deliberation', () => {
       ]);
     }
     for (const reader of [nils, oren])
-      expect((await reader.reads(comment, await commons.place.head())).body.text).toBe('The baker does.');
+      expect((await reader.reads(comment, await town.head())).body.text).toBe('The baker does.');
     expect(told(await nils.puts(comment, { text: 'Somebody does.' }))).toBe('409 CommentIsHidden');
   });
 
   test('when Nils appeals, then another steward restores it, and it cannot be hidden again unless it changes', async () => {
-    const { zara, oren, iva, place } = commons;
+    const { zara, oren, iva } = town;
     expect(told(await mara.posts(`${comment}/appeal`, { statement: 'Let him.' }))).toBe('403 NotTheAuthor');
     const appealed = await nils.posts(`${comment}/appeal`, { statement: 'He told me to say so.' });
     expect(told(appealed)).toBe('200 HidingAppealed');
@@ -99,7 +101,7 @@ describe('given a proposal in deliberation', () => {
     expect(told(await zara.posts(`${comment}/appeal-decision`, decision))).toBe('403 NotImpartial');
     const restored = await oren.posts(`${comment}/appeal-decision`, decision);
     expect(told(restored)).toBe('200 CommentRestored');
-    expect((await place.anybody.reads(comment, restored)).body).toMatchObject({
+    expect((await town.anybody.reads(comment, restored)).body).toMatchObject({
       state: 'restored',
       text: 'The baker does.',
       decidedBy: oren.id,
@@ -122,7 +124,7 @@ describe('given a text that others want to change', () => {
   let [first, second]: [string, string] = ['', ''];
 
   test('when Nils and Iva amend it, then everybody sees what would change, and it waits for Mara', async () => {
-    const { iva, place } = commons;
+    const { iva } = town;
     expect(told(await mara.posts(`${path}/amendments`, amended('Mine')))).toBe('403 OwnProposal');
     expect(told(await nils.posts(`${path}/amendments`, amended('Too early', 2)))).toBe('409 AmendmentOutdated');
     expect(told(await nils.posts(`${path}/amendments`, amended(DRAFT.title)))).toBe('409 TextUnchanged');
@@ -139,7 +141,7 @@ describe('given a text that others want to change', () => {
       await iva.posts(`${path}/amendments`, amended('Loud nights')),
     ];
     [first, second] = [`${path}/amendments/${one.body.id}`, `${path}/amendments/${two.body.id}`];
-    const { body } = await place.anybody.reads(first, two);
+    const { body } = await town.anybody.reads(first, two);
     expect(body).toMatchObject({ state: 'open', author: nils.id, added: 1, removed: 1 });
     expect(body.diff.split('\n')).toEqual(expect.arrayContaining(['-Quiet nights', '+Quiet nights and Sundays']));
     const waits = async (who: Person) =>
@@ -149,18 +151,18 @@ describe('given a text that others want to change', () => {
   });
 
   test('when Mara accepts Nils’s amendment, then it becomes the text, credited to him, and the other one lapses', async () => {
-    const { iva, place } = commons;
+    const { iva } = town;
     expect(told(await nils.posts(`${first}/acceptance`))).toBe('403 NotTheProposer');
     const accepted = await mara.posts(`${first}/acceptance`);
     expect(told(accepted)).toBe('200 ProposalRevised');
-    expect((await place.anybody.reads(path, accepted)).body).toMatchObject({
+    expect((await town.anybody.reads(path, accepted)).body).toMatchObject({
       title: 'Quiet nights and Sundays',
       textRevision: 2,
     });
-    expect((await place.anybody.reads(`${path}/revisions/2`, accepted)).body).toMatchObject({
+    expect((await town.anybody.reads(`${path}/revisions/2`, accepted)).body).toMatchObject({
       amendment: { author: nils.id },
     });
-    const rows = (await place.anybody.reads(`${path}/amendments`, accepted)).body.rows as {
+    const rows = (await town.anybody.reads(`${path}/amendments`, accepted)).body.rows as {
       state: string;
       into: number | null;
     }[];
@@ -174,7 +176,7 @@ describe('given a text that others want to change', () => {
   });
 
   test('when Zara sends a dozen at once, then ten are accepted, and everybody else can still amend', async () => {
-    const { zara } = commons;
+    const { zara } = town;
     const { id: needed } = (await nils.posts('/proposals', { ...DRAFT, title: 'Earplugs' })).body;
     const sent = await Promise.all(
       Array.from({ length: 12 }, (_, n) =>
@@ -187,14 +189,14 @@ describe('given a text that others want to change', () => {
       '409 TooManyAmendments',
     ]);
     const taken = sent.find(({ status }) => status === 200);
-    const { body } = await zara.reads(`${path}/amendments/${taken?.body.id}`, await commons.place.head());
+    const { body } = await zara.reads(`${path}/amendments/${taken?.body.id}`, await town.head());
     expect([body.requires, body.diff]).toEqual([[needed], expect.stringContaining(`+requires: ${needed}`)]);
     for (const one of sent) if (one.status === 200) await zara.deletes(`${path}/amendments/${one.body.id}`);
     expect(told(await zara.posts(`${path}/amendments`, amended('Once more', 2)))).toBe('409 TooManyAmendments');
   });
 
   test('when an amendment is rejected, withdrawn or too late, then it is shown that way', async () => {
-    const { iva, zara, place } = commons;
+    const { iva, zara } = town;
     const amend = async (title: string) =>
       `${path}/amendments/${(await iva.posts(`${path}/amendments`, amended(title, 2))).body.id}`;
     const [rejected, withdrawn, late] = [
@@ -209,7 +211,7 @@ describe('given a text that others want to change', () => {
     expect(told(await iva.deletes(withdrawn))).toBe('200 AmendmentWithdrawn');
     const frozen = await zara.posts(`${path}/freeze`, { textRevision: 2 });
     expect(frozen.body.events[0].data).toMatchObject({ textRevision: 2 });
-    const rows = (await place.anybody.reads(`${path}/amendments`, frozen)).body.rows as {
+    const rows = (await town.anybody.reads(`${path}/amendments`, frozen)).body.rows as {
       state: string;
       reason: string | null;
     }[];
@@ -225,14 +227,14 @@ describe('given a text that others want to change', () => {
 
 describe('given a text that no steward freezes', () => {
   test('when it is 30 days old, then Nils freezes it himself, from the date that his page showed him', async () => {
-    const [{ zara, place }, title] = [commons, 'Lamps'];
+    const [{ zara }, title] = [town, 'Lamps'];
     const proposal = (await nils.posts('/proposals', { ...DRAFT, title })).body.id as string;
     await nils.posts(`/proposals/${proposal}/submission`);
-    await place.passes({ days: 1 });
+    await town.passes({ days: 1 });
     const admitted = await zara.posts(`/proposals/${proposal}/admission`);
-    expect(await nils.awaits('ownFreezes', admitted)).toEqual([{ proposal, title, from: place.in({ days: 30 }) }]);
+    expect(await nils.awaits('ownFreezes', admitted)).toEqual([{ proposal, title, from: town.in({ days: 30 }) }]);
     expect(told(await nils.posts(`/proposals/${proposal}/freeze`))).toBe('403 StewardRequired');
-    await place.passes({ days: 30 });
+    await town.passes({ days: 30 });
     const frozen = await nils.posts(`/proposals/${proposal}/freeze`);
     expect(told(frozen)).toBe('200 ProposalFrozen');
     expect(await nils.awaits('ownFreezes', frozen)).toEqual([]);
@@ -241,11 +243,11 @@ describe('given a text that no steward freezes', () => {
 
 describe('given a proposal whose proposer leaves', () => {
   test('when Ada and Iva both want to take it over, then one succeeds and revises it, and nobody can withdraw it', async () => {
-    const [ben, ada] = [await commons.member('Ben'), await commons.member('Ada')];
+    const [ben, ada] = [await town.member('Ben'), await town.member('Ada')];
     const words = { title: 'Benches', prose: 'Along the quay.', measure: { kind: 'resolution' } };
     const path = `/proposals/${(await ben.posts('/proposals', words)).body.id as string}`;
     await ben.posts(`${path}/submission`);
-    expect(told(await commons.zara.posts(`${path}/admission`))).toBe('200 ProposalAdmitted');
+    expect(told(await town.zara.posts(`${path}/admission`))).toBe('200 ProposalAdmitted');
     expect(told(await ada.posts(`${path}/takeover`))).toBe('409 ProposerIsMember');
     const gone = await ben.posts('/membership/resignation', {});
     expect(await ada.awaits('orphans', gone)).toMatchObject([{ title: 'Benches' }]);
@@ -253,14 +255,14 @@ describe('given a proposal whose proposer leaves', () => {
     expect(told(await ada.posts(`${path}/revisions`, { ...words, prose: 'And on the hill.' }))).toBe(
       '403 NotTheProposer',
     );
-    const answers = await Promise.all([ada, commons.iva].map((who) => who.posts(`${path}/takeover`)));
+    const answers = await Promise.all([ada, town.iva].map((who) => who.posts(`${path}/takeover`)));
     expect(answers.map(told).toSorted()).toEqual(['200 ProposalTakenOver', '409 ProposerIsMember']);
-    const hers = answers[0]?.status === 200 ? ada : commons.iva;
+    const hers = answers[0]?.status === 200 ? ada : town.iva;
     expect(told(await hers.posts(`${path}/revisions`, { ...words, prose: 'And on the hill.' }))).toBe(
       '200 ProposalRevised',
     );
     expect(told(await hers.posts(`${path}/withdrawal`))).toBe('409 NotOnesOwn');
-    expect((await commons.place.anybody.reads(path, await commons.place.head())).body).toMatchObject({
+    expect((await town.anybody.reads(path, await town.head())).body).toMatchObject({
       state: 'deliberation',
       proposer: hers.id,
     });

@@ -1,25 +1,27 @@
 // Who has read what is not open to every member: each person finds who has read the own, and the auditor who has read what.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { listen } from '../support/sse.ts';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let [mara, nils, anke]: Person[] = [];
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  [mara, nils, anke] = [await commons.member('Mara'), await commons.member('Nils'), await commons.member('Anke')];
-  await commons.elects({ auditor: [anke.id] });
+  town = await openTown();
+  [mara, nils, anke] = [await town.member('Mara'), await town.member('Nils'), await town.member('Anke')];
+  await town.elects({ auditor: [anke.id] });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const found = async (who: Person | undefined, query = ''): Promise<unknown> => {
-  const { rows } = (await (who as Person).reads(`/disclosures${query}`, await commons.place.head())).body;
+  const { rows } = (await (who as Person).reads(`/disclosures${query}`, await town.head())).body;
   return (rows as Record<string, unknown>[]).map(({ reader, matter, person }) => ({ reader, matter, person }));
 };
 
 test('given a proposed suspension, when Iva reads the reasons, then only Mara sees that she did, once per day', async () => {
-  const [of, { iva, zara }] = [mara as Person, commons];
+  const [of, { iva, zara }] = [mara as Person, town];
   const path = `/members/${of.id}/suspension`;
   const moved = await zara.posts(path, { ground: 'disruption', reasons: 'She shouted the meeting down.' });
   const reads = async (who: Person) =>
@@ -27,10 +29,10 @@ test('given a proposed suspension, when Iva reads the reasons, then only Mara se
   await reads(iva);
   const once = { reader: iva.id, matter: 'suspension', person: of.id };
   expect(await found(mara)).toEqual([once]);
-  const before = await commons.place.head();
+  const before = await town.head();
   for (const who of [iva, of, iva]) await reads(who);
-  expect(await commons.place.head()).toBe(before);
-  await commons.place.passes({ days: 1 });
+  expect(await town.head()).toBe(before);
+  await town.passes({ days: 1 });
   await reads(iva);
   expect(await found(mara)).toEqual([once, once]);
   expect([await found(nils), await found(nils, `?person=${of.id}`), await found(iva, `?reader=${iva.id}`)]).toEqual([
@@ -41,7 +43,7 @@ test('given a proposed suspension, when Iva reads the reasons, then only Mara se
 });
 
 test('given an auditor, when she reads the log and the disclosures, then she can filter by person and matter, and everybody sees that she looked', async () => {
-  const [auditor, { iva }] = [anke as Person, commons];
+  const [auditor, { iva }] = [anke as Person, town];
   expect(told(await auditor.reads('/events'))).toBe('200');
   expect(await found(anke, `?person=${mara?.id}&matter=suspension`)).toMatchObject([
     { reader: iva.id },
@@ -54,7 +56,7 @@ test('given an auditor, when she reads the log and the disclosures, then she can
   expect(await found(nils, '?matter=log')).toEqual([{ reader: auditor.id, matter: 'log', person: null }]);
   expect(told(await auditor.reads('/disclosures?matter=weather'))).toBe('400 MalformedRequest');
   // Stewards, too, find events there that members do not, if not in what everybody reads.
-  const { zara, oren } = commons;
+  const { zara, oren } = town;
   for (const [who, events] of [
     [iva, ''],
     [nils as Person, ''],
@@ -74,17 +76,17 @@ test('given a member on the feed, when he is elected steward, then the feed ends
   const who = nils as Person;
   const follows = (after: number) =>
     listen(`${who.url}/feed`, { authorization: `Bearer ${who.token}`, 'last-event-id': String(after) });
-  const asMember = await follows(await commons.place.head());
-  await commons.elects({ steward: [who.id] });
+  const asMember = await follows(await town.head());
+  await town.elects({ steward: [who.id] });
   await asMember.ended;
   expect(asMember.comments.at(-1)).toBe('to be put on record');
   const recorded = async () => ((await found(anke, `?reader=${who.id}&matter=log`)) as unknown[]).length;
   expect(await recorded()).toBe(0);
-  const asSteward = await follows(await commons.place.head());
+  const asSteward = await follows(await town.head());
   expect(await recorded()).toBe(1);
-  await commons.place.passes({ days: 1 });
-  await commons.iva.posts('/invitations');
+  await town.passes({ days: 1 });
+  await town.iva.posts('/invitations');
   await asSteward.ended;
-  (await follows(await commons.place.head())).close();
+  (await follows(await town.head())).close();
   expect(await recorded()).toBe(2);
 });

@@ -2,7 +2,9 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { FOUNDING_RULES, drawOf } from '#community';
 import { matchesCommitment, seedOf } from '#governance';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const RULES = { contest: { ordinary: { days: 2 } }, disputes: { arbiters: 3, ruling: { days: 5 } } };
 const CLAIM = {
@@ -12,20 +14,19 @@ const CLAIM = {
   reasons: 'The tellers were three of one household.',
 };
 
-let commons: Commons;
+let town: TestTown;
 let [mara, nils]: Person[] = [];
 let arbiters: Person[] = [];
 let proposal: string;
 let dispute: string;
 
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 const opens = (who: Person | undefined, claim: object = CLAIM) =>
   (who as Person).posts(`/proposals/${proposal}/disputes`, claim);
 const page = async (...known: number[]) =>
   (await (mara as Person).reads(`/proposals/${proposal}/disputes/${dispute}`, ...known)).body;
 const panel = async (): Promise<Person[]> => {
-  const drawn = (await page(await commons.place.passes({ seconds: 1 }))).lot.arbiters as string[];
+  const drawn = (await page(await town.passes({ seconds: 1 }))).lot.arbiters as string[];
   return drawn.map((id) => arbiters.find((one) => one.id === id) as Person);
 };
 const finds = (who: Person | undefined, finding: string) =>
@@ -35,21 +36,21 @@ const finds = (who: Person | undefined, finding: string) =>
   });
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: RULES });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  arbiters = await Promise.all(['Aino', 'Bo', 'Cato', 'Dora'].map((name) => commons.member(name)));
-  await commons.elects({ arbiter: arbiters.map(({ id }) => id) });
+  town = await openTown({ rules: RULES });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  arbiters = await Promise.all(['Aino', 'Bo', 'Cato', 'Dora'].map((name) => town.member(name)));
+  await town.elects({ arbiter: arbiters.map(({ id }) => id) });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 /** Three to two. */
 const decided = async (name: string): Promise<void> => {
-  proposal = await commons.town.proposal(name, []);
-  await commons.place.passes({ days: 3 });
-  for (const voter of [commons.zara, commons.oren, commons.iva])
+  proposal = await town.proposal(name, []);
+  await town.passes({ days: 3 });
+  for (const voter of [town.zara, town.oren, town.iva])
     await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
   for (const voter of [mara, nils]) await (voter as Person).puts(`/proposals/${proposal}/ballot`, { choice: 'no' });
-  expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({
+  expect(await shown(await town.passes({ days: 7 }))).toMatchObject({
     state: 'contestable',
     certificate: { yes: 3, no: 2 },
   });
@@ -63,7 +64,7 @@ const opened = async (claim: object = CLAIM): Promise<void> => {
 describe('given a vote that was lost by one', () => {
   test('when Mara disputes the count, then three arbiters are drawn, and anybody can reproduce the draw', async () => {
     await decided('lamps-out');
-    const late = await commons.member('Late');
+    const late = await town.member('Late');
     expect(told(await opens(late))).toBe('403 NoStanding');
     expect(told(await opens(mara, { ...CLAIM, affected: 0 }))).toBe('400 MalformedRequest');
     await opened();
@@ -104,7 +105,7 @@ describe('given a vote that was lost by one', () => {
         (one) => one.dispute,
       );
     expect([await waiting(drawn[0]), await waiting(mara)]).toEqual([[dispute], []]);
-    expect(await shown(await commons.place.passes({ days: 3 }))).toMatchObject({ state: 'contestable', disputes: 1 });
+    expect(await shown(await town.passes({ days: 3 }))).toMatchObject({ state: 'contestable', disputes: 1 });
     expect(
       told(
         await finds(
@@ -114,18 +115,18 @@ describe('given a vote that was lost by one', () => {
       ),
     ).toBe('403 NotAnArbiter');
     expect(told(await finds(drawn[0], 'upheld'))).toBe('200 OpinionGiven');
-    expect(await waiting(drawn[0], await commons.place.head())).toEqual([]);
+    expect(await waiting(drawn[0], await town.head())).toEqual([]);
     expect(told(await finds(drawn[0], 'upheld'))).toBe('409 OpinionGivenAlready');
     expect(told(await finds(drawn[1], 'rejected'))).toBe('200 OpinionGiven');
     expect(told(await finds(drawn[2], 'upheld'))).toBe('200 OpinionGiven, DisputeRuled');
-    const recounted = await commons.place.passes({ seconds: 1 });
+    const recounted = await town.passes({ seconds: 1 });
     expect(await page(recounted)).toMatchObject({
       state: 'upheld',
       recount: { recounted: { yes: 3, no: 2, abstain: 0, roll: 9, outcome: 'passed' }, agrees: true },
     });
     expect(await shown(recounted)).toMatchObject({ state: 'enacted', disputes: 0 });
     // What is told to everybody does not give the ballots away, which are the members' to read.
-    const { text } = await commons.place.anybody.reads('/events?types=governance.vote-recounted.v1');
+    const { text } = await town.anybody.reads('/events?types=governance.vote-recounted.v1');
     expect(text).toContain('"agrees":true');
     expect(text).not.toContain('ballotsHash');
   });
@@ -138,9 +139,9 @@ describe('given a vote that was lost by one', () => {
     expect(told(await opens(nils))).toBe('200 DisputeJoined');
     // Nils says more; who has heard that can stand by the own opinion.
     expect(told(await finds(first, 'rejected'))).toBe('200 OpinionGiven');
-    expect(await page(await commons.place.head())).toMatchObject({ state: 'open', joinedAt: expect.any(String) });
-    expect(await shown(await commons.place.passes({ days: 4 }))).toMatchObject({ state: 'contestable', disputes: 1 });
-    const lapsed = await commons.place.passes({ days: 1 });
+    expect(await page(await town.head())).toMatchObject({ state: 'open', joinedAt: expect.any(String) });
+    expect(await shown(await town.passes({ days: 4 }))).toMatchObject({ state: 'contestable', disputes: 1 });
+    const lapsed = await town.passes({ days: 1 });
     expect(await page(lapsed)).toMatchObject({ state: 'lapsed' });
     expect(await shown(lapsed)).toMatchObject({ state: 'enacted' });
     expect(told(await finds(first, 'upheld'))).toBe('409 DisputeSettled');
@@ -153,17 +154,17 @@ describe('given a vote that was lost by one', () => {
     const [first, second] = await panel();
     await finds(first, 'upheld');
     expect(told(await finds(second, 'upheld'))).toBe('200 OpinionGiven, DisputeRuled');
-    const annulled = await commons.place.passes({ days: 9 });
+    const annulled = await town.passes({ days: 9 });
     expect(await shown(annulled)).toMatchObject({ state: 'annulled', disputes: 0, certificate: { outcome: 'passed' } });
-    expect((await commons.place.anybody.reads('/protocols/lamps-dimmed', annulled)).status).toBe(404);
+    expect((await town.anybody.reads('/protocols/lamps-dimmed', annulled)).status).toBe(404);
   });
 
   test('when the vote was not that close, then nobody can ask for annulment', async () => {
-    proposal = await commons.town.proposal('lamps-green', []);
-    await commons.place.passes({ days: 3 });
-    for (const voter of [commons.zara, commons.oren, commons.iva, nils, ...arbiters])
+    proposal = await town.proposal('lamps-green', []);
+    await town.passes({ days: 3 });
+    for (const voter of [town.zara, town.oren, town.iva, nils, ...arbiters])
       await (voter as Person).puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     const refused = await opens(mara, { ...CLAIM, affected: 3, remedy: 'annul' });
     expect(told(refused)).toBe('422 CouldNotChangeOutcome');
     expect(refused.body.details).toEqual({ least: 4 });
@@ -184,11 +185,11 @@ describe('given a vote that was lost by one', () => {
 });
 
 test('given a young community without arbiters, when a vote is lost by one, then it waits and an uninvolved steward rules; a clear result does not wait', async () => {
-  const young = await Commons.found({ rules: { contest: FOUNDING_RULES.contest } });
-  const { place, town, zara, oren, iva } = young;
+  const young = await openTown({ rules: { contest: FOUNDING_RULES.contest } });
+  const { zara, oren, iva } = young;
   const votes = async (protocol: string, last: string): Promise<string> => {
-    const of = await town.proposal(protocol, []);
-    await place.passes({ days: 3 });
+    const of = await young.proposal(protocol, []);
+    await young.passes({ days: 3 });
     for (const [voter, choice] of [
       [zara, 'yes'],
       [oren, 'yes'],
@@ -198,13 +199,13 @@ test('given a young community without arbiters, when a vote is lost by one, then
     return of;
   };
   const stateOf = async (of: string, known: number) =>
-    (await place.anybody.reads(`/proposals/${of}`, known)).body.state;
+    (await young.anybody.reads(`/proposals/${of}`, known)).body.state;
   const clear = await votes('lamps-lit', 'yes');
-  expect(await stateOf(clear, await place.passes({ days: 7 }))).toBe('enacted');
+  expect(await stateOf(clear, await young.passes({ days: 7 }))).toBe('enacted');
   const close = await votes('lamps-unlit', 'no');
-  expect(await stateOf(close, await place.passes({ days: 7 }))).toBe('contestable');
+  expect(await stateOf(close, await young.passes({ days: 7 }))).toBe('contestable');
   const { body } = await iva.posts(`/proposals/${close}/disputes`, CLAIM);
-  const drawn = await place.passes({ days: 3 });
+  const drawn = await young.passes({ days: 3 });
   expect((await iva.reads(`/proposals/${close}/disputes/${body.id}`, drawn)).body.lot).toMatchObject({
     office: 'steward',
     arbiters: [zara.id],
@@ -217,27 +218,27 @@ test('given a young community without arbiters, when a vote is lost by one, then
       }),
     ),
   ).toBe('200 OpinionGiven, DisputeRuled');
-  expect(await stateOf(close, await place.passes({ seconds: 1 }))).toBe('enacted');
+  expect(await stateOf(close, await young.passes({ seconds: 1 }))).toBe('enacted');
   await young.close();
 });
 
 test('given two officers who falsely mark all opponents as paper voters, when the vote passes clearly as a result, then it waits, and an uninvolved person annuls it', async () => {
-  const young = await Commons.found({ rules: { contest: FOUNDING_RULES.contest, canvass: { days: 2 } } });
-  const { place, town, zara, oren, iva } = young;
+  const young = await openTown({ rules: { contest: FOUNDING_RULES.contest, canvass: { days: 2 } } });
+  const { zara, oren, iva } = young;
   const [asta, bela, ...others] = await Promise.all(
     ['Asta', 'Bela', 'Mara', 'Nils', 'Pia', 'Kim'].map((name) => young.member(name)),
   );
-  const of = await town.proposal('lamps-sold', []);
-  await place.passes({ days: 3 });
+  const of = await young.proposal('lamps-sold', []);
+  await young.passes({ days: 3 });
   await young.opensHall(of, asta, bela);
   const [officers, against] = [[asta, bela] as Person[], [iva, ...others]];
   for (const voter of [zara, oren, ...officers]) await voter.puts(`/proposals/${of}/ballot`, { choice: 'yes' });
   for (const voter of against) await voter.puts(`/proposals/${of}/ballot`, { choice: 'no' });
   for (const voter of against)
     for (const officer of officers) await officer.puts(`/proposals/${of}/stations/hall/voters/${voter.id}`, {});
-  await place.passes({ days: 7 });
-  const stands = async (known: number) => (await place.anybody.reads(`/proposals/${of}`, known)).body;
-  expect(await stands(await place.passes({ days: 2 }))).toMatchObject({
+  await young.passes({ days: 7 });
+  const stands = async (known: number) => (await young.anybody.reads(`/proposals/${of}`, known)).body;
+  expect(await stands(await young.passes({ days: 2 }))).toMatchObject({
     state: 'contestable',
     certificate: { yes: 4, no: 0, paper: { marked: 5, papers: 0 } },
   });
@@ -247,7 +248,7 @@ test('given two officers who falsely mark all opponents as paper voters, when th
     affected: 5,
     remedy: 'annul',
   });
-  const drawn = await place.passes({ seconds: 1 });
+  const drawn = await young.passes({ seconds: 1 });
   // Zara and Oren have named the officers.
   expect((await iva.reads(`/proposals/${of}/disputes/${body.id}`, drawn)).body.lot).toMatchObject({
     office: 'steward',
@@ -261,6 +262,6 @@ test('given two officers who falsely mark all opponents as paper voters, when th
       }),
     ),
   ).toBe('200 OpinionGiven, DisputeRuled');
-  expect(await stands(await place.passes({ seconds: 1 }))).toMatchObject({ state: 'annulled' });
+  expect(await stands(await young.passes({ seconds: 1 }))).toMatchObject({ state: 'annulled' });
   await young.close();
 });

@@ -1,7 +1,9 @@
 // The emergency summit: a blockade at the gate, a barrier within the hour, and what an ordinary vote makes of it afterwards.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { roundsChecked } from '../support/case-file.ts';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const TWO_THIRDS = { quorum: { n: 1, d: 2 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } };
 const EMERGENCY = {
@@ -14,7 +16,7 @@ const EMERGENCY = {
   every: { days: 2 },
 };
 
-let commons: Commons;
+let town: TestTown;
 let [mara, nils, goro, merle]: Person[] = [];
 let meridian: string;
 let lot: string;
@@ -26,16 +28,16 @@ const sealed = () => ({
   kind: 'raise-barrier',
   scope: { materials: 'all', parties: 'all-external' },
   reasons: 'Meridian’s lorries stand across the gate.',
-  until: commons.place.in({ days: 60 }),
+  until: town.in({ days: 60 }),
 });
-const shown = async (path: string, ...known: number[]) => (await commons.place.anybody.reads(path, ...known)).body;
+const shown = async (path: string, ...known: number[]) => (await town.anybody.reads(path, ...known)).body;
 /** Admitted, and ready for a vote. @returns ProposalId */
 const proposed = async (title: string, measure: object): Promise<string> => {
   const drafted = await (mara as Person).posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 });
   if (drafted.status !== 200) throw new Error(stringify(drafted.body));
   const id = drafted.body.id as string;
   await (mara as Person).posts(`/proposals/${id}/submission`);
-  await commons.zara.posts(`/proposals/${id}/admission`);
+  await town.zara.posts(`/proposals/${id}/admission`);
   return id;
 };
 const calls = (proposals: string[], more: object = {}, who = goro as Person) =>
@@ -46,38 +48,34 @@ const casts = (who: Person | undefined, proposal: string, choice: string) =>
 const asks = () => (merle as Person).posts('/requests', { party: meridian, lot, purpose: 'What is ours.' });
 
 beforeAll(async () => {
-  commons = await Commons.found({
+  town = await openTown({
     rules: { emergency: EMERGENCY, disputes: { arbiters: 1, ruling: { days: 3 } }, token: { days: 365 } },
   });
-  [mara, nils, goro] = [
-    await commons.member('Mara', ['keeper']),
-    await commons.member('Nils'),
-    await commons.member('Goro'),
-  ];
-  await commons.elects({ guardian: [goro.id] });
-  meridian = await commons.town.party('external', 'Meridian');
-  merle = await commons.representative(meridian, 'Merle');
-  await commons.town.material('silk');
+  [mara, nils, goro] = [await town.member('Mara', ['keeper']), await town.member('Nils'), await town.member('Goro')];
+  await town.elects({ guardian: [goro.id] });
+  meridian = await town.party('external', 'Meridian');
+  merle = await town.representative(meridian, 'Merle');
+  await town.addsMaterial('silk');
   const registered = await (mara as Person).posts('/lots', {
     material: 'silk',
     quantity: { amount: '100', unit: 'KGM' },
     method: 'weighed',
-    owner: commons.community,
-    custodian: commons.community,
+    owner: town.community,
+    custodian: town.community,
     location: 'Yard',
     provenance: 'Quay 4',
     model: 'segregated',
   });
   lot = registered.body.id as string;
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a blockade at the gate', () => {
   test('when Goro calls an emergency session, then it has the charter’s notice, and a proposal that an emergency may decide', async () => {
     barrier = await proposed('Nothing leaves the gate', sealed());
     const rules = await proposed('Shorter votes', { kind: 'change-rules', rules: { voting: { hours: 1 } } });
     expect(told(await calls([barrier], {}, nils))).toBe('403 MayNotConvene');
-    expect(told(await calls([barrier], { beginsAt: commons.place.in({ minutes: 5 }) }))).toBe('422 NoticeTooShort');
+    expect(told(await calls([barrier], { beginsAt: town.in({ minutes: 5 }) }))).toBe('422 NoticeTooShort');
     expect(told(await calls([]))).toBe('422 NothingToDecide');
     expect(told(await calls([barrier, rules]))).toBe('422 NotForEmergency');
     const called = await calls([barrier], {
@@ -87,12 +85,10 @@ describe('given a blockade at the gate', () => {
     expect(told(called)).toBe('200 SessionConvened');
     session = called.body.id as string;
     expect(told(await calls([barrier]))).toBe('409 EmergencyTooSoon');
-    expect((await commons.place.anybody.reads(`/sessions/${session}/agenda`, called)).text).toContain(
+    expect((await town.anybody.reads(`/sessions/${session}/agenda`, called)).text).toContain(
       '**Nothing leaves the gate**',
     );
-    expect((await commons.place.anybody.reads('/calendar', called)).text).toContain(
-      'SUMMARY:Emergency session: The blockade',
-    );
+    expect((await town.anybody.reads('/calendar', called)).text).toContain('SUMMARY:Emergency session: The blockade');
     expect(told(await (mara as Person).puts(`/sessions/${session}/presence`, {}))).toBe('409 SessionNotBegun');
     expect((await (nils as Person).reads('/my-page', called)).body.waiting.sessions).toMatchObject([
       { session, kind: 'emergency' },
@@ -100,7 +96,7 @@ describe('given a blockade at the gate', () => {
   });
 
   test('when too few are present, then nothing is decided; when enough are, those present form the roll', async () => {
-    await commons.place.passes({ minutes: 30 });
+    await town.passes({ minutes: 30 });
     expect(told(await votes(barrier))).toBe('409 SessionNotOpen');
     expect(told(await (goro as Person).posts(`/sessions/${session}/opening`))).toBe('200 SessionOpened');
     for (const who of [mara, goro])
@@ -108,13 +104,13 @@ describe('given a blockade at the gate', () => {
     expect(told(await (mara as Person).puts(`/sessions/${session}/presence`, {}))).toBe('409 PresentAlready');
     expect(told(await (merle as Person).puts(`/sessions/${session}/presence`, {}))).toBe('403 MembersOnly');
     expect(told(await votes(barrier))).toBe('200 ProposalFrozen');
-    expect(await shown(`/proposals/${barrier}`, await commons.place.passes({ seconds: 1 }))).toMatchObject({
+    expect(await shown(`/proposals/${barrier}`, await town.passes({ seconds: 1 }))).toMatchObject({
       state: 'deliberation',
       frozenAt: null,
     });
-    for (const who of [commons.zara, commons.oren]) await who.puts(`/sessions/${session}/presence`, {});
+    for (const who of [town.zara, town.oren]) await who.puts(`/sessions/${session}/presence`, {});
     expect(told(await votes(barrier))).toBe('200 ProposalFrozen');
-    const open = await commons.place.passes({ seconds: 1 });
+    const open = await town.passes({ seconds: 1 });
     expect(await shown(`/proposals/${barrier}`, open)).toMatchObject({
       state: 'voting',
       decisionClass: 'emergency',
@@ -124,12 +120,12 @@ describe('given a blockade at the gate', () => {
     await (nils as Person).puts(`/sessions/${session}/presence`, {});
     expect(told(await casts(nils, barrier, 'no'))).toBe('403 NotOnRoll');
     expect((await (nils as Person).reads(`/proposals/${barrier}/ballot`, open)).body.standing).toBe('not-present');
-    for (const who of [mara, goro, commons.zara]) expect(told(await casts(who, barrier, 'yes'))).toBe('200 BallotCast');
-    await casts(commons.oren, barrier, 'no');
+    for (const who of [mara, goro, town.zara]) expect(told(await casts(who, barrier, 'yes'))).toBe('200 BallotCast');
+    await casts(town.oren, barrier, 'no');
   });
 
   test('when they have agreed, then the barrier is in force within the hour, and Meridian gets nothing', async () => {
-    const decided = await commons.place.passes({ minutes: 15 });
+    const decided = await town.passes({ minutes: 15 });
     expect(await shown(`/proposals/${barrier}`, decided)).toMatchObject({
       state: 'enacted',
       certificate: { yes: 3, no: 1, roll: 4 },
@@ -156,12 +152,12 @@ describe('given a blockade at the gate', () => {
   });
 
   test('then the minutes say who was there and what was decided, with names for members', async () => {
-    const before = await commons.place.head();
+    const before = await town.head();
     expect(told(await (goro as Person).posts(`/sessions/${session}/close`))).toBe('200 SessionClosed');
-    const head = await commons.place.head();
+    const head = await town.head();
     const [own, others] = [
       await (mara as Person).reads(`/sessions/${session}/minutes`, head),
-      await commons.place.anybody.reads(`/sessions/${session}/minutes`, head),
+      await town.anybody.reads(`/sessions/${session}/minutes`, head),
     ];
     expect(own.text).toContain('5 persons were present: Goro, Mara, Nils, Oren, Zara.');
     expect(others.text).toContain('5 persons were present.');
@@ -170,19 +166,19 @@ describe('given a blockade at the gate', () => {
     );
     expect(others.text).toContain('Not voted on: 2 of 6 were present, too few');
     expect(others.headers['content-type']).toContain('text/markdown');
-    expect((await commons.place.anybody.reads(`/sessions/${session}/minutes?asOf=${before}`)).text).toContain(
+    expect((await town.anybody.reads(`/sessions/${session}/minutes?asOf=${before}`)).text).toContain(
       'It is still open.',
     );
   });
 
   test('when they try to continue without a full vote, then the same matter is recognised under any name', async () => {
-    await commons.place.passes({ days: 2 });
+    await town.passes({ days: 2 });
     const clause = { kind: 'untouchable', id: 'gate', materials: ['silk'], parties: [meridian] };
     const renamed = await proposed('A new leaf', {
       kind: 'adopt-protocol',
       protocol: 'new-leaf',
       clauses: [clause],
-      until: commons.place.in({ days: 20 }),
+      until: town.in({ days: 20 }),
     });
     const refused = await calls([renamed]);
     expect([told(refused), refused.body.details]).toEqual(['409 AwaitsRatification', { decision: barrier }]);
@@ -191,64 +187,64 @@ describe('given a blockade at the gate', () => {
   test('when an ordinary vote ratifies it, then it lasts until its stated end, and an unratified decision expires', async () => {
     const unratified = async (known: number) =>
       (await shown('/emergency-decisions?ratified=false', known)).rows.map(({ key }: { readonly key: string }) => key);
-    expect(await unratified(await commons.place.head())).toEqual([barrier]);
-    const { page, closed } = await commons.decides({ kind: 'ratify-emergency', decision: barrier });
+    expect(await unratified(await town.head())).toEqual([barrier]);
+    const { page, closed } = await town.decides({ kind: 'ratify-emergency', decision: barrier });
     expect(await unratified(closed)).toEqual([]);
     expect(page.state).toBe('enacted');
     expect(await shown(`/barriers/${barrier}`, closed)).toMatchObject({ state: 'raised', ifRatified: null });
-    await commons.place.passes({ days: 10 });
+    await town.passes({ days: 10 });
     expect(told(await asks())).toBe('422 DeniedByBarrier');
     const rally = await proposed('To the gate', {
       kind: 'mandate-rally',
       purpose: 'Soup and songs',
       place: 'The gate',
-      until: commons.place.in({ days: 40 }),
+      until: town.in({ days: 40 }),
     });
     const lift = await proposed('Open the gate', { kind: 'lift-barrier', barrier });
     const called = await calls([lift, rally]);
     session = called.body.id as string;
-    await commons.place.passes({ minutes: 30 });
+    await town.passes({ minutes: 30 });
     await (goro as Person).posts(`/sessions/${session}/opening`);
-    const there = [mara, goro, commons.zara, commons.oren];
+    const there = [mara, goro, town.zara, town.oren];
     for (const who of there) await (who as Person).puts(`/sessions/${session}/presence`, {});
     for (const proposal of [lift, rally]) expect(told(await votes(proposal))).toBe('200 ProposalFrozen');
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     for (const who of there) for (const proposal of [lift, rally]) await casts(who, proposal, 'yes');
-    const lifted = await commons.place.passes({ minutes: 15 });
+    const lifted = await town.passes({ minutes: 15 });
     expect(await shown(`/barriers/${barrier}`, lifted)).toMatchObject({ state: 'lifted', liftedBy: lift });
     expect((await shown('/rallies', lifted)).rows).toMatchObject([{ key: rally, place: 'The gate' }]);
     expect(told(await asks())).toBe('200 MaterialRequested');
-    const restored = await commons.place.passes({ days: 14 });
+    const restored = await town.passes({ days: 14 });
     expect(await shown(`/barriers/${barrier}`, restored)).toMatchObject({ state: 'raised', liftedBy: null });
     expect(told(await asks())).toBe('422 DeniedByBarrier');
-    expect(await shown(`/barriers/${barrier}`, await commons.place.passes({ days: 40 }))).toMatchObject({
+    expect(await shown(`/barriers/${barrier}`, await town.passes({ days: 40 }))).toMatchObject({
       state: 'ended',
     });
   });
 
   test('when an absent member disputes the vote, then nothing is delayed, and an annulment ends its effect from then on', async () => {
-    await commons.elects({ arbiter: [(nils as Person).id] });
+    await town.elects({ arbiter: [(nils as Person).id] });
     const again = await proposed('Nothing leaves the gate again', sealed());
     session = (await calls([again])).body.id as string;
-    await commons.place.passes({ minutes: 30 });
+    await town.passes({ minutes: 30 });
     await (goro as Person).posts(`/sessions/${session}/opening`);
-    const there = [mara, goro, commons.zara, commons.oren];
+    const there = [mara, goro, town.zara, town.oren];
     for (const who of there) await (who as Person).puts(`/sessions/${session}/presence`, {});
     await votes(again);
-    await commons.place.passes({ seconds: 1 });
-    for (const who of there) await casts(who, again, who === commons.oren ? 'no' : 'yes');
-    expect(await shown(`/proposals/${again}`, await commons.place.passes({ minutes: 15 }))).toMatchObject({
+    await town.passes({ seconds: 1 });
+    for (const who of there) await casts(who, again, who === town.oren ? 'no' : 'yes');
+    expect(await shown(`/proposals/${again}`, await town.passes({ minutes: 15 }))).toMatchObject({
       state: 'enacted',
       certificate: { yes: 3, no: 1 },
     });
-    const disputed = await commons.iva.posts(`/proposals/${again}/disputes`, {
+    const disputed = await town.iva.posts(`/proposals/${again}/disputes`, {
       irregularity: 'procedure',
       affected: 1,
       remedy: 'annul',
       reasons: 'The doors were shut.',
     });
     expect(told(disputed)).toBe('200 DisputeOpened');
-    expect(await shown(`/barriers/${again}`, await commons.place.passes({ days: 1 }))).toMatchObject({
+    expect(await shown(`/barriers/${again}`, await town.passes({ days: 1 }))).toMatchObject({
       state: 'raised',
     });
     expect(told(await asks())).toBe('422 DeniedByBarrier');
@@ -260,9 +256,9 @@ describe('given a blockade at the gate', () => {
         }),
       ),
     ).toBe('200 OpinionGiven, DisputeRuled');
-    const annulled = await commons.place.passes({ seconds: 1 });
+    const annulled = await town.passes({ seconds: 1 });
     expect(await shown(`/proposals/${again}`, annulled)).toMatchObject({ state: 'annulled' });
-    expect(await roundsChecked(commons.iva, again)).toEqual(['ballots, annulled']);
+    expect(await roundsChecked(town.iva, again)).toEqual(['ballots, annulled']);
     expect(await shown(`/barriers/${again}`, annulled)).toMatchObject({ state: 'ended' });
     expect(
       (await shown('/emergency-decisions', annulled)).rows.map(({ key }: { readonly key: string }) => key),
@@ -282,9 +278,9 @@ test('given no time for a session, when Goro orders a barrier, then it applies a
   expect(await shown(`/barriers/${id}`, ordered.body.position as number)).toMatchObject({
     state: 'raised',
     orderedBy: goro?.id,
-    until: commons.place.in({ days: 3 }),
+    until: town.in({ days: 3 }),
   });
-  expect(await shown(`/barriers/${id}`, await commons.place.passes({ days: 3 }))).toMatchObject({ state: 'ended' });
+  expect(await shown(`/barriers/${id}`, await town.passes({ days: 3 }))).toMatchObject({ state: 'ended' });
   expect(told(await asks())).toBe('200 MaterialRequested');
   expect(told(await order(goro))).toBe('409 AwaitsRatification');
 });

@@ -2,7 +2,9 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { sealBallot, type Sealing } from '#governance';
 import { roundsChecked } from '../support/case-file.ts';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const OVERRIDE = { quorum: { n: 0, d: 1 }, threshold: { n: 1, d: 2, strict: true }, floor: { n: 0, d: 1 } };
 const RULES = {
@@ -13,7 +15,7 @@ const RULES = {
   veto: { guardians: 1, grounds: ['unlawful'], window: { days: 1 }, override: OVERRIDE },
 };
 
-let commons: Commons;
+let town: TestTown;
 const people = new Map<string, Person>();
 const who = (name: string): Person => people.get(name) as Person;
 let proposal: string;
@@ -21,35 +23,34 @@ const on = (path: string): string => `/proposals/${proposal}/${path}`;
 const votes = async (name: string, choice: string) =>
   expect(told(await who(name).puts(on('ballot'), { choice }))).toBe('200 BallotCast');
 const delegates = (name: string, to: string) => who(name).puts('/delegations/all', { to: who(to).id });
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
-const recounted = async (position: number) => (await commons.zara.reads(on('recount'), position)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const recounted = async (position: number) => (await town.zara.reads(on('recount'), position)).body;
 
-const opensStation = (): Promise<void> => commons.opensHall(proposal, who('Asta'), who('Bela'));
+const opensStation = (): Promise<void> => town.opensHall(proposal, who('Asta'), who('Bela'));
 const marked = async (name: string): Promise<void> => {
   for (const officer of ['Asta', 'Bela']) await who(officer).puts(on(`stations/hall/voters/${who(name).id}`), {});
 };
 const counted = async (choice: string): Promise<void> => {
-  const scan = (await who('Asta').brings(`a paper on ${proposal}, ${await commons.place.head()}`, 'text/plain')).body
+  const scan = (await who('Asta').brings(`a paper on ${proposal}, ${await town.head()}`, 'text/plain')).body
     .hash as string;
   for (const officer of ['Asta', 'Bela'])
     await who(officer).puts(on('stations/hall/batches/b1'), { papers: [{ choice, papers: 1 }], scan });
 };
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: RULES });
-  people.set('Hugo', await commons.member('Hugo'));
-  await commons.elects({ guardian: [who('Hugo').id] });
+  town = await openTown({ rules: RULES });
+  people.set('Hugo', await town.member('Hugo'));
+  await town.elects({ guardian: [who('Hugo').id] });
   for (const name of ['Asta', 'Bela', 'Cara', 'Dora', 'Emil', 'Finn', 'Gitte'])
-    people.set(name, await commons.member(name));
+    people.set(name, await town.member(name));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given an open vote with paper, claims and delegation', () => {
   test('when people vote in every way, and some leave, then each counts once, and the recount agrees', async () => {
-    proposal = await commons.town.proposal('ferry', []);
-    people.set('Late', await commons.member('Late'));
-    await commons.place.passes({ days: 3 });
+    proposal = await town.proposal('ferry', []);
+    people.set('Late', await town.member('Late'));
+    await town.passes({ days: 3 });
     await opensStation();
     // Cara's vote is carried by Dora, who votes on paper and carries nothing; Asta's by Emil, who votes and leaves; Bela's by Late, who is not on the roll.
     await delegates('Cara', 'Dora');
@@ -65,12 +66,12 @@ describe('given an open vote with paper, claims and delegation', () => {
     );
     for (const one of ['Emil', 'Gitte'])
       expect(told(await who(one).posts('/membership/resignation'))).toBe('200 MemberLeft');
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     await counted('yes');
-    for (const steward of [commons.zara, commons.iva])
+    for (const steward of [town.zara, town.iva])
       await steward.posts(on(`claims/${who('Late').id}/findings`), { finding: 'upheld', reason: 'So he was.' });
-    expect(told(await commons.zara.posts(on('canvass/closure')))).toBe('200 CanvassClosed');
-    const certified = await commons.place.passes({ seconds: 1 });
+    expect(told(await town.zara.posts(on('canvass/closure')))).toBe('200 CanvassClosed');
+    const certified = await town.passes({ seconds: 1 });
     // Emil and Asta, Finn, Dora on paper, Late.
     expect(await shown(certified)).toMatchObject({
       state: 'timelocked',
@@ -97,9 +98,9 @@ describe('given an open vote with paper, claims and delegation', () => {
     expect(told(await who('Late').puts(on('provisional-ballot'), { choice: 'yes', grounds: 'I was there.' }))).toBe(
       '200 ProvisionalBallotCast',
     );
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     await counted('no');
-    const certified = await commons.place.passes({ days: 2 });
+    const certified = await town.passes({ days: 2 });
     // Dora and Cara; Finn on paper.
     expect(await shown(certified)).toMatchObject({
       certificate: {
@@ -113,25 +114,25 @@ describe('given an open vote with paper, claims and delegation', () => {
       },
     });
     expect(await recounted(certified)).toMatchObject({ round: 2, agrees: true });
-    expect(await roundsChecked(commons.zara, proposal)).toEqual(['ballots', 'ballots']);
-    expect(await shown(await commons.place.passes({ days: 1 }))).toMatchObject({ state: 'enacted' });
+    expect(await roundsChecked(town.zara, proposal)).toEqual(['ballots', 'ballots']);
+    expect(await shown(await town.passes({ days: 1 }))).toMatchObject({ state: 'enacted' });
   });
 });
 
 test('given a sealed vote, when people vote in every way that there is, then the recount agrees', async () => {
-  const drafted = await commons.oren.posts('/proposals', {
+  const drafted = await town.oren.posts('/proposals', {
     title: 'Ferry fares',
     prose: 'Half.',
     privacy: 'sealed',
     measure: { kind: 'resolution' },
   });
   proposal = drafted.body.id as string;
-  await commons.oren.posts(on('submission'));
-  await commons.zara.posts(on('admission'));
-  expect(told(await commons.zara.posts(on('freeze'), { trusteeKeys: [] }))).toBe('200 ProposalFrozen');
-  await commons.place.passes({ days: 3 });
+  await town.oren.posts(on('submission'));
+  await town.zara.posts(on('admission'));
+  expect(told(await town.zara.posts(on('freeze'), { trusteeKeys: [] }))).toBe('200 ProposalFrozen');
+  await town.passes({ days: 3 });
   await opensStation();
-  const { vote, sealing } = (await commons.place.anybody.reads(on('sealing'))).body as {
+  const { vote, sealing } = (await town.anybody.reads(on('sealing'))).body as {
     vote: string;
     sealing: Sealing;
   };
@@ -144,13 +145,13 @@ test('given a sealed vote, when people vote in every way that there is, then the
   await marked('Hugo');
   await seals('Late', 'no');
   expect(told(await who('Late').posts('/membership/resignation'))).toBe('200 MemberLeft');
-  await commons.place.passes({ days: 7 });
+  await town.passes({ days: 7 });
   await counted('no');
-  const certified = await commons.place.passes({ days: 2 });
+  const certified = await town.passes({ days: 2 });
   // Dora and Cara; Late, who has left, and Bela, and a paper.
   expect(await shown(certified)).toMatchObject({
     certificate: { yes: 2, no: 3, abstain: 0, spoiled: 1, roll: 10, paper: { marked: 1 }, delegation: { carried: 2 } },
   });
   expect(await recounted(certified)).toMatchObject({ agrees: true, recounted: { yes: 2, no: 3, spoiled: 1 } });
-  expect(await roundsChecked(commons.zara, proposal)).toEqual(['ballots']);
+  expect(await roundsChecked(town.zara, proposal)).toEqual(['ballots']);
 });

@@ -1,7 +1,8 @@
 // A founder's first hour: from an empty log to a community in force, and the fortnight that a late founder costs.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Person, Place, told } from './people.ts';
+import { Person, told } from '../support/person.ts';
+import { SimulatedService } from '../support/simulated-service.ts';
 
 const FOUNDING = {
   name: 'Rivermouth',
@@ -12,7 +13,7 @@ const FOUNDING = {
   founders: 3,
 };
 
-let place: Place;
+let place: SimulatedService;
 let zara: Person;
 let oren: Person;
 let iva: Person;
@@ -23,7 +24,7 @@ const codeOf = (n: number): { readonly invitation: string; readonly code: string
   invitations[n] as (typeof invitations)[number];
 
 beforeAll(async () => {
-  place = await Place.open();
+  place = await SimulatedService.open();
   zara = await place.founder();
 });
 afterAll(() => place.close());

@@ -1,9 +1,11 @@
 // A keeper: a lot comes onto the books and passes from hand to hand, by offers that are accepted, declined, taken back or left to lapse.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let kim: Person;
 let mara: Person;
 let lot: string;
@@ -14,8 +16,8 @@ const intake = (more: object = {}) => ({
   method: 'weighed',
   instrument: 'yard scale',
   ticket: 'W-17',
-  owner: commons.community,
-  custodian: commons.community,
+  owner: town.community,
+  custodian: town.community,
   location: 'east yard',
   provenance: 'the carnival of last year',
   model: 'segregated',
@@ -27,11 +29,11 @@ const answer = (who: Person, to: Response, how: 'acceptance' | 'refusal' | 'with
   who.posts(`/lots/${lot}/offers/${to.body.id}/${how}`, more);
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  kim = await commons.member('Kim', ['keeper']);
-  mara = await commons.member('Mara');
+  town = await openTown();
+  kim = await town.member('Kim', ['keeper']);
+  mara = await town.member('Mara');
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given an empty catalogue', () => {
   test('when a material is added without permission, or with two classes or none, then it is not entered', async () => {
@@ -49,7 +51,7 @@ describe('given an empty catalogue', () => {
     expect(told(entered)).toBe('200 MaterialRegistered');
     const again = await kim.posts('/materials', { material: 'silk', name: 'Other silk', productClass: 'textile' });
     expect(told(again)).toBe('409 MaterialAlreadyRegistered');
-    expect((await commons.place.anybody.reads('/materials/silk', entered)).body).toMatchObject({
+    expect((await town.anybody.reads('/materials/silk', entered)).body).toMatchObject({
       name: 'Silk scrap',
       wasteCode: '200111',
     });
@@ -93,8 +95,8 @@ describe('given material on the scale', () => {
     expect((await mara.reads(`/lots/${lot}`, registered)).body).toMatchObject({
       amount: '1.25',
       unit: 'TNE',
-      owner: commons.community,
-      custodian: commons.community,
+      owner: town.community,
+      custodian: town.community,
       location: 'east yard',
     });
     const { body } = await mara.reads('/balances', registered);
@@ -102,16 +104,16 @@ describe('given material on the scale', () => {
       balanced: [{ material: 'silk', quantity: { amount: '1250', unit: 'KGM' }, lots: 1 }],
       unbalanced: [{ material: 'silk', quantity: { amount: '40', unit: 'LTR' }, lots: 1 }],
     });
-    expect(told(await commons.place.anybody.reads('/lots'))).toBe('401 TokenRequired');
+    expect(told(await town.anybody.reads('/lots'))).toBe('401 TokenRequired');
   });
 });
 
 describe('given a lot that the community owns', () => {
   test('when it is offered by a non-holder, to its holder, to an unknown party or with a past deadline, then it stays', async () => {
     expect(told(await offer(mara))).toBe('403 NotTheCustodian');
-    expect(told(await offer(kim, { to: commons.community }))).toBe('422 OfferedToItsHolder');
+    expect(told(await offer(kim, { to: town.community }))).toBe('422 OfferedToItsHolder');
     expect(told(await offer(kim, { to: '6a497c74-4b20-55e9-8762-740011e3d3b8' }))).toBe('422 CannotHold');
-    expect(told(await offer(kim, { expiresAt: commons.place.ago(1) }))).toBe('422 OfferEndsInThePast');
+    expect(told(await offer(kim, { expiresAt: town.ago(1) }))).toBe('422 OfferEndsInThePast');
     expect(told(await kim.posts(`/lots/${mara.id}/offers`, { to: mara.id, passes: 'custody' }))).toBe('404 NoSuchLot');
   });
 
@@ -122,30 +124,30 @@ describe('given a lot that the community owns', () => {
     expect((await mara.reads('/my-page', offered)).body.waiting.offers).toEqual([
       expect.objectContaining({ lot, key: offered.body.id }),
     ]);
-    expect(told(await answer(commons.zara, offered, 'acceptance'))).toBe('403 NotTheRecipient');
+    expect(told(await answer(town.zara, offered, 'acceptance'))).toBe('403 NotTheRecipient');
     expect(told(await answer(kim, offered, 'refusal'))).toBe('403 NotTheRecipient');
     const accepted = await answer(mara, offered, 'acceptance', { location: 'workshop' });
     expect(told(accepted)).toBe('200 OfferAccepted');
     expect((await kim.reads(`/lots/${lot}`, accepted)).body).toMatchObject({
-      owner: commons.community,
+      owner: town.community,
       custodian: mara.id,
       location: 'workshop',
     });
     expect(told(await answer(mara, offered, 'acceptance'))).toBe('409 NoSuchOffer');
     const before = await kim.reads(`/lots/${lot}?asOf=${offered.body.position}`);
-    expect(before.body).toMatchObject({ custodian: commons.community, location: 'east yard', offeredTo: mara.id });
+    expect(before.body).toMatchObject({ custodian: town.community, location: 'east yard', offeredTo: mara.id });
   });
 
   test('when Mara tries to give away a lot she does not own, then she can pass on only custody', async () => {
-    expect(told(await offer(mara, { to: commons.oren.id, passes: 'ownership-and-custody' }))).toBe('403 NotTheOwner');
-    expect(told(await offer(kim, { to: commons.oren.id }))).toBe('403 NotTheCustodian');
+    expect(told(await offer(mara, { to: town.oren.id, passes: 'ownership-and-custody' }))).toBe('403 NotTheOwner');
+    expect(told(await offer(kim, { to: town.oren.id }))).toBe('403 NotTheCustodian');
   });
 
   test('when Kim acts for a party unrelated to the lot, then it does not count as that party’s act', async () => {
-    const headers = { 'Biolithic-On-Behalf-Of': commons.community };
-    const back = await offer(mara, { to: commons.community });
-    const meridian = await commons.town.party('external', 'Meridian');
-    const rana = await commons.representative(meridian, 'Rana');
+    const headers = { 'Biolithic-On-Behalf-Of': town.community };
+    const back = await offer(mara, { to: town.community });
+    const meridian = await town.party('external', 'Meridian');
+    const rana = await town.representative(meridian, 'Rana');
     expect(told(await rana.posts(`/lots/${lot}/offers/${back.body.id}/acceptance`, {}, { headers }))).toBe(
       '403 NotRepresentative',
     );
@@ -176,20 +178,20 @@ describe('given offers that are not accepted', () => {
   });
 
   test('when nobody answers, then the offer lapses at its deadline', async () => {
-    const offered = await offer(kim, { expiresAt: commons.place.in({ hours: 2 }) });
-    await commons.place.passes({ hours: 1, minutes: 59, seconds: 59 });
+    const offered = await offer(kim, { expiresAt: town.in({ hours: 2 }) });
+    await town.passes({ hours: 1, minutes: 59, seconds: 59 });
     expect((await mara.reads(`/transfers/${offered.body.id}`, offered)).body.state).toBe('offered');
-    const lapsed = await commons.place.passes({ seconds: 1 });
+    const lapsed = await town.passes({ seconds: 1 });
     expect((await mara.reads(`/transfers/${offered.body.id}`, lapsed)).body).toMatchObject({
       state: 'lapsed',
       settledBy: 'system',
-      settledAt: commons.place.in({}),
+      settledAt: town.in({}),
     });
     expect(told(await answer(mara, offered, 'acceptance'))).toBe('409 NoSuchOffer');
   });
 
   test('then the lot’s whole history is on record, newest first', async () => {
-    const { body } = await mara.reads(`/transfers?lot=${lot}`, await commons.place.head());
+    const { body } = await mara.reads(`/transfers?lot=${lot}`, await town.head());
     expect(body.rows.map(({ state }: { state: string }) => state)).toEqual([
       'lapsed',
       'withdrawn',

@@ -1,9 +1,11 @@
 // A lost identity: Mara's token is gone with her bag. Two stewards know her, a week goes by, and she is who she was; whoever has the bag is nobody.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
-import { Commons, Person, told } from './people.ts';
+import { Person, told } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 /** A secret address of her calendar, on the telephone in her bag. */
 let calendar: string;
@@ -14,56 +16,54 @@ let code: string;
 const path = (of: Person) => `/persons/${of.id}/relinking`;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  mara = await commons.member('Mara', ['keeper']);
+  town = await openTown({ rules: { token: { days: 365 } } });
+  mara = await town.member('Mara', ['keeper']);
   calendar = new URL((await mara.posts('/my-page/calendar/addresses')).body.url as string).pathname;
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 /** As somebody without a token claims to be a person. */
 async function claims(of: Person, by: string): Promise<Person> {
-  const { body, status } = await commons.place.anybody.posts(`${path(of)}/claim`, { code: by });
+  const { body, status } = await town.anybody.posts(`${path(of)}/claim`, { code: by });
   if (status !== 200) throw new Error(`${status} ${body.name}`);
-  return new Person(commons.place.service.url, { token: body.token as string, person: body.person as string });
+  return new Person(town.service.url, { token: body.token as string, person: body.person as string });
 }
 
 describe('given a member who has lost her token', () => {
   test('when she comes to Zara, then Zara gives her a code for a new identity, which has no access yet', async () => {
     expect(told(await mara.posts(path(mara)))).toBe('403 StewardRequired');
-    const moved = await commons.zara.posts(path(mara));
+    const moved = await town.zara.posts(path(mara));
     code = moved.body.code as string;
-    expect(told(await commons.place.anybody.posts(`${path(mara)}/claim`, { code: 'x'.repeat(43) }))).toBe(
+    expect(told(await town.anybody.posts(`${path(mara)}/claim`, { code: 'x'.repeat(43) }))).toBe(
       '403 RelinkingNotValid',
     );
     again = await claims(mara, code);
     expect(again.id).not.toBe(mara.id);
     expect(told(await again.reads('/my-page'))).toBe('403 NotLinked');
-    expect(told(await commons.place.anybody.posts(`${path(mara)}/claim`, { code }))).toBe('409 AlreadyLinked');
+    expect(told(await town.anybody.posts(`${path(mara)}/claim`, { code }))).toBe('409 AlreadyLinked');
   });
 
   test('when Oren also recognises her, then it is recorded, and whoever has the old token is told', async () => {
-    expect(told(await commons.zara.posts(`${path(mara)}/confirmation`, { identity: again.id }))).toBe(
+    expect(told(await town.zara.posts(`${path(mara)}/confirmation`, { identity: again.id }))).toBe(
       '403 AnotherSteward',
     );
-    expect(told(await commons.oren.posts(`${path(mara)}/confirmation`, { identity: commons.iva.id }))).toBe(
+    expect(told(await town.oren.posts(`${path(mara)}/confirmation`, { identity: town.iva.id }))).toBe(
       '409 NoRelinking',
     );
-    expect((await commons.oren.reads('/my-page', await commons.place.head())).body.waiting.relinkings).toEqual([
-      mara.id,
-    ]);
-    const confirmed = await commons.oren.posts(`${path(mara)}/confirmation`, { identity: again.id });
+    expect((await town.oren.reads('/my-page', await town.head())).body.waiting.relinkings).toEqual([mara.id]);
+    const confirmed = await town.oren.posts(`${path(mara)}/confirmation`, { identity: again.id });
     expect(told(confirmed)).toBe('200 RelinkingConfirmed');
     const { body } = await mara.reads('/my-page', confirmed);
-    expect(body).toMatchObject({ relinking: { identity: again.id, effectiveAt: commons.place.in({ days: 7 }) } });
+    expect(body).toMatchObject({ relinking: { identity: again.id, effectiveAt: town.in({ days: 7 }) } });
     expect(body.acts.rows).toContainEqual(expect.objectContaining({ what: 'TokenMinted', by: again.id }));
-    expect((await commons.iva.reads('/relinkings', confirmed)).body.rows).toHaveLength(1);
+    expect((await town.iva.reads('/relinkings', confirmed)).body.rows).toHaveLength(1);
     expect(told(await again.reads('/my-page'))).toBe('403 NotLinked');
   });
 
   test('then after a week the new identity is Mara, with everything of hers, and the lost token is worthless', async () => {
-    expect((await commons.place.anybody.reads(calendar)).status).toBe(200);
-    const later = await commons.place.passes({ days: 7 });
-    expect(told(await commons.place.anybody.reads(calendar))).toBe('404 NotFound');
+    expect((await town.anybody.reads(calendar)).status).toBe(200);
+    const later = await town.passes({ days: 7 });
+    expect(told(await town.anybody.reads(calendar))).toBe('404 NotFound');
     expect((await again.reads('/my-page', later)).body).toMatchObject({
       person: mara.id,
       name: 'Mara',
@@ -81,9 +81,9 @@ describe('given a member who has lost her token', () => {
   });
 
   test('when she loses that identity too, then its token also stops working', async () => {
-    const third = await claims(mara, (await commons.zara.posts(path(mara))).body.code as string);
-    await commons.oren.posts(`${path(mara)}/confirmation`, { identity: third.id });
-    const later = await commons.place.passes({ days: 7 });
+    const third = await claims(mara, (await town.zara.posts(path(mara))).body.code as string);
+    await town.oren.posts(`${path(mara)}/confirmation`, { identity: third.id });
+    const later = await town.passes({ days: 7 });
     expect((await third.reads('/my-page', later)).body).toMatchObject({ person: mara.id });
     for (const lost of [mara, again])
       expect(told(await lost.posts('/tokens', { person: lost.id }))).toBe('401 InvalidToken');
@@ -92,14 +92,14 @@ describe('given a member who has lost her token', () => {
 
 describe('given two people who try to impersonate a member', () => {
   test('when it was not Nils who asked, then he stops it within the week', async () => {
-    const nils = await commons.member('Nils');
-    const { body } = await commons.zara.posts(path(nils));
+    const nils = await town.member('Nils');
+    const { body } = await town.zara.posts(path(nils));
     const thief = await claims(nils, body.code as string);
-    await commons.oren.posts(`${path(nils)}/confirmation`, { identity: thief.id });
-    expect(told(await commons.oren.posts(path(nils)))).toBe('409 RelinkingUnderWay');
+    await town.oren.posts(`${path(nils)}/confirmation`, { identity: thief.id });
+    expect(told(await town.oren.posts(path(nils)))).toBe('409 RelinkingUnderWay');
     expect(told(await nils.deletes(path(nils)))).toBe('200 RelinkingStopped');
     expect(told(await nils.deletes(path(nils)))).toBe('409 NoRelinking');
-    const later = await commons.place.passes({ days: 8 });
+    const later = await town.passes({ days: 8 });
     expect((await nils.reads('/my-page', later)).body).toMatchObject({ person: nils.id, relinking: null });
     expect(told(await thief.reads('/my-page'))).toBe('403 NotLinked');
   });
@@ -107,7 +107,7 @@ describe('given two people who try to impersonate a member', () => {
 
 describe('given somebody on the town’s register who has never signed in', () => {
   test('when Pia shows her passport to two stewards, then she is a member at once, and can vote online on rolls fixed from then on', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     const brought = await request(zara.url)
       .post('/register/imports')
       .set('Authorization', `Bearer ${zara.token}`)
@@ -116,7 +116,7 @@ describe('given somebody on the town’s register who has never signed in', () =
       .send('number,name\n4711,Pia Lind\n');
     for (const other of [oren, iva])
       await other.posts(`/register/imports/${brought.body.import as string}/confirmation`);
-    const entered = await commons.place.passes({ minutes: 1 });
+    const entered = await town.passes({ minutes: 1 });
     const found = (await zara.reads('/register/person?number=4711', entered)).body as { person: string };
     const frozen = async (title: string): Promise<string> => {
       const proposal = (
@@ -135,9 +135,9 @@ describe('given somebody on the town’s register who has never signed in', () =
     expect(told(await oren.posts(`${path(registered)}/confirmation`, { identity: pia.id }))).toBe(
       '200 RelinkingConfirmed',
     );
-    await commons.place.passes({ minutes: 1 });
+    await town.passes({ minutes: 1 });
     const proposal = await frozen('A lamp');
-    const open = await commons.place.passes({ days: 3 });
+    const open = await town.passes({ days: 3 });
     expect((await pia.reads('/my-page', open)).body).toMatchObject({
       person: found.person,
       name: 'Pia Lind',

@@ -2,7 +2,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const RULES = {
   delegation: { allowed: true, topics: [] },
@@ -10,14 +12,14 @@ const RULES = {
   disputes: { arbiters: 3, ruling: { days: 5 } },
 };
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 let proposal: string;
 
 /** Letters in the directory that the service writes to, by address, as a mail program would show them. */
 function letters(to: string): { readonly file: string; readonly subject: string; readonly text: string }[] {
-  const directory = join(commons.place.service.data, 'mail');
+  const directory = join(town.service.data, 'mail');
   return readdirSync(directory)
     .toSorted()
     .flatMap((file) => {
@@ -37,19 +39,19 @@ const codeIn = (to: string): string =>
 
 const enters = async (who: Person, address: string): Promise<void> => {
   expect(told(await who.puts('/my-page/contact', { address }))).toBe('200 ContactEntered');
-  await commons.place.passes({ seconds: 1 });
+  await town.passes({ seconds: 1 });
   expect(told(await who.posts('/my-page/contact/confirmation', { code: codeIn(address) }))).toBe(
     '200 ContactConfirmed',
   );
 };
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: RULES });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  const arbiters = await Promise.all(['Aino', 'Bo', 'Cato'].map((name) => commons.member(name)));
-  await commons.elects({ arbiter: arbiters.map(({ id }) => id) });
+  town = await openTown({ rules: RULES });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  const arbiters = await Promise.all(['Aino', 'Bo', 'Cato'].map((name) => town.member(name)));
+  await town.elects({ arbiter: arbiters.map(({ id }) => id) });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given an address', () => {
   test('when Mara enters it, then she confirms it with a code sent there; nobody else can read it, and no event contains it', async () => {
@@ -59,7 +61,7 @@ describe('given an address', () => {
     );
     expect(told(await mara.deletes('/my-page/contact'))).toBe('409 NoContact');
     const entered = await mara.puts('/my-page/contact', { address: 'mara@quay.example' });
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     expect((await mara.reads('/my-page/notices', entered)).body).toMatchObject({
       state: 'none',
       awaiting: { address: 'mara@quay.example' },
@@ -71,15 +73,15 @@ describe('given an address', () => {
       address: 'mara@quay.example',
       awaiting: null,
     });
-    for (const who of [mara, commons.zara]) expect((await who.reads('/events')).text).not.toContain('quay.example');
-    expect((await commons.zara.reads('/events')).text).not.toContain('contact-entered');
+    for (const who of [mara, town.zara]) expect((await who.reads('/events')).text).not.toContain('quay.example');
+    expect((await town.zara.reads('/events')).text).not.toContain('contact-entered');
     expect(told(await mara.reads('/notices'))).toBe('403 RoleRequired');
   });
 
   test('when somebody enters one address after another, then they are stopped at five a day', async () => {
     for (const n of [1, 2, 3, 4, 5]) await nils.puts('/my-page/contact', { address: `nils${n}@quay.example` });
     expect(told(await nils.puts('/my-page/contact', { address: 'nils6@quay.example' }))).toBe('409 TooManyAddresses');
-    await commons.place.passes({ days: 1 });
+    await town.passes({ days: 1 });
     await enters(nils, 'nils@quay.example');
   });
 });
@@ -89,8 +91,8 @@ describe('given a vote', () => {
     const chosen = await nils.puts('/my-page/notices', { off: ['vote-opens'], language: 'de' });
     expect(told(chosen)).toBe('200 NoticesChosen');
     expect(told(await nils.puts('/my-page/notices', { off: ['arbiter'] }))).toBe('400 MalformedRequest');
-    proposal = await commons.town.proposal('lamps-out', []);
-    await commons.place.passes({ days: 3 });
+    proposal = await town.proposal('lamps-out', []);
+    await town.passes({ days: 3 });
     expect(kinds('mara@quay.example')).toEqual(['confirmation', 'vote-opens']);
     const [, opened] = letters('mara@quay.example');
     expect(opened?.text).toContain(`/proposals/${proposal}`);
@@ -99,16 +101,16 @@ describe('given a vote', () => {
   });
 
   test('when it closes soon, then only people who have not voted are reminded, once', async () => {
-    for (const voter of [commons.zara, commons.oren, commons.iva, mara])
+    for (const voter of [town.zara, town.oren, town.iva, mara])
       await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
-    await commons.place.passes({ days: 6, hours: 1 });
+    await town.passes({ days: 6, hours: 1 });
     expect(kinds('mara@quay.example')).toEqual(['confirmation', 'vote-opens']);
     expect(kinds('nils@quay.example')).toEqual(['confirmation', 'vote-closes']);
     expect(letters('nils@quay.example')[1]?.text).toContain('noch keine Stimme');
   });
 
   test('when it has been counted, then both are told how it went, and until when they can dispute it', async () => {
-    await commons.place.passes({ days: 1 });
+    await town.passes({ days: 1 });
     const [mine, his] = ['mara@quay.example', 'nils@quay.example'].map(
       (to) => letters(to).find(({ file }) => file.startsWith('result'))?.text,
     );
@@ -119,8 +121,8 @@ describe('given a vote', () => {
   test('when it is disputed, then its proposer and the arbiters are notified, and anybody not reached is recorded by name', async () => {
     const claim = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'As told.' };
     expect(told(await nils.posts(`/proposals/${proposal}/disputes`, claim))).toBe('200 DisputeOpened');
-    const known = await commons.place.passes({ seconds: 1 });
-    const { rows } = (await commons.zara.reads('/notices?state=failed', known)).body as {
+    const known = await town.passes({ seconds: 1 });
+    const { rows } = (await town.zara.reads('/notices?state=failed', known)).body as {
       rows: { kind: string; cause: string }[];
     };
     expect(rows.map(({ kind, cause }) => `${kind} ${cause}`).toSorted()).toEqual([
@@ -132,28 +134,28 @@ describe('given a vote', () => {
   });
 
   test('when the dispute ends, then the person who opened it is notified', async () => {
-    await commons.place.passes({ days: 5 });
+    await town.passes({ days: 5 });
     expect(kinds('nils@quay.example')).toContain('ruling');
     expect(kinds('mara@quay.example')).not.toContain('ruling');
   });
 
   test('when she withdraws her address, then she gets no more notices', async () => {
     expect(told(await mara.deletes('/my-page/contact'))).toBe('200 ContactWithdrawn');
-    await commons.town.proposal('lamps-on', []);
-    await commons.place.passes({ days: 10 });
+    await town.proposal('lamps-on', []);
+    await town.passes({ days: 10 });
     expect(kinds('mara@quay.example')).toEqual(['confirmation', 'result', 'vote-opens']);
   });
 });
 
 describe('given a calendar program, which can send no token', () => {
-  const opens = async (url: string) => commons.place.anybody.reads(new URL(url).pathname);
+  const opens = async (url: string) => town.anybody.reads(new URL(url).pathname);
 
   test('when Nils creates a secret link, then it shows his calendar and nothing else about him, and cannot be guessed', async () => {
     const given = await nils.posts('/my-page/calendar/addresses', { label: 'phone' });
     expect(told(given)).toBe('200 CalendarAddressGiven');
     const { url } = given.body as { url: string };
-    await commons.town.proposal('lamps-blue', []);
-    const head = await commons.place.passes({ days: 3 });
+    await town.proposal('lamps-blue', []);
+    const head = await town.passes({ days: 3 });
     const [shown, own] = [await opens(url), await nils.reads('/my-page/calendar', head)];
     expect(shown.type).toBe('text/calendar');
     expect(shown.text).toContain('Your ballot is awaited: lamps-blue');
@@ -182,37 +184,37 @@ describe('given a calendar program, which can send no token', () => {
 
 describe('given a delegated vote', () => {
   test('when the delegate leaves, then the delegator is told by letter and on their page, and nobody else learns whose vote it was', async () => {
-    const [carrier, other] = [await commons.member('Carrier'), await commons.member('Another')];
+    const [carrier, other] = [await town.member('Carrier'), await town.member('Another')];
     expect(told(await nils.puts('/delegations/all', { to: carrier.id, named: false }))).toBe('200 DelegationGiven');
     await carrier.posts('/membership/resignation', {});
-    const known = await commons.place.passes({ seconds: 1 });
+    const known = await town.passes({ seconds: 1 });
     expect(kinds('nils@quay.example')).toContain('delegate-gone');
     expect(await nils.awaits('delegations', known)).toEqual([
       { scope: 'all', to: carrier.id, endedOn: expect.any(String) },
     ]);
-    expect((await commons.zara.reads('/events')).text).not.toContain('delegate-gone');
+    expect((await town.zara.reads('/events')).text).not.toContain('delegate-gone');
     const again = await nils.puts('/delegations/all', { to: other.id, named: false });
     expect(await nils.awaits('delegations', again)).toEqual([]);
     await other.posts('/membership/resignation', {});
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     expect(kinds('nils@quay.example').filter((kind) => kind === 'delegate-gone')).toHaveLength(2);
-    expect(await nils.awaits('delegations', await commons.place.passes({ days: 30 }))).toEqual([]);
+    expect(await nils.awaits('delegations', await town.passes({ days: 30 }))).toEqual([]);
   });
 });
 
 describe('given a protocol that ends by itself', () => {
   test('when its end is near, then members are told, and so are representatives of the parties it binds', async () => {
-    const yard = await commons.representative(await commons.town.party('external', 'Boatyard'), 'Yard');
+    const yard = await town.representative(await town.party('external', 'Boatyard'), 'Yard');
     await enters(yard, 'yard@quay.example');
     const clause = { kind: 'untouchable', id: 'all', materials: 'all', parties: 'all-external', exceptions: [] };
-    await commons.decides({
+    await town.decides({
       kind: 'adopt-protocol',
       protocol: 'lanterns',
       clauses: [clause],
-      until: commons.place.in({ days: 110 }),
+      until: town.in({ days: 110 }),
     });
     expect(kinds('yard@quay.example')).toEqual(['confirmation']);
-    await commons.place.passes({ days: 75 });
+    await town.passes({ days: 75 });
     expect(kinds('yard@quay.example')).toEqual(['confirmation', 'sunset']);
     expect(kinds('nils@quay.example')).toContain('sunset');
   });

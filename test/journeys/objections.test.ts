@@ -1,8 +1,10 @@
 // Before a roll is fixed it lies open: members find who is missing and who should not be there, and two stewards decide.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let [mara, nils, newcomer, packed]: Person[] = [];
 let proposal: string;
 const made: Record<string, string> = {};
@@ -12,7 +14,7 @@ const objects = (who: Person | undefined, about: Person | undefined, says: strin
   (who as Person).posts(on('objections'), { person: (about as Person).id, says, grounds: 'I was at the meeting.' });
 const finds = (steward: Person, objection: string | undefined, finding = 'upheld') =>
   steward.posts(on(`objections/${objection}/findings`), { finding, reason: 'The minutes say so.' });
-const freezes = () => commons.zara.posts(on('freeze'));
+const freezes = () => town.zara.posts(on('freeze'));
 const roll = async (...known: number[]): Promise<Record<string, boolean>> => {
   const { rows } = (await (mara as Person).reads(on('provisional-roll'), ...known)).body as {
     rows: { name: string; onRoll: boolean }[];
@@ -21,26 +23,24 @@ const roll = async (...known: number[]): Promise<Record<string, boolean>> => {
 };
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { objections: { days: 2 }, membershipBeforeFreeze: { days: 10 } } });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  await commons.place.passes({ days: 20 });
-  newcomer = await commons.member('Newcomer');
+  town = await openTown({ rules: { objections: { days: 2 }, membershipBeforeFreeze: { days: 10 } } });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  await town.passes({ days: 20 });
+  newcomer = await town.member('Newcomer');
   proposal = (
-    await commons.oren.posts('/proposals', { title: 'Ferry', prose: 'At night.', measure: { kind: 'resolution' } })
+    await town.oren.posts('/proposals', { title: 'Ferry', prose: 'At night.', measure: { kind: 'resolution' } })
   ).body.id as string;
-  await commons.oren.posts(on('submission'));
-  await commons.zara.posts(on('admission'));
+  await town.oren.posts(on('submission'));
+  await town.zara.posts(on('admission'));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a steward opens the roll for objections; members see who would have a vote, and object', async () => {
   expect(told(await freezes())).toBe('409 RollNotLaidOpen');
-  expect(told(await (mara as Person).reads(on('provisional-roll'), await commons.place.head()))).toBe(
-    '409 RollNotLaidOpen',
-  );
+  expect(told(await (mara as Person).reads(on('provisional-roll'), await town.head()))).toBe('409 RollNotLaidOpen');
   expect(told(await (mara as Person).posts(on('provisional-roll')))).toBe('403 StewardRequired');
-  expect(told(await commons.zara.posts(on('provisional-roll')))).toBe('200 RollLaidOpen');
-  expect(await roll(await commons.place.head())).toMatchObject({ Zara: true, Mara: true, Nils: true, Newcomer: false });
+  expect(told(await town.zara.posts(on('provisional-roll')))).toBe('200 RollLaidOpen');
+  expect(await roll(await town.head())).toMatchObject({ Zara: true, Mara: true, Nils: true, Newcomer: false });
   for (const [who, about, says] of [
     [newcomer, newcomer, 'missing'],
     [mara, nils, 'not-entitled'],
@@ -51,39 +51,39 @@ test('a steward opens the roll for objections; members see who would have a vote
     made[(about as Person).id] = reply.body.id as string;
   }
   expect(told(await objects(mara, nils, 'not-entitled'))).toBe('409 ObjectedAlready');
-  packed = await commons.member('Packed');
+  packed = await town.member('Packed');
 });
 
 test('two stewards decide each objection, and the freeze waits for them for a limited time', async () => {
   const of = (who: Person | undefined): string | undefined => made[(who as Person).id];
-  expect(told(await finds(commons.oren, of(newcomer)))).toBe('403 OwnCase');
-  expect(told(await finds(commons.zara, of(newcomer)))).toBe('200 ObjectionJudged');
-  expect(told(await finds(commons.zara, of(newcomer)))).toBe('409 ObjectionIsSettled');
-  const head = await commons.place.head();
+  expect(told(await finds(town.oren, of(newcomer)))).toBe('403 OwnCase');
+  expect(told(await finds(town.zara, of(newcomer)))).toBe('200 ObjectionJudged');
+  expect(told(await finds(town.zara, of(newcomer)))).toBe('409 ObjectionIsSettled');
+  const head = await town.head();
   expect(
     await Promise.all(
-      [commons.zara, commons.iva, commons.oren, mara as Person].map(
+      [town.zara, town.iva, town.oren, mara as Person].map(
         async (who) => (await who.awaits('objections', head)).length,
       ),
     ),
   ).toEqual([2, 3, 0, 0]);
-  expect(await commons.iva.awaits('objections')).toContainEqual({ proposal, objection: of(newcomer) });
-  expect(told(await finds(commons.iva, of(newcomer)))).toBe('200 ObjectionJudged, ObjectionSettled');
-  for (const steward of [commons.zara, commons.iva]) await finds(steward, of(nils));
+  expect(await town.iva.awaits('objections')).toContainEqual({ proposal, objection: of(newcomer) });
+  expect(told(await finds(town.iva, of(newcomer)))).toBe('200 ObjectionJudged, ObjectionSettled');
+  for (const steward of [town.zara, town.iva]) await finds(steward, of(nils));
   expect(told(await freezes())).toBe('409 ObjectionsOpen');
-  await commons.place.passes({ days: 2 });
+  await town.passes({ days: 2 });
   expect(told(await objects(mara, packed, 'not-entitled'))).toBe('409 RollNotLaidOpen');
   const waits = await freezes();
   expect([told(waits), waits.body.details]).toEqual([
     '409 ObjectionsOpen',
-    { undecided: 1, until: commons.place.in({ days: 2 }) },
+    { undecided: 1, until: town.in({ days: 2 }) },
   ]);
-  await commons.place.passes({ days: 2 });
+  await town.passes({ days: 2 });
   expect(told(await freezes())).toBe('200 RollCorrected, ProposalFrozen');
 });
 
 test('the roll reflects their rulings, and everybody can check their own entry', async () => {
-  await commons.place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   const votes = async (who: Person | undefined): Promise<string> =>
     told(await (who as Person).puts(on('ballot'), { choice: 'yes' }));
   expect([await votes(newcomer), await votes(mara), await votes(nils), await votes(packed)]).toEqual([
@@ -92,14 +92,14 @@ test('the roll reflects their rulings, and everybody can check their own entry',
     '403 NotOnRoll',
     '403 NotOnRoll',
   ]);
-  for (const founder of [commons.zara, commons.oren]) await votes(founder);
-  expect((await (newcomer as Person).reads(on('roll-entry'), await commons.place.head())).body).toMatchObject({
+  for (const founder of [town.zara, town.oren]) await votes(founder);
+  expect((await (newcomer as Person).reads(on('roll-entry'), await town.head())).body).toMatchObject({
     size: 5,
     person: (newcomer as Person).id,
   });
   expect((await (nils as Person).reads(on('ballot'))).body.standing).toBe('struck-off');
-  await commons.place.passes({ days: 7 });
-  expect((await (mara as Person).reads(on('recount'), await commons.place.head())).body).toMatchObject({
+  await town.passes({ days: 7 });
+  expect((await (mara as Person).reads(on('recount'), await town.head())).body).toMatchObject({
     agrees: true,
     recounted: { yes: 4, roll: 5 },
   });
@@ -109,7 +109,7 @@ test('the roll reflects their rulings, and everybody can check their own entry',
     added: [(newcomer as Person).id],
     struck: [(nils as Person).id],
   });
-  expect((await commons.place.anybody.reads(page)).body.corrections).toBeNull();
+  expect((await town.anybody.reads(page)).body.corrections).toBeNull();
   expect((await (mara as Person).reads(on('objections'))).body.rows).toMatchObject([
     { state: 'upheld', findings: [{ reason: 'The minutes say so.' }, {}] },
     { state: 'upheld' },
@@ -119,14 +119,14 @@ test('the roll reflects their rulings, and everybody can check their own entry',
 
 test('objections to a roll that was not fixed in time stay undecided, and are no longer a task for stewards', async () => {
   proposal = (
-    await commons.oren.posts('/proposals', { title: 'Bridge', prose: 'By day.', measure: { kind: 'resolution' } })
+    await town.oren.posts('/proposals', { title: 'Bridge', prose: 'By day.', measure: { kind: 'resolution' } })
   ).body.id as string;
-  await commons.oren.posts(on('submission'));
-  for (const step of ['admission', 'provisional-roll']) await commons.zara.posts(on(step));
+  await town.oren.posts(on('submission'));
+  for (const step of ['admission', 'provisional-roll']) await town.zara.posts(on(step));
   expect(told(await objects(mara, packed, 'not-entitled'))).toBe('200 ObjectionMade');
-  expect(await commons.iva.awaits('objections', await commons.place.head())).toHaveLength(1);
-  await commons.place.passes({ days: 6 });
-  expect(told(await commons.zara.posts(on('provisional-roll')))).toBe('200 RollLaidOpen');
-  expect(await commons.iva.awaits('objections', await commons.place.head())).toEqual([]);
+  expect(await town.iva.awaits('objections', await town.head())).toHaveLength(1);
+  await town.passes({ days: 6 });
+  expect(told(await town.zara.posts(on('provisional-roll')))).toBe('200 RollLaidOpen');
+  expect(await town.iva.awaits('objections', await town.head())).toEqual([]);
   expect((await (mara as Person).reads(on('objections'))).body.rows).toMatchObject([{ state: 'undecided' }]);
 });

@@ -6,13 +6,13 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { begin, biolithic, type Outcome } from '../cli/biolithic.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { QUICK_RULES, Town } from '../support/town.ts';
-import { Person, told } from './people.ts';
+import { Person, told } from '../support/person.ts';
+import { QUICK_RULES, TestTown } from '../support/town.ts';
 
 let files: TemporaryDirectory;
 let data: string;
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let zara: Person;
 /** The log's last position when the backup was made. */
 let saved: number;
@@ -40,7 +40,7 @@ beforeAll(async () => {
   files = temporaryDirectory();
   data = at('data');
   service = await startTestService({ data });
-  town = await Town.found(service, QUICK_RULES);
+  town = await TestTown.found(service, QUICK_RULES);
   zara = person();
   await town.party('external', 'Meridian');
   await zara.brings('The lock was cut.', 'text/plain');

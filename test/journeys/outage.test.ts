@@ -3,10 +3,12 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { after, SimulatedClock } from '#kernel';
 import { startTestService, type ServiceHere } from '../support/service.ts';
 import { temporaryDirectory, type TemporaryDirectory } from '../support/temporary.ts';
-import { Commons, Person, told } from './people.ts';
+import { Person, told } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 let files: TemporaryDirectory;
-let commons: Commons;
+let town: TestTown;
 let later: ServiceHere;
 let proposal: string;
 let [away, back, closing]: string[] = [];
@@ -25,7 +27,7 @@ const votes = (who: Person, choice: string, on = `/proposals/${proposal}`) => wh
 
 beforeAll(async () => {
   files = temporaryDirectory();
-  commons = await Commons.found({ data: files.path, rules: { outage: { hours: 1 }, voting: { days: 2 } } });
+  town = await openTown({ data: files.path, rules: { outage: { hours: 1 }, voting: { days: 2 } } });
 });
 afterAll(async () => {
   await later?.close();
@@ -34,16 +36,16 @@ afterAll(async () => {
 
 describe('given a two-day vote, under a charter that counts outages of more than an hour', () => {
   test('when the service is down for nine hours, then the vote resumes where it was', async () => {
-    proposal = await commons.town.proposal('night-bell', []);
-    await commons.place.passes({ days: 3 });
-    closing = commons.place.in({ days: 2 });
-    expect(told(await votes(commons.oren, 'yes'))).toBe('200 BallotCast');
-    await commons.place.passes({ hours: 20 });
-    [away, back] = [commons.place.in({}), commons.place.in({ hours: 9 })];
-    await commons.place.service.close();
+    proposal = await town.proposal('night-bell', []);
+    await town.passes({ days: 3 });
+    closing = town.in({ days: 2 });
+    expect(told(await votes(town.oren, 'yes'))).toBe('200 BallotCast');
+    await town.passes({ hours: 20 });
+    [away, back] = [town.in({}), town.in({ hours: 9 })];
+    await town.service.close();
     later = await startTestService({ data: files.path, clock: new SimulatedClock(back as string) });
     expect(await shown()).toMatchObject({ state: 'voting', closesAt: closing, outage: { hours: 1 }, extended: null });
-    expect(told(await votes(again(commons.zara), 'yes'))).toBe('200 BallotCast');
+    expect(told(await votes(again(town.zara), 'yes'))).toBe('200 BallotCast');
   });
 
   test('when its closing time comes, then it is open for nine hours more, and the log says when nobody could vote', async () => {
@@ -59,7 +61,7 @@ describe('given a two-day vote, under a charter that counts outages of more than
       reason: 'Outage',
       missed: [{ from: away, to: back }],
     });
-    expect(told(await votes(again(commons.iva), 'no'))).toBe('200 BallotCast');
+    expect(told(await votes(again(town.iva), 'no'))).toBe('200 BallotCast');
     await later.passTime(closesAt);
     expect(await shown()).toMatchObject({ state: 'enacted', certificate: { yes: 2, no: 1, extended: 'Outage' } });
   });
@@ -75,18 +77,18 @@ describe('given a two-day vote, under a charter that counts outages of more than
 
 test('given a vote on paper, when the service is down for the whole canvass, then the papers are counted once it is back', async () => {
   const place = temporaryDirectory();
-  const town = await Commons.found({ data: place.path, rules: { canvass: { days: 2 } } });
+  const town = await openTown({ data: place.path, rules: { canvass: { days: 2 } } });
   const [asta, bela, mara] = [await town.member('Asta'), await town.member('Bela'), await town.member('Mara')];
-  const proposal = await town.town.proposal('ferry', []);
+  const proposal = await town.proposal('ferry', []);
   const on = `/proposals/${proposal}`;
-  await town.place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   await town.opensHall(proposal, asta, bela);
   for (const officer of [asta, bela]) await officer.puts(`${on}/stations/hall/voters/${mara.id}`, {});
   await votes(town.zara, 'no', on);
   await votes(town.oren, 'yes', on);
-  await town.place.passes({ days: 7 });
-  const returns = town.place.in({ days: 5 });
-  await town.place.service.close();
+  await town.passes({ days: 7 });
+  const returns = town.in({ days: 5 });
+  await town.service.close();
 
   const there = await startTestService({ data: place.path, clock: new SimulatedClock(returns) });
   const at = ({ token = '' }: Person): Person => new Person(there.url, { token });

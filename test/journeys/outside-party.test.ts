@@ -1,9 +1,11 @@
 // An outside party's representative: what may be asked for and taken over before a protocol is in force, and what not after it.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let kim: Person;
 let rana: Person;
 let captain: Person;
@@ -21,45 +23,42 @@ const offer = (lot: string, more: object = {}) =>
 const untouchable = { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external' };
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  kim = await commons.member('Kim', ['keeper']);
-  await commons.town.material('silk');
-  const lots = [
-    await commons.town.lot('silk', commons.town.oren, '80'),
-    await commons.town.lot('silk', commons.town.oren, '120'),
-  ];
+  town = await openTown();
+  kim = await town.member('Kim', ['keeper']);
+  await town.addsMaterial('silk');
+  const lots = [await town.ownLot('silk', town.oren, '80'), await town.ownLot('silk', town.oren, '120')];
   // Oren hands both to the community's keeping.
   for (const lot of lots) {
-    const offered = await commons.oren.posts(`/lots/${lot}/offers`, {
-      to: commons.community,
+    const offered = await town.oren.posts(`/lots/${lot}/offers`, {
+      to: town.community,
       passes: 'ownership-and-custody',
     });
     await kim.posts(`/lots/${lot}/offers/${offered.body.id}/acceptance`);
   }
   [before, after] = lots as [string, string];
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a party that nobody has registered', () => {
   test('when a steward registers it and invites its representative for too long a term, or a stranger invites, then the invitation is refused', async () => {
     expect(told(await kim.posts('/parties', { kind: 'facility', name: 'Meridian' }))).toBe('403 StewardRequired');
-    const registered = await commons.zara.posts('/parties', { kind: 'external', name: 'Meridian' });
+    const registered = await town.zara.posts('/parties', { kind: 'external', name: 'Meridian' });
     expect(told(registered)).toBe('200 PartyRegistered');
     meridian = registered.body.id;
     const invite = (who: Person, party: string, until: string) =>
       who.posts(`/parties/${party}/invitations`, { scope: ['requests', 'transfers'], until });
-    expect(told(await invite(kim, meridian, commons.place.in({ days: 90 })))).toBe('403 StewardRequired');
-    expect(told(await invite(commons.zara, kim.id, commons.place.in({ days: 90 })))).toBe('404 PartyNotRegistered');
-    expect(told(await invite(commons.zara, meridian, commons.place.in({ days: 4 * 365 })))).toBe('422 InvalidTerm');
-    const invited = await invite(commons.zara, meridian, commons.place.in({ days: 90 }));
-    rana = await commons.place.anybody.accepts(invited.body.invitation, invited.body.code, 'Rana');
+    expect(told(await invite(kim, meridian, town.in({ days: 90 })))).toBe('403 StewardRequired');
+    expect(told(await invite(town.zara, kim.id, town.in({ days: 90 })))).toBe('404 PartyNotRegistered');
+    expect(told(await invite(town.zara, meridian, town.in({ days: 4 * 365 })))).toBe('422 InvalidTerm');
+    const invited = await invite(town.zara, meridian, town.in({ days: 90 }));
+    rana = await town.anybody.accepts(invited.body.invitation, invited.body.code, 'Rana');
   });
 
   test('then Rana sees whom she acts for and until when, and only public information about the community', async () => {
-    const head = await commons.place.head();
+    const head = await town.head();
     const page = await rana.reads('/my-page', head);
     const parties = [
-      { party: meridian, name: 'Meridian', scope: ['requests', 'transfers'], until: commons.place.in({ days: 90 }) },
+      { party: meridian, name: 'Meridian', scope: ['requests', 'transfers'], until: town.in({ days: 90 }) },
     ];
     expect(page.body).toMatchObject({ name: 'Rana', status: 'none', parties });
     expect((await rana.reads('/lots', head)).body.rows).toEqual([]);
@@ -118,7 +117,7 @@ describe('given a protocol that makes silk untouchable', () => {
   beforeAll(async () => {
     // Offered while it was allowed, and still open when the protocol comes into force.
     standing = await offer(after);
-    await commons.enacts('sovereignty', [untouchable]);
+    await town.enacts('sovereignty', [untouchable]);
   });
 
   test('when she accepts the old offer, then it is judged by what is in force now: refused, and on record', async () => {
@@ -148,14 +147,14 @@ describe('given a protocol that makes silk untouchable', () => {
   test('when Kim offers it to Meridian, then the protocol denies his offer, which does not count as Meridian’s attempt', async () => {
     deniedOffer = await offer(after);
     expect(told(deniedOffer)).toBe('422 DeniedByProtocol');
-    const denied = await commons.oren.reads('/denied-offers', deniedOffer);
+    const denied = await town.oren.reads('/denied-offers', deniedOffer);
     expect(denied.body.rows).toEqual([
       expect.objectContaining({ key: deniedOffer.body.details.attempt, actor: kim.id, intendedReceiver: meridian }),
     ]);
   });
 
   test('then the defence log has three refused requests from Meridian and, separately, one denied offer', async () => {
-    const log = (await commons.oren.reads('/defence-log', deniedOffer)).body;
+    const log = (await town.oren.reads('/defence-log', deniedOffer)).body;
     const rows = log.refusedRequests.rows as readonly Record<string, unknown>[];
     expect(rows.map(({ act, party, called, charterRevision }) => ({ act, party, called, charterRevision }))).toEqual(
       ['request', 'request', 'acceptance'].map((act) => ({
@@ -174,7 +173,7 @@ describe('given a protocol that makes silk untouchable', () => {
     const one = await rana.reads(`/refused-requests/${refusedRequest.body.details.attempt}`, refusedRequest);
     expect(one.body).toMatchObject({ lot: after, act: 'request' });
     expect((await rana.reads('/denied-offers', deniedOffer)).body.rows).toEqual([]);
-    expect(told(await commons.place.anybody.reads('/refused-requests'))).toBe('401 TokenRequired');
+    expect(told(await town.anybody.reads('/refused-requests'))).toBe('401 TokenRequired');
   });
 
   test('when somebody registers the lot as hers, then that is denied too, and the books are unchanged', async () => {
@@ -189,14 +188,14 @@ describe('given a protocol that makes silk untouchable', () => {
       model: 'segregated',
     });
     expect([told(denied), denied.body.position]).toEqual(['422 DeniedByProtocol', undefined]);
-    const kept = await commons.oren.reads(`/lots/${after}`, await commons.place.head());
-    expect(kept.body).toMatchObject({ custodian: commons.community, owner: commons.community });
+    const kept = await town.oren.reads(`/lots/${after}`, await town.head());
+    expect(kept.body).toMatchObject({ custodian: town.community, owner: town.community });
   });
 
   test('when the protocol names a carrier as its exception, then that carrier, and only it, may have silk', async () => {
-    ferry = await commons.town.party('carrier', 'Ferry');
-    captain = await commons.representative(ferry, 'Cato');
-    await commons.enacts('sovereignty', [{ ...untouchable, exceptions: [ferry] }]);
+    ferry = await town.party('carrier', 'Ferry');
+    captain = await town.representative(ferry, 'Cato');
+    await town.enacts('sovereignty', [{ ...untouchable, exceptions: [ferry] }]);
     const offered = await offer(after, { to: ferry });
     expect(told(await captain.posts(`/lots/${after}/offers/${offered.body.id}/acceptance`))).toBe('200 OfferAccepted');
     expect(told(await ask(after))).toBe('422 DeniedByProtocol');
@@ -204,14 +203,13 @@ describe('given a protocol that makes silk untouchable', () => {
 });
 
 describe('given a party that people vote on', () => {
-  const ferryman = async (...known: number[]) =>
-    (await commons.place.anybody.reads(`/parties/${ferry}`, ...known)).body;
+  const ferryman = async (...known: number[]) => (await town.anybody.reads(`/parties/${ferry}`, ...known)).body;
 
   test('when it is made an ally, then everybody can see that, and it cannot be made one twice', async () => {
-    const { closed, page } = await commons.decides({ kind: 'ally-party', party: ferry });
+    const { closed, page } = await town.decides({ kind: 'ally-party', party: ferry });
     expect(page.state).toBe('enacted');
     expect(await ferryman(closed)).toMatchObject({ name: 'Ferry', standing: 'allied' });
-    const again = await commons.oren.posts('/proposals', {
+    const again = await town.oren.posts('/proposals', {
       title: 'Again',
       prose: 'Twice as much.',
       measure: { kind: 'ally-party', party: ferry },
@@ -220,40 +218,38 @@ describe('given a party that people vote on', () => {
   });
 
   test('when it is expelled, then it gets nothing more, and hands over what it has', async () => {
-    const { closed } = await commons.decides({ kind: 'expel-party', party: ferry });
+    const { closed } = await town.decides({ kind: 'expel-party', party: ferry });
     expect(await ferryman(closed)).toMatchObject({ standing: 'expelled' });
     expect(told(await offer(before, { to: ferry }))).toBe('403 NotTheCustodian');
     expect(told(await captain.posts('/requests', { party: ferry, lot: before, purpose: 'To ship.' }))).toBe(
       '403 MayNotRequest',
     );
-    const back = await captain.posts(`/lots/${after}/offers`, { to: commons.community, passes: 'custody' });
+    const back = await captain.posts(`/lots/${after}/offers`, { to: town.community, passes: 'custody' });
     expect(told(back)).toBe('200 CustodyOffered');
     expect(told(await kim.posts(`/lots/${after}/offers/${back.body.id}/acceptance`))).toBe('200 OfferAccepted');
     expect(told(await offer(after, { to: ferry }))).toBe('422 CannotHold');
-    const invited = await commons.zara.posts(`/parties/${ferry}/invitations`, {
+    const invited = await town.zara.posts(`/parties/${ferry}/invitations`, {
       scope: ['transfers'],
-      until: commons.place.in({ days: 30 }),
+      until: town.in({ days: 30 }),
     });
     expect(told(invited)).toBe('404 PartyNotRegistered');
   });
 
   test('when a party is registered by vote, then it is on the books like any other', async () => {
-    const { closed, page } = await commons.decides({ kind: 'register-party', partyKind: 'carrier', name: 'Barges' });
+    const { closed, page } = await town.decides({ kind: 'register-party', partyKind: 'carrier', name: 'Barges' });
     expect(page.state).toBe('enacted');
-    const { rows } = (await commons.place.anybody.reads('/parties?kind=carrier&standing=registered', closed)).body;
+    const { rows } = (await town.anybody.reads('/parties?kind=carrier&standing=registered', closed)).body;
     expect(rows).toMatchObject([{ name: 'Barges' }]);
   });
 });
 
 describe('given an appointment that ends', () => {
   test('when it is revoked, then she acts for nobody, and her party keeps the lots it held', async () => {
-    const removed = await commons.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`);
+    const removed = await town.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`);
     expect(told(removed)).toBe('200 RepresentativeRemoved');
-    expect(told(await commons.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`))).toBe(
-      '409 NotRepresented',
-    );
+    expect(told(await town.zara.deletes(`/parties/${meridian}/representatives/${rana.id}`))).toBe('409 NotRepresented');
     expect(told(await ask(after))).toBe('403 MayNotRequest');
     expect((await rana.reads('/refused-requests', removed)).body.rows).toEqual([]);
-    expect((await commons.oren.reads(`/lots/${before}`, removed)).body.custodian).toBe(meridian);
+    expect((await town.oren.reads(`/lots/${before}`, removed)).body.custodian).toBe(meridian);
   });
 });

@@ -4,9 +4,11 @@ import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governanc
 import { contentHash } from '#kernel';
 import { begin } from '../cli/biolithic.ts';
 import { roundsChecked } from '../support/case-file.ts';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let [asta, bela, mara, nils, pia]: Person[] = [];
 let proposal: string;
 
@@ -18,39 +20,38 @@ const marked = async (voter: Person | undefined): Promise<void> => {
   expect(told(await voted(asta, voter))).toBe('200 MarkStated');
   expect(told(await voted(bela, voter))).toContain('VoterMarked');
 };
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { canvass: { days: 2 } } });
+  town = await openTown({ rules: { canvass: { days: 2 } } });
   [asta, bela, mara, nils, pia] = await Promise.all(
-    ['Asta', 'Bela', 'Mara', 'Nils', 'Pia'].map((name) => commons.member(name)),
+    ['Asta', 'Bela', 'Mara', 'Nils', 'Pia'].map((name) => town.member(name)),
   );
-  proposal = await commons.town.proposal('ferry', []);
-  await commons.place.passes({ days: 3 });
+  proposal = await town.proposal('ferry', []);
+  await town.passes({ days: 3 });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('while the polls are open', () => {
   test('the clerk names two others as the officers of a polling station, and another steward agrees', async () => {
     const officers = [asta, bela].map((one) => (one as Person).id);
-    const named = (ids: readonly string[], who = commons.zara) =>
+    const named = (ids: readonly string[], who: Person = town.zara) =>
       who.puts(on('stations/hall'), { name: 'Town hall', officers: ids });
-    expect(told(await named([commons.zara.id, ...officers]))).toBe('422 OfficerIsParty');
+    expect(told(await named([town.zara.id, ...officers]))).toBe('422 OfficerIsParty');
     expect(told(await named(officers, mara))).toBe('403 StewardRequired');
     expect(told(await named(officers.slice(1)))).toBe('400 MalformedRequest');
     expect(told(await named(officers))).toBe('200 StationProposed');
     expect(told(await named(officers))).toBe('403 AnotherSteward');
-    const awaited = async (who: Person) => who.awaits('stations', await commons.place.head());
-    expect([await awaited(commons.zara), await awaited(mara as Person), await awaited(commons.oren)]).toEqual([
+    const awaited = async (who: Person) => who.awaits('stations', await town.head());
+    expect([await awaited(town.zara), await awaited(mara as Person), await awaited(town.oren)]).toEqual([
       [],
       [],
       [{ proposal, station: 'hall', name: 'Town hall', officers }],
     ]);
     expect(told(await voted(asta, mara))).toBe('404 NoSuchStation');
-    expect(told(await named(officers, commons.oren))).toBe('200 StationOpened');
+    expect(told(await named(officers, town.oren))).toBe('200 StationOpened');
     expect(told(await named(officers))).toBe('409 NothingToDo');
-    expect(await awaited(commons.oren)).toEqual([]);
+    expect(await awaited(town.oren)).toEqual([]);
   });
 
   test('both officers mark a voter who comes; an earlier ballot is withdrawn, and no later one is accepted', async () => {
@@ -58,7 +59,7 @@ describe('while the polls are open', () => {
     await marked(mara);
     expect(told(await ballot(mara, 'no'))).toBe('409 HasVotedOnPaper');
     expect(told(await voted(asta, mara))).toBe('409 HasVotedOnPaper');
-    const own = await (mara as Person).reads(on('ballot'), await commons.place.head());
+    const own = await (mara as Person).reads(on('ballot'), await town.head());
     expect(own.body).toEqual({ choice: null, castAt: null, position: null, standing: 'on-paper' });
     expect((await (mara as Person).reads('/my-page')).body.waiting.ballots).toEqual([]);
   });
@@ -76,25 +77,25 @@ describe('while the polls are open', () => {
     const [cast, mark] = await Promise.all([ballot(pia, 'no'), voted(bela, pia)]);
     expect(told(mark)).toContain('VoterMarked');
     expect(['200 BallotCast', '409 HasVotedOnPaper']).toContain(told(cast));
-    const { rows } = (await (asta as Person).reads(on('ballots'), await commons.place.head())).body as {
+    const { rows } = (await (asta as Person).reads(on('ballots'), await town.head())).body as {
       rows: { voter: string }[];
     };
     expect(rows.map(({ voter }) => voter)).toEqual([(nils as Person).id]);
   });
 
   test('both officers strike a mistaken mark, and the person votes online', async () => {
-    await marked(commons.iva);
+    await marked(town.iva);
     const strikes = (officer: Person | undefined) =>
-      (officer as Person).deletes(on(`stations/hall/voters/${commons.iva.id}`));
+      (officer as Person).deletes(on(`stations/hall/voters/${town.iva.id}`));
     expect(told(await strikes(asta))).toBe('200 MarkStated');
-    expect(told(await ballot(commons.iva, 'yes'))).toBe('409 HasVotedOnPaper');
+    expect(told(await ballot(town.iva, 'yes'))).toBe('409 HasVotedOnPaper');
     expect(told(await strikes(bela))).toBe('200 VoterMarkStruck');
-    expect(told(await ballot(commons.iva, 'yes'))).toBe('200 BallotCast');
+    expect(told(await ballot(town.iva, 'yes'))).toBe('200 BallotCast');
   });
 
   test('another steward cannot have the papers counted by his own people', async () => {
     const names = (...officers: (Person | undefined)[]) =>
-      commons.oren.puts(on('stations/hall'), {
+      town.oren.puts(on('stations/hall'), {
         name: 'Town hall',
         officers: officers.map((one) => (one as Person).id),
       });
@@ -119,7 +120,7 @@ describe('after the close', () => {
         }),
       ),
     ).toBe('409 CanvassOver');
-    expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({ state: 'canvass', certificate: null });
+    expect(await shown(await town.passes({ days: 7 }))).toMatchObject({ state: 'canvass', certificate: null });
     expect(told(await (asta as Person).deletes(on(`stations/hall/voters/${(mara as Person).id}`)))).toBe(
       '409 MarksStand',
     );
@@ -131,7 +132,7 @@ describe('after the close', () => {
     expect(told(await enters(asta, [{ choice: 'perhaps', papers: 2 }]))).toBe('422 InvalidFigures');
     expect(told(await enters(asta, [{ choice: 'yes', papers: 2 }]))).toBe('200 BatchEntered');
     expect((await (bela as Person).reads('/events?types=governance.batch-entered.v1')).text).toBe('');
-    const awaited = async (who: Person | undefined) => (who as Person).awaits('batches', await commons.place.head());
+    const awaited = async (who: Person | undefined) => (who as Person).awaits('batches', await town.head());
     expect([await awaited(asta), await awaited(bela), await awaited(pia)]).toEqual([
       [],
       [{ proposal, station: 'hall', batch: 'b1', entered: 1, corrects: false }],
@@ -173,12 +174,11 @@ describe('after the close', () => {
     expect(told(await corrects(asta, 1, 1))).toBe('409 NothingToDo');
     expect(told(await corrects(asta, 2, 0, ''))).toBe('400 MalformedRequest');
     expect(told(await corrects(asta, 2, 0))).toBe('200 CorrectionEntered');
-    expect(await (bela as Person).awaits('batches', await commons.place.head())).toMatchObject([
+    expect(await (bela as Person).awaits('batches', await town.head())).toMatchObject([
       { batch: 'b1', entered: 1, corrects: true },
     ]);
     expect(told(await corrects(bela, 2, 0, 'So it was.'))).toBe('200 BatchCorrected');
-    const batches = async () =>
-      (await commons.place.anybody.reads(on('batches'), await commons.place.head())).body.rows;
+    const batches = async () => (await town.anybody.reads(on('batches'), await town.head())).body.rows;
     expect(await batches()).toMatchObject([
       {
         counted: [{ choice: 'yes', papers: 2 }],
@@ -192,7 +192,7 @@ describe('after the close', () => {
   test('the canvass ends when there are as many papers as marks, and the certificate includes them', async () => {
     expect(told(await (pia as Person).posts(on('canvass/closure')))).toBe('403 NotAnOfficer');
     expect(told(await (asta as Person).posts(on('canvass/closure')))).toBe('200 CanvassClosed');
-    const certified = await shown(await commons.place.passes({ seconds: 1 }));
+    const certified = await shown(await town.passes({ seconds: 1 }));
     expect(certified).toMatchObject({
       state: 'enacted',
       certificate: {
@@ -207,13 +207,13 @@ describe('after the close', () => {
     // Two of the four were on paper.
     const counts = { yes: 3, no: 1, abstain: 0 };
     expect(certified.counts).toEqual(counts);
-    const { points } = (await commons.place.anybody.reads(on('tally-over-time?points=2'))).body as { points: object[] };
+    const { points } = (await town.anybody.reads(on('tally-over-time?points=2'))).body as { points: object[] };
     expect(points.at(-1)).toMatchObject({ position: certified.certificate.canvassedAt, counts });
     expect((await (nils as Person).reads(on('recount'))).body).toMatchObject({
       agrees: true,
       recounted: { yes: 3, no: 1, paper: certified.certificate.paper },
     });
-    const rows = (await commons.place.anybody.reads(on('batches'))).body.rows as object[];
+    const rows = (await town.anybody.reads(on('batches'))).body.rows as object[];
     expect(rows).toMatchObject([
       {
         station: 'hall',
@@ -228,11 +228,11 @@ describe('after the close', () => {
   });
 
   test('when a paper is missing, the canvass ends by itself, and the certificate says where', async () => {
-    proposal = await commons.town.proposal('bridge', []);
-    await commons.place.passes({ days: 3 });
-    await commons.opensHall(proposal, asta, bela);
+    proposal = await town.proposal('bridge', []);
+    await town.passes({ days: 3 });
+    await town.opensHall(proposal, asta, bela);
     for (const voter of [mara, pia, nils]) await marked(voter);
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     scan = (await (asta as Person).brings('two of three papers', 'text/plain')).body.hash as string;
     for (const officer of [asta, bela]) await enters(officer, [{ choice: 'yes', papers: 1 }], { invalid: 1 });
     const missing = [{ station: 'hall', marked: 3, papers: 2, drawn: 0 }];
@@ -241,7 +241,7 @@ describe('after the close', () => {
       '409 CanvassIncomplete',
       { differences: missing, undecided: 0, corrections: 0 },
     ]);
-    expect(await shown(await commons.place.passes({ days: 2 }))).toMatchObject({
+    expect(await shown(await town.passes({ days: 2 }))).toMatchObject({
       state: 'failed',
       certificate: {
         yes: 1,
@@ -253,7 +253,7 @@ describe('after the close', () => {
   });
 
   test('anybody with the log gets the same count', async () => {
-    const { stdout } = await begin(['recount', proposal, '--data', commons.place.service.data]).ended;
+    const { stdout } = await begin(['recount', proposal, '--data', town.service.data]).ended;
     expect(stdout).toContain(
       'On paper    1 of 3 who were marked as having voted so, and 1 invalid\n            hall: 3 marked, 2 papers, 0 more drawn by lot',
     );
@@ -263,13 +263,13 @@ describe('after the close', () => {
 
 test('a vote on a person is secret, including paper and provisional ballots', async () => {
   const measure = { kind: 'grant-role', person: (pia as Person).id, role: 'keeper' };
-  proposal = (await commons.oren.posts('/proposals', { title: 'Pia', prose: 'She knows the yard.', measure })).body
+  proposal = (await town.oren.posts('/proposals', { title: 'Pia', prose: 'She knows the yard.', measure })).body
     .id as string;
-  await commons.oren.posts(on('submission'));
-  for (const step of ['admission', 'freeze']) await commons.zara.posts(on(step));
-  const [late, other] = [await commons.member('Late'), await commons.member('Other')];
-  await commons.place.passes({ days: 3 });
-  await commons.opensHall(proposal, asta, bela);
+  await town.oren.posts(on('submission'));
+  for (const step of ['admission', 'freeze']) await town.zara.posts(on(step));
+  const [late, other] = [await town.member('Late'), await town.member('Other')];
+  await town.passes({ days: 3 });
+  await town.opensHall(proposal, asta, bela);
   await marked(mara);
   expect(told(await late.puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was there before.' }))).toBe(
     '200 ProvisionalBallotCast',
@@ -287,23 +287,23 @@ test('a vote on a person is secret, including paper and provisional ballots', as
   expect(
     told(await (nils as Person).puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was a member for years.' })),
   ).toBe('409 OnRollAlready');
-  for (const who of [commons.zara, commons.oren, commons.iva]) await ballot(who, 'yes');
-  await commons.place.passes({ days: 7 });
+  for (const who of [town.zara, town.oren, town.iva]) await ballot(who, 'yes');
+  await town.passes({ days: 7 });
   // The scan stays with the officers: every member could read it on file.
   const scan = 'b'.repeat(64);
   for (const officer of [asta, bela])
     await (officer as Person).puts(on('stations/hall/batches/b1'), { papers: [{ choice: 'yes', papers: 1 }], scan });
-  for (const steward of [commons.zara, commons.iva])
+  for (const steward of [town.zara, town.iva])
     await steward.posts(on(`claims/${late.id}/findings`), { finding: 'upheld', reason: 'So he was.' });
-  for (const steward of [commons.zara, commons.iva])
+  for (const steward of [town.zara, town.iva])
     await steward.posts(on(`claims/${other.id}/findings`), { finding: 'rejected', reason: 'He was not.' });
-  expect(told(await commons.zara.posts(on('canvass/closure')))).toBe('200 CanvassClosed');
-  expect((await commons.zara.reads('/events?types=governance.claim-settled.v1')).text).not.toContain('"choice":"no"');
-  expect(await shown(await commons.place.passes({ seconds: 1 }))).toMatchObject({
+  expect(told(await town.zara.posts(on('canvass/closure')))).toBe('200 CanvassClosed');
+  expect((await town.zara.reads('/events?types=governance.claim-settled.v1')).text).not.toContain('"choice":"no"');
+  expect(await shown(await town.passes({ seconds: 1 }))).toMatchObject({
     state: 'enacted',
     certificate: { yes: 4, no: 1, roll: 9, provisional: { claimed: 2, upheld: 1, rejected: 1 } },
   });
-  const { rows } = (await commons.place.anybody.reads(on('batches'))).body as { rows: Record<string, unknown>[] };
+  const { rows } = (await town.anybody.reads(on('batches'))).body as { rows: Record<string, unknown>[] };
   expect(rows).toMatchObject([{ counted: null, invalid: 0 }]);
   // Nor does the certificate's hash over the batches tell, which has few things to try: it is over what everybody sees of them.
   const { station, batch, invalid, drawn } = rows[0] ?? {};
@@ -311,13 +311,13 @@ test('a vote on a person is secret, including paper and provisional ballots', as
   const { hash } = (await shown()).certificate.paper as { hash: string };
   expect(['yes', 'no', 'abstain'].map((choice) => hashOf([{ choice, papers: 1 }]))).not.toContain(hash);
   expect(hashOf(null)).toBe(hash);
-  expect((await commons.oren.reads(on('recount'))).body).toMatchObject({ agrees: true });
-  expect(await roundsChecked(commons.oren, proposal)).toEqual(['turnout']);
+  expect((await town.oren.reads(on('recount'))).body).toMatchObject({ agrees: true });
+  expect(await roundsChecked(town.oren, proposal)).toEqual(['turnout']);
 });
 
 describe('given a vote that is sealed until the close', () => {
   const seals = async (who: Person | undefined, choice: string): Promise<string> => {
-    const { vote, sealing } = (await commons.place.anybody.reads(on('sealing'))).body as {
+    const { vote, sealing } = (await town.anybody.reads(on('sealing'))).body as {
       vote: string;
       sealing: Sealing;
     };
@@ -330,31 +330,31 @@ describe('given a vote that is sealed until the close', () => {
   ])(
     'when it is opened by %s, then papers are counted with the sealed ballots, and a mark replaces a sealed ballot',
     async (who, hasTrustees) => {
-      const kim = await commons.member(`Kim, before ${who}`);
-      const drafted = await commons.oren.posts('/proposals', {
+      const kim = await town.member(`Kim, before ${who}`);
+      const drafted = await town.oren.posts('/proposals', {
         title: 'Ferry',
         prose: 'At dawn.',
         measure: { kind: 'resolution' },
         privacy: 'sealed',
       });
       proposal = drafted.body.id as string;
-      await commons.oren.posts(on('submission'));
-      await commons.zara.posts(on('admission'));
+      await town.oren.posts(on('submission'));
+      await town.zara.posts(on('admission'));
       const keys = hasTrustees
-        ? [commons.oren, commons.iva, commons.zara].map((trustee) => [trustee, newPrivateKey()] as const)
+        ? [town.oren, town.iva, town.zara].map((trustee) => [trustee, newPrivateKey()] as const)
         : [];
       for (const [trustee, key] of keys) await trustee.posts(on('trustee-keys'), { key: publicKeyOf(key) });
-      expect(
-        told(await commons.zara.posts(on('freeze'), { trusteeKeys: keys.map(([, key]) => publicKeyOf(key)) })),
-      ).toBe('200 ProposalFrozen');
-      const late = await commons.member(`Late, before ${who}`);
-      await commons.place.passes({ days: 3 });
-      await commons.opensHall(proposal, asta, bela);
+      expect(told(await town.zara.posts(on('freeze'), { trusteeKeys: keys.map(([, key]) => publicKeyOf(key)) }))).toBe(
+        '200 ProposalFrozen',
+      );
+      const late = await town.member(`Late, before ${who}`);
+      await town.passes({ days: 3 });
+      await town.opensHall(proposal, asta, bela);
       for (const [voter, choice] of [
         [kim, 'no'],
-        [commons.zara, 'yes'],
-        [commons.oren, 'yes'],
-        [commons.iva, 'perhaps'],
+        [town.zara, 'yes'],
+        [town.oren, 'yes'],
+        [town.iva, 'perhaps'],
       ] as const) {
         expect(told(await ballot(voter, await seals(voter, choice)))).toBe('200 BallotCast');
       }
@@ -364,7 +364,7 @@ describe('given a vote that is sealed until the close', () => {
       expect(told(await late.puts(on('provisional-ballot'), { choice: 'no', grounds: 'I was there before.' }))).toBe(
         '409 NoProvisionalBallots',
       );
-      expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({
+      expect(await shown(await town.passes({ days: 7 }))).toMatchObject({
         state: 'canvass',
         certificate: null,
       });
@@ -378,10 +378,10 @@ describe('given a vote that is sealed until the close', () => {
           scan,
         });
       expect(told(await (bela as Person).posts(on('canvass/closure')))).toBe('200 CanvassClosed');
-      await commons.place.passes({ seconds: 1 });
+      await town.passes({ seconds: 1 });
       for (const [trustee, privateKey] of keys.slice(1))
         expect(told(await trustee.posts(on('trustee-keys/release'), { privateKey }))).toBe('200 TrusteeKeyReleased');
-      const certified = await shown(await commons.place.passes({ seconds: 1 }));
+      const certified = await shown(await town.passes({ seconds: 1 }));
       expect(certified).toMatchObject({
         state: 'enacted',
         certificate: {
@@ -393,11 +393,11 @@ describe('given a vote that is sealed until the close', () => {
           outcome: 'passed',
         },
       });
-      expect((await (pia as Person).reads(on('recount'), await commons.place.head())).body).toMatchObject({
+      expect((await (pia as Person).reads(on('recount'), await town.head())).body).toMatchObject({
         agrees: true,
         recounted: { yes: 3, no: 1, spoiled: 1 },
       });
-      expect((await commons.place.anybody.reads(on('batches'))).body.rows).toMatchObject([
+      expect((await town.anybody.reads(on('batches'))).body.rows).toMatchObject([
         {
           counted: [
             { choice: 'no', papers: 1 },

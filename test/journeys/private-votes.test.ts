@@ -2,9 +2,11 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { newPrivateKey, openSealed, publicKeyOf, sealBallot, type Sealing } from '#governance';
 import { roundsChecked } from '../support/case-file.ts';
-import { Commons, told, type Known, type Person } from './people.ts';
+import { told, type Known, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 
@@ -15,14 +17,14 @@ async function deliberated(text: object): Promise<string> {
   const drafted = await nils.posts('/proposals', { ...WORDS, ...text });
   const proposal = drafted.body.id as string;
   await nils.posts(`/proposals/${proposal}/submission`);
-  expect(told(await commons.zara.posts(`/proposals/${proposal}/admission`))).toMatch(/^200/);
+  expect(told(await town.zara.posts(`/proposals/${proposal}/admission`))).toMatch(/^200/);
   return proposal;
 }
 
 /** Frozen, and open for voting. */
 async function opened(proposal: string, how: object = {}): Promise<string> {
-  expect(told(await commons.zara.posts(`/proposals/${proposal}/freeze`, how))).toMatch(/^200/);
-  await commons.place.passes({ days: 3 });
+  expect(told(await town.zara.posts(`/proposals/${proposal}/freeze`, how))).toMatch(/^200/);
+  await town.passes({ days: 3 });
   return proposal;
 }
 
@@ -35,7 +37,7 @@ interface Shown {
 
 /** Seals a choice as the route says, with nothing else to go by. */
 async function sealedBy(who: Person, proposal: string, choice: string): Promise<string> {
-  const { body } = await commons.place.anybody.reads(`/proposals/${proposal}/sealing`);
+  const { body } = await town.anybody.reads(`/proposals/${proposal}/sealing`);
   const { vote, sealing } = body as Shown;
   return sealBallot(sealing, { vote, voter: who.id }, choice);
 }
@@ -43,7 +45,7 @@ async function sealedBy(who: Person, proposal: string, choice: string): Promise<
 const choices = async (proposal: string, ...known: number[]) =>
   Object.fromEntries(
     (
-      (await commons.oren.reads(`/proposals/${proposal}/ballots`, ...known)).body.rows as {
+      (await town.oren.reads(`/proposals/${proposal}/ballots`, ...known)).body.rows as {
         voter: string;
         choice: string | null;
       }[]
@@ -51,17 +53,17 @@ const choices = async (proposal: string, ...known: number[]) =>
   );
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
+  town = await openTown({ rules: { token: { days: 365 } } });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a vote on a person', () => {
   let proposal: string;
   const vote = (who: Person, choice: string) => who.puts(`/proposals/${proposal}/ballot`, { choice });
 
   test('when nobody asks for anything else, then the vote is secret: it shows who voted, but not how', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     proposal = await voting({ measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
     for (const [who, choice] of [
       [zara, 'yes'],
@@ -95,20 +97,20 @@ describe('given a vote on a person', () => {
 
   test('when somebody asks how it stands, then nobody is told, now or later', async () => {
     for (const ask of ['outlook', 'tally-over-time'])
-      expect(told(await commons.zara.reads(`/proposals/${proposal}/${ask}`))).toBe('409 CountsNotTold');
-    const closed = await commons.place.passes({ days: 7 });
-    expect((await commons.place.anybody.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
+      expect(told(await town.zara.reads(`/proposals/${proposal}/${ask}`))).toBe('409 CountsNotTold');
+    const closed = await town.passes({ days: 7 });
+    expect((await town.anybody.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
       state: 'enacted',
       certificate: { yes: 2, no: 1, abstain: 2 },
       counts: { yes: 2, no: 1, abstain: 2 },
     });
-    expect(told(await commons.zara.reads(`/proposals/${proposal}/tally-over-time`))).toBe('409 CountsNotTold');
-    const { body } = await commons.zara.reads(`/proposals/${proposal}/ballots`, closed);
+    expect(told(await town.zara.reads(`/proposals/${proposal}/tally-over-time`))).toBe('409 CountsNotTold');
+    const { body } = await town.zara.reads(`/proposals/${proposal}/ballots`, closed);
     expect((body.rows as { choice: unknown }[]).every(({ choice }) => choice === null)).toBe(true);
   });
 
   test('when the losers want a recount, then the service recounts from the log, using its key', async () => {
-    expect((await commons.oren.reads(`/proposals/${proposal}/recount?threshold=3/4`)).body).toMatchObject({
+    expect((await town.oren.reads(`/proposals/${proposal}/recount?threshold=3/4`)).body).toMatchObject({
       agrees: true,
       recounted: { yes: 2, no: 1 },
       otherwise: { outcome: 'NotApproved' },
@@ -135,7 +137,7 @@ describe('given a vote that is sealed for trustees', () => {
   const casts = (who: Person, choice: string) => who.puts(`/proposals/${proposal}/ballot`, { choice });
 
   test('when trustees have submitted keys, then the freeze fixes whose keys are used, and how many are needed to open the vote', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     proposal = await deliberated({ measure: RANKED, privacy: 'sealed' });
     for (const who of [oren, iva, mara]) {
       keys.set(who, newPrivateKey());
@@ -144,7 +146,7 @@ describe('given a vote that is sealed for trustees', () => {
     const trusteeKeys = [...keys.values()].map(publicKeyOf);
     expect(told(await brings(nils, trusteeKeys[0] ?? ''))).toBe('409 KeyUsedBefore');
     expect(told(await brings(nils, 'A'.repeat(43)))).toBe('422 KeyNotUsable');
-    expect(told(await brings(commons.place.anybody, trusteeKeys[0] ?? ''))).toBe('401 TokenRequired');
+    expect(told(await brings(town.anybody, trusteeKeys[0] ?? ''))).toBe('401 TokenRequired');
     const freezes = (how: object) => zara.posts(`/proposals/${proposal}/freeze`, how);
     expect(told(await freezes({ trusteeKeys: [...trusteeKeys, publicKeyOf(newPrivateKey())] }))).toBe(
       '422 InvalidTrustees',
@@ -153,14 +155,14 @@ describe('given a vote that is sealed for trustees', () => {
     expect(told(await freezes({ trusteeKeys: trusteeKeys.slice(1) }))).toBe('422 InvalidTrustees');
     expect(told(await freezes({}))).toBe('422 InvalidTrustees');
     await opened(proposal, { trusteeKeys });
-    expect((await commons.place.anybody.reads(`/proposals/${proposal}`)).body).toMatchObject({
+    expect((await town.anybody.reads(`/proposals/${proposal}`)).body).toMatchObject({
       privacy: 'sealed',
       sealing: { threshold: 2, trustees: [oren, iva, mara].map(({ id }) => ({ trustee: id })) },
     });
   });
 
   test('when people vote, then nobody can read the ballots before the close, not even the trustees or the operator', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     expect(told(await casts(zara, 'barn>mill'))).toBe('422 NotSealed');
     for (const [who, choice] of [
       [zara, 'barn>mill'],
@@ -179,8 +181,8 @@ describe('given a vote that is sealed for trustees', () => {
   });
 
   test('when enough trustees have released their keys, then ballots are opened, counted and named, and unreadable ones are spoiled', async () => {
-    const { zara, oren, iva } = commons;
-    const polled = await commons.place.passes({ days: 7 });
+    const { zara, oren, iva } = town;
+    const polled = await town.passes({ days: 7 });
     expect((await oren.reads(`/proposals/${proposal}`, polled)).body).toMatchObject({
       state: 'unsealing',
       unsealingUntil: expect.any(String),
@@ -196,8 +198,8 @@ describe('given a vote that is sealed for trustees', () => {
     expect(await waiting(oren, released)).toEqual([]);
     expect(told(await releases(oren, keys.get(oren) ?? ''))).toBe('409 KeyReleasedAlready');
     expect(told(await releases(mara, keys.get(mara) ?? ''))).toBe('200 TrusteeKeyReleased');
-    const counted = await commons.place.passes({ seconds: 1 });
-    const { body: page } = await commons.place.anybody.reads(`/proposals/${proposal}`, counted);
+    const counted = await town.passes({ seconds: 1 });
+    const { body: page } = await town.anybody.reads(`/proposals/${proposal}`, counted);
     expect(page).toMatchObject({
       state: 'enacted',
       elected: 'barn',
@@ -224,10 +226,10 @@ describe('given a vote that is sealed for trustees', () => {
   test('when too few release their keys, then the vote is reported as unopened, not as having no ballots', async () => {
     proposal = await deliberated({ measure: { kind: 'resolution' }, privacy: 'sealed' });
     const [one, other, third, gone] = [newPrivateKey(), newPrivateKey(), newPrivateKey(), newPrivateKey()];
-    const late = await commons.member('Late');
+    const late = await town.member('Late');
     for (const [who, key] of [
-      [commons.oren, one],
-      [commons.iva, other],
+      [town.oren, one],
+      [town.iva, other],
       [mara, third],
       [late, gone],
     ] as const)
@@ -236,14 +238,14 @@ describe('given a vote that is sealed for trustees', () => {
     expect(told(await late.posts('/membership/resignation', {}))).toContain('MemberLeft');
     expect(
       told(
-        await commons.zara.posts(`/proposals/${proposal}/freeze`, { trusteeKeys: [one, other, gone].map(publicKeyOf) }),
+        await town.zara.posts(`/proposals/${proposal}/freeze`, { trusteeKeys: [one, other, gone].map(publicKeyOf) }),
       ),
     ).toBe('422 InvalidTrustees');
     await opened(proposal, { trusteeKeys: [one, other, third].map(publicKeyOf) });
-    for (const who of [commons.zara, mara]) await casts(who, await sealedBy(who, proposal, 'yes'));
-    await commons.place.passes({ days: 7 });
-    await releases(commons.oren, one);
-    const over = await commons.place.passes({ days: 7 });
+    for (const who of [town.zara, mara]) await casts(who, await sealedBy(who, proposal, 'yes'));
+    await town.passes({ days: 7 });
+    await releases(town.oren, one);
+    const over = await town.passes({ days: 7 });
     expect((await nils.reads(`/proposals/${proposal}`, over)).body).toMatchObject({
       state: 'failed',
       outcome: 'Unopened',
@@ -254,17 +256,17 @@ describe('given a vote that is sealed for trustees', () => {
       recounted: { unopened: 2 },
     });
     expect(await roundsChecked(nils, proposal)).toEqual(['turnout']);
-    expect(told(await releases(commons.iva, other))).toBe('409 WrongPhase');
+    expect(told(await releases(town.iva, other))).toBe('409 WrongPhase');
   });
 });
 
 describe('given a sealed vote in which nobody has voted', () => {
   test('when it closes, then it fails for lack of a quorum, without waiting for trustees', async () => {
     const proposal = await deliberated({ measure: { kind: 'resolution' }, privacy: 'sealed' });
-    const keys = [commons.oren, commons.iva, mara].map((who) => [who, newPrivateKey()] as const);
+    const keys = [town.oren, town.iva, mara].map((who) => [who, newPrivateKey()] as const);
     for (const [who, key] of keys) await who.posts(`/proposals/${proposal}/trustee-keys`, { key: publicKeyOf(key) });
     await opened(proposal, { trusteeKeys: keys.map(([, key]) => publicKeyOf(key)) });
-    const closed = await commons.place.passes({ days: 7 });
+    const closed = await town.passes({ days: 7 });
     expect((await nils.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
       outcome: 'NoQuorum',
       certificate: { yes: 0, no: 0, spoiled: 0 },
@@ -276,25 +278,25 @@ describe('given a sealed vote in which nobody has voted', () => {
 describe('given a vote that is sealed for the service', () => {
   test('when it closes, then the service opens it by itself; a ballot that somebody copied is spoiled', async () => {
     const proposal = await voting({ measure: { kind: 'resolution' }, privacy: 'sealed' }, { trusteeKeys: [] });
-    const hers = await sealedBy(commons.zara, proposal, 'yes');
+    const hers = await sealedBy(town.zara, proposal, 'yes');
     const { body } = await mara.reads(`/proposals/${proposal}/sealing`);
     expect(
       await openSealed(
         (body as Shown).sealing,
-        { vote: proposal, voter: commons.zara.id },
+        { vote: proposal, voter: town.zara.id },
         hers,
         new Map([[0, newPrivateKey()]]),
       ),
     ).toBeUndefined();
     for (const [who, ballot] of [
-      [commons.zara, hers],
+      [town.zara, hers],
       [mara, hers],
-      [commons.oren, await sealedBy(commons.oren, proposal, 'yes')],
+      [town.oren, await sealedBy(town.oren, proposal, 'yes')],
       [nils, await sealedBy(nils, proposal, 'no')],
     ] as const) {
       expect(told(await who.puts(`/proposals/${proposal}/ballot`, { choice: ballot }))).toBe('200 BallotCast');
     }
-    const closed = await commons.place.passes({ days: 7 });
+    const closed = await town.passes({ days: 7 });
     expect((await nils.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
       outcome: 'passed',
       certificate: { yes: 2, no: 1, abstain: 0, spoiled: 1 },
@@ -314,9 +316,9 @@ describe('given a charter that allows only open votes', () => {
       measure: { kind: 'change-rules', rules: { privacy: { persons: 'open', allowed: [] } } },
       writtenAgainst: 1,
     });
-    for (const who of [commons.zara, commons.oren, commons.iva, mara])
+    for (const who of [town.zara, town.oren, town.iva, mara])
       await who.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' });
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     expect(told(await nils.posts('/proposals', { ...WORDS, measure: { kind: 'resolution' }, privacy: 'secret' }))).toBe(
       '422 PrivacyNotAllowed',
     );

@@ -1,9 +1,11 @@
 // A year under a quota: a party uses up what it may take, is refused and on record, and gets more when its time has come.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let kim: Person;
 let curator: Person;
 let warden: Person;
@@ -20,7 +22,7 @@ const clause = (quotas: readonly object[]) => ({
 });
 const quota = (more: object = {}) => ({ party: museum, quantity: amount('100'), window: { days: 120 }, ...more });
 const drafts = (quotas: readonly object[]) =>
-  commons.oren.posts('/proposals', {
+  town.oren.posts('/proposals', {
     title: 'Silk stays',
     prose: 'But for a show.',
     measure: { kind: 'adopt-protocol', protocol: 'silk-stays', clauses: [clause(quotas)] },
@@ -32,8 +34,8 @@ async function offers(kg: string, to: string): Promise<{ readonly lot: string; r
     material: 'silk',
     quantity: amount(kg),
     method: 'weighed',
-    owner: commons.community,
-    custodian: commons.community,
+    owner: town.community,
+    custodian: town.community,
     location: 'Common store',
     provenance: 'Looms',
     model: 'segregated',
@@ -50,34 +52,34 @@ async function takes(kg: string, to = museum, by = curator): Promise<string> {
 }
 
 const left = async (by = curator) =>
-  (await by.reads('/quotas', await commons.place.head())).body.rows.map((row: { taken: object; left: object }) => [
+  (await by.reads('/quotas', await town.head())).body.rows.map((row: { taken: object; left: object }) => [
     row.taken,
     row.left,
   ]);
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  kim = await commons.member('Kim', ['keeper']);
-  await commons.town.material('silk');
-  museum = await commons.town.party('external', 'Museum');
-  annex = await commons.town.party('external', 'Annex');
-  curator = await commons.representative(museum, 'Cleo');
-  warden = await commons.representative(annex, 'Wim');
+  town = await openTown({ rules: { token: { days: 365 } } });
+  kim = await town.member('Kim', ['keeper']);
+  await town.addsMaterial('silk');
+  museum = await town.party('external', 'Museum');
+  annex = await town.party('external', 'Annex');
+  curator = await town.representative(museum, 'Cleo');
+  warden = await town.representative(annex, 'Wim');
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a museum that would show silk, and an annex that belongs to it', () => {
   test('when a steward declares the affiliation, then everybody can read it; only a steward can declare it, and only once', async () => {
     const declares = (who: Person, affiliate: string) => who.posts(`/parties/${museum}/affiliates`, { affiliate });
     expect(told(await declares(kim, annex))).toBe('403 StewardRequired');
-    expect(told(await declares(commons.zara, museum))).toBe('422 OwnAffiliate');
-    expect(told(await declares(commons.zara, kim.id))).toBe('404 PartyNotRegistered');
-    const declared = await declares(commons.zara, annex);
+    expect(told(await declares(town.zara, museum))).toBe('422 OwnAffiliate');
+    expect(told(await declares(town.zara, kim.id))).toBe('404 PartyNotRegistered');
+    const declared = await declares(town.zara, annex);
     expect(told(declared)).toBe('200 AffiliateDeclared');
-    expect(told(await declares(commons.zara, annex))).toBe('409 AffiliatedAlready');
-    expect((await commons.place.anybody.reads(`/parties/${museum}`, declared)).body.affiliates).toEqual([annex]);
-    const strikes = () => commons.zara.deletes(`/parties/${museum}/affiliates/${annex}`);
-    expect([told(await strikes()), told(await strikes()), told(await declares(commons.zara, annex))]).toEqual([
+    expect(told(await declares(town.zara, annex))).toBe('409 AffiliatedAlready');
+    expect((await town.anybody.reads(`/parties/${museum}`, declared)).body.affiliates).toEqual([annex]);
+    const strikes = () => town.zara.deletes(`/parties/${museum}/affiliates/${annex}`);
+    expect([told(await strikes()), told(await strikes()), told(await declares(town.zara, annex))]).toEqual([
       '200 AffiliateStruckOff',
       '409 NotAffiliated',
       '200 AffiliateDeclared',
@@ -102,7 +104,7 @@ describe('given a museum that would show silk, and an annex that belongs to it',
       '200 OfferAccepted',
     ]);
     const drafted = await drafts([quota()]);
-    const { body } = await commons.oren.reads(`/proposals/${drafted.body.id}/preview`, drafted);
+    const { body } = await town.oren.reads(`/proposals/${drafted.body.id}/preview`, drafted);
     expect(body).toMatchObject({
       judged: { acceptance: 3 },
       refused: { offer: 1, acceptance: 1 },
@@ -112,13 +114,13 @@ describe('given a museum that would show silk, and an annex that belongs to it',
 });
 
 describe('given a quota of 100 kg within 120 days', () => {
-  beforeAll(() => commons.enacts('silk-stays', [clause([quota()])]));
+  beforeAll(() => town.enacts('silk-stays', [clause([quota()])]));
 
   test('when the two have used it up, then the next transfer to either is refused and recorded', async () => {
     expect([await takes('60'), await takes('39.5', annex, warden)]).toEqual(['200 OfferAccepted', '200 OfferAccepted']);
     expect(await left()).toEqual([[amount('99.5'), amount('0.5')]]);
     expect(await takes('0.6')).toBe('422 DeniedByProtocol');
-    const { lot } = await offers('1', commons.zara.id);
+    const { lot } = await offers('1', town.zara.id);
     const asked = await curator.posts('/requests', { party: museum, lot, purpose: 'One more.' });
     expect(told(asked)).toBe('422 DeniedByProtocol');
     expect(asked.body.details.clauses[0].words).toContain('Of a quota of 100 KGM within 120 days, 0.5 KGM are left.');
@@ -129,7 +131,7 @@ describe('given a quota of 100 kg within 120 days', () => {
   });
 
   test('when Kim offers the remainder twice, then only one offer succeeds, however fast both are accepted', async () => {
-    await commons.place.passes({ days: 120 });
+    await town.passes({ days: 120 });
     const both = await Promise.all([offers('80', museum), offers('80', museum)]);
     const answers = await Promise.all(
       both.map(({ lot, offered }) => curator.posts(`/lots/${lot}/offers/${offered.body.id}/acceptance`)),
@@ -139,14 +141,14 @@ describe('given a quota of 100 kg within 120 days', () => {
   });
 
   test('when the protocol is rewritten, then what was taken still counts', async () => {
-    await commons.enacts('silk-stays', [{ ...clause([quota({ quantity: amount('90') })]), id: 'less' }]);
+    await town.enacts('silk-stays', [{ ...clause([quota({ quantity: amount('90') })]), id: 'less' }]);
     expect([await takes('20'), await takes('10')]).toEqual(['422 DeniedByProtocol', '200 OfferAccepted']);
   });
 
   test('when the window has passed, then the quota is available again; uninvolved parties cannot read it', async () => {
-    await commons.place.passes({ days: 115 });
+    await town.passes({ days: 115 });
     expect(await takes('80')).toBe('200 OfferAccepted');
-    const ferry = await commons.representative(await commons.town.party('carrier', 'Ferry'), 'Cato');
+    const ferry = await town.representative(await town.party('carrier', 'Ferry'), 'Cato');
     expect([await left(), await left(ferry), await left(kim)]).toEqual([
       [[amount('90'), amount('0')]],
       [],

@@ -1,8 +1,10 @@
 // A candidate's recall: elected for a term by vote, re-elected, and recalled by the same people; and what a vote cannot do any more.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Known, type Person } from './people.ts';
+import { told, type Known, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 let term: string;
@@ -10,7 +12,7 @@ let term: string;
 const WORDS = { title: 'Who keeps the yard', prose: 'One of us, for a time.', writtenAgainst: 1 };
 
 /** Proposed by somebody, admitted and frozen by a steward; gives the ProposalId. */
-async function proposes(who: Person, measure: object, steward = commons.zara): Promise<string> {
+async function proposes(who: Person, measure: object, steward = town.zara): Promise<string> {
   const drafted = await who.posts('/proposals', { ...WORDS, measure });
   if (drafted.status !== 200) throw new Error(told(drafted));
   const proposal = drafted.body.id as string;
@@ -21,25 +23,25 @@ async function proposes(who: Person, measure: object, steward = commons.zara): P
 }
 
 /** The whole vote: three days to read, seven to vote. @returns the proposal as it is then */
-async function decides(proposal: string, voters: readonly Person[] = [commons.zara, commons.oren, commons.iva]) {
-  await commons.place.passes({ days: 3 });
+async function decides(proposal: string, voters: readonly Person[] = [town.zara, town.oren, town.iva]) {
+  await town.passes({ days: 3 });
   for (const voter of voters)
     expect(told(await voter.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' }))).toBe('200 BallotCast');
-  const closed = await commons.place.passes({ days: 7 });
-  return { closed, page: (await commons.place.anybody.reads(`/proposals/${proposal}`, closed)).body };
+  const closed = await town.passes({ days: 7 });
+  return { closed, page: (await town.anybody.reads(`/proposals/${proposal}`, closed)).body };
 }
 
 const holders = async (role: string, ...known: Known[]) =>
-  ((await commons.oren.reads(`/roles?role=${role}`, ...known)).body.rows as { person: string }[]).map(
+  ((await town.oren.reads(`/roles?role=${role}`, ...known)).body.rows as { person: string }[]).map(
     ({ person }) => person,
   );
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  term = commons.place.in({ days: 60 });
+  town = await openTown({ rules: { token: { days: 365 } } });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  term = town.in({ days: 60 });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a candidate', () => {
   let proposal: string;
@@ -50,9 +52,10 @@ describe('given a candidate', () => {
       '403 NotACataloguer',
     );
     proposal = await proposes(mara, measure);
-    expect(
-      (await commons.place.anybody.reads(`/proposals/${proposal}`, await commons.place.head())).body,
-    ).toMatchObject({ measure, decisionClass: 'ordinary' });
+    expect((await town.anybody.reads(`/proposals/${proposal}`, await town.head())).body).toMatchObject({
+      measure,
+      decisionClass: 'ordinary',
+    });
   });
 
   test('when it passes, then she is a keeper from then on, by that vote and for that term, but not before', async () => {
@@ -63,11 +66,11 @@ describe('given a candidate', () => {
       choice: string | null;
     }[];
     expect(ballots.map(({ choice }) => choice)).toEqual([null, null, null]);
-    expect((await commons.oren.reads(`/members/${mara.id}`, closed)).body).toMatchObject({
+    expect((await town.oren.reads(`/members/${mara.id}`, closed)).body).toMatchObject({
       roles: ['member', 'keeper'],
       terms: [{ role: 'keeper', until: term }],
     });
-    expect((await commons.oren.reads('/roles?role=keeper', closed)).body.rows).toEqual([
+    expect((await town.oren.reads('/roles?role=keeper', closed)).body.rows).toEqual([
       {
         role: 'keeper',
         person: mara.id,
@@ -79,7 +82,7 @@ describe('given a candidate', () => {
       },
     ]);
     const before = page.certificate.pollsClosedAt as number;
-    expect((await commons.oren.reads(`/roles?role=keeper&asOf=${before}`)).body.rows).toEqual([]);
+    expect((await town.oren.reads(`/roles?role=keeper&asOf=${before}`)).body.rows).toEqual([]);
     expect((await mara.reads('/my-page', closed)).body).toMatchObject({
       roles: ['member', 'keeper'],
       terms: [{ role: 'keeper', until: term }],
@@ -87,15 +90,15 @@ describe('given a candidate', () => {
     expect(told(await mara.posts('/materials', { material: 'silk', name: 'Silk', productClass: 'fibre' }))).toBe(
       '200 MaterialRegistered',
     );
-    expect(told(await commons.place.anybody.reads('/roles'))).toBe('401 TokenRequired');
+    expect(told(await town.anybody.reads('/roles'))).toBe('401 TokenRequired');
   });
 
   test('when the same is proposed again, or for a stranger, or for a time that is over, then there is nothing to vote on', async () => {
     const grant = (rest: object) =>
       nils.posts('/proposals', { ...WORDS, measure: { kind: 'grant-role', person: mara.id, role: 'keeper', ...rest } });
     expect(told(await grant({ until: term }))).toBe('422 RoleHeldAlready');
-    expect(told(await grant({ person: commons.community }))).toBe('422 NotAMember');
-    expect(told(await grant({ until: commons.place.ago(1) }))).toBe('422 SunsetTooEarly');
+    expect(told(await grant({ person: town.community }))).toBe('422 NotAMember');
+    expect(told(await grant({ until: town.ago(1) }))).toBe('422 SunsetTooEarly');
     expect(told(await grant({ role: 'member' }))).toBe('400 MalformedRequest');
     expect(
       told(
@@ -108,7 +111,7 @@ describe('given a candidate', () => {
 describe('given a keeper whom people want to be rid of', () => {
   test('when the vote on the recall has passed, then she is a keeper no longer, long before the term is over', async () => {
     const proposal = await proposes(nils, { kind: 'recall-role', person: mara.id, role: 'keeper' });
-    const { closed, page } = await decides(proposal, [commons.zara, commons.oren, mara]);
+    const { closed, page } = await decides(proposal, [town.zara, town.oren, mara]);
     expect(page).toMatchObject({ state: 'enacted', certificate: { yes: 3 } });
     expect(await holders('keeper', closed)).toEqual([]);
     expect((await mara.reads('/my-page', closed)).body).toMatchObject({ roles: ['member'], terms: [] });
@@ -121,12 +124,12 @@ describe('given a keeper whom people want to be rid of', () => {
     const elected = await decides(await proposes(nils, { kind: 'grant-role', person: mara.id, role: 'guardian' }));
     expect(elected.page.state).toBe('enacted');
     const recall = { kind: 'recall-role', person: mara.id, role: 'guardian' };
-    const [first, second] = [await proposes(nils, recall), await proposes(commons.oren, recall)];
-    await commons.place.passes({ days: 3 });
-    for (const voter of [commons.zara, commons.oren, commons.iva])
+    const [first, second] = [await proposes(nils, recall), await proposes(town.oren, recall)];
+    await town.passes({ days: 3 });
+    for (const voter of [town.zara, town.oren, town.iva])
       for (const one of [first, second]) await voter.puts(`/proposals/${one}/ballot`, { choice: 'yes' });
-    const closed = await commons.place.passes({ days: 7 });
-    const shown = async (one: string) => (await commons.place.anybody.reads(`/proposals/${one}`, closed)).body;
+    const closed = await town.passes({ days: 7 });
+    const shown = async (one: string) => (await town.anybody.reads(`/proposals/${one}`, closed)).body;
     expect([await shown(first), await shown(second)]).toMatchObject([
       { state: 'enacted' },
       { state: 'enactment-failed', outcome: 'passed', failure: 'RoleNotHeld' },
@@ -136,7 +139,7 @@ describe('given a keeper whom people want to be rid of', () => {
 
 describe('given a steward in their own case', () => {
   test('when Oren is to be recalled, then he cannot admit or freeze the proposal, but he can vote', async () => {
-    const { oren, zara } = commons;
+    const { oren, zara } = town;
     const { body } = await nils.posts('/proposals', {
       ...WORDS,
       measure: { kind: 'recall-role', person: oren.id, role: 'steward' },
@@ -147,14 +150,14 @@ describe('given a steward in their own case', () => {
     await zara.posts(`/proposals/${proposal}/admission`);
     expect(told(await oren.posts(`/proposals/${proposal}/freeze`))).toBe('403 OwnCase');
     await zara.posts(`/proposals/${proposal}/freeze`);
-    const { closed, page } = await decides(proposal, [zara, oren, commons.iva]);
+    const { closed, page } = await decides(proposal, [zara, oren, town.iva]);
     expect(page.state).toBe('enacted');
-    expect((await holders('steward', closed)).toSorted()).toEqual([zara.id, commons.iva.id].toSorted());
+    expect((await holders('steward', closed)).toSorted()).toEqual([zara.id, town.iva.id].toSorted());
   });
 
   test('when all stewards and the proposer stand for election, then sponsors admit it, and after 30 days Nils freezes it himself', async () => {
-    const stewards = [commons.zara, commons.iva];
-    const until = commons.place.in({ days: 365 });
+    const stewards = [town.zara, town.iva];
+    const until = town.in({ days: 365 });
     const options = [...stewards, nils].map(({ id: person }, n) => ({
       option: `candidate-${n}`,
       title: 'One',
@@ -167,25 +170,25 @@ describe('given a steward in their own case', () => {
     });
     const path = `/proposals/${body.id}`;
     await nils.posts(`${path}/submission`);
-    for (const sponsor of [mara, commons.oren]) await sponsor.puts(`${path}/sponsorship`, {});
-    const admitted = await commons.place.passes({ minutes: 1 });
+    for (const sponsor of [mara, town.oren]) await sponsor.puts(`${path}/sponsorship`, {});
+    const admitted = await town.passes({ minutes: 1 });
     expect(await nils.awaits('ownFreezes', admitted)).toMatchObject([{ proposal: body.id }]);
     for (const one of stewards) expect(told(await one.posts(`${path}/freeze`))).toBe('403 OwnCase');
     expect(told(await nils.posts(`${path}/freeze`))).toBe('403 StewardRequired');
-    await commons.place.passes({ days: 30 });
+    await town.passes({ days: 30 });
     for (const one of stewards) expect(told(await one.posts(`${path}/freeze`))).toBe('403 OwnCase');
     expect(told(await nils.posts(`${path}/freeze`))).toBe('200 ProposalFrozen');
   });
 
   test('when only one steward is left, then that steward can neither resign nor be recalled', async () => {
-    const { zara, iva } = commons;
+    const { zara, iva } = town;
     const recall = await proposes(nils, { kind: 'recall-role', person: zara.id, role: 'steward' }, iva);
     const gone = await iva.posts('/roles/steward/resignation');
     expect(told(gone)).toBe('200 RoleLaidDown');
     expect(told(await iva.posts('/roles/steward/resignation'))).toBe('422 RoleNotHeld');
     expect(told(await zara.posts('/roles/steward/resignation'))).toBe('409 RoleMinimum');
     expect((await decides(recall)).page).toMatchObject({ state: 'passed' });
-    const given = await commons.place.passes({ days: 30 });
+    const given = await town.passes({ days: 30 });
     expect((await nils.reads(`/proposals/${recall}`, given)).body).toMatchObject({
       state: 'enactment-failed',
       failure: 'RoleMinimum',
@@ -197,22 +200,22 @@ describe('given a steward in their own case', () => {
 describe('given a minimum of two keepers', () => {
   test('when Mara’s term ends and nobody can replace her, then she stays in office until somebody can', async () => {
     await decides(await proposes(nils, { kind: 'change-rules', rules: { roleMinimum: { keeper: 2 } } }), [
-      commons.zara,
-      commons.oren,
-      commons.iva,
+      town.zara,
+      town.oren,
+      town.iva,
       mara,
       nils,
     ]);
-    const until = commons.place.in({ days: 30 });
+    const until = town.in({ days: 30 });
     for (const person of [mara, nils])
-      await decides(await proposes(commons.iva, { kind: 'grant-role', person: person.id, role: 'keeper', until }));
-    const over = await commons.place.passes({ days: 20 });
+      await decides(await proposes(town.iva, { kind: 'grant-role', person: person.id, role: 'keeper', until }));
+    const over = await town.passes({ days: 20 });
     expect((await holders('keeper', over)).toSorted()).toEqual([mara.id, nils.id].toSorted());
     const { closed } = await decides(
-      await proposes(nils, { kind: 'grant-role', person: commons.oren.id, role: 'keeper' }),
+      await proposes(nils, { kind: 'grant-role', person: town.oren.id, role: 'keeper' }),
     );
     const held = await holders('keeper', closed);
     expect(held).toHaveLength(2);
-    expect(held).toContain(commons.oren.id);
+    expect(held).toContain(town.oren.id);
   });
 });

@@ -1,8 +1,10 @@
 // Proposals that have to do with each other: one waits for another, one does what another would have done, one takes over what is about to end.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 
 const measure = (protocol: string, more: object = {}) => ({ kind: 'adopt-protocol', protocol, clauses: [], ...more });
@@ -13,23 +15,23 @@ const drafts = async (title: string, more: object, by = mara): Promise<string> =
 };
 const freezes = async (proposal: string): Promise<void> => {
   await mara.posts(`/proposals/${proposal}/submission`);
-  for (const step of ['admission', 'freeze']) await commons.zara.posts(`/proposals/${proposal}/${step}`);
+  for (const step of ['admission', 'freeze']) await town.zara.posts(`/proposals/${proposal}/${step}`);
 };
 const carries = async (...proposals: readonly string[]): Promise<number> => {
-  await commons.place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   for (const one of proposals)
-    for (const voter of [commons.zara, commons.oren, commons.iva])
+    for (const voter of [town.zara, town.oren, town.iva])
       await voter.puts(`/proposals/${one}/ballot`, { choice: 'yes' });
-  return commons.place.passes({ days: 7 });
+  return town.passes({ days: 7 });
 };
 const shown = async (proposal: string, ...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+  (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  mara = await commons.member('Mara');
+  town = await openTown({ rules: { token: { days: 365 } } });
+  mara = await town.member('Mara');
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a bridge that needs a toll house', () => {
   let [house, bridge]: string[] = [];
@@ -55,7 +57,7 @@ describe('given a bridge that needs a toll house', () => {
     });
     await freezes(house as string);
     const both = await carries(house as string);
-    const settled = await commons.place.passes({ minutes: 5 });
+    const settled = await town.passes({ minutes: 5 });
     expect([await shown(house as string, both), await shown(bridge as string, settled)]).toMatchObject([
       { state: 'enacted' },
       { state: 'enacted' },
@@ -68,7 +70,7 @@ describe('given a bridge that needs a toll house', () => {
     await freezes(fence);
     expect(await shown(fence, await carries(fence))).toMatchObject({ state: 'passed' });
     await mara.posts(`/proposals/${gate}/withdrawal`);
-    expect(await shown(fence, await commons.place.passes({ minutes: 5 }))).toMatchObject({
+    expect(await shown(fence, await town.passes({ minutes: 5 }))).toMatchObject({
       state: 'enactment-failed',
       failure: 'CannotBeRequired',
     });
@@ -95,18 +97,16 @@ describe('given a protocol for a hundred days', () => {
   const waiting = async (...known: number[]) => (await mara.reads('/my-page', ...known)).body.waiting.sunsets;
 
   test('when its end comes near, then everybody is told, and any member can propose to renew it', async () => {
-    const ends = commons.place.in({ days: 110 });
+    const ends = town.in({ days: 110 });
     const proposal = await drafts('Lanterns', { measure: measure('lanterns', { until: ends }) });
     await freezes(proposal);
     const enacted = await carries(proposal);
     expect(await waiting(enacted)).toEqual([]);
-    const near = await commons.place.passes({ days: 70 });
+    const near = await town.passes({ days: 70 });
     expect(await waiting(near)).toEqual([{ protocol: 'lanterns', title: 'Lanterns', until: ends }]);
     expect(told(await mara.posts('/protocols/no-such/renewal'))).toBe('422 ProtocolNotInForce');
-    expect(told(await mara.posts('/protocols/lanterns/renewal', { until: commons.place.ago(1) }))).toBe(
-      '422 SunsetTooEarly',
-    );
-    const drafted = await mara.posts('/protocols/lanterns/renewal', { until: commons.place.in({ days: 400 }) });
+    expect(told(await mara.posts('/protocols/lanterns/renewal', { until: town.ago(1) }))).toBe('422 SunsetTooEarly');
+    const drafted = await mara.posts('/protocols/lanterns/renewal', { until: town.in({ days: 400 }) });
     expect(told(drafted)).toBe('200 ProposalDrafted');
     renewed = drafted.body.id as string;
     expect((await mara.reads(`/proposals/${renewed}`, drafted)).body).toMatchObject({
@@ -117,11 +117,11 @@ describe('given a protocol for a hundred days', () => {
   });
 
   test('when it has ended before the vote is over, then the renewal puts it in force again all the same', async () => {
-    await commons.place.passes({ days: 25 });
+    await town.passes({ days: 25 });
     await freezes(renewed);
     const closed = await carries(renewed);
     expect(await shown(renewed, closed)).toMatchObject({ state: 'enacted' });
-    expect((await commons.place.anybody.reads('/protocols/lanterns', closed)).body).toMatchObject({
+    expect((await town.anybody.reads('/protocols/lanterns', closed)).body).toMatchObject({
       proposal: renewed,
       title: 'Lanterns',
       announcedAt: null,
@@ -129,13 +129,13 @@ describe('given a protocol for a hundred days', () => {
   });
 
   test('when a draft is left alone for a year, then it has expired', async () => {
-    const forgotten = await drafts('Someday', { measure: { kind: 'resolution' } }, commons.zara);
-    await commons.place.passes({ days: 364 });
-    expect(
-      (await commons.zara.reads(`/proposals/${forgotten}`, await commons.place.passes({ hours: 1 }))).body,
-    ).toMatchObject({ state: 'draft' });
-    expect(
-      (await commons.zara.reads(`/proposals/${forgotten}`, await commons.place.passes({ days: 1 }))).body,
-    ).toMatchObject({ state: 'expired' });
+    const forgotten = await drafts('Someday', { measure: { kind: 'resolution' } }, town.zara);
+    await town.passes({ days: 364 });
+    expect((await town.zara.reads(`/proposals/${forgotten}`, await town.passes({ hours: 1 }))).body).toMatchObject({
+      state: 'draft',
+    });
+    expect((await town.zara.reads(`/proposals/${forgotten}`, await town.passes({ days: 1 }))).body).toMatchObject({
+      state: 'expired',
+    });
   });
 });

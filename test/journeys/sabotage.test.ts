@@ -2,12 +2,14 @@
 import { createHash } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request, { type Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const NOTE = 'The lock was cut at four in the morning.';
 const hashOf = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 let press: string;
@@ -19,12 +21,12 @@ const reports = (who: Person, more: object = {}) =>
 const corroborates = (who: Person, body: object = {}) => who.posts(`/sabotage/${report.body.id}/corroborations`, body);
 
 beforeAll(async () => {
-  commons = await Commons.found({ argv: ['--evidence-limit', '1KiB'] });
-  [mara, nils] = [await commons.member('Mara'), await commons.member('Nils')];
-  press = await commons.town.party('facility', 'The press');
-  warden = await commons.representative(press, 'Wanda');
+  town = await openTown({ argv: ['--evidence-limit', '1KiB'] });
+  [mara, nils] = [await town.member('Mara'), await town.member('Nils')];
+  press = await town.party('facility', 'The press');
+  warden = await town.representative(press, 'Wanda');
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given something that was seen', () => {
   test('when the file is empty, too large, or sent as a form, then it is refused', async () => {
@@ -47,7 +49,7 @@ describe('given something that was seen', () => {
   });
 
   test('then members can fetch it, as a download, and others cannot', async () => {
-    const head = await commons.place.head();
+    const head = await town.head();
     const fetched = await nils.reads(`/evidence/${hashOf(NOTE)}`, head);
     expect([fetched.text, fetched.headers['content-disposition']]).toEqual([
       NOTE,
@@ -59,19 +61,17 @@ describe('given something that was seen', () => {
 
 describe('given evidence on file', () => {
   test('when the report names an unknown facility, unfiled evidence or a future time, then it is refused', async () => {
-    expect(told(await reports(mara, { facility: commons.community }))).toBe('422 NotAFacility');
-    expect(told(await reports(mara, { facility: await commons.town.party('external', 'Meridian') }))).toBe(
-      '422 NotAFacility',
-    );
+    expect(told(await reports(mara, { facility: town.community }))).toBe('422 NotAFacility');
+    expect(told(await reports(mara, { facility: await town.party('external', 'Meridian') }))).toBe('422 NotAFacility');
     expect(told(await reports(mara, { evidence: [hashOf('never filed')] }))).toBe('422 EvidenceNotFiled');
-    expect(told(await reports(mara, { occurredAt: commons.place.in({ minutes: 1 }) }))).toBe('422 NotYetHappened');
+    expect(told(await reports(mara, { occurredAt: town.in({ minutes: 1 }) }))).toBe('422 NotYetHappened');
     expect(told(await reports(mara, { occurredAt: '9999-12-31T23:59:59-23:59' }))).toBe('400 MalformedRequest');
     expect(told(await reports(mara, { statement: '' }))).toBe('400 MalformedRequest');
     expect(told(await reports(warden))).toBe('403 MayNotReport');
   });
 
   test('when Mara reports, then her statement is encrypted in the log, and readable by members and the facility’s representative', async () => {
-    report = await reports(mara, { occurredAt: commons.place.ago(3_600_000) });
+    report = await reports(mara, { occurredAt: town.ago(3_600_000) });
     expect(told(report)).toBe('200 SabotageReported');
     expect(JSON.stringify(report.body.events)).not.toContain('cut the lock');
     for (const who of [nils, warden]) {
@@ -84,7 +84,7 @@ describe('given evidence on file', () => {
       });
     }
     expect((await nils.reads('/events?types=defence.sabotage-reported.v1', report)).text).toContain('sealed.1.');
-    expect(told(await commons.place.anybody.reads(`/sabotage/${report.body.id}`))).toBe('401 TokenRequired');
+    expect(told(await town.anybody.reads(`/sabotage/${report.body.id}`))).toBe('401 TokenRequired');
   });
 
   test('then it is a task for everybody who could corroborate it, but not for Mara', async () => {
@@ -114,18 +114,18 @@ describe('given a report', () => {
   });
 
   test('when a second member does, then it is confirmed, and there is nothing left to corroborate', async () => {
-    const second = await corroborates(commons.iva);
+    const second = await corroborates(town.iva);
     expect(told(second)).toBe('200 SabotageCorroborated, SabotageConfirmed');
     const confirmed = (await mara.reads('/sabotage?state=confirmed', second)).body.rows;
     expect(confirmed).toEqual([expect.objectContaining({ key: report.body.id, corroborations: 2 })]);
-    expect(told(await corroborates(commons.zara))).toBe('409 SabotageConfirmedAlready');
+    expect(told(await corroborates(town.zara))).toBe('409 SabotageConfirmedAlready');
   });
 });
 
 describe('given two members at the same moment', () => {
   test('when both corroborate at once, then both count, and the report is confirmed once', async () => {
     report = await reports(nils);
-    const answers = await Promise.all([corroborates(mara), corroborates(commons.oren)]);
+    const answers = await Promise.all([corroborates(mara), corroborates(town.oren)]);
     expect(answers.map(told).toSorted()).toEqual([
       '200 SabotageCorroborated',
       '200 SabotageCorroborated, SabotageConfirmed',
@@ -148,7 +148,7 @@ describe('given two members at the same moment', () => {
     setTimeout(() => void sending.abort(), 50);
     await expect(sending).rejects.toThrow();
     expect(
-      (await mara.reads('/events?types=defence.evidence-filed.v1', await commons.place.head())).text.trim().split('\n'),
+      (await mara.reads('/events?types=defence.evidence-filed.v1', await town.head())).text.trim().split('\n'),
     ).toHaveLength(1);
   });
 });

@@ -1,8 +1,10 @@
 // A heated week: a member is suspended on the eve of a vote, votes all the same, appeals, and is restored; another one leaves with lots in hand.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let nils: Person;
 let arno: Person;
@@ -29,7 +31,7 @@ const drafts = async (who: Person): Promise<string> =>
   ).body.id as string;
 
 beforeAll(async () => {
-  commons = await Commons.found({
+  town = await openTown({
     rules: {
       token: { days: 365 },
       reading: { days: 1 },
@@ -37,33 +39,29 @@ beforeAll(async () => {
       delegation: { allowed: true, topics: [] },
     },
   });
-  [mara, nils, arno] = [
-    await commons.member('Mara', ['keeper']),
-    await commons.member('Nils'),
-    await commons.member('Arno'),
-  ];
-  await commons.elects({ arbiter: [arno.id] });
-  await commons.town.material('reeds');
+  [mara, nils, arno] = [await town.member('Mara', ['keeper']), await town.member('Nils'), await town.member('Arno')];
+  await town.elects({ arbiter: [arno.id] });
+  await town.addsMaterial('reeds');
   [hers, his] = [
     (await mara.posts('/lots', intake(mara))).body.id as string,
     (await nils.posts('/lots', intake(nils))).body.id as string,
   ];
-  proposal = await drafts(commons.oren);
-  await commons.oren.posts(`/proposals/${proposal}/submission`);
-  await commons.zara.posts(`/proposals/${proposal}/admission`);
+  proposal = await drafts(town.oren);
+  await town.oren.posts(`/proposals/${proposal}/submission`);
+  await town.zara.posts(`/proposals/${proposal}/admission`);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a member who loudly opposes a proposal', () => {
   const charge = { ground: 'disruption', reasons: 'She shouted the meeting down.' };
   const suspension = () => `/members/${mara.id}/suspension`;
 
   test('when Zara tries to suspend her for her opinions, alone, or for a whole season, then she cannot', async () => {
-    const { zara, oren } = commons;
+    const { zara, oren } = town;
     expect(told(await zara.posts(suspension(), { ...charge, ground: 'against-the-proposal' }))).toBe(
       '400 MalformedRequest',
     );
-    expect(told(await zara.posts(suspension(), { ...charge, until: commons.place.in({ days: 90 }) }))).toBe(
+    expect(told(await zara.posts(suspension(), { ...charge, until: town.in({ days: 90 }) }))).toBe(
       '422 SuspensionLimit',
     );
     expect(told(await nils.posts(suspension(), charge))).toBe('403 StewardRequired');
@@ -76,25 +74,25 @@ describe('given a member who loudly opposes a proposal', () => {
   });
 
   test('when a friend proposes a one-minute suspension, then Oren still confirms the one he read: she has a stranger’s rights, and her lots are held in trust', async () => {
-    const { iva, oren } = commons;
-    const [read] = (await oren.awaits('suspensions', await commons.place.head())) as { motion: number }[];
-    expect(told(await iva.posts(suspension(), { ...charge, until: commons.place.in({ minutes: 1 }) }))).toBe(
+    const { iva, oren } = town;
+    const [read] = (await oren.awaits('suspensions', await town.head())) as { motion: number }[];
+    expect(told(await iva.posts(suspension(), { ...charge, until: town.in({ minutes: 1 }) }))).toBe(
       '200 SuspensionMoved',
     );
     const suspended = await oren.posts(`${suspension()}/confirmation`, { motion: read?.motion });
     expect(told(suspended)).toBe('200 MemberSuspended');
-    const after = await commons.place.passes({ minutes: 1 });
+    const after = await town.passes({ minutes: 1 });
     expect(
       told(await mara.posts('/proposals', { title: 'Keep the weir', prose: 'Ours.', measure: { kind: 'resolution' } })),
     ).toBe('403 MembersOnly');
     expect(told(await mara.posts('/lots', intake(mara)))).toBe('403 MayNotTakeIn');
     expect((await mara.reads('/members', after)).body.rows).toHaveLength(1);
-    expect((await commons.iva.reads(`/lots/${hers}`, after)).body).toMatchObject({
+    expect((await town.iva.reads(`/lots/${hers}`, after)).body).toMatchObject({
       owner: mara.id,
-      custodian: commons.community,
+      custodian: town.community,
       inTrustFor: mara.id,
     });
-    expect((await commons.iva.reads('/roles?role=keeper', after)).body.rows).toMatchObject([
+    expect((await town.iva.reads('/roles?role=keeper', after)).body.rows).toMatchObject([
       { person: mara.id, resting: true },
     ]);
     expect((await mara.reads('/my-page', after)).body).toMatchObject({
@@ -104,8 +102,8 @@ describe('given a member who loudly opposes a proposal', () => {
   });
 
   test('when the vote is frozen within the hour, then she is on its roll and votes', async () => {
-    await commons.zara.posts(`/proposals/${proposal}/freeze`);
-    const open = await commons.place.passes({ days: 1 });
+    await town.zara.posts(`/proposals/${proposal}/freeze`);
+    const open = await town.passes({ days: 1 });
     expect((await mara.reads('/my-page', open)).body.waiting.ballots).toMatchObject([{ proposal }]);
     expect(told(await mara.puts(`/proposals/${proposal}/ballot`, { choice: 'no' }))).toBe('200 BallotCast');
     expect((await mara.reads(`/proposals/${proposal}/roll-entry`)).body).toMatchObject({ person: mara.id, size: 6 });
@@ -116,7 +114,7 @@ describe('given a member who loudly opposes a proposal', () => {
     expect(told(await mara.posts('/membership/appeal', { statement: 'I asked who pays.' }))).toBe(
       '200 SuspensionAppealed',
     );
-    const drawn = await commons.place.passes({ minutes: 1 });
+    const drawn = await town.passes({ minutes: 1 });
     expect((await arno.reads('/my-page', drawn)).body.waiting.suspensions).toMatchObject([
       { person: mara.id, state: 'appealed' },
     ]);
@@ -130,35 +128,35 @@ describe('given a member who loudly opposes a proposal', () => {
       reasons: null,
     });
     const finding = { finding: 'overturned', reasons: 'To ask is no disruption.' };
-    expect(told(await commons.zara.posts(`${suspension()}/opinions`, finding))).toBe('403 NotAJudge');
+    expect(told(await town.zara.posts(`${suspension()}/opinions`, finding))).toBe('403 NotAJudge');
     expect(told(await arno.posts(`${suspension()}/opinions`, finding))).toBe('200 SuspensionJudged, MemberReinstated');
   });
 
   test('then she is reinstated with her role and her lot, and that week can still be reviewed', async () => {
-    const after = await commons.place.passes({ minutes: 1 });
-    expect((await commons.iva.reads(`/members/${mara.id}`, after)).body).toMatchObject({
+    const after = await town.passes({ minutes: 1 });
+    expect((await town.iva.reads(`/members/${mara.id}`, after)).body).toMatchObject({
       status: 'member',
       roles: ['member', 'keeper'],
     });
-    expect((await commons.iva.reads(`/lots/${hers}`, after)).body).toMatchObject({
+    expect((await town.iva.reads(`/lots/${hers}`, after)).body).toMatchObject({
       custodian: mara.id,
       inTrustFor: null,
     });
-    const then = (await commons.iva.reads(`/members/${mara.id}?asOf=${commons.place.ago(3_600_000)}`)).body;
+    const then = (await town.iva.reads(`/members/${mara.id}?asOf=${town.ago(3_600_000)}`)).body;
     expect(then).toMatchObject({ status: 'suspended' });
   });
 });
 
 describe('given a member who has had enough', () => {
   test('when Nils votes and leaves, then his ballot stays, and he cannot cast another', async () => {
-    await commons.iva.puts('/delegations/all', { to: nils.id });
+    await town.iva.puts('/delegations/all', { to: nils.id });
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'no' }))).toBe('200 BallotCast');
     const draft = await drafts(nils);
     expect(told(await nils.posts('/membership/resignation'))).toBe('200 MemberLeft');
-    const after = await commons.place.passes({ minutes: 1 });
+    const after = await town.passes({ minutes: 1 });
     expect(told(await nils.posts('/membership/resignation'))).toBe('422 NotAMember');
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' }))).toBe('403 NotOnRoll');
-    expect((await commons.iva.reads(`/proposals/${proposal}`, after)).body.counts).toEqual({
+    expect((await town.iva.reads(`/proposals/${proposal}`, after)).body.counts).toEqual({
       yes: 0,
       no: 2,
       abstain: 0,
@@ -167,10 +165,10 @@ describe('given a member who has had enough', () => {
       choice: 'no',
       standing: 'counts',
     });
-    expect((await commons.iva.reads(`/proposals/${draft}`, after)).body).toMatchObject({ state: 'withdrawn' });
+    expect((await town.iva.reads(`/proposals/${draft}`, after)).body).toMatchObject({ state: 'withdrawn' });
     // What she gave him before the close he has said for her, too.
-    expect((await commons.iva.reads('/delegations', after)).body.rows).toEqual([]);
-    expect((await commons.iva.reads(`/proposals/${proposal}/delegation`, after)).body).toEqual({
+    expect((await town.iva.reads('/delegations', after)).body.rows).toEqual([]);
+    expect((await town.iva.reads(`/proposals/${proposal}/delegation`, after)).body).toEqual({
       standing: 'carried',
       chain: [nils.id],
       choice: 'no',
@@ -181,7 +179,7 @@ describe('given a member who has had enough', () => {
     expect(told(await nils.reads(`/proposals/${proposal}/ballots`))).toBe('403 MembersOnly');
     expect((await nils.reads(`/lots/${his}`)).body).toMatchObject({
       owner: nils.id,
-      custodian: commons.community,
+      custodian: town.community,
       inTrustFor: nils.id,
     });
     const offered = await mara.posts(`/lots/${his}/offers`, { to: nils.id, passes: 'custody' });
@@ -193,7 +191,7 @@ describe('given a member who has had enough', () => {
   });
 
   test('when the founders leave one after the other, then the last steward cannot', async () => {
-    const { zara, oren, iva } = commons;
+    const { zara, oren, iva } = town;
     for (const founder of [zara, oren])
       expect(told(await founder.posts('/membership/resignation'))).toBe('200 MemberLeft');
     expect(told(await iva.posts('/membership/resignation'))).toBe('409 RoleMinimum');
@@ -201,10 +199,10 @@ describe('given a member who has had enough', () => {
 
   test('when Nils changes his mind, then he applies again, and is on the next roll but not this one', async () => {
     expect(told(await nils.posts('/membership/application'))).toBe('200 MembershipApplied');
-    expect(told(await commons.iva.posts(`/members/${nils.id}/admission`))).toBe('200 MemberAdmitted');
+    expect(told(await town.iva.posts(`/members/${nils.id}/admission`))).toBe('200 MemberAdmitted');
     expect(told(await nils.puts(`/proposals/${proposal}/ballot`, { choice: 'yes' }))).toBe('403 NotOnRoll');
-    const closed = await commons.place.passes({ days: 5 });
-    expect((await commons.place.anybody.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
+    const closed = await town.passes({ days: 5 });
+    expect((await town.anybody.reads(`/proposals/${proposal}`, closed)).body).toMatchObject({
       state: 'failed',
       certificate: { no: 3, roll: 6 },
     });

@@ -1,7 +1,9 @@
 // What has passed is held: guardians stop it, and the same roll decides whether they are overridden.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { rootFromRollEntry } from '#governance';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
 const RULES = {
   contest: { ordinary: { days: 2 } },
@@ -15,7 +17,7 @@ const RULES = {
   },
 };
 
-let commons: Commons;
+let town: TestTown;
 let [gerda, gustav, mara]: Person[] = [];
 let proposal: string;
 
@@ -26,32 +28,31 @@ const veto = (who: Person | undefined, ground = 'irreversible-harm') =>
     ground,
     reasons: 'The bed of the estuary does not grow back.',
   });
-const shown = async (...known: number[]) =>
-  (await commons.place.anybody.reads(`/proposals/${proposal}`, ...known)).body;
+const shown = async (...known: number[]) => (await town.anybody.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: RULES });
-  [gerda, gustav, mara] = [await commons.member('Gerda'), await commons.member('Gustav'), await commons.member('Mara')];
-  await commons.elects({ guardian: [gerda.id, gustav.id] });
+  town = await openTown({ rules: RULES });
+  [gerda, gustav, mara] = [await town.member('Gerda'), await town.member('Gustav'), await town.member('Mara')];
+  await town.elects({ guardian: [gerda.id, gustav.id] });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const carried = async (name: string): Promise<void> => {
-  proposal = await commons.town.proposal(name, []);
-  await commons.place.passes({ days: 3 });
-  for (const voter of [commons.zara, commons.oren, mara]) await vote(voter, 'yes');
-  expect(await shown(await commons.place.passes({ days: 7 }))).toMatchObject({
+  proposal = await town.proposal(name, []);
+  await town.passes({ days: 3 });
+  for (const voter of [town.zara, town.oren, mara]) await vote(voter, 'yes');
+  expect(await shown(await town.passes({ days: 7 }))).toMatchObject({
     state: 'contestable',
-    contestableUntil: commons.place.in({ days: 2 }),
+    contestableUntil: town.in({ days: 2 }),
     certificate: { yes: 3 },
   });
   expect(told(await veto(gerda))).toBe('409 WrongPhase');
   const waits = {
     state: 'timelocked',
-    timelockedUntil: commons.place.in({ days: 6 }),
-    vetoUntil: commons.place.in({ days: 5 }),
+    timelockedUntil: town.in({ days: 6 }),
+    vetoUntil: town.in({ days: 5 }),
   };
-  expect(await shown(await commons.place.passes({ days: 2 }))).toMatchObject(waits);
+  expect(await shown(await town.passes({ days: 2 }))).toMatchObject(waits);
 };
 
 describe('given a vote that is carried, under a charter with a contest, a timelock and a veto', () => {
@@ -60,27 +61,27 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
     expect(told(await veto(gerda))).toBe('200 VetoCast');
     expect(told(await veto(gerda))).toBe('409 VetoedAlready');
     expect(told(await veto(mara))).toBe('403 GuardianRequired');
-    await commons.place.passes({ days: 3 });
+    await town.passes({ days: 3 });
     expect(told(await veto(gustav))).toBe('409 VetoWindowOver');
-    const enacted = await commons.place.passes({ days: 1 });
+    const enacted = await town.passes({ days: 1 });
     expect(await shown(enacted)).toMatchObject({
       state: 'enacted',
       vetoes: [{ guardian: (gerda as Person).id, ground: 'irreversible-harm' }],
     });
-    expect((await commons.place.anybody.reads('/protocols/clean-slips', enacted)).body).toMatchObject({ proposal });
+    expect((await town.anybody.reads('/protocols/clean-slips', enacted)).body).toMatchObject({ proposal });
   });
 
   test('when enough guardians veto it, then it is not enacted, and the same roll votes again', async () => {
     await carried('dredge-the-bed');
-    const late = await commons.member('Late');
+    const late = await town.member('Late');
     expect(told(await veto(gerda, 'flawed-procedure'))).toBe('422 GroundNotListed');
     expect(told(await veto(gerda))).toBe('200 VetoCast');
     expect(told(await veto(gustav))).toBe('200 VetoCast, ProposalVetoed, OverrideVotingOpened');
-    const position = await commons.place.passes({ seconds: 1 });
+    const position = await town.passes({ seconds: 1 });
     // It is a vote of its own: what the first one waited for is over.
     expect(await shown(position)).toMatchObject({
       state: 'override-voting',
-      opensAt: commons.place.in({ seconds: -1 }),
+      opensAt: town.in({ seconds: -1 }),
       timelockedUntil: null,
       vetoUntil: null,
       contestableUntil: null,
@@ -104,18 +105,17 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
   });
 
   test('when two thirds want it nevertheless, then it waits once more and is enacted', async () => {
-    for (const voter of [commons.zara, commons.oren, mara])
-      expect(told(await vote(voter, 'yes'))).toBe('200 BallotCast');
+    for (const voter of [town.zara, town.oren, mara]) expect(told(await vote(voter, 'yes'))).toBe('200 BallotCast');
     for (const voter of [gerda, gustav]) await vote(voter, 'no');
-    await commons.place.passes({ days: 6, hours: 12 });
-    await vote(commons.iva, 'yes');
+    await town.passes({ days: 6, hours: 12 });
+    await vote(town.iva, 'yes');
     // Hers makes the two thirds, and the others can answer her.
-    expect(await shown(await commons.place.passes({ hours: 12 }))).toMatchObject({
+    expect(await shown(await town.passes({ hours: 12 }))).toMatchObject({
       state: 'override-voting',
       extended: 'LateSwing',
-      closesAt: commons.place.in({ hours: 16, minutes: 48, seconds: -1 }),
+      closesAt: town.in({ hours: 16, minutes: 48, seconds: -1 }),
     });
-    const decided = await commons.place.passes({ hours: 16, minutes: 48 });
+    const decided = await town.passes({ hours: 16, minutes: 48 });
     expect(await shown(decided)).toMatchObject({
       state: 'timelocked',
       vetoUntil: null,
@@ -127,19 +127,19 @@ describe('given a vote that is carried, under a charter with a contest, a timelo
       recounted: { yes: 4, no: 2 },
     });
     expect(told(await veto(gerda))).toBe('409 NoVeto');
-    expect(await shown(await commons.place.passes({ days: 4 }))).toMatchObject({ state: 'enacted' });
+    expect(await shown(await town.passes({ days: 4 }))).toMatchObject({ state: 'enacted' });
   });
 
   test('when they do not, then the veto is upheld for good', async () => {
     await carried('dam-the-mouth');
     for (const guardian of [gerda, gustav]) await veto(guardian);
-    await vote(commons.zara, 'yes');
-    const upheld = await commons.place.passes({ days: 7 });
+    await vote(town.zara, 'yes');
+    const upheld = await town.passes({ days: 7 });
     expect(await shown(upheld)).toMatchObject({
       state: 'veto-upheld',
       outcome: 'NoQuorum',
       certificate: { yes: 1, override: true },
     });
-    expect((await commons.place.anybody.reads('/protocols/dam-the-mouth', upheld)).status).toBe(404);
+    expect((await town.anybody.reads('/protocols/dam-the-mouth', upheld)).status).toBe(404);
   });
 });

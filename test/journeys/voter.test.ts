@@ -1,9 +1,11 @@
 // A voter: what waits for her, a ballot cast, changed and taken back, and the votes that do not count.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { Response } from 'supertest';
-import { Commons, told, type Person } from './people.ts';
+import { told, type Person } from '../support/person.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let proposal: string;
 let cast: Response;
@@ -14,12 +16,12 @@ const shown = async (who: Person, ...known: (number | Response)[]) =>
   (await who.reads(`/proposals/${proposal}`, ...known)).body;
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  mara = await commons.member('Mara', ['keeper']);
-  proposal = await commons.town.proposal('quiet-nights', []);
-  await shown(mara, await commons.place.head());
+  town = await openTown();
+  mara = await town.member('Mara', ['keeper']);
+  proposal = await town.proposal('quiet-nights', []);
+  await shown(mara, await town.head());
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('given a frozen proposal', () => {
   test('when Mara votes before the vote is open, then she is told when it will be', async () => {
@@ -31,8 +33,8 @@ describe('given a frozen proposal', () => {
   });
 
   test('when Nils becomes a member after the freeze, then he cannot vote on it', async () => {
-    const nils = await commons.member('Nils');
-    const open = await commons.place.passes({ days: 3 });
+    const nils = await town.member('Nils');
+    const open = await town.passes({ days: 3 });
     expect((await nils.reads('/my-page', open)).body.waiting.ballots).toEqual([]);
     expect(told(await vote(nils, 'yes'))).toBe('403 NotOnRoll');
   });
@@ -40,8 +42,8 @@ describe('given a frozen proposal', () => {
 
 describe('given an open vote', () => {
   test('then it waits on Mara’s page until she has voted', async () => {
-    expect((await mara.reads('/my-page', await commons.place.head())).body.waiting.ballots).toEqual([
-      { proposal, title: 'quiet-nights', closesAt: commons.place.in({ days: 7 }) },
+    expect((await mara.reads('/my-page', await town.head())).body.waiting.ballots).toEqual([
+      { proposal, title: 'quiet-nights', closesAt: town.in({ days: 7 }) },
     ]);
     cast = await vote(mara, 'no');
     expect(told(cast)).toBe('200 BallotCast');
@@ -51,12 +53,12 @@ describe('given an open vote', () => {
   test('when she repeats her ballot or sends an invalid choice, then nothing changes', async () => {
     expect(told(await vote(mara, 'no'))).toBe('409 SameChoice');
     expect(told(await vote(mara, 'maybe'))).toBe('422 InvalidChoice');
-    expect(told(await vote(commons.place.anybody, 'yes'))).toBe('401 TokenRequired');
+    expect(told(await vote(town.anybody, 'yes'))).toBe('401 TokenRequired');
   });
 
   test('when she votes as the community’s keeper, then it is refused: one member, one vote', async () => {
-    expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': commons.community }))).toBe('403 VotesInOwnName');
-    expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': commons.zara.id }))).toBe('403 NotRepresentative');
+    expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': town.community }))).toBe('403 VotesInOwnName');
+    expect(told(await vote(mara, 'yes', { 'Biolithic-On-Behalf-Of': town.zara.id }))).toBe('403 NotRepresentative');
   });
 
   test('when she changes her mind, then the later ballot is the one that counts', async () => {
@@ -80,25 +82,25 @@ describe('given an open vote', () => {
   });
 
   test('then members see who voted how, and others see that a vote is on', async () => {
-    const known = await vote(commons.zara, 'no');
-    const ballots = (await commons.oren.reads(`/proposals/${proposal}/ballots`, known)).body.rows;
+    const known = await vote(town.zara, 'no');
+    const ballots = (await town.oren.reads(`/proposals/${proposal}/ballots`, known)).body.rows;
     expect(ballots.map(({ voter, choice }: Record<string, string>) => ({ voter, choice }))).toEqual(
       expect.arrayContaining([
         { voter: mara.id, choice: 'abstain' },
-        { voter: commons.zara.id, choice: 'no' },
+        { voter: town.zara.id, choice: 'no' },
       ]),
     );
-    const meridian = await commons.representative(await commons.town.party('external', 'Meridian'), 'Rana');
+    const meridian = await town.representative(await town.party('external', 'Meridian'), 'Rana');
     expect(told(await meridian.reads(`/proposals/${proposal}/ballots`))).toBe('403 MembersOnly');
-    expect(await shown(commons.place.anybody, known)).toMatchObject({ state: 'voting', counts: null });
+    expect(await shown(town.anybody, known)).toMatchObject({ state: 'voting', counts: null });
   });
 
   test('when the last second has passed, then no more ballots are accepted', async () => {
-    await commons.place.passes({ days: 6, hours: 23, minutes: 59, seconds: 59 });
-    expect(told(await vote(commons.oren, 'yes'))).toBe('200 BallotCast');
-    const closed = await commons.place.passes({ seconds: 1 });
-    expect(told(await vote(commons.iva, 'yes'))).toBe('409 VotingNotOpen');
-    expect(await shown(commons.place.anybody, closed)).toMatchObject({
+    await town.passes({ days: 6, hours: 23, minutes: 59, seconds: 59 });
+    expect(told(await vote(town.oren, 'yes'))).toBe('200 BallotCast');
+    const closed = await town.passes({ seconds: 1 });
+    expect(told(await vote(town.iva, 'yes'))).toBe('409 VotingNotOpen');
+    expect(await shown(town.anybody, closed)).toMatchObject({
       state: 'failed',
       outcome: 'NotApproved',
       counts: { yes: 1, no: 1, abstain: 1 },
@@ -113,12 +115,12 @@ describe('given the result', () => {
   });
 
   test('when too few of the roll vote yes or no, then the vote fails for lack of a quorum, however they voted', async () => {
-    proposal = await commons.town.proposal('early-market', []);
-    await commons.place.passes({ days: 3 });
+    proposal = await town.proposal('early-market', []);
+    await town.passes({ days: 3 });
     // Five are on the roll: one decisive ballot is less than a third of it, and an abstention decides nothing.
-    await vote(commons.zara, 'yes');
-    await vote(commons.oren, 'abstain');
-    const closed = await commons.place.passes({ days: 7 });
+    await vote(town.zara, 'yes');
+    await vote(town.oren, 'abstain');
+    const closed = await town.passes({ days: 7 });
     expect(await shown(mara, closed)).toMatchObject({ state: 'failed', outcome: 'NoQuorum', rollSize: 5 });
   });
 });

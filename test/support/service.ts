@@ -12,7 +12,7 @@ import * as registry from '#registry.ts';
 import { openSecretsDirectory, viewsOf } from '#runtime';
 import { startService, type Service } from '#app/service.ts';
 import { CHILD_ENV } from './child-env.ts';
-import { catchingUp } from './town.ts';
+import { catchingUp } from './requests.ts';
 
 export interface TestServiceOptions {
   /** Flags of the service beyond host, port and data. */

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { connect } from 'node:net';
 import { expect } from '@jest/globals';
 import fc from 'fast-check';
-import { call, type CallOptions, type Reply } from './town.ts';
+import { call, type CallOptions, type Reply } from './requests.ts';
 
 /** One sending of a command. */
 export interface Copy {

@@ -1,194 +1,66 @@
-// A town for scenarios: a community in force with its founders, members and an outside party, each with a token of their own, over HTTP.
-import { randomUUID } from 'node:crypto';
+// The town that tests act in, over HTTP. `town-builders.ts` opens one on a service of its own.
 import type { Office } from '#community';
-import type { TestService } from './service.ts';
+import { after, instantOf, type Duration } from '#kernel';
+import { Person, told, type Somebody, type Townsperson } from './person.ts';
+import { call, charterNow, dataOf, done, headOf, type CallOptions, type Reply } from './requests.ts';
+import type { ServiceHere, TestService } from './service.ts';
+import type { SimulatedService } from './simulated-service.ts';
 
-export interface Reply {
-  readonly status: number;
-  readonly headers: Headers;
-  readonly body: Record<string, unknown>;
-}
-
-/** An acknowledgement's facts that scenarios use. */
-export const positionOf = ({ body }: Reply): number => body['position'] as number;
-/** A path read when the view shows what was answered: views follow the log within milliseconds, not in the same moment. */
-export const showing = (path: string, replies: readonly Reply[]): string =>
-  `${path}${path.includes('?') ? '&' : '?'}waitFor=${Math.max(...replies.map(positionOf))}`;
-export const dataOf = (reply: Reply): Record<string, unknown> =>
-  (reply.body['events'] as { data: Record<string, unknown> }[])[0]?.data ?? {};
-
-export interface CallOptions {
-  readonly token?: string | undefined;
-  readonly body?: unknown;
-  /** Default: a new one for everything but GET. */
-  readonly key?: string;
-  readonly headers?: Readonly<Record<string, string>>;
-}
-
-const JUDGING = /^\/proposals\/[^/]+\/(admission|inadmissibility|sponsorship|freeze)$/;
-
-/** A body as it is sent: who judges a text means the first, unless it is said otherwise. */
-export const meant = <B>(path: string, body: B): B => (JUDGING.test(path) ? { textRevision: 1, ...body } : body);
-
-/** By URL of a service in this process: waits until its views show all that has happened. */
-export const catchingUp = new Map<string, () => Promise<unknown>>();
-
-/** One request; never throws on an answer. A read of a service in this process sees what was written before it. */
-export async function call(
-  url: string,
-  method: string,
-  path: string,
-  { token, body: said, key, headers }: CallOptions = {},
-): Promise<Reply> {
-  const body = ['POST', 'PUT'].includes(method) ? meant(path, said) : said;
-  if (method === 'GET') await catchingUp.get(url)?.();
-  const response = await fetch(url + path, {
-    method,
-    headers: {
-      ...(token === undefined ? {} : { authorization: `Bearer ${token}` }),
-      ...(method === 'GET' ? {} : { 'idempotency-key': key ?? randomUUID() }),
-      ...(body === undefined ? {} : { 'content-type': 'application/json' }),
-      ...headers,
-    },
-    ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-  });
-  const text = await response.text();
-  const isJson = response.headers.get('content-type')?.includes('json') ?? false;
-  return {
-    status: response.status,
-    headers: response.headers,
-    body: isJson ? (JSON.parse(text) as Record<string, unknown>) : { text },
-  };
-}
-
-/** As `call`, but the answer must be a success. */
-export async function done(url: string, method: string, path: string, options: CallOptions = {}): Promise<Reply> {
-  const reply = await call(url, method, path, options);
-  if (reply.status >= 300) throw new Error(`${method} ${path}: ${reply.status} ${JSON.stringify(reply.body)}`);
-  return reply;
-}
-
-export interface Townsperson {
-  readonly person: string;
-  readonly token: string;
-}
-
-/** Times of a town whose votes can be told within a test. */
+/** Rules under which a vote ends within a test, by the real clock. */
 export const QUICK_RULES = { sponsors: 2, reading: { seconds: 0 }, voting: { seconds: 1 } };
 
-/** Accepts an invitation under a new identity. */
-export async function join(
-  url: string,
-  { invitation, code }: { readonly invitation: string; readonly code: string },
-  name: string,
-): Promise<Townsperson> {
-  const { body } = await done(url, 'POST', `/invitations/${invitation}/acceptance`, { body: { code, name } });
-  return { person: body['person'] as string, token: body['token'] as string };
-}
-
-type Invitation = { readonly invitation: string; readonly code: string };
-
-type Caller = Pick<Townsperson, 'token'>;
-
-/** Last position of the log, as the service says. */
-async function headOf(url: string): Promise<number> {
-  return ((await call(url, 'GET', '/health/ready')).body as { checks: { log: { position: number } } }).checks.log
-    .position;
-}
-
-/** The revision that the charter has now: what a text is written from. */
-export const charterNow = async (url: string): Promise<number> =>
-  (await done(url, 'GET', `/community?waitFor=${await headOf(url)}`)).body['charterRevision'] as number;
-
-/** Drafted and submitted by one, admitted and frozen by another. @returns ProposalId */
-async function frozen(
-  url: string,
-  proposer: Caller,
-  steward: Caller,
-  draft: object,
-  closesAt?: string,
-): Promise<string> {
-  const proposal = dataOf(
-    await done(url, 'POST', '/proposals', {
-      token: proposer.token,
-      body: { prose: 'As told.', writtenAgainst: await charterNow(url), ...draft },
-    }),
-  )['proposal'] as string;
-  await done(url, 'POST', `/proposals/${proposal}/submission`, { token: proposer.token });
-  await done(url, 'POST', `/proposals/${proposal}/admission`, { token: steward.token });
-  await done(url, 'POST', `/proposals/${proposal}/freeze`, {
-    token: steward.token,
-    body: closesAt === undefined ? undefined : { closesAt },
-  });
-  return proposal;
-}
-
-/** Who is to hold which role: PersonIds. */
+/** The ids of the people who get each role. */
 export type Offices = Readonly<Partial<Record<Office, readonly string[]>>>;
 
-/**
- * Roles are given by vote: the founders hold one on each person and role, all of them together. Best while few others are members, for the quorum.
- * @param passes lets some time pass, less than a vote is open
- */
-export async function elect(
-  url: string,
-  founders: readonly [Caller, Caller, Caller],
-  offices: Offices,
-  passes: () => Promise<unknown>,
-): Promise<void> {
-  const [zara, oren] = founders;
-  const proposals: string[] = [];
-  for (const [role, persons = []] of Object.entries(offices)) {
-    for (const person of persons)
-      proposals.push(
-        await frozen(url, oren, zara, { title: `A new ${role}`, measure: { kind: 'grant-role', person, role } }),
-      );
-  }
-  const reach = async (wanted: string): Promise<void> => {
-    for (const proposal of proposals) {
-      for (;;) {
-        const { state } = (await done(url, 'GET', `/proposals/${proposal}?waitFor=${await headOf(url)}`)).body;
-        if (state === wanted) break;
-        if (state === 'failed') throw new Error('the founders are too few to give a role');
-        await passes();
-      }
-    }
-  };
-  await reach('voting');
-  await Promise.all(
-    proposals.flatMap((proposal) =>
-      founders.map(({ token }) =>
-        done(url, 'PUT', `/proposals/${proposal}/ballot`, { token, body: { choice: 'yes' } }),
-      ),
-    ),
-  );
-  await reach('enacted');
+export type Invitation = { readonly invitation: string; readonly code: string };
+
+type Founders = readonly [Townsperson, Townsperson, Townsperson];
+
+/** Who sends it, `METHOD /path`, and the body. */
+type Request = [who: Somebody, request: string, body?: unknown, options?: CallOptions];
+
+interface Host extends Pick<TestService, 'url' | 'founderToken'> {
+  /** Lets the town move the clock. */
+  readonly simulated?: SimulatedService;
 }
 
-/** A community in force with three founders, who are its stewards. */
-export class Town {
+/** Accepts an invitation under a new identity. */
+export async function join(url: string, { invitation, code }: Invitation, name: string): Promise<Townsperson> {
+  const { body } = await done(url, 'POST', `/invitations/${invitation}/acceptance`, { body: { code, name } });
+  return townsperson(url, body['person'] as string, body['token'] as string);
+}
+
+export const townsperson = (url: string, person: string, token: string): Townsperson =>
+  new Person(url, { person, token }) as Townsperson;
+
+/** A community in force. Its founders, Zara, Oren and Iva, are its stewards. */
+export class TestTown {
   readonly url: string;
+  /** The community's own PartyId. */
+  readonly community: string;
   readonly zara: Townsperson;
   readonly oren: Townsperson;
   readonly iva: Townsperson;
-  /** The community's own PartyId. */
-  readonly community: string;
+  /** A visitor without a token. */
+  readonly anybody: Person;
+  readonly #simulated: SimulatedService | undefined;
 
-  private constructor(
-    url: string,
-    community: string,
-    [zara, oren, iva]: readonly [Townsperson, Townsperson, Townsperson],
-  ) {
+  constructor({ url, simulated }: Omit<Host, 'founderToken'>, community: string, founders: Founders) {
     this.url = url;
     this.community = community;
-    this.zara = zara;
-    this.oren = oren;
-    this.iva = iva;
+    [this.zara, this.oren, this.iva] = founders;
+    this.anybody = new Person(url);
+    this.#simulated = simulated;
   }
 
-  static async found(service: Pick<TestService, 'url' | 'founderToken'>, rules: object = QUICK_RULES): Promise<Town> {
-    const { url } = service;
-    const token = await service.founderToken();
+  /** Founds a town on a service that is already running. */
+  static async found(
+    host: Host,
+    rules: object = QUICK_RULES,
+    [founderName, ...names]: readonly string[] = ['Zara', 'Oren', 'Iva'],
+  ): Promise<TestTown> {
+    const { url } = host;
+    const token = await host.founderToken();
     const founding = await done(url, 'POST', '/community', {
       token,
       body: {
@@ -196,90 +68,55 @@ export class Town {
         timeZone: 'Europe/Lisbon',
         language: 'en',
         charterText: 'What we reclaim is ours.',
-        founderName: 'Zara',
+        founderName,
         founders: 3,
         rules,
       },
     });
-    const first = dataOf(founding) as { community: string; firstFounder: string };
+    const { community, firstFounder } = dataOf(founding) as { community: string; firstFounder: string };
     const [oren, iva] = await Promise.all(
-      (founding.body['invitations'] as Invitation[]).map((one, n) => join(url, one, ['Oren', 'Iva'][n] ?? '')),
+      (founding.body['invitations'] as Invitation[]).map((one, n) => join(url, one, names[n] ?? '')),
     );
-    const founders = [{ person: first.firstFounder, token }, oren, iva] as [Townsperson, Townsperson, Townsperson];
+    const founders = [townsperson(url, firstFounder, token), oren, iva] as Founders;
     for (const founder of founders) await done(url, 'POST', '/charter/acceptance', { token: founder.token });
-    return new Town(url, first.community, founders);
+    return new TestTown(host, community, founders);
   }
 
-  /** The same town, where its service listens elsewhere now. */
-  at(url: string): Town {
-    return new Town(url, this.community, [this.zara, this.oren, this.iva]);
+  get founders(): Founders {
+    return [this.zara, this.oren, this.iva];
   }
 
-  /** Invites, links and admits. */
-  async member(name: string, roles: readonly 'keeper'[] = []): Promise<Townsperson> {
-    const { body } = await done(this.url, 'POST', '/invitations', { token: this.zara.token });
-    const person = await join(this.url, body as unknown as Invitation, name);
-    await done(this.url, 'POST', `/members/${person.person}/admission`, { token: this.zara.token, body: { roles } });
-    return person;
+  /** The same town, after its service has moved to another URL. */
+  at(url: string): TestTown {
+    const [zara, oren, iva] = this.founders.map(({ id, token }) => townsperson(url, id, token));
+    return new TestTown({ url }, this.community, [zara, oren, iva] as Founders);
   }
 
-  /** Gives the other roles, as `elect` does. */
-  elects(offices: Offices, passes: () => Promise<unknown>): Promise<void> {
-    return elect(this.url, [this.zara, this.oren, this.iva], offices, passes);
-  }
+  // Requests. These are properties, so that tests can destructure them.
 
-  async party(kind: 'external' | 'facility' | 'carrier', name: string): Promise<string> {
-    return dataOf(await done(this.url, 'POST', '/parties', { token: this.zara.token, body: { kind, name } }))[
-      'party'
-    ] as string;
-  }
+  /** Sends a request that may be refused. */
+  tries = (...request: Request): Promise<Reply> => this.#send(call, ...request);
 
-  async representative(party: string, name: string): Promise<Townsperson> {
-    const until = new Date(Date.now() + 86_400_000).toISOString();
-    const { body } = await done(this.url, 'POST', `/parties/${party}/invitations`, {
-      token: this.zara.token,
-      body: { scope: ['requests', 'transfers'], until },
-    });
-    return join(this.url, body as unknown as Invitation, name);
-  }
+  /** Sends a request that must succeed. */
+  does = (...request: Request): Promise<Reply> => this.#send(done, ...request);
 
-  async material(material: string): Promise<void> {
-    await done(this.url, 'POST', '/materials', {
-      token: this.zara.token,
-      body: { material, name: material, productClass: 'reclaimed' },
-    });
-  }
+  /** Like `does`, but returns the id of what the request created. */
+  makes = async (...request: Request): Promise<string> => (await this.does(...request)).body['id'] as string;
 
-  /** A lot of the community's in somebody's hands. */
-  async lot(material: string, keeper: Townsperson, amount = '100'): Promise<string> {
-    const reply = await done(this.url, 'POST', '/lots', {
-      token: keeper.token,
-      body: {
-        material,
-        quantity: { amount, unit: 'KGM' },
-        method: 'weighed',
-        owner: keeper.person,
-        custodian: keeper.person,
-        location: 'yard',
-        provenance: 'collected',
-        model: 'segregated',
-      },
-    });
-    return dataOf(reply)['lot'] as string;
-  }
+  /** Sends a request that must be refused with the named problem. */
+  refuses = async (name: string, ...request: Request): Promise<Reply> => {
+    const reply = await this.tries(...request);
+    if (reply.status >= 400 && reply.body['name'] === name) return reply;
+    throw new Error(`${request[1]}: expected ${name}, got ${reply.status} ${JSON.stringify(reply.body)}`);
+  };
 
-  /** Drafts, submits, admits and freezes; gives the ProposalId. The vote opens by itself, and closes when the charter says, unless `closesAt` does. */
-  proposal(protocol: string, clauses: readonly object[], closesAt?: string, title = protocol): Promise<string> {
-    return frozen(
-      this.url,
-      this.oren,
-      this.zara,
-      { title, measure: { kind: 'adopt-protocol', protocol, clauses } },
-      closesAt,
-    );
-  }
+  /** Reads after everything that is due has been done and the views show it. */
+  reads = async <T = Reply['body']>(who: Somebody, path: string): Promise<T> => {
+    const position = await this.passes({});
+    return (await this.does(who, `GET ${path}${path.includes('?') ? '&' : '?'}waitFor=${position}`)).body as T;
+  };
 
-  /** Waits until a read shows what is asked for. */
+  /** Reads until the answer meets the condition. */
   async until(
     path: string,
     token: string | undefined,
@@ -290,8 +127,187 @@ export class Town {
       const reply = await call(this.url, 'GET', path, { token });
       if (reply.status === 200 && holds(reply.body)) return reply;
       if (performance.now() > end)
-        throw new Error(`${path} did not come to it: ${JSON.stringify(reply.body).slice(0, 500)}`);
+        throw new Error(`${path} never met the condition: ${JSON.stringify(reply.body).slice(0, 500)}`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }
+  }
+
+  /** The log's last position. */
+  head(): Promise<number> {
+    return headOf(this.url);
+  }
+
+  // The service and its clock, in a town that a builder opened.
+
+  get simulated(): SimulatedService {
+    if (!this.#simulated) throw new Error('this town has no service of its own: open it with openTown');
+    return this.#simulated;
+  }
+
+  get service(): ServiceHere {
+    return this.simulated.service;
+  }
+
+  operator(): Promise<Person> {
+    return this.simulated.operator();
+  }
+
+  /** Moves the clock, and carries out what falls due. Returns the log's last position. */
+  passes(time: Duration): Promise<number> {
+    return this.simulated.passes(time);
+  }
+
+  in(time: Duration): string {
+    return this.simulated.in(time);
+  }
+
+  ago(ms: number): string {
+    return this.simulated.ago(ms);
+  }
+
+  close(): Promise<void> {
+    return this.simulated.close();
+  }
+
+  // People, parties and material.
+
+  /** Invites somebody, who accepts and waits to be admitted. */
+  async applicant(name: string): Promise<Townsperson> {
+    const { body } = await done(this.url, 'POST', '/invitations', { token: this.zara.token });
+    return join(this.url, body as Invitation, name);
+  }
+
+  async member(name: string, roles: readonly 'keeper'[] = []): Promise<Townsperson> {
+    const person = await this.applicant(name);
+    await done(this.url, 'POST', `/members/${person.id}/admission`, { token: this.zara.token, body: { roles } });
+    return person;
+  }
+
+  async party(kind: 'external' | 'facility' | 'carrier', name: string): Promise<string> {
+    const reply = await done(this.url, 'POST', '/parties', { token: this.zara.token, body: { kind, name } });
+    return dataOf(reply)['party'] as string;
+  }
+
+  /** Somebody who may request and accept lots for a party. */
+  async representative(party: string, name: string): Promise<Townsperson> {
+    const until = this.#simulated?.in({ days: 300 }) ?? after(instantOf(Date.now()), { days: 1 });
+    const { body } = await done(this.url, 'POST', `/parties/${party}/invitations`, {
+      token: this.zara.token,
+      body: { scope: ['requests', 'transfers'], until },
+    });
+    return join(this.url, body as Invitation, name);
+  }
+
+  async addsMaterial(material: string): Promise<void> {
+    await done(this.url, 'POST', '/materials', {
+      token: this.zara.token,
+      body: { material, name: material, productClass: 'reclaimed' },
+    });
+  }
+
+  /** Registers a lot that the person both owns and holds. */
+  async ownLot(material: string, owner: Townsperson, amount = '100'): Promise<string> {
+    const reply = await done(this.url, 'POST', '/lots', {
+      token: owner.token,
+      body: {
+        material,
+        quantity: { amount, unit: 'KGM' },
+        method: 'weighed',
+        owner: owner.id,
+        custodian: owner.id,
+        location: 'yard',
+        provenance: 'collected',
+        model: 'segregated',
+      },
+    });
+    return dataOf(reply)['lot'] as string;
+  }
+
+  // Votes.
+
+  /** Freezes a proposal to adopt a protocol, and returns its id. Without `closesAt`, the charter decides when the vote closes. */
+  proposal(protocol: string, clauses: readonly object[], closesAt?: string, title = protocol): Promise<string> {
+    return this.#freeze({ title, measure: { kind: 'adopt-protocol', protocol, clauses } }, closesAt);
+  }
+
+  /** Puts a protocol in force by a vote of the founders. Returns the log's last position. */
+  async enacts(protocol: string, clauses: readonly object[]): Promise<number> {
+    const proposal = await this.proposal(protocol, clauses);
+    const closed = await this.#holdVote(proposal, ['yes', 'yes', 'yes']);
+    const { body } = await this.zara.reads(`/proposals/${proposal}`, closed);
+    if (body.state !== 'enacted') throw new Error(`${protocol} is ${body.state}`);
+    return closed;
+  }
+
+  /** Holds a vote of the founders. Returns the log's last position, and the proposal at that point. */
+  async decides(measure: object, choices: readonly string[] = ['yes', 'yes', 'yes']) {
+    const proposal = await this.#freeze({ title: 'As told', measure });
+    const closed = await this.#holdVote(proposal, choices);
+    return { closed, page: (await this.anybody.reads(`/proposals/${proposal}`, closed)).body };
+  }
+
+  /**
+   * Grants roles by votes of the founders, all held together. Do this while there are few other members, or the quorum is missed.
+   * @param passes lets less time pass than a vote is open
+   */
+  async elects(offices: Offices, passes: () => Promise<unknown> = () => this.passes({ days: 1 })): Promise<void> {
+    const proposals: string[] = [];
+    for (const [role, persons = []] of Object.entries(offices))
+      for (const person of persons)
+        proposals.push(await this.#freeze({ title: `A new ${role}`, measure: { kind: 'grant-role', person, role } }));
+    const reach = async (wanted: string): Promise<void> => {
+      for (const proposal of proposals) {
+        for (;;) {
+          const { state } = (await done(this.url, 'GET', `/proposals/${proposal}?waitFor=${await this.head()}`)).body;
+          if (state === wanted) break;
+          if (state === 'failed') throw new Error('the founders are too few to grant a role');
+          await passes();
+        }
+      }
+    };
+    await reach('voting');
+    await Promise.all(
+      proposals.flatMap((proposal) =>
+        this.founders.map(({ token }) =>
+          done(this.url, 'PUT', `/proposals/${proposal}/ballot`, { token, body: { choice: 'yes' } }),
+        ),
+      ),
+    );
+    await reach('enacted');
+  }
+
+  /** Opens a polling station in the town hall: one steward names its officers, and another agrees. */
+  async opensHall(proposal: string, ...officers: readonly (Person | undefined)[]): Promise<void> {
+    const hall = { name: 'Town hall', officers: officers.map((one) => (one as Person).id) };
+    for (const [steward, happens] of [
+      [this.zara, 'StationProposed'],
+      [this.oren, 'StationOpened'],
+    ] as const) {
+      const answer = told(await steward.puts(`/proposals/${proposal}/stations/hall`, hall));
+      if (answer !== `200 ${happens}`) throw new Error(answer);
+    }
+  }
+
+  #send(send: typeof call, ...[{ token }, request, body, options]: Request): Promise<Reply> {
+    const [method = '', path = ''] = request.split(' ');
+    return send(this.url, method, path, { token, body, ...options });
+  }
+
+  /** Oren drafts and submits, and Zara admits and freezes. */
+  async #freeze(draft: object, closesAt?: string): Promise<string> {
+    const body = { prose: 'As told.', writtenAgainst: await charterNow(this.url), ...draft };
+    const proposal = dataOf(await this.#send(done, this.oren, 'POST /proposals', body))['proposal'] as string;
+    await this.#send(done, this.oren, `POST /proposals/${proposal}/submission`);
+    await this.#send(done, this.zara, `POST /proposals/${proposal}/admission`);
+    await this.#send(done, this.zara, `POST /proposals/${proposal}/freeze`, closesAt ? { closesAt } : undefined);
+    return proposal;
+  }
+
+  /** Assumes the default three days of reading and seven of voting. */
+  async #holdVote(proposal: string, choices: readonly string[]): Promise<number> {
+    await this.passes({ days: 3 });
+    for (const [n, founder] of this.founders.entries())
+      await founder.puts(`/proposals/${proposal}/ballot`, { choice: choices[n] });
+    return this.passes({ days: 7 });
   }
 }

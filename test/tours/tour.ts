@@ -1,5 +1,5 @@
 // A tour calls every route of one capability with success, and causes every type of event that it has.
-import type { Yard } from '../support/yard.ts';
+import type { TownWithYard } from '../support/town-builders.ts';
 
 export interface Tour {
   /** By type of event: the fields that name who may see it besides members. */
@@ -7,5 +7,5 @@ export interface Tour {
   /** Events that need the clock, or have another audience. The capability's own tests check who sees them. */
   readonly checkedElsewhere?: readonly string[];
   /** All tours share one yard: use materials and places of your own, and leave its clock alone. */
-  walk(yard: Yard): Promise<void>;
+  walk(town: TownWithYard): Promise<void>;
 }

@@ -6,30 +6,30 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { Contract } from '../support/contract.ts';
 import type { ApiDescription } from '../support/openapi.ts';
-import { openYard, type Yard } from '../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 import { TOURS } from './index.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let contract: Contract;
 let stop: () => void;
 
 beforeAll(async () => {
-  yard = await openYard();
-  contract = new Contract((await (await fetch(`${yard.service.url}/openapi.json`)).json()) as ApiDescription);
+  town = await openTownWithYard();
+  contract = new Contract((await (await fetch(`${town.service.url}/openapi.json`)).json()) as ApiDescription);
   stop = contract.listenIn();
 });
 afterAll(async () => {
   stop();
-  await yard.close();
+  await town.close();
 });
 
 const stranger: Viewer = { person: 'somebody', linked: true, member: false, roles: [], parties: [] };
 
 test.each(Object.entries(TOURS))('%s', async (_, { sight, walk }) => {
-  const { log } = yard.service.service.stores;
+  const { log } = town.service.service.stores;
   const { position } = log.head();
   contract.faults.clear();
-  await walk(yard);
+  await walk(town);
   expect([...contract.faults]).toEqual([]);
   const events = log
     .readAll(position)

@@ -4,7 +4,8 @@ import { contactCode, CONTACT_KEY } from '#community';
 import { SimulatedClock, instantOf, msOfDuration, type Duration } from '#kernel';
 import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
 import type { Service } from '#app/service.ts';
-import { call, charterNow, dataOf, done, elect, positionOf, type Reply } from '../support/town.ts';
+import { call, charterNow, dataOf, done, positionOf, type Reply } from '../support/requests.ts';
+import { TestTown, townsperson } from '../support/town.ts';
 import type { Kind, Reader } from './sight.ts';
 
 export interface Teller extends Reader {
@@ -216,9 +217,10 @@ export class History {
     ] as const;
     for (const [name] of officers) await this.member(name);
     const offices = Object.fromEntries(officers.map(([name, role]) => [role, [this.who(name).person]]));
-    await elect(this.service.url, [this.who('zara'), this.who('oren'), this.who('iva')], offices, () =>
-      this.pass({ hours: 6 }),
-    );
+    const { url } = this.service;
+    const founder = (name: string) => townsperson(url, this.who(name).person, this.who(name).token);
+    const town = new TestTown({ url }, this.party('community'), [founder('zara'), founder('oren'), founder('iva')]);
+    await town.elects(offices, () => this.pass({ hours: 6 }));
     for (const [name, role] of officers) this.people[name] = { ...this.who(name), kinds: ['member', role] };
     await this.accept('apollo', (await this.does('zara', 'POST', '/invitations')).body, ['linked']);
     const revoked = (await this.does('zara', 'POST', '/invitations')).body['invitation'] as string;

@@ -11,7 +11,7 @@ import { toRecordedEvent } from '#runtime';
 import { startService, type Service } from '#app/service.ts';
 import { follow, listen, type Listening } from '../support/sse.ts';
 import { temporaryDirectory } from '../support/temporary.ts';
-import { call, done } from '../support/town.ts';
+import { call, done } from '../support/requests.ts';
 import { History, PERSONAL, type Teller } from './history.ts';
 import { TOURED } from '../tours/index.ts';
 import { KINDS, sees, SIGHT } from './sight.ts';

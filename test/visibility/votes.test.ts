@@ -5,7 +5,7 @@ import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governanc
 import { catalogue } from '#registry.ts';
 import { routesOf, type ApiDescription } from '../support/openapi.ts';
 import { startTestService, type ServiceHere } from '../support/service.ts';
-import { call } from '../support/town.ts';
+import { call } from '../support/requests.ts';
 import { History, type Teller } from './history.ts';
 import { KINDS, type Kind } from './sight.ts';
 

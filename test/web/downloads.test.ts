@@ -3,25 +3,26 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { parse } from 'csv-parse/sync';
 import { readSheet } from 'read-excel-file/node';
 import type { JsonSchema } from '#http';
-import { positionOf } from '../support/town.ts';
-import { kg, openYard, type Somebody, type Yard } from '../support/yard.ts';
+import type { Somebody } from '../support/person.ts';
+import { positionOf } from '../support/requests.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let compost: string;
 let afterFirstLot: number;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const { kim, rana, meridian, loom, commons, does, tries, lot } = yard;
+  town = await openTownWithYard();
+  const { kim, rana, meridian, loom, does, tries, lot } = town;
   await does(kim, 'POST /materials', { material: 'film', name: 'Film, from farms', wasteCode: '020104' });
   await lot('film', 500, { provenance: '=1+1', ticket: '007' });
-  afterFirstLot = positionOf(await does(kim, 'POST /places', { name: 'Shed', party: yard.community }));
+  afterFirstLot = positionOf(await does(kim, 'POST /places', { name: 'Shed', party: town.community }));
   const kept = await lot('film', 0, { quantity: { amount: '1.25', unit: 'TNE' } });
   await lot('film', 0, { quantity: { amount: '2', unit: 'MTQ' }, method: 'estimated' });
   const own = await lot('film', 30, { owner: kim.id, custodian: kim.id });
   await does(kim, `POST /lots/${own}/offers`, { to: meridian, passes: 'custody' });
-  compost = await yard.material('Compost');
-  await commons.enacts('ours', [
+  compost = await town.material('Compost');
+  await town.enacts('ours', [
     { kind: 'untouchable', id: 'film', materials: ['film'], parties: 'all-external' },
     {
       kind: 'allocation',
@@ -32,7 +33,7 @@ beforeAll(async () => {
     },
   ]);
   await tries(rana, 'POST /requests', { party: meridian, lot: kept, purpose: 'Pipes' });
-  const leaves = await lot(await yard.material('Leaves'), 100, { custodian: loom });
+  const leaves = await lot(await town.material('Leaves'), 100, { custodian: loom });
   await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
   await does(kim, 'POST /runs', {
     facility: loom,
@@ -40,12 +41,12 @@ beforeAll(async () => {
     outputs: [{ material: compost, quantity: kg(80) }],
     losses: [{ name: 'Water', mass: kg(20) }],
   });
-  await yard.reads(kim, '/shares');
+  await town.reads(kim, '/shares');
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const get = (path: string, { token }: Somebody = yard.mara, headers: object = {}) =>
-  fetch(yard.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } });
+const get = (path: string, { token }: Somebody = town.mara, headers: object = {}) =>
+  fetch(town.service.url + path, { headers: { authorization: `Bearer ${token}`, ...headers } });
 
 const cellsOf = async (...asked: Parameters<typeof get>) =>
   readSheet(Buffer.from(await (await get(...asked)).arrayBuffer()));
@@ -62,7 +63,7 @@ const csvHeadings = async (path: string) => (await (await get(path)).text()).tri
 
 describe('a workbook', () => {
   test('is downloaded from the page’s link, with the page’s filters', async () => {
-    const page = await (await get('/lots?material=film', yard.mara, { accept: 'text/html' })).text();
+    const page = await (await get('/lots?material=film', town.mara, { accept: 'text/html' })).text();
     const [, link = ''] = /href="([^"]+)">Download as a spreadsheet/.exec(page) ?? [];
     expect((await get(link)).headers.get('content-disposition')).toMatch(/Stock%20\d{4}-\d\d-\d\d\.xlsx$/);
     expect((await workbook(link)).map((row) => row['Material'])).toEqual(Array(4).fill('Film, from farms'));
@@ -78,7 +79,7 @@ describe('a workbook', () => {
   });
 
   test('is in the reader’s language', async () => {
-    const [movement] = await workbook('/movements.xlsx?material=film', yard.mara, { 'accept-language': 'de' });
+    const [movement] = await workbook('/movements.xlsx?material=film', town.mara, { 'accept-language': 'de' });
     expect(movement).toMatchObject({ Vorgang: 'Aufgenommen', Kilogramm: 30, 'Erfasst von': 'Kim' });
   });
 
@@ -88,12 +89,12 @@ describe('a workbook', () => {
   });
 
   test('shows an outsider their own rows, without the names of members', async () => {
-    expect(await workbook('/transfers.xlsx', yard.rana)).toMatchObject([{ From: 'A member', To: 'Meridian' }]);
-    expect(JSON.stringify(await cellsOf('/lots.xlsx', yard.rana))).not.toMatch(/Kim|=1\+1/);
+    expect(await workbook('/transfers.xlsx', town.rana)).toMatchObject([{ From: 'A member', To: 'Meridian' }]);
+    expect(JSON.stringify(await cellsOf('/lots.xlsx', town.rana))).not.toMatch(/Kim|=1\+1/);
   });
 
   test('that is refused is explained on a page', async () => {
-    const refused = await get('/flows.xlsx', yard.rana, { accept: 'text/html' });
+    const refused = await get('/flows.xlsx', town.rana, { accept: 'text/html' });
     expect([refused.status, refused.headers.get('content-type')]).toEqual([403, 'text/html; charset=utf-8']);
     expect((await get('/my-page.xlsx')).status).toBe(404);
   });
@@ -135,7 +136,7 @@ describe('CSV', () => {
   test('has the quantities of yields, shares and runs', async () => {
     expect(await csv('/yields.csv')).toMatchObject([{ Share: '0.25', 'Yielded (kg)': '80', 'Due (kg)': '20' }]);
     expect(await csv('/shares.csv')).toMatchObject([{ Share: '0.25', 'Taken (kg)': '0', 'Left (kg)': '20' }]);
-    expect(await csv(`/facilities/${yard.loom}/runs.csv`)).toMatchObject([
+    expect(await csv(`/facilities/${town.loom}/runs.csv`)).toMatchObject([
       { 'Inputs (kg)': '100', 'Products (kg)': '80', Products: 'Compost: 80 kg', 'Losses (kg)': '20' },
     ]);
   });

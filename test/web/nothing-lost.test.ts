@@ -1,19 +1,20 @@
 // Forms lose nothing: not to another tab, not to the Back button, and not to a limit.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { browserOf, type Browser } from '../support/plain-browser.ts';
 import { fieldsOn } from './form-fields.ts';
 
-let commons: Commons;
+let town: TestTown;
 let zara: Browser;
 let oren: Browser;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  zara = await browserOf(commons.place.service, commons.zara.id);
-  oren = await browserOf(commons.place.service, commons.oren.id);
+  town = await openTown({ rules: { token: { days: 365 } } });
+  zara = await browserOf(town.service, town.zara.id);
+  oren = await browserOf(town.service, town.oren.id);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 /** Opens a form in a tab. Sending it again is what happens after going back. */
 async function tab(browser: Browser, page: string, action = page) {
@@ -23,26 +24,26 @@ async function tab(browser: Browser, page: string, action = page) {
 
 async function drafted(): Promise<string> {
   const text = { title: 'Repair the roof', prose: 'It leaks.', measure: { kind: 'resolution' } };
-  return `/proposals/${(await commons.oren.posts('/proposals', text)).body.id}`;
+  return `/proposals/${(await town.oren.posts('/proposals', text)).body.id}`;
 }
 
 async function admitted(): Promise<string> {
   const at = await drafted();
-  await commons.oren.posts(`${at}/submission`);
-  await commons.zara.posts(`${at}/admission`);
+  await town.oren.posts(`${at}/submission`);
+  await town.zara.posts(`${at}/admission`);
   return at;
 }
 
 async function called(): Promise<string> {
   const session = { kind: 'ordinary', title: 'Council', place: 'Hall', proposals: [], items: [{ words: 'Roof' }] };
-  const { body } = await commons.zara.posts('/sessions', { ...session, beginsAt: commons.place.in({ days: 3 }) });
+  const { body } = await town.zara.posts('/sessions', { ...session, beginsAt: town.in({ days: 3 }) });
   return `/sessions/${body.id}`;
 }
 
 async function openSession(): Promise<string> {
   const at = await called();
-  await commons.place.passes({ days: 3 });
-  await commons.zara.posts(`${at}/opening`);
+  await town.passes({ days: 3 });
+  await town.zara.posts(`${at}/opening`);
   return at;
 }
 
@@ -57,7 +58,7 @@ const EDITS: Readonly<Record<string, () => Promise<Edited>>> = {
   'a proposal': async () => ({ by: oren, page: `${await drafted()}/revisions`, field: 'prose' }),
   async 'a comment'() {
     const at = await admitted();
-    const { id } = (await commons.oren.posts(`${at}/comments`, { text: 'At first' })).body;
+    const { id } = (await town.oren.posts(`${at}/comments`, { text: 'At first' })).body;
     return { by: oren, page: `${at}/comments/${id}/edit`, field: 'text' };
   },
   async 'an agenda'() {
@@ -69,7 +70,7 @@ const EDITS: Readonly<Record<string, () => Promise<Edited>>> = {
     return { by: zara, page, action: `${page}/notes`, field: 'note' };
   },
   async 'a name'() {
-    return { by: zara, page: `/parties/${await commons.town.party('external', 'Mill')}/name`, field: 'name' };
+    return { by: zara, page: `/parties/${await town.party('external', 'Mill')}/name`, field: 'name' };
   },
 };
 
@@ -91,7 +92,7 @@ test.each(Object.entries(EDITS))('%s that was changed meanwhile is shown beside 
 });
 
 test('a facility’s details and a tare are not overwritten unseen either', async () => {
-  const facility = `/facilities/${await commons.town.party('facility', 'Hall')}/description`;
+  const facility = `/facilities/${await town.party('facility', 'Hall')}/description`;
   for (const [page, field, other] of [
     [facility, 'capacity', {}],
     ['/tares', 'mass', { name: 'Blue skip' }],
@@ -115,10 +116,10 @@ test('a check-in does not get in the way of a note', async () => {
 describe('going back', () => {
   test('and voting differently changes the vote each time, while a double tap counts once', async () => {
     const at = await admitted();
-    await commons.zara.posts(`${at}/freeze`, { textRevision: 1 });
-    await commons.zara.reads(at, await commons.place.passes({ days: 3 }));
+    await town.zara.posts(`${at}/freeze`, { textRevision: 1 });
+    await town.zara.reads(at, await town.passes({ days: 3 }));
     const vote = await tab(oren, at, `${at}/ballot`);
-    const { log } = commons.place.service.service.stores;
+    const { log } = town.service.service.stores;
     for (const choice of ['yes', 'no', 'yes']) {
       await Promise.all([vote({ choice }), vote({ choice })]);
       expect((await oren.open(`${at}/receipt`)).text).toContain(`You said ${choice}`);
@@ -127,11 +128,10 @@ describe('going back', () => {
   });
 
   test('and offering another amount asks whether this is another load', async () => {
-    const { town } = commons;
-    await town.material('glass');
-    const page = `/lots/${await town.lot('glass', town.oren, '500')}/handover`;
+    await town.addsMaterial('glass');
+    const page = `/lots/${await town.ownLot('glass', town.oren, '500')}/handover`;
     const offer = await tab(oren, page);
-    const terms = { to: commons.zara.id, passes: 'custody' };
+    const terms = { to: town.zara.id, passes: 'custody' };
     expect((await offer({ ...terms, amount: '50' })).status).toBe(303);
     const asked = await offer({ ...terms, amount: '60' });
     expect(asked.text).toContain('You have already offered 50 kg to Zara. Is this another load?');
@@ -161,7 +161,7 @@ describe('a text that is too long', () => {
 
   test('is still an answer to the same comment', async () => {
     const at = await admitted();
-    const { id } = (await commons.zara.posts(`${at}/comments`, { text: 'Slate?' })).body;
+    const { id } = (await town.zara.posts(`${at}/comments`, { text: 'Slate?' })).body;
     const typed = { replyTo: id, text: 'x'.repeat(20_000) };
     const { html } = await oren.send(`${at}/comments`, typed);
     expect(fieldsOn(html, `${at}/comments`)).toMatchObject(typed);

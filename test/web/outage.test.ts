@@ -2,19 +2,20 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { LogUnavailable } from '#event-log';
-import { Commons } from '../journeys/people.ts';
+import type { TestTown } from '../support/town.ts';
+import { openTown } from '../support/town-builders.ts';
 import { browserOf } from '../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 
 beforeAll(async () => {
-  commons = await Commons.found();
+  town = await openTown();
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a form submitted during an outage is kept, and can be resent under the same key', async () => {
-  const { service } = commons.place;
-  const mara = await commons.member('Mara');
+  const { service } = town;
+  const mara = await town.member('Mara');
   const browser = await browserOf(service, mara.id);
   const path = `/persons/${mara.id}/name`;
   const fields = { name: 'Mara Lind', 'idempotency-key': randomUUID() };

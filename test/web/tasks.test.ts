@@ -2,30 +2,29 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import type { Task } from '#personal/my-page';
 import { browserOf } from '../support/plain-browser.ts';
-import { kg, openYard, type Yard } from '../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 beforeAll(async () => {
-  yard = await openYard();
+  town = await openTownWithYard();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 test('a vote and a count in the yard are on both lists, the vote first, once and with its deadline', async () => {
-  const { town, place } = yard.commons;
-  const glass = await yard.material();
+  const glass = await town.material();
   const proposal = await town.proposal('lamps-out', []);
-  await place.passes({ days: 3 });
-  const lot = await yard.lot(glass, 50_000);
-  const count = await yard.makes(yard.kim, 'POST /counts', { place: yard.place, lots: [{ lot, quantity: kg(1) }] });
-  const { lee } = yard;
-  const head = await place.head();
+  await town.passes({ days: 3 });
+  const lot = await town.lot(glass, 50_000);
+  const count = await town.makes(town.kim, 'POST /counts', { place: town.place, lots: [{ lot, quantity: kg(1) }] });
+  const { lee } = town;
+  const head = await town.head();
 
   const tasks: Task[] = (await lee.reads('/my-page', head)).body.tasks;
   expect(tasks).toMatchObject([
-    { kind: 'ballots', urgency: 'high', href: `/proposals/${proposal}`, deadline: place.in({ days: 7 }) },
+    { kind: 'ballots', urgency: 'high', href: `/proposals/${proposal}`, deadline: town.in({ days: 7 }) },
     { kind: 'counts', urgency: 'normal', href: `/counts/${count}` },
   ]);
-  const { html, text } = await (await browserOf(place.service, lee.id)).open('/');
+  const { html, text } = await (await browserOf(town.service, lee.id)).open('/');
   for (const { title, href } of tasks) {
     expect(text).toContain(title);
     expect(html).toContain(`href="${href}"`);

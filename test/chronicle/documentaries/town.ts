@@ -3,26 +3,26 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { addPicture } from '../media/pictures.ts';
-import { openYard } from '../../support/yard.ts';
+import { openTownWithYard } from '../../support/town-builders.ts';
 
-export type Chronicle = Awaited<ReturnType<typeof openChronicle>>;
+export type TownWithStory = Awaited<ReturnType<typeof openTownWithStory>>;
 
-export async function openChronicle() {
-  const yard = await openYard();
-  const { zara, does, makes, commons, service } = yard;
-  const material = await yard.material('Copper');
-  const lot = await yard.lot(material, 1200);
-  await commons.enacts('keep-copper', [
-    { kind: 'untouchable', id: 'copper', materials: [material], parties: [yard.meridian] },
+export async function openTownWithStory() {
+  const town = await openTownWithYard();
+  const { zara, does, makes, service } = town;
+  const material = await town.material('Copper');
+  const lot = await town.lot(material, 1200);
+  await town.enacts('keep-copper', [
+    { kind: 'untouchable', id: 'copper', materials: [material], parties: [town.meridian] },
   ]);
-  await yard.tries(yard.rana, 'POST /requests', { party: yard.meridian, lot, purpose: 'Cables' });
+  await town.tries(town.rana, 'POST /requests', { party: town.meridian, lot, purpose: 'Cables' });
 
   /** Gives the id of a draft. */
   const drafts = (title: string, text: string) => makes(zara, 'POST /stories', { title, text });
   const publishes = (story: string) => does(zara, `POST /stories/${story}/publication`, {});
 
   const story = await drafts('The copper stays', 'We adopted [1] and kept [2].\n\n[3]');
-  const position = await commons.place.passes({});
+  const position = await town.passes({});
   for (const quote of [
     { kind: 'protocol', subject: 'keep-copper' },
     { kind: 'total', subject: 'inStock' },
@@ -31,7 +31,7 @@ export async function openChronicle() {
   const picture = await addPicture(service.url, zara, 'Two people carry a bale.');
   await does(zara, `POST /stories/${story}/draft/media`, { medium: picture });
   await publishes(story);
-  return { ...yard, copper: material, story, picture, drafts, publishes };
+  return Object.assign(town, { copper: material, story, picture, drafts, publishes });
 }
 
 export async function download(url: string, headers: Readonly<Record<string, string>> = {}): Promise<Buffer> {

@@ -4,8 +4,9 @@ import type { Tour } from '../../tours/tour.ts';
 export const live: Tour = {
   sight: {},
   checkedElsewhere: ['LivePageOpened', 'LivePageChanged', 'LivePageEnded', 'LiveLinePosted', 'LiveLineTakenDown'],
-  async walk({ commons, zara, mara, does, makes, reads }) {
-    const [startsAt, endsAt] = [commons.place.in({}), commons.place.in({ days: 1 })];
+  async walk(town) {
+    const { zara, mara, does, makes, reads } = town;
+    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
     const page = await makes(mara, 'POST /gatherings', { title: 'Open day', where: 'The hall', startsAt, endsAt });
     const path = `/live/${page}`;
     await does(zara, 'POST /live', { occasion: 'gathering', page, sentence: 'The doors are open.', delayMinutes: 5 });

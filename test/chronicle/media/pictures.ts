@@ -2,7 +2,7 @@
 import { randomBytes, randomUUID } from 'node:crypto';
 import { Transformer } from '@napi-rs/image';
 import { POSITION } from '../../support/photo.ts';
-import type { Reply } from '../../support/town.ts';
+import type { Reply } from '../../support/requests.ts';
 
 export const EVERYTHING_PUBLIC = { totals: true, names: true, pictures: true };
 

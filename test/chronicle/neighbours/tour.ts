@@ -13,8 +13,9 @@ export const neighbours: Tour = {
     'NeighbourMissed',
     'NeighbourReachedAgain',
   ],
-  async walk({ commons, zara, does, reads }) {
-    const at = commons.place.in({});
+  async walk(town) {
+    const { zara, does, reads } = town;
+    const at = town.in({});
     const other = await openOtherTown({
       rules: [{ id: 'copper-stays', title: 'Copper stays', at }],
       rallies: [{ title: 'Hold the gate', place: 'North Gate', until: at }],

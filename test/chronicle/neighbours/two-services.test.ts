@@ -8,19 +8,20 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { SimulatedClock } from '#kernel';
 import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
 import { parsePublicKey, verifyCheckpoint } from '#history/proofs';
-import { Commons, Person, told } from '../../journeys/people.ts';
 import { Browser, browserOf } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
-import { kg, openYard, type Yard } from '../../support/yard.ts';
+import { Person, told } from '../../support/person.ts';
+import type { TestTown } from '../../support/town.ts';
+import { kg, openTown, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 
 const directory = temporaryDirectory();
 const [data, backup] = [join(directory.path, 'data'), join(directory.path, 'backup')];
 
-let first: Commons;
+let first: TestTown;
 /** The first community's service, while it runs. */
 let running: ServiceHere | undefined;
-let second: Yard;
+let second: TownWithYard;
 let neighbourhood: Neighbourhood;
 let address: string, neighbour: string;
 let wire: string, brass: string;
@@ -34,9 +35,9 @@ const proxy = createServer((socket) => {
 beforeAll(async () => {
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   address = `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`;
-  first = await Commons.found({ data, argv: ['--public-url', address] });
-  running = first.place.service;
-  second = await openYard();
+  first = await openTown({ data, argv: ['--public-url', address] });
+  running = first.service;
+  second = await openTownWithYard();
   neighbourhood = second.service.service.edge.app.get(Neighbourhood);
   // The tests say when it is time for a visit.
   neighbourhood.onApplicationShutdown();
@@ -58,14 +59,14 @@ async function stopFirst(): Promise<void> {
 /** Starts the first community from a directory, and adds an entry to its log for each party. */
 async function firstRegisters(from: string, ...parties: string[]): Promise<void> {
   await stopFirst();
-  running = await startTestService({ data: from, clock: new SimulatedClock(first.place.in({})) });
+  running = await startTestService({ data: from, clock: new SimulatedClock(first.in({})) });
   const zara = new Person(running.url, { token: first.zara.token ?? '' });
   for (const name of parties)
     expect(told(await zara.posts('/parties', { kind: 'external', name }))).toBe('200 PartyRegistered');
 }
 
 async function nextDay(): Promise<string> {
-  await second.commons.place.passes({ days: 1 });
+  await second.passes({ days: 1 });
   await neighbourhood.visitAll();
   await second.shown();
   return (await new Browser(second.service.url).open('/neighbours')).text;
@@ -77,14 +78,14 @@ const staying = (...materials: string[]) => [
 
 /** The second community votes for a draft. */
 async function passes(draft: object): Promise<void> {
-  const { zara, oren, iva, place } = second.commons;
+  const { zara, oren, iva } = second;
   const voters = [zara, oren, iva, second.kim, second.lee, second.mara];
   const proposal = `/proposals/${await second.makes(oren, 'POST /proposals', draft)}`;
   await second.does(oren, `POST ${proposal}/submission`);
   for (const step of ['admission', 'freeze']) await zara.posts(`${proposal}/${step}`);
-  await place.passes({ days: 3 });
+  await second.passes({ days: 3 });
   for (const voter of voters) await second.does(voter, `PUT ${proposal}/ballot`, { choice: 'yes' });
-  await place.passes({ days: 7 });
+  await second.passes({ days: 7 });
   expect((await second.reads(zara, proposal))['state']).toBe('enacted');
 }
 
@@ -94,10 +95,10 @@ async function outsiderAsksFor(material: string): Promise<number> {
 }
 
 test('the second community sees the rules, stories and rallies of the first, but not its drafts', async () => {
-  const { town, zara, place } = first;
-  await town.material('copper');
+  const { zara } = first;
+  await first.addsMaterial('copper');
   await first.enacts('copper-stays', staying('copper'));
-  await first.decides({ kind: 'mandate-rally', purpose: 'Barges', place: 'North Gate', until: place.in({ days: 20 }) });
+  await first.decides({ kind: 'mandate-rally', purpose: 'Barges', place: 'North Gate', until: first.in({ days: 20 }) });
   const { body: story } = await zara.posts('/stories', { title: 'The night of the barges', text: 'They left empty.' });
   await zara.posts(`/stories/${story.id}/publication`);
   await zara.reads('/bulletin', await zara.posts('/stories', { title: 'Not ready yet', text: 'Soon.' }));
@@ -116,7 +117,7 @@ test('it adopts the protocol for a material of its own', async () => {
     'Copper wire',
   );
 
-  const file: unknown = JSON.parse((await first.place.anybody.reads('/protocols/copper-stays/file')).text);
+  const file: unknown = JSON.parse((await first.anybody.reads('/protocols/copper-stays/file')).text);
   const materials = [{ theirs: 'copper', ours: wire }];
   const { body } = await second.does(second.mara, 'POST /adoption/matches', { file, materials });
   await passes(body['draft'] as object);
@@ -149,9 +150,7 @@ test('it accepts a history that has grown, and catches one that was rewritten', 
   await firstRegisters(backup, 'Friends of the River', 'Ferry');
   expect(await nextDay()).toContain('Rivermouth has rewritten its history');
 
-  const { publicKey, conflicts } = (
-    await second.commons.zara.reads(`/neighbours/${neighbour}`, await second.commons.place.head())
-  ).body;
+  const { publicKey, conflicts } = (await second.zara.reads(`/neighbours/${neighbour}`, await second.head())).body;
   const [before, after] = [conflicts[0].before, conflicts[0].after].map(({ note }) =>
     verifyCheckpoint(note, parsePublicKey(publicKey)),
   );

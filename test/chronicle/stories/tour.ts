@@ -14,11 +14,11 @@ export const stories: Tour = {
     'StoryPublished',
     'StoryCorrected',
   ],
-  async walk(yard) {
-    const { zara, service, does, makes, reads } = yard;
-    const material = await yard.material();
-    await yard.lot(material, 10);
-    const position = await yard.commons.place.head();
+  async walk(town) {
+    const { zara, service, does, makes, reads } = town;
+    const material = await town.material();
+    await town.lot(material, 10);
+    const position = await town.head();
     const wording = { title: 'Our glass', text: 'We took in [1].', claim: { by: 'A buyer', text: 'They have none.' } };
     const quote = { kind: 'total', subject: 'takenIn', material, position };
     const path = `/stories/${await makes(zara, 'POST /stories', { ...wording, quote })}`;

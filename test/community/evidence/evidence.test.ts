@@ -8,7 +8,9 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { evidenceDecider, canStripMetadata, membership } from '#community';
 import { folded, given } from '../../support/given.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
-import { call, done, join as accepts, positionOf, showing, Town, type Townsperson } from '../../support/town.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { call, done, positionOf, showing } from '../../support/requests.ts';
+import { join as accepts, TestTown } from '../../support/town.ts';
 
 const LIMIT = 64 * 1024;
 const sha256 = (content: Uint8Array): string => createHash('sha256').update(content).digest('hex');
@@ -54,7 +56,7 @@ describe('a filing', () => {
 
 describe('over HTTP', () => {
   let here: ServiceHere;
-  let town: Town;
+  let town: TestTown;
   let mira: Townsperson;
   let apollo: Townsperson;
   let agent: Townsperson;
@@ -63,7 +65,7 @@ describe('over HTTP', () => {
 
   beforeAll(async () => {
     here = await startTestService({ argv: ['--evidence-limit', `${LIMIT / 1024}KiB`] });
-    town = await Town.found(here);
+    town = await TestTown.found(here);
     mira = await town.member('Mira');
     const invitation = await done(here.url, 'POST', '/invitations', { token: town.zara.token });
     apollo = await accepts(here.url, invitation.body as { invitation: string; code: string }, 'Apollo');
@@ -136,9 +138,7 @@ describe('over HTTP', () => {
     const first = await file(bytes, { type: 'image/png' });
     for (const again of [await file(bytes), await file(bytes, { token: town.oren.token, type: 'video/mp4' })])
       expect(again).toEqual(first);
-    expect(filings(first.body.hash)).toMatchObject([
-      { position: first.body.position, metadata: { actor: mira.person } },
-    ]);
+    expect(filings(first.body.hash)).toMatchObject([{ position: first.body.position, metadata: { actor: mira.id } }]);
   });
 
   test('the same content sent by many people at once is filed once', async () => {
@@ -312,7 +312,7 @@ describe('over HTTP', () => {
     expect(confirmed.body).toMatchObject({
       state: 'confirmed',
       corroborations: 2,
-      corroborators: { rows: [{ by: town.oren.person, statement: 'So it was.' }, { by: town.iva.person }] },
+      corroborators: { rows: [{ by: town.oren.id, statement: 'So it was.' }, { by: town.iva.id }] },
     });
     const before = await call(here.url, 'GET', `/sabotage/${sabotage}?asOf=${positionOf(reported)}`, {
       token: mira.token,

@@ -1,5 +1,5 @@
 // A tour of every route and event for correcting entries.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const corrections: Tour = {
@@ -10,15 +10,15 @@ export const corrections: Tour = {
     CorrectionAcknowledged: ['party'],
     YieldsRevised: [],
   },
-  async walk(yard) {
-    const { kim, lee, mara, does, makes, reads } = yard;
-    const lot = await yard.lot(await yard.material(), 12_500, { owner: mara.id });
+  async walk(town) {
+    const { kim, lee, mara, does, makes, reads } = town;
+    const lot = await town.lot(await town.material(), 12_500, { owner: mara.id });
     const dropped = await makes(kim, `POST /lots/${lot}/corrections`, { reason: 'Entered twice' });
     await does(lee, `POST /corrections/${dropped}/refusal`);
     const made = await makes(kim, `POST /lots/${lot}/corrections`, { quantity: kg(12.5) });
     await does(lee, `POST /corrections/${made}/confirmation`);
     await does(mara, `POST /corrections/${made}/acknowledgement`);
-    await does(kim, `POST /lots/${await yard.lot(await yard.material(), 21)}/corrections`, { quantity: kg(12) });
+    await does(kim, `POST /lots/${await town.lot(await town.material(), 21)}/corrections`, { quantity: kg(12) });
     for (const path of ['/corrections', `/corrections/${made}`, `/lots/${lot}/entries`]) await reads(kim, path);
   },
 };

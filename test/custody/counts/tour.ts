@@ -1,5 +1,5 @@
 // A tour of every route and event for counting stock.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const counts: Tour = {

@@ -12,42 +12,41 @@ import {
   findRefusedRequest,
   listRefusedRequests,
 } from '#defence/defence-log';
-import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
-let commons: Commons;
+let town: InMemoryTown;
 let meridian: string;
 let aurelia: string;
 let lot: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  await commons.member('zara');
-  await commons.member('anke', 'auditor');
-  meridian = await commons.party('meridian', 'external');
-  aurelia = await commons.party('aurelia', 'external');
-  lot = await commons.lot();
+  town = await InMemoryTown.found();
+  await town.member('zara');
+  await town.member('anke', 'auditor');
+  meridian = await town.party('meridian', 'external');
+  aurelia = await town.party('aurelia', 'external');
+  lot = await town.lot();
 });
 
-const tables = () => commons.tables(defenceLogView);
+const tables = () => town.tables(defenceLogView);
 const ask = (party = 'meridian', key?: string) =>
   refusal(
-    commons.does(
+    town.does(
       `${party}-agent`,
       RequestMaterial,
       { party: idOf(party), lot, purpose: 'Samples' },
       key === undefined ? {} : { key },
     ),
   );
-const offer = (to: string, by = 'kaito') =>
-  commons.makes(by, OfferCustody, { lot, to, passes: 'ownership-and-custody' });
+const offer = (to: string, by = 'kaito') => town.makes(by, OfferCustody, { lot, to, passes: 'ownership-and-custody' });
 const seenBy = (viewer: Viewer) => listRefusedRequests(tables(), viewer).rows.map(({ party }) => party);
 
 describe('a party’s own act that a protocol denies', () => {
   test('is recorded as the party’s attempt if it is a request, with its subject and every clause that denied it', async () => {
-    await commons.enact('silk-stays', silkStays());
-    await commons.enact('all-stays', silkStays({ id: 'all', materials: 'all' }));
+    await town.enact('silk-stays', silkStays());
+    await town.enact('all-stays', silkStays({ id: 'all', materials: 'all' }));
     const refused = await ask();
     const attempt = refused.details['attempt'] as string;
-    expect(findRefusedRequest(tables(), commons.viewer('zara'), attempt)).toEqual({
+    expect(findRefusedRequest(tables(), town.viewer('zara'), attempt)).toEqual({
       key: attempt,
       since: expect.any(Number),
       called: 'refused request',
@@ -81,9 +80,9 @@ describe('a party’s own act that a protocol denies', () => {
 
   test('is recorded as an attempt if the party accepts an offer made while it was still allowed', async () => {
     const transfer = await offer(meridian);
-    await commons.enact('silk-stays', silkStays());
-    const refused = await refusal(commons.does('meridian-agent', AcceptOffer, { lot, transfer }));
-    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows).toMatchObject([
+    await town.enact('silk-stays', silkStays());
+    const refused = await refusal(town.does('meridian-agent', AcceptOffer, { lot, transfer }));
+    expect(listRefusedRequests(tables(), town.viewer('zara')).rows).toMatchObject([
       {
         key: refused.details['attempt'],
         act: 'acceptance',
@@ -92,14 +91,14 @@ describe('a party’s own act that a protocol denies', () => {
         passes: 'ownership-and-custody',
       },
     ]);
-    expect(commons.events('OfferAccepted')).toEqual([]);
+    expect(town.events('OfferAccepted')).toEqual([]);
   });
 
   test('is recorded once in its own stream, however often it is resent, and the refusal says where', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     const answers = await Promise.all([ask('meridian', 'same'), ask('meridian', 'same'), ask('meridian', 'same')]);
     expect(new Set(answers.map((one) => JSON.stringify([one, one.recordedAt]))).size).toBe(1);
-    const [record, ...more] = commons.events('SiphonAttempted');
+    const [record, ...more] = town.events('SiphonAttempted');
     expect(more).toEqual([]);
     expect(record).toMatchObject({
       position: answers[0]?.recordedAt,
@@ -107,14 +106,14 @@ describe('a party’s own act that a protocol denies', () => {
       revision: 0,
     });
     await ask();
-    const streams = commons.events('SiphonAttempted').map(({ stream }) => stream);
+    const streams = town.events('SiphonAttempted').map(({ stream }) => stream);
     expect(new Set(streams).size).toBe(2);
   });
 
   test('is only called a refused request as long as nobody has upheld it', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     await ask();
-    const shown = listRefusedRequests(tables(), commons.viewer('meridian-agent'));
+    const shown = listRefusedRequests(tables(), town.viewer('meridian-agent'));
     expect(shown.rows.map(({ called }) => called)).toEqual([ATTEMPT_LABEL]);
     expect(ATTEMPT_LABEL).toBe('refused request');
     expect(JSON.stringify(shown)).not.toMatch(/siphon|attempt|thef|steal/i);
@@ -123,9 +122,9 @@ describe('a party’s own act that a protocol denies', () => {
 
 describe('a holder’s denied offer', () => {
   test('is not the outsider’s attempt, and names them only as the intended receiver', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     const refused = await refusal(offer(meridian));
-    expect(listDeniedOffers(tables(), commons.viewer('zara')).rows).toEqual([
+    expect(listDeniedOffers(tables(), town.viewer('zara')).rows).toEqual([
       {
         key: refused.details['attempt'],
         since: expect.any(Number),
@@ -144,62 +143,58 @@ describe('a holder’s denied offer', () => {
         at: MIDSUMMER,
       },
     ]);
-    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows).toEqual([]);
-    expect(listRefusedRequests(tables(), commons.viewer('zara'), { party: meridian }).rows).toEqual([]);
-    expect(findRefusedRequest(tables(), commons.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
+    expect(listRefusedRequests(tables(), town.viewer('zara')).rows).toEqual([]);
+    expect(listRefusedRequests(tables(), town.viewer('zara'), { party: meridian }).rows).toEqual([]);
+    expect(findRefusedRequest(tables(), town.viewer('zara'), refused.details['attempt'] as string)).toBeUndefined();
   });
 
   test('is listed separately from refused requests', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     await ask();
     await refusal(offer(aurelia));
-    expect(listRefusedRequests(tables(), commons.viewer('zara')).rows.map(({ party }) => party)).toEqual([meridian]);
+    expect(listRefusedRequests(tables(), town.viewer('zara')).rows.map(({ party }) => party)).toEqual([meridian]);
     expect(
-      listDeniedOffers(tables(), commons.viewer('zara')).rows.map(({ intendedReceiver }) => intendedReceiver),
+      listDeniedOffers(tables(), town.viewer('zara')).rows.map(({ intendedReceiver }) => intendedReceiver),
     ).toEqual([aurelia]);
   });
 
   test('is shown to members and auditors, but not to its intended receiver or any other outsider', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     await refusal(offer(meridian));
     const sees = (viewer: Viewer) => listDeniedOffers(tables(), viewer).rows.length > 0;
-    expect([commons.viewer('zara'), commons.viewer('kaito'), commons.viewer('anke')].map(sees)).toEqual([
-      true,
-      true,
-      true,
-    ]);
+    expect([town.viewer('zara'), town.viewer('kaito'), town.viewer('anke')].map(sees)).toEqual([true, true, true]);
     expect(
-      [commons.viewer('meridian-agent'), commons.viewer('aurelia-agent'), commons.viewer('nobody'), PUBLIC].map(sees),
+      [town.viewer('meridian-agent'), town.viewer('aurelia-agent'), town.viewer('nobody'), PUBLIC].map(sees),
     ).toEqual([false, false, false, false]);
   });
 });
 
 describe('a refused request is shown', () => {
   beforeEach(async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     await ask('meridian');
     await ask('aurelia');
   });
 
   test('to members and auditors, all of them, newest first', () => {
-    for (const name of ['zara', 'kaito', 'anke']) expect(seenBy(commons.viewer(name))).toEqual([aurelia, meridian]);
+    for (const name of ['zara', 'kaito', 'anke']) expect(seenBy(town.viewer(name))).toEqual([aurelia, meridian]);
   });
 
   test('to the party concerned, which sees only its own', () => {
-    expect(seenBy(commons.viewer('meridian-agent'))).toEqual([meridian]);
-    expect(seenBy(commons.viewer('aurelia-agent'))).toEqual([aurelia]);
-    expect(listRefusedRequests(tables(), commons.viewer('meridian-agent'), { party: aurelia }).rows).toEqual([]);
+    expect(seenBy(town.viewer('meridian-agent'))).toEqual([meridian]);
+    expect(seenBy(town.viewer('aurelia-agent'))).toEqual([aurelia]);
+    expect(listRefusedRequests(tables(), town.viewer('meridian-agent'), { party: aurelia }).rows).toEqual([]);
     expect(
-      listRefusedRequests(tables(), commons.viewer('meridian-agent'), { lot }).rows.map(({ party }) => party),
+      listRefusedRequests(tables(), town.viewer('meridian-agent'), { lot }).rows.map(({ party }) => party),
     ).toEqual([meridian]);
   });
 
   test('to nobody else, not even by its id', () => {
-    for (const viewer of [PUBLIC, commons.viewer('nobody')]) expect(seenBy(viewer)).toEqual([]);
+    for (const viewer of [PUBLIC, town.viewer('nobody')]) expect(seenBy(viewer)).toEqual([]);
     const [own, others] = [meridian, aurelia].map(
-      (of) => listRefusedRequests(tables(), commons.viewer('zara'), { party: of }).rows[0]?.key ?? '',
+      (of) => listRefusedRequests(tables(), town.viewer('zara'), { party: of }).rows[0]?.key ?? '',
     );
-    const by = (name: string, id = '') => findRefusedRequest(tables(), commons.viewer(name), id)?.party;
+    const by = (name: string, id = '') => findRefusedRequest(tables(), town.viewer(name), id)?.party;
     expect([
       by('meridian-agent', own),
       by('meridian-agent', others),
@@ -209,11 +204,11 @@ describe('a refused request is shown', () => {
       by('anke', others),
     ]).toEqual([meridian, undefined, undefined, undefined, meridian, aurelia]);
     expect(findRefusedRequest(tables(), PUBLIC, own ?? '')).toBeUndefined();
-    expect(findRefusedRequest(tables(), commons.viewer('zara'), idOf('no attempt'))).toBeUndefined();
+    expect(findRefusedRequest(tables(), town.viewer('zara'), idOf('no attempt'))).toBeUndefined();
   });
 
   test('no longer to a former representative of the party', async () => {
-    await commons.remove('meridian-agent', 'meridian');
-    expect(seenBy(commons.viewer('meridian-agent'))).toEqual([]);
+    await town.remove('meridian-agent', 'meridian');
+    expect(seenBy(town.viewer('meridian-agent'))).toEqual([]);
   });
 });

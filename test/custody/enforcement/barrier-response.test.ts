@@ -7,7 +7,7 @@ import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { after, instantOf, type Duration } from '#kernel';
 import { folded } from '../../support/given.ts';
-import { Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const closing: Clause = {
   kind: 'barrier-response',
@@ -17,20 +17,20 @@ const closing: Clause = {
 };
 const [meridian, aurelia] = ['meridian', 'aurelia'].map(idOf) as [string, string];
 
-let commons: Commons;
+let town: InMemoryTown;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
-  await commons.member('mo');
+  town = await InMemoryTown.found();
+  for (const name of ['meridian', 'aurelia']) await town.party(name, 'external');
+  await town.member('mo');
 });
 
 async function passes(time: Duration): Promise<void> {
-  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(attemptCountingProcess);
+  town.clock.advanceTo(after(instantOf(town.clock.now()), time));
+  await town.settle(attemptCountingProcess);
 }
 async function asks(material: string, party = 'meridian'): Promise<string> {
-  const lot = await commons.lot({ material });
-  const asked = commons.does(`${party}-agent`, RequestMaterial, {
+  const lot = await town.lot({ material });
+  const asked = town.does(`${party}-agent`, RequestMaterial, {
     party: idOf(party),
     lot,
     purpose: 'To bale and ship',
@@ -47,18 +47,18 @@ async function asks(material: string, party = 'meridian'): Promise<string> {
 }
 
 test('a repeatedly refused party is shut out of further materials for a time, and other parties are not', async () => {
-  await commons.enact('defence', silkStays(), closing);
+  await town.enact('defence', silkStays(), closing);
   expect(await asks('pet-flakes')).toBe('asked');
   for (const _ of [1, 2]) expect(await asks('biosilk')).toMatch(/^silk: [^:]*$/);
   expect(await asks('pet-flakes')).toContain(
     `enough: After 2 refused requests within 1 hour, biosilk, pet-flakes is closed to a party for 7 days (“defence”, clause enough). It is closed to the party until ${after(MIDSUMMER, { days: 7 })}.`,
   );
   expect(await asks('pet-flakes', 'aurelia')).toBe('asked');
-  const lot = await commons.lot({ material: 'pet-flakes' });
-  expect((await refusal(commons.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'custody' }))).name).toBe(
+  const lot = await town.lot({ material: 'pet-flakes' });
+  expect((await refusal(town.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'custody' }))).name).toBe(
     'DeniedByProtocol',
   );
-  await commons.makes('kaito', OfferCustody, { lot, to: aurelia, passes: 'custody' });
+  await town.makes('kaito', OfferCustody, { lot, to: aurelia, passes: 'custody' });
   await passes({ days: 7 });
   expect(await asks('pet-flakes')).toBe('asked');
 });
@@ -107,17 +107,17 @@ test('an account keeps only the attempts a clause can still count, with the same
 });
 
 test('attempts that no clause counts are not added to any account', async () => {
-  await commons.enact('defence', silkStays());
+  await town.enact('defence', silkStays());
   await asks('biosilk');
-  expect([commons.events('SiphonAttempted').length, commons.events('AttemptNoted').length]).toEqual([1, 0]);
+  expect([town.events('SiphonAttempted').length, town.events('AttemptNoted').length]).toEqual([1, 0]);
 });
 
 test('while a barrier covers a material, only people the clause names can accept it, even inside the community', async () => {
-  await commons.enact('defence', { kind: 'barrier-response', id: 'hands', materials: ['biosilk'], hands: ['keeper'] });
-  const [lot, other] = [await commons.lot(), await commons.lot()];
-  const offers = (one: string) => commons.makes('kaito', OfferCustody, { lot: one, to: idOf('mo'), passes: 'custody' });
-  await commons.does('mo', AcceptOffer, { lot: other, transfer: await offers(other) });
-  await commons.tell<CharterEvent>(CHARTER_STREAM, {
+  await town.enact('defence', { kind: 'barrier-response', id: 'hands', materials: ['biosilk'], hands: ['keeper'] });
+  const [lot, other] = [await town.lot(), await town.lot()];
+  const offers = (one: string) => town.makes('kaito', OfferCustody, { lot: one, to: idOf('mo'), passes: 'custody' });
+  await town.does('mo', AcceptOffer, { lot: other, transfer: await offers(other) });
+  await town.tell<CharterEvent>(CHARTER_STREAM, {
     type: 'BarrierRaised',
     data: {
       proposal: idOf('the barrier'),
@@ -130,10 +130,10 @@ test('while a barrier covers a material, only people the clause names can accept
     },
   });
   const transfer = await offers(lot);
-  expect((await refusal(commons.does('mo', AcceptOffer, { lot, transfer }))).details['clauses']).toMatchObject([
+  expect((await refusal(town.does('mo', AcceptOffer, { lot, transfer }))).details['clauses']).toMatchObject([
     { clause: 'hands' },
   ]);
-  expect(commons.events('SiphonAttempted')).toEqual([]);
+  expect(town.events('SiphonAttempted')).toEqual([]);
   await passes({ days: 1 });
-  await commons.does('mo', AcceptOffer, { lot, transfer });
+  await town.does('mo', AcceptOffer, { lot, transfer });
 });

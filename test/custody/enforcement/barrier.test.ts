@@ -4,7 +4,7 @@ import { CHARTER_STREAM, type BarrierScope, type CharterEvent, type Transit } fr
 import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { after, msOf } from '#kernel';
-import { Commons, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { InMemoryTown, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const BARRIER = idOf('the barrier');
 const UNTIL = after(MIDSUMMER, { days: 14 });
@@ -15,16 +15,16 @@ const [MERIDIAN, AURELIA, BARGES, WORKS] = ['meridian', 'aurelia', 'barges', 'wo
   string,
 ];
 
-let commons: Commons;
+let town: InMemoryTown;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
-  await commons.party('barges', 'carrier');
-  await commons.party('works', 'facility');
+  town = await InMemoryTown.found();
+  for (const name of ['meridian', 'aurelia']) await town.party(name, 'external');
+  await town.party('barges', 'carrier');
+  await town.party('works', 'facility');
 });
 
 const raise = (scope: Partial<BarrierScope> = {}, transit: Transit = 'return') =>
-  commons.tell<CharterEvent>(CHARTER_STREAM, {
+  town.tell<CharterEvent>(CHARTER_STREAM, {
     type: 'BarrierRaised',
     data: {
       proposal: BARRIER,
@@ -36,15 +36,14 @@ const raise = (scope: Partial<BarrierScope> = {}, transit: Transit = 'return') =
       charterRevision: 9,
     },
   });
-const offer = (lot: string, to: string, by = 'kaito') =>
-  commons.makes(by, OfferCustody, { lot, to, passes: 'custody' });
+const offer = (lot: string, to: string, by = 'kaito') => town.makes(by, OfferCustody, { lot, to, passes: 'custody' });
 const ask = (lot: string, party = 'meridian') =>
-  commons.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: 'Samples' });
-const accept = (lot: string, transfer: string, by: string) => commons.does(by, AcceptOffer, { lot, transfer });
+  town.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: 'Samples' });
+const accept = (lot: string, transfer: string, by: string) => town.does(by, AcceptOffer, { lot, transfer });
 
 describe('while a barrier is in force', () => {
   test('outside parties cannot receive, be offered or request material, and each refusal is named and recorded', async () => {
-    const [lot, other] = [await commons.lot(), await commons.lot()];
+    const [lot, other] = [await town.lot(), await town.lot()];
     const transfer = await offer(other, MERIDIAN);
     await raise();
     const asked = await refusal(ask(lot));
@@ -64,34 +63,34 @@ describe('while a barrier is in force', () => {
     });
     expect((await refusal(accept(other, transfer, 'meridian-agent'))).name).toBe('DeniedByBarrier');
     expect((await refusal(offer(lot, MERIDIAN))).name).toBe('DeniedByBarrier');
-    expect((await refusal(commons.lot({ custodian: MERIDIAN }))).name).toBe('DeniedByBarrier');
-    expect(commons.events('SiphonAttempted').map(({ data }) => data)).toMatchObject([
+    expect((await refusal(town.lot({ custodian: MERIDIAN }))).name).toBe('DeniedByBarrier');
+    expect(town.events('SiphonAttempted').map(({ data }) => data)).toMatchObject([
       { act: 'request', party: MERIDIAN, barriers: [{ barrier: BARRIER }] },
       { act: 'acceptance', party: MERIDIAN },
     ]);
-    expect(commons.events('OfferDenied').map(({ data }) => data)).toMatchObject([
+    expect(town.events('OfferDenied').map(({ data }) => data)).toMatchObject([
       { intendedReceiver: MERIDIAN, barriers: [{ barrier: BARRIER }] },
     ]);
   });
 
   test('excepted parties and other materials pass, and everything moves inside the community', async () => {
     await raise({ materials: ['biosilk'], exceptions: [AURELIA] });
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await offer(lot, AURELIA);
-    await offer(await commons.lot({ material: 'pet-flakes' }), MERIDIAN);
-    const within = await commons.lot();
+    await offer(await town.lot({ material: 'pet-flakes' }), MERIDIAN);
+    const within = await town.lot();
     await accept(within, await offer(within, WORKS), 'works-agent');
-    expect((await refusal(offer(await commons.lot(), MERIDIAN))).name).toBe('DeniedByBarrier');
+    expect((await refusal(offer(await town.lot(), MERIDIAN))).name).toBe('DeniedByBarrier');
   });
 
   test('a barrier against named parties stops no others', async () => {
     await raise({ parties: [MERIDIAN] });
-    await offer(await commons.lot(), AURELIA);
-    expect((await refusal(ask(await commons.lot()))).name).toBe('DeniedByBarrier');
+    await offer(await town.lot(), AURELIA);
+    expect((await refusal(ask(await town.lot()))).name).toBe('DeniedByBarrier');
   });
 
   test('it does not affect material that outside parties own and hold among themselves', async () => {
-    const lot = await commons.lot({ owner: MERIDIAN, custodian: MERIDIAN });
+    const lot = await town.lot({ owner: MERIDIAN, custodian: MERIDIAN });
     await raise();
     await accept(lot, await offer(lot, AURELIA, 'meridian-agent'), 'aurelia-agent');
   });
@@ -100,7 +99,7 @@ describe('while a barrier is in force', () => {
     ['finish', undefined],
     ['return', 'DeniedByBarrier'],
   ] as const)('goods with a carrier are handled as the order says: %s', async (transit, name) => {
-    const [before, since] = [await commons.lot(), await commons.lot()];
+    const [before, since] = [await town.lot(), await town.lot()];
     await accept(before, await offer(before, BARGES), 'barges-agent');
     await raise({ exceptions: [BARGES] }, transit);
     const onward = offer(before, MERIDIAN, 'barges-agent');
@@ -113,9 +112,9 @@ describe('while a barrier is in force', () => {
   });
 
   test('if a clause also denies the transfer, the clause is the first reason and the barrier is listed too', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     await raise();
-    expect(await refusal(ask(await commons.lot()))).toMatchObject({
+    expect(await refusal(ask(await town.lot()))).toMatchObject({
       name: 'DeniedByProtocol',
       details: { clauses: [{ clause: 'silk' }], barriers: [{ barrier: BARRIER }] },
     });
@@ -123,10 +122,10 @@ describe('while a barrier is in force', () => {
 });
 
 test('goods move again the instant it expires or is lifted', async () => {
-  const lot = await commons.lot();
+  const lot = await town.lot();
   await raise();
-  commons.clock.advanceTo(msOf(UNTIL) - 1);
+  town.clock.advanceTo(msOf(UNTIL) - 1);
   expect((await refusal(offer(lot, MERIDIAN))).name).toBe('DeniedByBarrier');
-  commons.clock.advanceTo(UNTIL);
+  town.clock.advanceTo(UNTIL);
   await offer(lot, MERIDIAN);
 });

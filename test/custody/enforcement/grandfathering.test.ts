@@ -17,17 +17,17 @@ import {
 import { AcceptOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { given } from '../../support/given.ts';
-import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, refusal, silkStays } from '../in-memory-town.ts';
 
-let commons: Commons;
+let town: InMemoryTown;
 let zara: string;
 let museum: string;
 let carts: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  zara = await commons.member('zara');
-  museum = await commons.party('museum', 'external');
-  carts = await commons.party('carts', 'carrier');
+  town = await InMemoryTown.found();
+  zara = await town.member('zara');
+  museum = await town.party('museum', 'external');
+  carts = await town.party('carts', 'carrier');
 });
 
 const COMMANDS = { ReviewEnactment, LapseForbiddenOffer, LapseForbiddenRequest };
@@ -36,31 +36,31 @@ const COMMANDS = { ReviewEnactment, LapseForbiddenOffer, LapseForbiddenRequest }
 async function settle(): Promise<void> {
   for (;;) {
     const owed = [enactmentReviewProcess, lapseForbiddenProcess].flatMap((process) =>
-      [...given(process, commons.events()).owed.values()].map((one) => process.run(one)),
+      [...given(process, town.events()).owed.values()].map((one) => process.run(one)),
     );
     if (owed.length === 0) return;
     for (const { command, body } of owed)
-      await commons.does('system', COMMANDS[command as keyof typeof COMMANDS] as new () => object, body);
+      await town.does('system', COMMANDS[command as keyof typeof COMMANDS] as new () => object, body);
   }
 }
 
 async function enacts(...clauses: readonly Clause[]): Promise<void> {
-  await commons.enact('silk-stays', ...clauses);
+  await town.enact('silk-stays', ...clauses);
   await settle();
 }
 
-const found = () => commons.events('Grandfathered').map(({ data }) => data as GrandfatheringEvent['data']);
+const found = () => town.events('Grandfathered').map(({ data }) => data as GrandfatheringEvent['data']);
 const kg = (amount: number) => ({ amount: String(amount), unit: 'KGM' as const });
 const because = { protocol: 'silk-stays', charterRevision: 2, clauses: ['silk'] };
 
 describe('an enactment', () => {
   test('lists the lots that parties own or hold but could no longer acquire', async () => {
-    const theirs = await commons.lot({ owner: museum, custodian: museum });
-    const lent = await commons.lot({ custodian: museum });
-    const owned = await commons.lot({ owner: museum });
-    await commons.lot();
-    await commons.lot({ owner: museum, custodian: museum, material: 'pet-flakes' });
-    const carried = await commons.lot({ owner: museum, custodian: carts });
+    const theirs = await town.lot({ owner: museum, custodian: museum });
+    const lent = await town.lot({ custodian: museum });
+    const owned = await town.lot({ owner: museum });
+    await town.lot();
+    await town.lot({ owner: museum, custodian: museum, material: 'pet-flakes' });
+    const carried = await town.lot({ owner: museum, custodian: carts });
     await enacts(silkStays({ carriers: [carts] }));
     const held = (lot: string, as: string) => ({ lot, material: 'biosilk', party: museum, as, clauses: ['silk'] });
     expect(found()).toMatchObject([
@@ -78,7 +78,7 @@ describe('an enactment', () => {
       },
     ]);
     const rows = (name: string, filter = {}) =>
-      grandfatheredHoldings(commons.tables(grandfatheredView), commons.viewer(name), filter).rows.map(({ lot }) => lot);
+      grandfatheredHoldings(town.tables(grandfatheredView), town.viewer(name), filter).rows.map(({ lot }) => lot);
     expect(rows('zara')).toEqual([theirs, lent, owned, carried]);
     expect(rows('museum-agent', { protocol: 'silk-stays' })).toEqual([theirs, lent, owned, carried]);
     expect(rows('carts-agent')).toEqual([]);
@@ -87,7 +87,7 @@ describe('an enactment', () => {
   });
 
   test('checks every lot if it covers all materials, and none if no clause keeps parties out', async () => {
-    await commons.lot({ custodian: museum, material: 'pet-flakes' });
+    await town.lot({ custodian: museum, material: 'pet-flakes' });
     await enacts({ kind: 'two-person', id: 'two', materials: 'all', second: 'keeper' });
     expect(found()).toEqual([]);
     await enacts(silkStays({ materials: 'all' }));
@@ -95,16 +95,16 @@ describe('an enactment', () => {
   });
 
   test('makes only the offers and requests that conflict with it lapse, and records why', async () => {
-    const [lot, other, asked] = [await commons.lot(), await commons.lot(), await commons.lot()];
-    const forbidden = await commons.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
-    const allowed = await commons.makes('kaito', OfferCustody, { lot: other, to: zara, passes: 'custody' });
-    const request = await commons.makes('museum-agent', RequestMaterial, {
+    const [lot, other, asked] = [await town.lot(), await town.lot(), await town.lot()];
+    const forbidden = await town.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
+    const allowed = await town.makes('kaito', OfferCustody, { lot: other, to: zara, passes: 'custody' });
+    const request = await town.makes('museum-agent', RequestMaterial, {
       party: museum,
       lot: asked,
       purpose: 'A show',
     });
     await enacts(silkStays());
-    const { transfer, request: requests, lot: lots } = commons.tables(materialCustodyView);
+    const { transfer, request: requests, lot: lots } = town.tables(materialCustodyView);
     expect(transfer.get(forbidden)).toMatchObject({ state: 'lapsed', because });
     expect(transfer.get(allowed)).toMatchObject({ state: 'offered', because: null });
     expect(requests.get(request)).toMatchObject({ state: 'lapsed', because });
@@ -113,32 +113,32 @@ describe('an enactment', () => {
 
   test('lets a request for an amount lapse, even if there is none of the material in stock', async () => {
     const ask = (material: string) =>
-      commons.makes('museum-agent', RequestMaterial, { party: museum, material, quantity: kg(5), purpose: 'A show' });
+      town.makes('museum-agent', RequestMaterial, { party: museum, material, quantity: kg(5), purpose: 'A show' });
     const requests = [await ask('biosilk'), await ask('pet-flakes')];
     await enacts(silkStays());
-    expect(requests.map((id) => commons.tables(materialCustodyView).request.get(id))).toMatchObject([
+    expect(requests.map((id) => town.tables(materialCustodyView).request.get(id))).toMatchObject([
       { state: 'lapsed', because },
       { state: 'open' },
     ]);
   });
 
   test('leaves a request alone that is being answered with a part within the new quota', async () => {
-    const lot = await commons.lot();
-    const request = await commons.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
-    await commons.does('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request, quantity: kg(2) });
+    const lot = await town.lot();
+    const request = await town.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
+    await town.does('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request, quantity: kg(2) });
     await enacts(silkStays({ quotas: [{ party: museum, quantity: kg(5), window: { days: 30 } }] }));
     expect(found()).toMatchObject([{ offers: [], requests: [] }]);
   });
 
   test('a request that was being answered lapses with its offer', async () => {
-    const lot = await commons.lot();
-    const request = await commons.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
-    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request });
+    const lot = await town.lot();
+    const request = await town.makes('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
+    const transfer = await town.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody', request });
     await enacts(silkStays());
-    const tables = commons.tables(materialCustodyView);
+    const tables = town.tables(materialCustodyView);
     expect([tables.transfer.get(transfer)?.state, tables.request.get(request)?.state]).toEqual(['lapsed', 'lapsed']);
     expect(
-      commons
+      town
         .events()
         .slice(-2)
         .map(({ type }) => type),
@@ -146,9 +146,9 @@ describe('an enactment', () => {
   });
 
   test('lists nothing if its text is no longer in force when it is reviewed', async () => {
-    await commons.lot({ custodian: museum });
-    await commons.enact('silk-stays', silkStays());
-    await commons.enact('silk-stays', silkStays({ exceptions: [museum] }));
+    await town.lot({ custodian: museum });
+    await town.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays({ exceptions: [museum] }));
     await settle();
     expect(found()).toMatchObject([
       { charterRevision: 2, holdings: [] },
@@ -157,16 +157,16 @@ describe('an enactment', () => {
   });
 
   test('is reviewed once, as of its own position, and only by the service', async () => {
-    await commons.enact('silk-stays', silkStays());
-    const body = { protocol: 'silk-stays', charterRevision: 2, enactedAt: commons.log.head().position };
-    expect((await refusal(commons.does('kaito', ReviewEnactment, body))).name).toBe('ReviewedAlready');
+    await town.enact('silk-stays', silkStays());
+    const body = { protocol: 'silk-stays', charterRevision: 2, enactedAt: town.log.head().position };
+    expect((await refusal(town.does('kaito', ReviewEnactment, body))).name).toBe('ReviewedAlready');
     await settle();
-    expect((await refusal(commons.does('system', ReviewEnactment, body))).name).toBe('ReviewedAlready');
+    expect((await refusal(town.does('system', ReviewEnactment, body))).name).toBe('ReviewedAlready');
   });
 
   test('reviews a large stock in batches, each lot once', async () => {
     const lots = [];
-    for (let n = 0; n < 1_050; n += 1) lots.push(await commons.lot({ custodian: museum }));
+    for (let n = 0; n < 1_050; n += 1) lots.push(await town.lot({ custodian: museum }));
     await enacts(silkStays());
     const parts = found();
     expect(parts.map(({ holdings, next }) => [holdings.length, next])).toEqual([
@@ -182,55 +182,55 @@ describe('an offer that lapsed because of a protocol', () => {
   let lot: string;
   let transfer: string;
   beforeEach(async () => {
-    lot = await commons.lot();
-    transfer = await commons.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
+    lot = await town.lot();
+    transfer = await town.makes('kaito', OfferCustody, { lot, to: museum, passes: 'custody' });
     await enacts(silkStays());
   });
 
   test('is refused under that protocol if somebody tries to accept it, and the attempt is recorded', async () => {
-    expect((await refusal(commons.does('zara', AcceptOffer, { lot, transfer }))).name).toBe('NotTheRecipient');
-    const { name, details } = await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }));
+    expect((await refusal(town.does('zara', AcceptOffer, { lot, transfer }))).name).toBe('NotTheRecipient');
+    const { name, details } = await refusal(town.does('museum-agent', AcceptOffer, { lot, transfer }));
     expect([name, details['clauses']]).toMatchObject(['DeniedByProtocol', [{ clause: 'silk' }]]);
-    expect(commons.events('SiphonAttempted')).toMatchObject([{ data: { act: 'acceptance', party: museum, transfer } }]);
-    expect((await refusal(commons.does('kaito', WithdrawOffer, { lot, transfer }))).name).toBe('NoSuchOffer');
+    expect(town.events('SiphonAttempted')).toMatchObject([{ data: { act: 'acceptance', party: museum, transfer } }]);
+    expect((await refusal(town.does('kaito', WithdrawOffer, { lot, transfer }))).name).toBe('NoSuchOffer');
   });
 
   test('stays lapsed after the protocol has ended', async () => {
-    await commons.tell<CharterEvent>(CHARTER_STREAM, {
+    await town.tell<CharterEvent>(CHARTER_STREAM, {
       type: 'ProtocolRepealed',
       data: { proposal: idOf('repeal'), protocol: 'silk-stays', charterRevision: 3 },
     });
-    expect((await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('NoSuchOffer');
+    expect((await refusal(town.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('NoSuchOffer');
   });
 });
 
 describe('a grandfathered holding', () => {
   test('may return to the community, but not pass to any outsider, even an excepted one', async () => {
-    const friends = await commons.party('friends', 'external');
-    const lot = await commons.lot({ owner: museum, custodian: museum });
+    const friends = await town.party('friends', 'external');
+    const lot = await town.lot({ owner: museum, custodian: museum });
     await enacts(silkStays({ exceptions: [friends], carriers: [carts] }));
     for (const to of [friends, carts]) {
-      expect((await refusal(commons.does('museum-agent', OfferCustody, { lot, to, passes: 'custody' }))).name).toBe(
+      expect((await refusal(town.does('museum-agent', OfferCustody, { lot, to, passes: 'custody' }))).name).toBe(
         'DeniedByProtocol',
       );
     }
-    const back = await commons.makes('museum-agent', OfferCustody, {
+    const back = await town.makes('museum-agent', OfferCustody, {
       lot,
       to: COMMUNITY,
       passes: 'ownership-and-custody',
     });
-    await commons.does('kaito', AcceptOffer, { lot, transfer: back });
-    await commons.makes('kaito', OfferCustody, { lot, to: friends, passes: 'ownership-and-custody' });
+    await town.does('kaito', AcceptOffer, { lot, transfer: back });
+    await town.makes('kaito', OfferCustody, { lot, to: friends, passes: 'ownership-and-custody' });
   });
 
   test('cannot pass on under an older offer either, and accepting that offer is not a siphon attempt', async () => {
-    const friends = await commons.party('friends', 'external');
-    const lot = await commons.lot({ owner: museum, custodian: museum });
-    const onward = await commons.makes('museum-agent', OfferCustody, { lot, to: friends, passes: 'custody' });
+    const friends = await town.party('friends', 'external');
+    const lot = await town.lot({ owner: museum, custodian: museum });
+    const onward = await town.makes('museum-agent', OfferCustody, { lot, to: friends, passes: 'custody' });
     await enacts(silkStays({ exceptions: [friends] }));
-    expect((await refusal(commons.does('friends-agent', AcceptOffer, { lot, transfer: onward }))).name).toBe(
+    expect((await refusal(town.does('friends-agent', AcceptOffer, { lot, transfer: onward }))).name).toBe(
       'DeniedByProtocol',
     );
-    expect(commons.events('SiphonAttempted')).toEqual([]);
+    expect(town.events('SiphonAttempted')).toEqual([]);
   });
 });

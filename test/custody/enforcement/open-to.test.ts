@@ -4,24 +4,24 @@ import { CHARTER_STREAM, type CharterEvent } from '#community';
 import { requestableMaterials } from '#custody';
 import { mandatesView, protocolStatusView } from '#governance';
 import { after } from '#kernel';
-import { Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
+import { InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 
 test('a party can get the materials that no protocol or barrier keeps from it', async () => {
-  const commons = await Commons.found();
-  for (const name of ['meridian', 'aurelia']) await commons.party(name, 'external');
+  const town = await InMemoryTown.found();
+  for (const name of ['meridian', 'aurelia']) await town.party(name, 'external');
   const open = (party: string, days = 0) =>
     requestableMaterials(
       idOf(party),
       ['biosilk', 'pet-flakes'],
-      commons.tables(protocolStatusView),
-      commons.tables(mandatesView),
+      town.tables(protocolStatusView),
+      town.tables(mandatesView),
       after(MIDSUMMER, { days }),
     );
   expect(open('meridian')).toEqual(['biosilk', 'pet-flakes']);
-  await commons.enact('silk-stays', silkStays({ exceptions: [idOf('aurelia')] }));
+  await town.enact('silk-stays', silkStays({ exceptions: [idOf('aurelia')] }));
   expect([open('meridian'), open('aurelia')]).toEqual([['pet-flakes'], ['biosilk', 'pet-flakes']]);
   const scope = { materials: 'all', parties: [idOf('meridian')], exceptions: [] } as const;
-  await commons.tell<CharterEvent>(CHARTER_STREAM, {
+  await town.tell<CharterEvent>(CHARTER_STREAM, {
     type: 'BarrierRaised',
     data: {
       proposal: idOf('storm'),

@@ -7,21 +7,21 @@ import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';
 import { after, Rejection } from '#kernel';
 import { readLogAsOf } from '#runtime';
-import { catalogue, Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
+import { catalogue, InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 
-let commons: Commons;
+let town: InMemoryTown;
 let zara: string;
 let museum: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  zara = await commons.member('zara');
-  await commons.member('mo');
-  museum = await commons.party('museum', 'external');
+  town = await InMemoryTown.found();
+  zara = await town.member('zara');
+  await town.member('mo');
+  museum = await town.party('museum', 'external');
 });
 
 async function proposed(measure: object, name = 'draft'): Promise<string> {
   const proposal = idOf(name);
-  await commons.tell<ProposalEvent>(proposalStream(proposal), {
+  await town.tell<ProposalEvent>(proposalStream(proposal), {
     type: 'ProposalDrafted',
     data: { proposal, proposer: zara, writtenAgainst: 1, title: 'Silk stays', prose: '', measure: measure as never },
   });
@@ -30,19 +30,19 @@ async function proposed(measure: object, name = 'draft'): Promise<string> {
 
 const adopting = (...clauses: readonly Clause[]) => ({ kind: 'adopt-protocol', protocol: 'silk-stays', clauses });
 const asks = (proposal: string, since = MIDSUMMER, more: object = {}) =>
-  previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), { proposal, since, ...more });
+  previewInquiry.answer(readLogAsOf(town.log, catalogue, town.log.head().position), { proposal, since, ...more });
 
 async function passes(lot: string, to: string, by: string, ...confirmed: readonly string[]): Promise<void> {
-  const transfer = await commons.makes('zara', OfferCustody, { lot, to, passes: 'custody' });
-  for (const second of confirmed) await commons.does(second, ConfirmTransfer, { lot, transfer });
-  await commons.does(by, AcceptOffer, { lot, transfer });
+  const transfer = await town.makes('zara', OfferCustody, { lot, to, passes: 'custody' });
+  for (const second of confirmed) await town.does(second, ConfirmTransfer, { lot, transfer });
+  await town.does(by, AcceptOffer, { lot, transfer });
 }
-const zarasLot = (material = 'biosilk') => commons.lot({ owner: zara, custodian: zara, material }, 'zara');
+const zarasLot = (material = 'biosilk') => town.lot({ owner: zara, custodian: zara, material }, 'zara');
 
 describe('a preview', () => {
   test('counts, per kind of act, what happened and what would have been refused, and shows the earliest cases', async () => {
     const lot = await zarasLot();
-    await commons.does('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
+    await town.does('museum-agent', RequestMaterial, { party: museum, lot, purpose: 'A show' });
     await passes(lot, museum, 'museum-agent');
     await passes(await zarasLot(), idOf('mo'), 'mo');
     await passes(await zarasLot('pet-flakes'), museum, 'museum-agent');
@@ -63,21 +63,21 @@ describe('a preview', () => {
       ['request', 'offer', 'acceptance'].map((act) => [act, lot, [museum], ['silk']]),
     );
     expect(found.cases.map(({ position }) => position)).toEqual(
-      ['MaterialRequested', 'CustodyOffered', 'OfferAccepted'].map((type) => commons.events(type)[0]?.position),
+      ['MaterialRequested', 'CustodyOffered', 'OfferAccepted'].map((type) => town.events(type)[0]?.position),
     );
   });
 
   test('judges each movement by the keepers, confirmations and mandates at the time', async () => {
     const lot = await zarasLot();
-    await commons.member('kira');
+    await town.member('kira');
     await passes(lot, idOf('kira'), 'kira');
-    await commons.tell(`member-${idOf('kira')}`, {
+    await town.tell(`member-${idOf('kira')}`, {
       type: 'MemberAdmitted',
       data: { person: idOf('kira'), roles: ['member', 'keeper'], as: 'admitted' },
     });
     await passes(await zarasLot(), idOf('kira'), 'kira', 'kaito');
     await passes(await zarasLot(), museum, 'museum-agent', 'kaito');
-    await commons.enact('exhibition');
+    await town.enact('exhibition');
     await passes(await zarasLot(), museum, 'museum-agent', 'kaito');
     const found = asks(
       await proposed(
@@ -98,10 +98,10 @@ describe('a preview', () => {
   test('leaves out older movements and those that never completed', async () => {
     const lot = await zarasLot();
     await passes(lot, museum, 'museum-agent');
-    commons.clock.advanceTo(after(MIDSUMMER, { days: 2 }));
+    town.clock.advanceTo(after(MIDSUMMER, { days: 2 }));
     const other = await zarasLot();
-    const transfer = await commons.makes('zara', OfferCustody, { lot: other, to: museum, passes: 'custody' });
-    await commons.does('museum-agent', DeclineOffer, { lot: other, transfer });
+    const transfer = await town.makes('zara', OfferCustody, { lot: other, to: museum, passes: 'custody' });
+    await town.does('museum-agent', DeclineOffer, { lot: other, transfer });
     const found = asks(await proposed(adopting(silkStays())), after(MIDSUMMER, { days: 1 }));
     expect(found).toMatchObject({
       judged: { intake: 1, offer: 1, acceptance: 0 },
@@ -110,15 +110,15 @@ describe('a preview', () => {
   });
 
   test('ignores other protocols in force, and shows at most 50 cases', async () => {
-    for (let n = 0; n < 51; n += 1) await commons.lot({ custodian: museum });
-    await commons.enact('other-silk', silkStays({ id: 'other' }));
+    for (let n = 0; n < 51; n += 1) await town.lot({ custodian: museum });
+    await town.enact('other-silk', silkStays({ id: 'other' }));
     const found = asks(await proposed(adopting(silkStays())));
     expect(found).toMatchObject({ refused: { intake: 51 }, clauses: [{ clause: 'silk', refused: 51 }] });
     expect(found.cases).toHaveLength(50);
   });
 
   test('is available for a proposal or an option that adopts clauses', async () => {
-    await commons.lot({ custodian: museum });
+    await town.lot({ custodian: museum });
     const refusedFor = (proposal: string, more = {}) => {
       try {
         return asks(proposal, MIDSUMMER, more).refused;

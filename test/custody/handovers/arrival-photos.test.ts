@@ -4,31 +4,31 @@ import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { AddArrivalPhotos } from '#custody/handovers/photos.commands.ts';
 import { materialCustodyView } from '#custody';
 import { FileEvidence } from '#community/evidence/evidence.commands.ts';
-import { Commons, refusal } from '../commons.ts';
+import { InMemoryTown, refusal } from '../in-memory-town.ts';
 
 const PHOTOS = Array.from({ length: 11 }, (_, n) => String(n).padStart(64, '0'));
 const [FIRST, SECOND] = PHOTOS as [string, string];
 
-let commons: Commons;
+let town: InMemoryTown;
 let offer: { lot: string; transfer: string };
 
 beforeEach(async () => {
-  commons = await Commons.found();
-  const [zara, mo] = [await commons.member('zara'), await commons.member('mo')];
-  const lot = await commons.lot({ owner: zara, custodian: zara });
-  offer = { lot, transfer: await commons.makes('zara', OfferCustody, { lot, to: mo, passes: 'custody' }) };
-  for (const hash of PHOTOS) await commons.does('mo', FileEvidence, { hash, size: 1, mediaType: 'image/jpeg' });
+  town = await InMemoryTown.found();
+  const [zara, mo] = [await town.member('zara'), await town.member('mo')];
+  const lot = await town.lot({ owner: zara, custodian: zara });
+  offer = { lot, transfer: await town.makes('zara', OfferCustody, { lot, to: mo, passes: 'custody' }) };
+  for (const hash of PHOTOS) await town.does('mo', FileEvidence, { hash, size: 1, mediaType: 'image/jpeg' });
 });
 
-const accept = () => commons.does('mo', AcceptOffer, { ...offer, evidence: [FIRST] });
-const add = (by: string, evidence: readonly string[]) => commons.does(by, AddArrivalPhotos, { ...offer, evidence });
+const accept = () => town.does('mo', AcceptOffer, { ...offer, evidence: [FIRST] });
+const add = (by: string, evidence: readonly string[]) => town.does(by, AddArrivalPhotos, { ...offer, evidence });
 
 test('only the receiver can add a photo, and only after accepting', async () => {
   expect((await refusal(add('mo', [SECOND]))).name).toBe('NotYourArrival');
   await accept();
   expect((await refusal(add('zara', [SECOND]))).name).toBe('NotYourArrival');
   await add('mo', [FIRST, SECOND]);
-  expect(commons.tables(materialCustodyView).transfer.get(offer.transfer)).toMatchObject({ evidence: [FIRST, SECOND] });
+  expect(town.tables(materialCustodyView).transfer.get(offer.transfer)).toMatchObject({ evidence: [FIRST, SECOND] });
 });
 
 test('a photo must be on file and new, and a handover has at most ten', async () => {

@@ -11,29 +11,29 @@ import {
 } from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { quantity } from '#kernel';
-import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, refusal, silkStays } from '../in-memory-town.ts';
 
 const kg = (amount: number) => quantity(String(amount), 'KGM');
 const museum = idOf('museum');
 
-let commons: Commons;
+let town: InMemoryTown;
 beforeEach(async () => {
-  commons = await Commons.found();
-  await commons.party('museum', 'external');
+  town = await InMemoryTown.found();
+  await town.party('museum', 'external');
 });
 
 const quotaOfTen = () =>
-  commons.enact('silk-stays', silkStays({ quotas: [{ party: museum, quantity: kg(10), window: { days: 30 } }] }));
+  town.enact('silk-stays', silkStays({ quotas: [{ party: museum, quantity: kg(10), window: { days: 30 } }] }));
 
 async function offered(amount: number, passes: OfferCustody['passes'] = 'custody') {
-  const lot = await commons.lot({ quantity: kg(amount) });
-  await commons.settle(enactmentReviewProcess, yieldEntryProcess);
-  return { lot, transfer: await commons.makes('kaito', OfferCustody, { lot, to: museum, passes }) };
+  const lot = await town.lot({ quantity: kg(amount) });
+  await town.settle(enactmentReviewProcess, yieldEntryProcess);
+  return { lot, transfer: await town.makes('kaito', OfferCustody, { lot, to: museum, passes }) };
 }
 
 async function taken() {
-  await commons.settle(takingSettlementProcess);
-  return [...commons.tables(accountsView).taking.scan()].map(({ amount, at }) => (at === null ? 'reserved' : amount));
+  await town.settle(takingSettlementProcess);
+  return [...town.tables(accountsView).taking.scan()].map(({ amount, at }) => (at === null ? 'reserved' : amount));
 }
 
 test.each([
@@ -50,9 +50,9 @@ test.each([
 test('a load heavier than the quota can be accepted by refusing the excess', async () => {
   await quotaOfTen();
   const heavy = { ...(await offered(9)), arrived: kg(11) };
-  expect((await refusal(commons.does('museum-agent', AcceptOffer, heavy))).name).toBe('DeniedByProtocol');
-  expect(commons.events('QuantityBooked')).toEqual([]);
-  await commons.does('museum-agent', AcceptOffer, { ...heavy, refused: kg(1), reason: 'Over our quota' });
+  expect((await refusal(town.does('museum-agent', AcceptOffer, heavy))).name).toBe('DeniedByProtocol');
+  expect(town.events('QuantityBooked')).toEqual([]);
+  await town.does('museum-agent', AcceptOffer, { ...heavy, refused: kg(1), reason: 'Over our quota' });
   expect(await taken()).toEqual(['10']);
 });
 
@@ -61,15 +61,15 @@ test.each([6, 10])(
   async (amount) => {
     await quotaOfTen();
     const offer = await offered(8);
-    const command = commons.executor.commandNamed('ReserveTaking', { party: museum, ...offer });
-    await commons.executor.execute({ command, actor: 'system', commandId: idOf('a service that dies now') });
-    await commons.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(amount) });
+    const command = town.executor.commandNamed('ReserveTaking', { party: museum, ...offer });
+    await town.executor.execute({ command, actor: 'system', commandId: idOf('a service that dies now') });
+    await town.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(amount) });
     expect(await taken()).toEqual([String(amount)]);
   },
 );
 
 test('a share counts what arrives', async () => {
-  await commons.enact('shares', {
+  await town.enact('shares', {
     kind: 'allocation',
     id: 'all',
     materials: ['biosilk'],
@@ -77,25 +77,25 @@ test('a share counts what arrives', async () => {
     shares: [{ to: museum, share: { n: 1, d: 1 } }],
   });
   const offer = await offered(10, 'ownership-and-custody');
-  expect((await refusal(commons.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(11) }))).name).toBe(
+  expect((await refusal(town.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(11) }))).name).toBe(
     'DeniedByProtocol',
   );
-  await commons.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(7) });
+  await town.does('museum-agent', AcceptOffer, { ...offer, arrived: kg(7) });
   expect(await taken()).toEqual(['7']);
 });
 
 test('an owner who may acquire no more of a material does not gain a surplus', async () => {
-  const lot = await commons.lot({ owner: museum, quantity: kg(10) });
-  await commons.enact('silk-stays', silkStays());
-  const transfer = await commons.makes('kaito', OfferCustody, {
+  const lot = await town.lot({ owner: museum, quantity: kg(10) });
+  await town.enact('silk-stays', silkStays());
+  const transfer = await town.makes('kaito', OfferCustody, {
     lot,
-    to: await commons.member('mara'),
+    to: await town.member('mara'),
     passes: 'custody',
   });
-  expect((await refusal(commons.does('mara', AcceptOffer, { lot, transfer, arrived: kg(12) }))).name).toBe(
+  expect((await refusal(town.does('mara', AcceptOffer, { lot, transfer, arrived: kg(12) }))).name).toBe(
     'DeniedByProtocol',
   );
-  await commons.does('mara', AcceptOffer, { lot, transfer, arrived: kg(9) });
+  await town.does('mara', AcceptOffer, { lot, transfer, arrived: kg(9) });
 });
 
 test('the offer of a packed lot cannot be answered separately from its container', async () => {
@@ -107,12 +107,12 @@ test('the offer of a packed lot cannot be answered separately from its container
     custodian: COMMUNITY,
     container: idOf('a crate'),
   };
-  await commons.tell<LotPacked>(lotStream(offer.lot), { type: 'LotPacked', data });
+  await town.tell<LotPacked>(lotStream(offer.lot), { type: 'LotPacked', data });
   for (const [who, answer] of [
     ['museum-agent', AcceptOffer],
     ['museum-agent', DeclineOffer],
     ['kaito', WithdrawOffer],
   ] as const) {
-    expect((await refusal(commons.does(who, answer, offer))).name).toBe('LotIsPacked');
+    expect((await refusal(town.does(who, answer, offer))).name).toBe('LotIsPacked');
   }
 });

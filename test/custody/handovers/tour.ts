@@ -1,5 +1,5 @@
 // A tour of every route and event for handing over loads.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const handovers: Tour = {
@@ -8,16 +8,16 @@ export const handovers: Tour = {
     DifferenceExplained: ['from', 'owner', 'to'],
     ArrivalPhotosAdded: ['from', 'owner', 'to'],
   },
-  async walk(yard) {
-    const { kim, rana, meridian, does, makes, reads } = yard;
-    const material = await yard.material();
+  async walk(town) {
+    const { kim, rana, meridian, does, makes, reads } = town;
+    const material = await town.material();
     const request = await makes(rana, 'POST /requests', {
       party: meridian,
       material,
       quantity: kg(40),
       purpose: 'Tiles',
     });
-    const heap = await yard.lot(material, 100);
+    const heap = await town.lot(material, 100);
     const transfer = await makes(kim, `POST /lots/${heap}/offers`, {
       to: meridian,
       passes: 'custody',
@@ -30,7 +30,7 @@ export const handovers: Tour = {
       refused: kg(5),
       reason: 'Wet',
     });
-    const { hash } = (await yard.commons.zara.brings('A wet sack', 'image/jpeg')).body;
+    const { hash } = (await town.zara.brings('A wet sack', 'image/jpeg')).body;
     await does(rana, `POST /lots/${lot}/offers/${transfer}/evidence`, { evidence: [hash] });
     await reads(kim, '/transfers/unexplained');
     await does(kim, `POST /lots/${lot}/offers/${transfer}/explanation`, { agrees: true, explanation: 'A sack tore.' });

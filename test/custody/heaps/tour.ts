@@ -1,14 +1,14 @@
 // A tour of every route and event for splitting, merging and writing off lots.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 const ENDS = ['owner', 'custodian'];
 
 export const heaps: Tour = {
   sight: { LotSplit: ENDS, LotMerged: ENDS, QuantityBooked: ENDS, LotMoved: ENDS },
-  async walk(yard) {
-    const { does, makes, kim, loom } = yard;
-    const heap = await yard.lot(await yard.material(), 100, { custodian: loom });
+  async walk(town) {
+    const { does, makes, kim, loom } = town;
+    const heap = await town.lot(await town.material(), 100, { custodian: loom });
     const part = await makes(kim, `POST /lots/${heap}/splits`, { parts: [kg(10), kg(20)] });
     await does(kim, `POST /lots/${heap}/merges`, { lots: [part] });
     await does(kim, `POST /lots/${heap}/moves`, {
@@ -21,6 +21,6 @@ export const heaps: Tour = {
       reason: 'The fence was cut',
     });
     await does(kim, `POST /lots/${taken}/recoveries`, { quantity: kg(3) });
-    await yard.reads(kim, '/thefts');
+    await town.reads(kim, '/thefts');
   },
 };

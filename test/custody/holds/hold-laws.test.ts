@@ -7,20 +7,21 @@ import type { Recorded } from '#kernel';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { interleave } from '../../support/interleaving.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../support/yard.ts';
+import type { Somebody } from '../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { foldInto, lotsNamedBy, randomActs } from '../random-acts.ts';
 import { SEED } from '../../support/seed.ts';
 
 const [ROUNDS, STEPS, WRITERS] = [8, 70, 4];
 
-let yard: Yard & { readonly dealer: string };
+let town: TownWithYard & { readonly dealer: string };
 let conflicts = 0;
 const history: Recorded[] = [];
 const lots = new Map<string, HeldLot>();
 const answers: { act: string; status: number; name: unknown }[] = [];
 
 function follow(): void {
-  const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
+  const stored = town.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
   for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
     history.push(event);
     foldInto(lots, event);
@@ -28,13 +29,13 @@ function follow(): void {
 }
 
 async function send(act: string, who: Somebody, request: string, sent?: object): Promise<void> {
-  const { status, body } = await yard.tries(who, request, sent);
+  const { status, body } = await town.tries(who, request, sent);
   answers.push({ act, status, name: body['name'] });
 }
 
 async function round(n: number): Promise<void> {
-  const { kim, zara, mara, community, loom, meridian, makes } = yard;
-  const material = await yard.material();
+  const { kim, zara, mara, community, loom, meridian, makes } = town;
+  const material = await town.material();
   const place = await makes(kim, 'POST /places', { name: `Shed ${n}`, party: community });
   const incident = await makes(kim, 'POST /incidents', { site: place, kind: 'break-in' });
   for (const [index, custodian] of [community, community, community, community, loom].entries()) {
@@ -47,14 +48,14 @@ async function round(n: number): Promise<void> {
   const turns = fc.sample(sample, { seed: SEED + n, numRuns: STEPS }).map(([first = 0, ...dice]) => () => {
     follow();
     const own = [...lots.values()].filter((lot) => lot.material === material);
-    const { rename: _, source: __, ...random } = randomActs({ ...yard, place }, [material], history, own, dice);
-    const toSafety = [kim, random.move[1], { place: yard.place }] as const;
+    const { rename: _, source: __, ...random } = randomActs(town, [material], history, own, dice, place);
+    const toSafety = [kim, random.move[1], { place: town.place }] as const;
     const { sell, accept, offer } = random;
     const acts = Object.entries({ ...random, toSafety, rescue: toSafety, sale: sell, take: accept, give: offer });
     const [act, [who, request, sent]] = acts[first % acts.length]!;
     return send(act, who, request, sent);
   });
-  const until = yard.commons.place.in({ days: 3 });
+  const until = town.in({ days: 3 });
   const barrier = {
     title: 'Shut',
     reasons: 'A break-in',
@@ -72,17 +73,17 @@ async function round(n: number): Promise<void> {
     const { hold } = history.findLast(({ type }) => type === 'HoldOrdered')!.data as { hold: string };
     return send('lift', zara, `POST /holds/${hold}/lifting`);
   });
-  conflicts += await interleave(yard.service.service, SEED + n, WRITERS, turns);
+  conflicts += await interleave(town.service.service, SEED + n, WRITERS, turns);
 }
 
 beforeAll(async () => {
-  const opened = await openYard();
-  yard = { ...opened, dealer: await opened.commons.town.party('external', 'Dealer') };
-  await yard.commons.elects({ guardian: [yard.mara.id] });
+  const opened = await openTownWithYard();
+  town = Object.assign(opened, { dealer: await opened.party('external', 'Dealer') });
+  await town.elects({ guardian: [town.mara.id] });
   for (let n = 0; n < ROUNDS; n += 1) await round(n);
   follow();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 /** Every change to a lot, with what stood at that position. It uses none of the code that enforces holds and barriers. */
 function* changes() {
@@ -131,7 +132,7 @@ test('a lot on hold can only be moved or counted, even after it was moved to saf
 });
 
 test('no lot under a barrier passes to an outsider', () => {
-  const isOutside = (party: string) => party === yard.meridian || party === yard.dealer;
+  const isOutside = (party: string) => party === town.meridian || party === town.dealer;
   const left = [...changes()].filter(
     ({ before, after }) =>
       (!isOutside(before.custodian) && isOutside(after.custodian)) ||

@@ -4,14 +4,14 @@ import type { Tour } from '../../tours/tour.ts';
 export const holds: Tour = {
   sight: { HoldOrdered: [], HoldLifted: [] },
   checkedElsewhere: ['HoldRepeated'],
-  async walk(yard) {
-    const { community, kim, zara, does, makes, reads } = yard;
+  async walk(town) {
+    const { community, kim, zara, does, makes, reads } = town;
     const site = await makes(kim, 'POST /places', { name: 'Copper shed', party: community });
-    const lot = await yard.lot(await yard.material(), 100, { location: 'Copper shed' });
+    const lot = await town.lot(await town.material(), 100, { location: 'Copper shed' });
     const incident = await makes(kim, 'POST /incidents', { site, kind: 'break-in' });
     const hold = await makes(kim, `POST /incidents/${incident}/holds`, { hours: 72 });
-    await yard.tries(kim, `POST /lots/${lot}/offers`, { to: yard.loom, passes: 'custody' });
-    await does(kim, `POST /lots/${lot}/moves`, { place: yard.place });
+    await town.tries(kim, `POST /lots/${lot}/offers`, { to: town.loom, passes: 'custody' });
+    await does(kim, `POST /lots/${lot}/moves`, { place: town.place });
     await reads(zara, `/holds/${hold}`);
     await does(zara, `POST /holds/${hold}/lifting`);
     await reads(zara, `/holds?incident=${incident}`);

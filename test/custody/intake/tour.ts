@@ -1,5 +1,5 @@
 // A tour of every route and event for taking loads in.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const intake: Tour = {
@@ -10,9 +10,9 @@ export const intake: Tour = {
     MatterOpened: [],
     MatterResolved: [],
   },
-  async walk(yard) {
-    const { kim, lee, community, meridian, place, does, makes, reads } = yard;
-    const material = await yard.material();
+  async walk(town) {
+    const { kim, lee, community, meridian, place, does, makes, reads } = town;
+    const material = await town.material();
     const tare = await makes(kim, 'POST /tares', { name: 'Cart 4', mass: kg(1840) });
     await reads(kim, '/tares');
     const load = { material, quantity: kg(2400), owner: community, custodian: community, provenance: 'Door to door' };

@@ -13,7 +13,7 @@ import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { proposalStream, type ProposalEvent } from '#governance';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
-import { catalogue, Commons, idOf, refusal } from '../commons.ts';
+import { catalogue, InMemoryTown, idOf, refusal } from '../in-memory-town.ts';
 
 const [north, south, mo] = ['north', 'south', 'mo'].map(idOf) as [string, string, string];
 const shared = (more: object = {}): Clause => ({
@@ -29,34 +29,34 @@ const shared = (more: object = {}): Clause => ({
   ...more,
 });
 
-let commons: Commons;
+let town: InMemoryTown;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['north', 'south']) await commons.party(name, 'facility');
-  await commons.member('mo');
+  town = await InMemoryTown.found();
+  for (const name of ['north', 'south']) await town.party(name, 'facility');
+  await town.member('mo');
 });
 
 async function passes(time: Duration = {}): Promise<void> {
-  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(enactmentReviewProcess, yieldEntryProcess, takingSettlementProcess);
+  town.clock.advanceTo(after(instantOf(town.clock.now()), time));
+  await town.settle(enactmentReviewProcess, yieldEntryProcess, takingSettlementProcess);
 }
 async function enacts(...clauses: readonly Clause[]): Promise<void> {
-  await commons.enact('harvests', ...clauses);
+  await town.enact('harvests', ...clauses);
   await passes();
 }
 async function comesIn(...amounts: readonly string[]): Promise<string[]> {
   const lots: string[] = [];
-  for (const amount of amounts) lots.push(await commons.lot({ quantity: { amount, unit: 'KGM' } }));
+  for (const amount of amounts) lots.push(await town.lot({ quantity: { amount, unit: 'KGM' } }));
   await passes();
   return lots;
 }
 const offers = async (lot: string, to: string, more: Partial<OfferCustody> = {}) => ({
   lot,
-  transfer: await commons.makes('kaito', OfferCustody, { lot, to, passes: 'ownership-and-custody', ...more }),
+  transfer: await town.makes('kaito', OfferCustody, { lot, to, passes: 'ownership-and-custody', ...more }),
 });
 const agentOf = (to: string): string => (to === mo ? 'mo' : to === north ? 'north-agent' : 'south-agent');
 const gives = async (lot: string | undefined, to: string, more?: Partial<OfferCustody>): Promise<void> =>
-  void (await commons.does(agentOf(to), AcceptOffer, await offers(lot ?? '', to, more)));
+  void (await town.does(agentOf(to), AcceptOffer, await offers(lot ?? '', to, more)));
 const denial = async (act: Promise<unknown>): Promise<unknown> => {
   const { name, details } = await refusal(act);
   return name === 'DeniedByProtocol'
@@ -118,9 +118,9 @@ describe('incoming material is shared out', () => {
     await enacts(shared());
     const [lot] = await comesIn('10');
     await gives(lot, mo, { passes: 'custody' });
-    const own = await commons.lot({ owner: mo, custodian: mo }, 'mo');
-    const transfer = await commons.makes('mo', OfferCustody, { lot: own, to: north, passes: 'ownership-and-custody' });
-    await commons.does('north-agent', AcceptOffer, { lot: own, transfer });
+    const own = await town.lot({ owner: mo, custodian: mo }, 'mo');
+    const transfer = await town.makes('mo', OfferCustody, { lot: own, to: north, passes: 'ownership-and-custody' });
+    await town.does('north-agent', AcceptOffer, { lot: own, transfer });
   });
 });
 
@@ -130,12 +130,9 @@ test('the remainder of each share is shown to members and to the share’s owner
   await gives(ten, north);
   const protocols = [{ protocol: 'harvests', title: 'harvests', clauses: [shared()] }];
   const left = (name: string) =>
-    listVisibleShares(
-      commons.tables(accountsView),
-      protocols,
-      commons.viewer(name),
-      instantOf(commons.clock.now()),
-    ).map(({ to, taken, left: rest }) => [to, taken.amount, rest.amount]);
+    listVisibleShares(town.tables(accountsView), protocols, town.viewer(name), instantOf(town.clock.now())).map(
+      ({ to, taken, left: rest }) => [to, taken.amount, rest.amount],
+    );
   expect(left('mo')).toEqual([
     [north, '10', '23.333333333'],
     [south, '0', '33.333333333'],
@@ -147,14 +144,14 @@ test('the remainder of each share is shown to members and to the share’s owner
 test('a preview shows what would have exceeded a share of the stock and the intake', async () => {
   const [ten, five, twenty] = await comesIn('10', '5', '20');
   await passes({ days: 50 });
-  const since = instantOf(commons.clock.now());
+  const since = instantOf(town.clock.now());
   await gives(ten, north);
   await gives(five, north);
   await gives(twenty, mo);
   const measure = { kind: 'adopt-protocol' as const, protocol: 'harvests', clauses: [shared()] };
   const data = { proposal: idOf('draft'), proposer: mo, writtenAgainst: 1, title: 'Harvests', prose: '', measure };
-  await commons.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
-  const found = previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), {
+  await town.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
+  const found = previewInquiry.answer(readLogAsOf(town.log, catalogue, town.log.head().position), {
     proposal: idOf('draft'),
     since,
   });
@@ -169,15 +166,15 @@ test('a preview shows what would have exceeded a share of the stock and the inta
 test('two simultaneous acceptances on two services cannot both take the last of a share', async () => {
   await enacts(shared({ shares: [{ to: 'repairs', share: { n: 1, d: 2 } }] }));
   const lots = await comesIn('10', '10', '10');
-  const replica = commons.replica();
+  const replica = town.replica();
   const made = [
     await offers(lots[0] ?? '', north, { purpose: 'repairs' }),
     await offers(lots[1] ?? '', south, { purpose: 'repairs' }),
   ];
   const [at, elsewhere] = made as [(typeof made)[number], (typeof made)[number]];
   const tried = await Promise.allSettled([
-    commons.does('north-agent', AcceptOffer, at),
-    commons.does('south-agent', AcceptOffer, elsewhere, { to: replica }),
+    town.does('north-agent', AcceptOffer, at),
+    town.does('south-agent', AcceptOffer, elsewhere, { to: replica }),
   ]);
   expect(tried.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
 });

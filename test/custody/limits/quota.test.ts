@@ -20,7 +20,7 @@ import {
 import { AcceptOffer, DeclineOffer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { after, instantOf, msOfDuration, Rejection, type Duration, type Quantity, type Recorded } from '#kernel';
-import { COMMUNITY, Commons, idOf, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, refusal, silkStays } from '../in-memory-town.ts';
 
 const MONTH = { days: 30 };
 const museum = idOf('museum');
@@ -29,28 +29,28 @@ const kg = (amount: string): Quantity => ({ amount, unit: 'KGM' });
 const quota = (amount = '10', window: Duration = MONTH): Clause =>
   silkStays({ quotas: [{ party: museum, quantity: kg(amount), window }] });
 
-let commons: Commons;
+let town: InMemoryTown;
 beforeEach(async () => {
-  commons = await Commons.found();
-  await commons.party('museum', 'external');
-  await commons.party('annex', 'external');
+  town = await InMemoryTown.found();
+  await town.party('museum', 'external');
+  await town.party('annex', 'external');
 });
 
 const lotOf = (amount: string, unit: Quantity['unit'] = 'KGM'): Promise<string> =>
-  commons.lot({ quantity: { amount, unit }, method: unit === 'LTR' ? 'estimated' : 'weighed' });
+  town.lot({ quantity: { amount, unit }, method: unit === 'LTR' ? 'estimated' : 'weighed' });
 const offered = async (lot: string, to = museum): Promise<{ lot: string; transfer: string }> => ({
   lot,
-  transfer: await commons.makes('kaito', OfferCustody, { lot, to, passes: 'custody' }),
+  transfer: await town.makes('kaito', OfferCustody, { lot, to, passes: 'custody' }),
 });
 const takes = async (amount: string, by = 'museum'): Promise<void> =>
-  void (await commons.does(`${by}-agent`, AcceptOffer, await offered(await lotOf(amount), idOf(by))));
-const passes = (time: Duration): void => commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
+  void (await town.does(`${by}-agent`, AcceptOffer, await offered(await lotOf(amount), idOf(by))));
+const passes = (time: Duration): void => town.clock.advanceTo(after(instantOf(town.clock.now()), time));
 const wordsOf = ({ details }: Rejection): string =>
   (details['clauses'] as { words: string }[]).map(({ words }) => words).join(' ');
 
 describe('a quota', () => {
   test('lets only its party take the amount within the window, to the gram', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('4.000');
     await takes('5.999');
     const onTop = await refusal(takes('0.002'));
@@ -62,8 +62,8 @@ describe('a quota', () => {
   });
 
   test('also applies to a community facility that the clause names', async () => {
-    const works = await commons.party('works', 'facility');
-    await commons.enact(
+    const works = await town.party('works', 'facility');
+    await town.enact(
       'silk-stays',
       silkStays({ parties: [works], quotas: [{ party: works, quantity: kg('10'), window: MONTH }] }),
     );
@@ -74,12 +74,12 @@ describe('a quota', () => {
   });
 
   test('frees up over time: an amount counts only for the length of the window', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('6');
-    await commons.settle(takingSettlementProcess);
+    await town.settle(takingSettlementProcess);
     passes({ days: 20 });
     await takes('4');
-    await commons.settle(takingSettlementProcess);
+    await town.settle(takingSettlementProcess);
     passes({ days: 10 });
     expect((await refusal(takes('6.1'))).name).toBe('DeniedByProtocol');
     await takes('6');
@@ -87,53 +87,53 @@ describe('a quota', () => {
   });
 
   test('is used up by what was taken, whatever happens to it later', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     const offer = await offered(await lotOf('10'));
-    await commons.does('museum-agent', AcceptOffer, offer);
-    const back = await commons.makes('museum-agent', OfferCustody, {
+    await town.does('museum-agent', AcceptOffer, offer);
+    const back = await town.makes('museum-agent', OfferCustody, {
       lot: offer.lot,
       to: COMMUNITY,
       passes: 'custody',
     });
-    await commons.does('kaito', AcceptOffer, { lot: offer.lot, transfer: back });
+    await town.does('kaito', AcceptOffer, { lot: offer.lot, transfer: back });
     expect((await refusal(offered(offer.lot))).name).toBe('DeniedByProtocol');
   });
 
   test('is not used up by what was offered and not taken', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     const first = await offered(await lotOf('10'));
     const second = await offered(await lotOf('10'));
-    await commons.does('museum-agent', DeclineOffer, first);
-    await commons.does('museum-agent', AcceptOffer, second);
+    await town.does('museum-agent', DeclineOffer, first);
+    await town.does('museum-agent', AcceptOffer, second);
   });
 
   test('cannot be exceeded by registering lots, and does not count material without a mass', async () => {
-    await commons.enact('silk-stays', quota());
-    expect((await refusal(commons.lot({ custodian: museum, quantity: kg('1') }))).name).toBe('DeniedByProtocol');
+    await town.enact('silk-stays', quota());
+    expect((await refusal(town.lot({ custodian: museum, quantity: kg('1') }))).name).toBe('DeniedByProtocol');
     expect((await refusal(offered(await lotOf('1', 'LTR')))).name).toBe('DeniedByProtocol');
   });
 
   test('records an attempt when a party requests or accepts more than is left', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     const [waiting, another] = [await offered(await lotOf('7')), await lotOf('7')];
     await takes('7');
-    expect((await refusal(commons.does('museum-agent', AcceptOffer, waiting))).name).toBe('DeniedByProtocol');
+    expect((await refusal(town.does('museum-agent', AcceptOffer, waiting))).name).toBe('DeniedByProtocol');
     expect(
-      (await refusal(commons.does('museum-agent', RequestMaterial, { party: museum, lot: another, purpose: 'A show' })))
+      (await refusal(town.does('museum-agent', RequestMaterial, { party: museum, lot: another, purpose: 'A show' })))
         .name,
     ).toBe('DeniedByProtocol');
-    expect(commons.events('SiphonAttempted')).toMatchObject([
+    expect(town.events('SiphonAttempted')).toMatchObject([
       { data: { act: 'acceptance', party: museum } },
       { data: { act: 'request', party: museum } },
     ]);
   });
 
   test('is shared by a party and its declared affiliates', async () => {
-    await commons.tell<PartyEvent>(partyStream(museum), {
+    await town.tell<PartyEvent>(partyStream(museum), {
       type: 'AffiliateDeclared',
       data: { party: museum, affiliate: annex },
     });
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('6', 'annex');
     expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
     await takes('4');
@@ -142,30 +142,30 @@ describe('a quota', () => {
 
   test('is not reset by removing an affiliate that has used it up', async () => {
     const tells = (type: 'AffiliateDeclared' | 'AffiliateStruckOff') =>
-      commons.tell<PartyEvent>(partyStream(museum), { type, data: { party: museum, affiliate: annex } });
+      town.tell<PartyEvent>(partyStream(museum), { type, data: { party: museum, affiliate: annex } });
     await tells('AffiliateDeclared');
     const clause = silkStays({
       quotas: [museum, annex].map((party) => ({ party, quantity: kg('10'), window: MONTH })),
     });
-    await commons.enact('silk-stays', clause);
+    await town.enact('silk-stays', clause);
     await takes('6', 'annex');
-    await commons.settle(takingSettlementProcess);
+    await town.settle(takingSettlementProcess);
     passes({ minutes: 1 });
     await tells('AffiliateStruckOff');
     expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
     // What it takes from then on is its own.
     passes({ minutes: 1 });
     await takes('4', 'annex');
-    await commons.settle(takingSettlementProcess);
+    await town.settle(takingSettlementProcess);
     await takes('4');
-    await commons.settle(takingSettlementProcess);
+    await town.settle(takingSettlementProcess);
     expect((await refusal(takes('0.1'))).name).toBe('DeniedByProtocol');
     const shown = listVisibleQuotas(
-      commons.tables(accountsView),
-      commons.tables(communityView),
+      town.tables(accountsView),
+      town.tables(communityView),
       [{ protocol: 'silk-stays', title: '', clauses: [clause] }],
-      commons.viewer('kaito'),
-      instantOf(commons.clock.now()),
+      town.viewer('kaito'),
+      instantOf(town.clock.now()),
     );
     expect(shown.map(({ taken }) => taken)).toEqual([kg('10'), kg('10')]);
     passes(MONTH);
@@ -173,17 +173,17 @@ describe('a quota', () => {
   });
 
   test('is not reset by a new text, even under another name', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('9');
-    await commons.enact('silk-stays', { ...quota('12'), id: 'less-silk' });
+    await town.enact('silk-stays', { ...quota('12'), id: 'less-silk' });
     expect((await refusal(takes('4'))).name).toBe('DeniedByProtocol');
     await takes('3');
   });
 
   test('still applies while a guardian has suspended its clause', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('6');
-    await commons.tell<CharterEvent>(CHARTER_STREAM, {
+    await town.tell<CharterEvent>(CHARTER_STREAM, {
       type: 'ClauseSuspended',
       data: {
         protocol: 'silk-stays',
@@ -191,7 +191,7 @@ describe('a quota', () => {
         charterRevision: 2,
         ground: 'cannot-be-carried-out',
         by: idOf('goro'),
-        until: after(instantOf(commons.clock.now()), { days: 3 }),
+        until: after(instantOf(town.clock.now()), { days: 3 }),
       },
     });
     expect((await refusal(takes('5'))).name).toBe('DeniedByProtocol');
@@ -199,76 +199,76 @@ describe('a quota', () => {
   });
 
   test('lets material taken under it pass on only to parties that may have it', async () => {
-    const guild = await commons.party('guild', 'external');
-    await commons.enact(
+    const guild = await town.party('guild', 'external');
+    await town.enact(
       'silk-stays',
       silkStays({ exceptions: [guild], quotas: [{ party: museum, quantity: kg('10'), window: MONTH }] }),
     );
     const { lot, transfer } = await offered(await lotOf('10'));
-    await commons.does('museum-agent', AcceptOffer, { lot, transfer });
-    expect(
-      (await refusal(commons.does('museum-agent', OfferCustody, { lot, to: annex, passes: 'custody' }))).name,
-    ).toBe('DeniedByProtocol');
-    const on = await commons.makes('museum-agent', OfferCustody, { lot, to: guild, passes: 'custody' });
-    await commons.does('guild-agent', AcceptOffer, { lot, transfer: on });
+    await town.does('museum-agent', AcceptOffer, { lot, transfer });
+    expect((await refusal(town.does('museum-agent', OfferCustody, { lot, to: annex, passes: 'custody' }))).name).toBe(
+      'DeniedByProtocol',
+    );
+    const on = await town.makes('museum-agent', OfferCustody, { lot, to: guild, passes: 'custody' });
+    await town.does('guild-agent', AcceptOffer, { lot, transfer: on });
   });
 });
 
 describe('an account', () => {
   test('records a reservation, settled at the time the lot was accepted', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     await takes('4');
     expect(
-      commons
+      town
         .events()
         .filter(({ stream }) => stream === accountStream(museum))
         .map(({ type }) => type),
     ).toEqual(['TakingReserved']);
-    const [accepted] = commons.events('OfferAccepted');
+    const [accepted] = town.events('OfferAccepted');
     passes({ hours: 1 });
-    await commons.settle(takingSettlementProcess);
-    expect(commons.events('TakingSettled')).toMatchObject([
+    await town.settle(takingSettlementProcess);
+    expect(town.events('TakingSettled')).toMatchObject([
       { data: { party: museum, at: instantOf(accepted?.time ?? 0) } },
     ]);
   });
 
   test('releases an amount that was reserved but never accepted', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     const { lot, transfer } = await offered(await lotOf('10'));
     const reserves = {
-      command: commons.executor.commandNamed('ReserveTaking', { party: museum, lot, transfer }),
+      command: town.executor.commandNamed('ReserveTaking', { party: museum, lot, transfer }),
       actor: 'system',
       commandId: idOf('a service that dies now'),
     };
-    await commons.executor.execute(reserves);
+    await town.executor.execute(reserves);
     const other = await lotOf('1');
     expect((await refusal(offered(other))).name).toBe('DeniedByProtocol');
     passes({ minutes: 1 });
-    await commons.settle(takingSettlementProcess);
-    expect(commons.events('TakingSettled').map(({ data }) => data)).toEqual([{ party: museum, lot, transfer }]);
-    await commons.does('museum-agent', AcceptOffer, await offered(other));
-    expect((await refusal(commons.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('DeniedByProtocol');
+    await town.settle(takingSettlementProcess);
+    expect(town.events('TakingSettled').map(({ data }) => data)).toEqual([{ party: museum, lot, transfer }]);
+    await town.does('museum-agent', AcceptOffer, await offered(other));
+    expect((await refusal(town.does('museum-agent', AcceptOffer, { lot, transfer }))).name).toBe('DeniedByProtocol');
   });
 
   test('is unchanged by a dry run', async () => {
-    await commons.enact('silk-stays', quota());
+    await town.enact('silk-stays', quota());
     const command = Object.assign(new AcceptOffer(), await offered(await lotOf('10')));
-    const { events, rejection } = await commons.executor.rehearse({
+    const { events, rejection } = await town.executor.rehearse({
       command,
       actor: idOf('museum-agent'),
       commandId: idOf('a trial'),
     });
     expect([events.map(({ type }) => type), rejection]).toEqual([['OfferAccepted'], undefined]);
-    expect(commons.events('TakingReserved')).toEqual([]);
+    expect(town.events('TakingReserved')).toEqual([]);
   });
 
   test('is not used for a party that is excepted from the clause', async () => {
-    await commons.enact(
+    await town.enact(
       'silk-stays',
       silkStays({ exceptions: [museum], quotas: [{ party: museum, quantity: kg('1'), window: MONTH }] }),
     );
     await takes('50');
-    expect(commons.events('TakingReserved')).toEqual([]);
+    expect(town.events('TakingReserved')).toEqual([]);
   });
 });
 
@@ -302,15 +302,15 @@ describe('with concurrent commands on two services', () => {
   test.each([false, true])('no window ever has more than the quota (appends can be void: %s)', async (voids) => {
     await fc.assert(
       fc.asyncProperty(fc.array(act, { minLength: 4, maxLength: 14 }), async (acts) => {
-        commons = await Commons.found({ voids });
-        const other = commons.replica();
-        await commons.party('museum', 'external');
-        await commons.party('annex', 'external');
-        await commons.tell<PartyEvent>(partyStream(museum), {
+        town = await InMemoryTown.found({ voids });
+        const other = town.replica();
+        await town.party('museum', 'external');
+        await town.party('annex', 'external');
+        await town.tell<PartyEvent>(partyStream(museum), {
           type: 'AffiliateDeclared',
           data: { party: museum, affiliate: annex },
         });
-        await commons.enact('silk-stays', quota());
+        await town.enact('silk-stays', quota());
         const offers = await Promise.all(
           Array.from({ length: 12 }, async (_, n) => ({
             to: n % 3 === 0 ? 'annex' : 'museum',
@@ -323,29 +323,27 @@ describe('with concurrent commands on two services', () => {
           }));
         for (const [turn, one] of acts.entries()) {
           if (one.do === 'pass') passes(one.time);
-          else if (one.do === 'enact') await commons.enact(`silk-stays-${turn}`, quota());
-          else if (one.do === 'settle') await commons.settle(takingSettlementProcess);
+          else if (one.do === 'enact') await town.enact(`silk-stays-${turn}`, quota());
+          else if (one.do === 'settle') await town.settle(takingSettlementProcess);
           else if (one.do === 'accept') {
             const sent = one.lots.flatMap((n) => {
               const { to, lot, transfer } = offers[n] as (typeof offers)[number];
               const send = (replica: typeof other) =>
-                tries(
-                  commons.does(`${to}-agent`, AcceptOffer, { lot, transfer }, { key: `${turn} ${n}`, to: replica }),
-                );
-              return one.again ? [send(commons.executor), send(other)] : [send(n % 2 === 0 ? commons.executor : other)];
+                tries(town.does(`${to}-agent`, AcceptOffer, { lot, transfer }, { key: `${turn} ${n}`, to: replica }));
+              return one.again ? [send(town.executor), send(other)] : [send(n % 2 === 0 ? town.executor : other)];
             });
             await Promise.all(sent);
           } else {
             const { to, lot, transfer } = offers[one.lot] as (typeof offers)[number];
             await tries(
               one.do === 'decline'
-                ? commons.does(`${to}-agent`, DeclineOffer, { lot, transfer })
-                : commons.does('kaito', WithdrawOffer, { lot, transfer }),
+                ? town.does(`${to}-agent`, DeclineOffer, { lot, transfer })
+                : town.does('kaito', WithdrawOffer, { lot, transfer }),
             );
           }
         }
-        const lots = commons.tables(materialCustodyView).lot;
-        const taken = (commons.events('OfferAccepted') as Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>[]).map(
+        const lots = town.tables(materialCustodyView).lot;
+        const taken = (town.events('OfferAccepted') as Recorded<Extract<LotEvent, { type: 'OfferAccepted' }>>[]).map(
           ({ time, data }) => ({ time, grams: Number(lots.get(data.lot)?.amount) * 1000 }),
         );
         for (const { time } of taken) {
@@ -354,8 +352,8 @@ describe('with concurrent commands on two services', () => {
         }
         // Nothing is kept from a party by what it never took: when all is settled, what is left of the quota can be had.
         passes({ minutes: 2 });
-        await commons.settle(takingSettlementProcess);
-        const now = commons.clock.now();
+        await town.settle(takingSettlementProcess);
+        const now = town.clock.now();
         const left =
           QUOTA -
           taken.filter(({ time }) => time + msOfDuration(MONTH) > now).reduce((sum, { grams }) => sum + grams, 0);

@@ -16,7 +16,7 @@ import { proposalStream, type ProposalEvent } from '#governance';
 import { after, instantOf, type Duration } from '#kernel';
 import { readLogAsOf } from '#runtime';
 import { given } from '../../support/given.ts';
-import { catalogue, COMMUNITY, Commons, idOf, MIDSUMMER, refusal } from '../commons.ts';
+import { catalogue, COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal } from '../in-memory-town.ts';
 
 const moving = (more: object = {}): Clause => ({
   kind: 'dwell',
@@ -27,38 +27,38 @@ const moving = (more: object = {}): Clause => ({
 });
 const in_ = (time: Duration) => after(MIDSUMMER, time);
 
-let commons: Commons;
+let town: InMemoryTown;
 let carts: string;
 let mo: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  carts = await commons.party('carts', 'carrier');
-  mo = await commons.member('mo');
+  town = await InMemoryTown.found();
+  carts = await town.party('carts', 'carrier');
+  mo = await town.member('mo');
 });
 
 async function passes(time: Duration): Promise<void> {
-  commons.clock.advanceTo(after(instantOf(commons.clock.now()), time));
-  await commons.settle(enactmentReviewProcess, stayDeadlineProcess, overdueNotingProcess);
+  town.clock.advanceTo(after(instantOf(town.clock.now()), time));
+  await town.settle(enactmentReviewProcess, stayDeadlineProcess, overdueNotingProcess);
 }
 const enacts = async (...clauses: readonly Clause[]): Promise<void> => {
-  await commons.enact('on-the-move', ...clauses);
+  await town.enact('on-the-move', ...clauses);
   await passes({});
 };
 const hands = async (lot: string, to: string, by: string, from = 'kaito'): Promise<void> =>
-  void (await commons.does(by, AcceptOffer, {
+  void (await town.does(by, AcceptOffer, {
     lot,
-    transfer: await commons.makes(from, OfferCustody, { lot, to, passes: 'custody' }),
+    transfer: await town.makes(from, OfferCustody, { lot, to, passes: 'custody' }),
   }));
-const judged = () => commons.events('StayJudged').map(({ data }) => data);
+const judged = () => town.events('StayJudged').map(({ data }) => data);
 const overdue = (name = 'kaito') =>
-  overdueLots(commons.tables(materialCustodyView), commons.viewer(name), 10).map(({ key }) => key);
+  overdueLots(town.tables(materialCustodyView), town.viewer(name), 10).map(({ key }) => key);
 
 describe('a lot held until a clause’s time limit', () => {
   test('becomes overdue at that instant, is recorded with the clause, and is listed as overdue', async () => {
     await enacts(moving());
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await hands(lot, carts, 'carts-agent');
-    commons.clock.advanceTo(in_({ days: 9, hours: 23 }));
+    town.clock.advanceTo(in_({ days: 9, hours: 23 }));
     await passes({ minutes: 59 });
     expect([judged(), overdue()]).toEqual([[], []]);
     await passes({ minutes: 1 });
@@ -83,18 +83,18 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('blocks its holder from getting more of the material until it is handed over, without affecting others', async () => {
     await enacts(moving());
-    const [lot, next] = [await commons.lot(), await commons.lot()];
+    const [lot, next] = [await town.lot(), await town.lot()];
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
-    const denied = await refusal(commons.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }));
+    const denied = await refusal(town.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }));
     expect(denied.details['clauses']).toMatchObject([
       { clause: 'moves-on', words: expect.stringContaining('gets no more until that is handed over') },
     ]);
     expect(
-      (await refusal(commons.does('carts-agent', RequestMaterial, { party: carts, lot: next, purpose: 'More' }))).name,
+      (await refusal(town.does('carts-agent', RequestMaterial, { party: carts, lot: next, purpose: 'More' }))).name,
     ).toBe('DeniedByProtocol');
-    expect((await refusal(commons.lot({ custodian: carts }))).name).toBe('DeniedByProtocol');
-    expect(commons.events('SiphonAttempted')).toEqual([]);
+    expect((await refusal(town.lot({ custodian: carts }))).name).toBe('DeniedByProtocol');
+    expect(town.events('SiphonAttempted')).toEqual([]);
     await hands(next, mo, 'mo');
     await hands(lot, COMMUNITY, 'kaito', 'carts-agent');
     await passes({});
@@ -104,13 +104,13 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('blocks its holder from getting more of the material until the last overdue lot is handed over', async () => {
     await enacts(moving());
-    const [lot, other, next] = [await commons.lot(), await commons.lot(), await commons.lot()];
+    const [lot, other, next] = [await town.lot(), await town.lot(), await town.lot()];
     for (const one of [lot, other]) await hands(one, carts, 'carts-agent');
     await passes({ days: 10 });
     for (const one of [lot, other]) {
-      expect(
-        (await refusal(commons.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }))).name,
-      ).toBe('DeniedByProtocol');
+      expect((await refusal(town.makes('kaito', OfferCustody, { lot: next, to: carts, passes: 'custody' }))).name).toBe(
+        'DeniedByProtocol',
+      );
       await hands(one, COMMUNITY, 'kaito', 'carts-agent');
       await passes({});
     }
@@ -119,15 +119,15 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('keeps the holder blocked through a merge and a split, even before the new lots are checked', async () => {
     await enacts(moving());
-    const old = await commons.lot({ custodian: carts });
+    const old = await town.lot({ custodian: carts });
     await passes({ days: 6 });
-    const heap = await commons.lot({ custodian: carts });
+    const heap = await town.lot({ custodian: carts });
     await passes({ days: 4 });
-    const takeMore = () => commons.settle(overdueNotingProcess).then(() => commons.lot({ custodian: carts }));
+    const takeMore = () => town.settle(overdueNotingProcess).then(() => town.lot({ custodian: carts }));
 
-    await commons.does('carts-agent', MergeLots, { lot: heap, lots: [old] });
+    await town.does('carts-agent', MergeLots, { lot: heap, lots: [old] });
     expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
-    const part = await commons.makes('carts-agent', SplitLot, { lot: heap, parts: [{ amount: '24', unit: 'KGM' }] });
+    const part = await town.makes('carts-agent', SplitLot, { lot: heap, parts: [{ amount: '24', unit: 'KGM' }] });
     await hands(heap, COMMUNITY, 'kaito', 'carts-agent');
     expect((await refusal(takeMore())).name).toBe('DeniedByProtocol');
     await hands(part, COMMUNITY, 'kaito', 'carts-agent');
@@ -136,27 +136,27 @@ describe('a lot held until a clause’s time limit', () => {
 
   test('is listed for its holder, however many other lots are overdue before it', async () => {
     await enacts(moving());
-    for (let n = 0; n < 6; n += 1) await commons.lot();
-    const lot = await commons.lot();
+    for (let n = 0; n < 6; n += 1) await town.lot();
+    const lot = await town.lot();
     await passes({ days: 1 });
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     const found = (name: string, ...custodians: readonly string[][]) =>
-      overdueLots(commons.tables(materialCustodyView), commons.viewer(name), 1, ...custodians).map(({ key }) => key);
+      overdueLots(town.tables(materialCustodyView), town.viewer(name), 1, ...custodians).map(({ key }) => key);
     expect([found('carts-agent'), found('kaito', [carts])]).toEqual([[lot], [lot]]);
   });
 
   test('is only recorded, with no block, if the community itself holds it', async () => {
     await enacts(moving());
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await passes({ days: 10 });
     expect(overdue()).toEqual([lot]);
-    await commons.lot();
+    await town.lot();
   });
 
   test('may stay with a holder that the clause excepts', async () => {
     await enacts(moving({ exceptions: [carts] }));
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 30 });
     expect(judged()).toEqual([]);
@@ -165,7 +165,7 @@ describe('a lot held until a clause’s time limit', () => {
 
 describe('a new text', () => {
   test('gives existing lots the full time limit, but does not restart it for an unchanged clause', async () => {
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await passes({ days: 50 });
     await enacts(moving());
     await passes({ days: 6 });
@@ -175,7 +175,7 @@ describe('a new text', () => {
   });
 
   test('with a shorter limit is checked when that limit ends, and one with a longer limit lets the lot stay', async () => {
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await enacts(moving());
     await enacts(moving({ longest: { days: 2 } }));
     await enacts(moving({ longest: { days: 20 } }));
@@ -187,7 +187,7 @@ describe('a new text', () => {
 
   test('reassesses lots that were already overdue', async () => {
     await enacts(moving());
-    const [lot, next] = [await commons.lot(), await commons.lot()];
+    const [lot, next] = [await town.lot(), await town.lot()];
     await hands(lot, carts, 'carts-agent');
     await passes({ days: 10 });
     expect(overdue()).toEqual([lot, next]);
@@ -196,12 +196,12 @@ describe('a new text', () => {
     await hands(next, carts, 'carts-agent');
     await passes({ days: 20 });
     expect(overdue()).toEqual([lot, next]);
-    given(stayDeadlineProcess, ...commons.events()).thenOwed();
+    given(stayDeadlineProcess, ...town.events()).thenOwed();
   });
 
   test('that drops the limit lets the lot stay', async () => {
     await enacts(moving());
-    const lot = await commons.lot();
+    const lot = await town.lot();
     await enacts();
     await passes({ days: 10 });
     expect(judged()).toMatchObject([{ lot, clauses: [] }]);
@@ -211,10 +211,10 @@ describe('a new text', () => {
 
 test('no lot becomes overdue while a guardian has suspended the clause, only afterwards', async () => {
   await enacts(moving());
-  const lot = await commons.lot();
+  const lot = await town.lot();
   await passes({ days: 9 });
   const until = in_({ days: 12 });
-  await commons.tell<CharterEvent>(CHARTER_STREAM, {
+  await town.tell<CharterEvent>(CHARTER_STREAM, {
     type: 'ClauseSuspended',
     data: {
       protocol: 'on-the-move',
@@ -232,14 +232,14 @@ test('no lot becomes overdue while a guardian has suspended the clause, only aft
 });
 
 test('a preview shows which lots would have stayed too long, whether or not they have since left', async () => {
-  const [kept, passed, quick] = [await commons.lot(), await commons.lot(), await commons.lot()];
+  const [kept, passed, quick] = [await town.lot(), await town.lot(), await town.lot()];
   await hands(quick, mo, 'mo');
   await passes({ days: 11 });
   await hands(passed, mo, 'mo');
   const measure = { kind: 'adopt-protocol' as const, protocol: 'on-the-move', clauses: [moving()] };
   const data = { proposal: idOf('draft'), proposer: mo, writtenAgainst: 1, title: 'On the move', prose: '', measure };
-  await commons.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
-  const found = previewInquiry.answer(readLogAsOf(commons.log, catalogue, commons.log.head().position), {
+  await town.tell<ProposalEvent>(proposalStream(idOf('draft')), { type: 'ProposalDrafted', data });
+  const found = previewInquiry.answer(readLogAsOf(town.log, catalogue, town.log.head().position), {
     proposal: idOf('draft'),
     since: MIDSUMMER,
     until: in_({ days: 11 }),

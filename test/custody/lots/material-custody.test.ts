@@ -23,15 +23,15 @@ import { DeclineRequest, RequestMaterial } from '#custody/lots/request.commands.
 import { type Quantity, type Unit } from '#kernel';
 import type { Page } from '#runtime';
 import { onDisk, type ViewOnDisk } from '../../defence/defence-log/view-files.ts';
-import { catalogue, COMMUNITY, Commons, idOf, MIDSUMMER } from '../commons.ts';
+import { catalogue, COMMUNITY, InMemoryTown, idOf, MIDSUMMER } from '../in-memory-town.ts';
 import { agentOf, History, HOLDERS, totalsOf, type World } from '../histories.ts';
 
 const views: ViewOnDisk<typeof materialCustodyView.tables>[] = [];
 afterEach(() => views.splice(0).forEach((view) => view.remove()));
 
 /** The view as it stands on disk after all that has happened so far. */
-function built(commons: Commons): ViewOnDisk<typeof materialCustodyView.tables> {
-  const view = onDisk(materialCustodyView, commons.log, catalogue);
+function built(town: InMemoryTown): ViewOnDisk<typeof materialCustodyView.tables> {
+  const view = onDisk(materialCustodyView, town.log, catalogue);
   views.push(view);
   return view;
 }
@@ -44,33 +44,33 @@ function all<R extends { readonly key: string }>(read: (after?: string) => Page<
   }
 }
 
-async function people(): Promise<Commons> {
-  const commons = await Commons.found();
-  for (const name of ['zara', 'mo']) await commons.member(name);
-  await commons.member('anke', 'auditor');
+async function people(): Promise<InMemoryTown> {
+  const town = await InMemoryTown.found();
+  for (const name of ['zara', 'mo']) await town.member(name);
+  await town.member('anke', 'auditor');
   for (const [name, kind] of [
     ['works', 'facility'],
     ['carts', 'carrier'],
     ['meridian', 'external'],
     ['aurelia', 'external'],
   ] as const)
-    await commons.party(name, kind);
-  return commons;
+    await town.party(name, kind);
+  return town;
 }
 
 describe('a lot', () => {
-  let commons: Commons;
+  let town: InMemoryTown;
   let lot: string;
   beforeEach(async () => {
-    commons = await people();
-    lot = await commons.lot({ owner: idOf('zara'), custodian: COMMUNITY, instrument: 'Scale 3', ticket: 'T-17' });
+    town = await people();
+    lot = await town.lot({ owner: idOf('zara'), custodian: COMMUNITY, instrument: 'Scale 3', ticket: 'T-17' });
   });
 
   test('is shown with its contents, how they were measured, its owner, its custodian and its place', () => {
-    expect(built(commons).tables().lot.get(lot)).toEqual({
+    expect(built(town).tables().lot.get(lot)).toEqual({
       key: lot,
       number: lot.slice(0, 8),
-      since: commons.log.head().position,
+      since: town.log.head().position,
       material: 'biosilk',
       amount: '12.5',
       unit: 'KGM',
@@ -97,19 +97,19 @@ describe('a lot', () => {
   });
 
   test('shows its place and holder as of any past moment', async () => {
-    const heads = [commons.log.head().position];
-    const mark = (): number => heads.push(commons.log.head().position);
-    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
+    const heads = [town.log.head().position];
+    const mark = (): number => heads.push(town.log.head().position);
+    const transfer = await town.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
     mark();
-    await commons.does('carts-agent', AcceptOffer, { lot, transfer, location: 'On the road' });
+    await town.does('carts-agent', AcceptOffer, { lot, transfer, location: 'On the road' });
     mark();
-    const on = await commons.makes('carts-agent', OfferCustody, { lot, to: idOf('zara'), passes: 'custody' });
-    await commons.does('zara', AcceptOffer, { lot, transfer: on, location: 'Zara’s shed' });
+    const on = await town.makes('carts-agent', OfferCustody, { lot, to: idOf('zara'), passes: 'custody' });
+    await town.does('zara', AcceptOffer, { lot, transfer: on, location: 'Zara’s shed' });
     mark();
-    const given = await commons.makes('zara', OfferCustody, { lot, to: idOf('mo'), passes: 'ownership-and-custody' });
-    await commons.does('mo', AcceptOffer, { lot, transfer: given });
+    const given = await town.makes('zara', OfferCustody, { lot, to: idOf('mo'), passes: 'ownership-and-custody' });
+    await town.does('mo', AcceptOffer, { lot, transfer: given });
     mark();
-    const view = built(commons);
+    const view = built(town);
     const then = heads.map((head) => {
       const { owner, custodian, location, offeredTo } = view.tables(head).lot.get(lot) ?? {};
       return [owner, custodian, location, offeredTo];
@@ -124,7 +124,7 @@ describe('a lot', () => {
     ]);
     expect(view.tables((heads[0] as number) - 1).lot.get(lot)).toBeUndefined();
     const held = (who: string, head: number | undefined) =>
-      listLots(view.tables(head), commons.viewer('zara'), { custodian: idOf(who) }).rows.map(({ key }) => key);
+      listLots(view.tables(head), town.viewer('zara'), { custodian: idOf(who) }).rows.map(({ key }) => key);
     expect([held('carts', heads[1]), held('carts', heads[2]), held('carts', heads[3]), held('mo', heads[4])]).toEqual([
       [],
       [lot],
@@ -135,36 +135,36 @@ describe('a lot', () => {
 
   test('is shown to members and auditors, and to others while they own it, hold it or are offered it', async () => {
     const sees = (name: string): boolean =>
-      lotById(commons.tables(materialCustodyView), commons.viewer(name), lot) !== undefined;
+      lotById(town.tables(materialCustodyView), town.viewer(name), lot) !== undefined;
     const who = (): string[] =>
       ['zara', 'mo', 'anke', 'works-agent', 'carts-agent', 'meridian-agent', 'nobody'].filter(sees);
     const members = ['zara', 'mo', 'anke'];
     expect(who()).toEqual(members);
-    const declined = await commons.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
+    const declined = await town.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
     expect(who()).toEqual([...members, 'works-agent']);
-    await commons.does('works-agent', DeclineOffer, { lot, transfer: declined });
+    await town.does('works-agent', DeclineOffer, { lot, transfer: declined });
     expect(who()).toEqual(members);
-    const accepted = await commons.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
-    await commons.does('carts-agent', AcceptOffer, { lot, transfer: accepted });
+    const accepted = await town.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
+    await town.does('carts-agent', AcceptOffer, { lot, transfer: accepted });
     expect(who()).toEqual([...members, 'carts-agent']);
-    await commons.remove('carts-agent', 'carts');
+    await town.remove('carts-agent', 'carts');
     expect(who()).toEqual(members);
-    expect(lotById(commons.tables(materialCustodyView), PUBLIC, lot)).toBeUndefined();
-    expect(lotById(commons.tables(materialCustodyView), commons.viewer('zara'), idOf('no lot'))).toBeUndefined();
+    expect(lotById(town.tables(materialCustodyView), PUBLIC, lot)).toBeUndefined();
+    expect(lotById(town.tables(materialCustodyView), town.viewer('zara'), idOf('no lot'))).toBeUndefined();
   });
 
   test('shows its transfers and requests only to members and the parties involved', async () => {
-    const request = await commons.makes('meridian-agent', RequestMaterial, {
+    const request = await town.makes('meridian-agent', RequestMaterial, {
       party: idOf('meridian'),
       lot,
       purpose: 'Samples',
     });
-    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
-    await commons.does('kaito', WithdrawOffer, { lot, transfer });
-    await commons.does('kaito', DeclineRequest, { request });
-    const tables = commons.tables(materialCustodyView);
+    const transfer = await town.makes('kaito', OfferCustody, { lot, to: idOf('carts'), passes: 'custody' });
+    await town.does('kaito', WithdrawOffer, { lot, transfer });
+    await town.does('kaito', DeclineRequest, { request });
+    const tables = town.tables(materialCustodyView);
     const seen = (name: string) => {
-      const viewer = commons.viewer(name);
+      const viewer = town.viewer(name);
       const found = [listTransfers(tables, viewer, { lot }), listRequests(tables, viewer, { lot })].map(
         ({ rows }) => rows.length,
       );
@@ -189,7 +189,7 @@ describe('a lot', () => {
       'works-agent': [0, 0],
       nobody: [0, 0],
     });
-    expect(listTransfers(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
+    expect(listTransfers(tables, town.viewer('mo'), { lot }).rows).toMatchObject([
       {
         key: transfer,
         from: COMMUNITY,
@@ -201,7 +201,7 @@ describe('a lot', () => {
         settledBy: idOf('kaito'),
       },
     ]);
-    expect(listRequests(tables, commons.viewer('mo'), { lot }).rows).toMatchObject([
+    expect(listRequests(tables, town.viewer('mo'), { lot }).rows).toMatchObject([
       {
         key: request,
         party: idOf('meridian'),
@@ -214,7 +214,7 @@ describe('a lot', () => {
 });
 
 describe('lists of a full store', () => {
-  let commons: Commons;
+  let town: InMemoryTown;
   let view: ViewOnDisk<typeof materialCustodyView.tables>;
   let tables: CustodyTables;
   const stored: {
@@ -224,16 +224,16 @@ describe('lists of a full store', () => {
     readonly material: string;
   }[] = [];
   beforeAll(async () => {
-    commons = await people();
+    town = await people();
     for (let n = 0; n < 60; n += 1) {
       const [owner, custodian] = [
         [idOf('zara'), COMMUNITY][n % 2] as string,
         [COMMUNITY, idOf('works'), idOf('mo')][n % 3] as string,
       ];
       const material = ['biosilk', 'pet-flakes'][Math.trunc(n / 6) % 2] as string;
-      stored.push({ key: await commons.lot({ owner, custodian, material }), owner, custodian, material });
+      stored.push({ key: await town.lot({ owner, custodian, material }), owner, custodian, material });
     }
-    view = onDisk(materialCustodyView, commons.log, catalogue);
+    view = onDisk(materialCustodyView, town.log, catalogue);
     tables = view.tables();
   });
   afterAll(() => view.remove());
@@ -260,7 +260,7 @@ describe('lists of a full store', () => {
     'filter by holder, owner and material in any combination: each lot once, in intake order, %i at a time',
     (limit) => {
       for (const filter of filters) {
-        expect(all((after) => listLots(tables, commons.viewer('zara'), { ...filter, after, limit }))).toEqual(
+        expect(all((after) => listLots(tables, town.viewer('zara'), { ...filter, after, limit }))).toEqual(
           wanted(filter),
         );
       }
@@ -269,28 +269,28 @@ describe('lists of a full store', () => {
 
   test('with a single filter come in full pages', () => {
     for (const filter of filters.slice(0, 4)) {
-      const page = listLots(tables, commons.viewer('zara'), { ...filter, limit: 9 });
+      const page = listLots(tables, town.viewer('zara'), { ...filter, limit: 9 });
       expect([page.rows.length, page.next === undefined]).toEqual([9, false]);
     }
   });
 
   test('can be read as of any past moment, and so can the totals', () => {
-    const intake = commons.events('LotRegistered').map(({ position }) => position);
+    const intake = town.events('LotRegistered').map(({ position }) => position);
     for (const upTo of [0, 1, 13, 59]) {
       const then = view.tables((intake[upTo] as number) - 1);
       for (const filter of filters) {
-        expect(all((after) => listLots(then, commons.viewer('zara'), { ...filter, after, limit: 7 }))).toEqual(
+        expect(all((after) => listLots(then, town.viewer('zara'), { ...filter, after, limit: 7 }))).toEqual(
           wanted(filter, upTo),
         );
         expect(
-          sumBalancesSync(then, commons.viewer('zara'), filter).balanced.reduce((sum, { lots: n }) => sum + n, 0),
+          sumBalancesSync(then, town.viewer('zara'), filter).balanced.reduce((sum, { lots: n }) => sum + n, 0),
         ).toBe(wanted(filter, upTo).length);
       }
     }
   });
 
   test('show a non-member only what they hold or own, whatever the filter', () => {
-    const agent = commons.viewer('works-agent');
+    const agent = town.viewer('works-agent');
     expect(all((after) => listLots(tables, agent, { after, limit: 5 }))).toEqual(wanted({ custodian: idOf('works') }));
     expect(all((after) => listLots(tables, agent, { owner: COMMUNITY, after, limit: 5 }))).toEqual(
       wanted({ custodian: idOf('works'), owner: COMMUNITY }),
@@ -300,7 +300,7 @@ describe('lists of a full store', () => {
       ['biosilk', 10],
       ['pet-flakes', 10],
     ]);
-    for (const viewer of [PUBLIC, commons.viewer('nobody'), commons.viewer('meridian-agent')]) {
+    for (const viewer of [PUBLIC, town.viewer('nobody'), town.viewer('meridian-agent')]) {
       expect(all((after) => listLots(tables, viewer, { after, limit: 500 }))).toEqual([]);
       expect(sumBalancesSync(tables, viewer)).toEqual({ balanced: [], unbalanced: [] });
     }
@@ -320,10 +320,10 @@ describe('totals', () => {
   const method = (unit: string) =>
     (unit === 'H87' ? 'counted' : ['LTR', 'MTQ'].includes(unit) ? 'estimated' : 'weighed') as 'weighed';
   async function stock(...quantities: readonly (readonly [string, Unit, material?: string])[]): Promise<Balances> {
-    const commons = await people();
+    const town = await people();
     for (const [amount, unit, material = 'biosilk'] of quantities)
-      await commons.lot({ quantity: { amount, unit }, method: method(unit), material });
-    return sumBalancesSync(built(commons).tables(), commons.viewer('zara'));
+      await town.lot({ quantity: { amount, unit }, method: method(unit), material });
+    return sumBalancesSync(built(town).tables(), town.viewer('zara'));
   }
 
   test('are exact, in kilograms, whatever unit was used for weighing', async () => {
@@ -371,10 +371,10 @@ describe('for any history', () => {
     await fc.assert(
       fc.asyncProperty(History.acts, async (acts) => {
         const history = await History.play(acts);
-        const { commons, moments } = history;
-        const view = onDisk(materialCustodyView, commons.log, catalogue);
+        const { town, moments } = history;
+        const view = onDisk(materialCustodyView, town.log, catalogue);
         try {
-          const member = commons.viewer('zara');
+          const member = town.viewer('zara');
           for (const { position, world } of moments) {
             const tables = view.tables(position);
             const { rows } = listLots(tables, member, { limit: 500 });
@@ -425,7 +425,7 @@ describe('for any history', () => {
               }
             }
           }
-          conserved(view.tables(), history.taken, commons);
+          conserved(view.tables(), history.taken, town);
           seenByHolders(view.tables(), history);
         } finally {
           view.remove();
@@ -472,9 +472,9 @@ describe('for any history', () => {
   function conserved(
     tables: CustodyTables,
     taken: readonly { readonly material: string; readonly quantity: Quantity }[],
-    commons: Commons,
+    town: InMemoryTown,
   ): void {
-    const member = commons.viewer('zara');
+    const member = town.viewer('zara');
     for (const side of ['custodian', 'owner'] as const) {
       const parts = HOLDERS.flatMap(({ id }) => quantities(sumBalancesSync(tables, member, { [side]: id })));
       const again = totalsOf(parts.map(({ material, quantity }) => ({ material, ...quantity })));
@@ -486,13 +486,13 @@ describe('for any history', () => {
   }
 
   /** Who is no member sees exactly the lots that it owns, holds or is offered, the transfers it is an end of, the requests it made or has to answer. */
-  function seenByHolders(tables: CustodyTables, { commons, moments }: History): void {
+  function seenByHolders(tables: CustodyTables, { town, moments }: History): void {
     const world = moments.at(-1)?.world ?? { lots: [], transfers: [], requests: [] };
     const keys = ({ rows }: Page<{ readonly key: string }>): string[] => rows.map(({ key }) => key);
     const ids = (of: readonly { readonly id: string }[]): string[] => of.map((one) => one.id);
     for (const { id, kind, name } of HOLDERS) {
       if (kind === 'community' || kind === 'member') continue;
-      const viewer = commons.viewer(agentOf(name));
+      const viewer = town.viewer(agentOf(name));
       expect(keys(listLots(tables, viewer, { limit: 500 }))).toEqual(
         ids(world.lots.filter(({ owner, custodian, offer }) => [owner, custodian, offer?.to].includes(id))),
       );

@@ -13,30 +13,30 @@ import {
 import { AcceptOffer, ConfirmTransfer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { RequestMaterial } from '#custody/lots/request.commands.ts';
 import { protocolStatusView } from '#governance';
-import { COMMUNITY, Commons, idOf, MIDSUMMER, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, silkStays } from '../in-memory-town.ts';
 
 const SECOND: Clause = { kind: 'two-person', id: 'pairs', materials: ['biosilk'], second: 'keeper' };
 
-let commons: Commons;
+let town: InMemoryTown;
 let lot: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['zara', 'mo']) await commons.member(name);
-  for (const name of ['ama', 'emre']) await commons.member(name, 'keeper');
-  await commons.party('works', 'facility');
-  await commons.party('meridian', 'external');
-  await commons.party('aurelia', 'external', ['transfers']);
-  lot = await commons.lot();
+  town = await InMemoryTown.found();
+  for (const name of ['zara', 'mo']) await town.member(name);
+  for (const name of ['ama', 'emre']) await town.member(name, 'keeper');
+  await town.party('works', 'facility');
+  await town.party('meridian', 'external');
+  await town.party('aurelia', 'external', ['transfers']);
+  lot = await town.lot();
 });
 
 const asking = (name: string) => ({
-  viewer: commons.viewer(name),
-  people: commons.tables(communityView),
-  governance: commons.tables(protocolStatusView),
+  viewer: town.viewer(name),
+  people: town.tables(communityView),
+  governance: town.tables(protocolStatusView),
   now: MIDSUMMER,
 });
 const may = (name: string, id = lot): LotMay =>
-  lotActionsFor(commons.tables(materialCustodyView), asking(name), id) as LotMay;
+  lotActionsFor(town.tables(materialCustodyView), asking(name), id) as LotMay;
 const who = (act: keyof LotMay): string[] =>
   ['zara', 'kaito', 'works-agent', 'meridian-agent', 'aurelia-agent'].filter((name) => may(name)[act].may);
 
@@ -45,7 +45,7 @@ describe('a lot that nobody has offered', () => {
     expect(who('offer')).toEqual(['kaito']);
     expect(may('kaito').offer).toEqual({ may: true, as: COMMUNITY, owned: true });
     expect(may('zara').offer).toEqual({ may: false, why: 'NotTheCustodian' });
-    const lent = await commons.lot({ custodian: idOf('works') });
+    const lent = await town.lot({ custodian: idOf('works') });
     expect(may('works-agent', lent).offer).toEqual({ may: true, as: idOf('works'), owned: false });
   });
 
@@ -53,30 +53,30 @@ describe('a lot that nobody has offered', () => {
     expect(who('ask')).toEqual(['works-agent', 'meridian-agent']);
     expect(may('meridian-agent').ask).toEqual({ may: true, as: [idOf('meridian')] });
     expect(may('aurelia-agent').ask).toEqual({ may: false, why: 'MayNotRequest' });
-    const theirs = await commons.lot({ custodian: idOf('works') });
+    const theirs = await town.lot({ custodian: idOf('works') });
     expect(may('works-agent', theirs).ask).toEqual({ may: false, why: 'HeldAlready' });
   });
 
   test('has one open request per party at a time, which its holder answers', async () => {
-    await commons.does('meridian-agent', RequestMaterial, { party: idOf('meridian'), lot, purpose: 'Samples' });
+    await town.does('meridian-agent', RequestMaterial, { party: idOf('meridian'), lot, purpose: 'Samples' });
     expect(may('meridian-agent').ask).toEqual({ may: false, why: 'AskedAlready' });
     expect(who('reply')).toEqual(['kaito']);
   });
 
   test('can have its request withdrawn by the requester, unless an offer answers it', async () => {
-    const request = await commons.makes('meridian-agent', RequestMaterial, {
+    const request = await town.makes('meridian-agent', RequestMaterial, {
       party: idOf('meridian'),
       lot,
       purpose: 'Samples',
     });
     const takesBack = (name: string) =>
-      mayWithdrawRequest(asking(name), commons.tables(materialCustodyView).request.get(request) as RequestRow);
+      mayWithdrawRequest(asking(name), town.tables(materialCustodyView).request.get(request) as RequestRow);
     expect(['meridian-agent', 'aurelia-agent', 'kaito'].map(takesBack)).toEqual([
       { may: true, as: idOf('meridian') },
       { may: false, why: 'MayNotRequest' },
       { may: false, why: 'MayNotRequest' },
     ]);
-    await commons.does('kaito', OfferCustody, { lot, to: idOf('meridian'), passes: 'custody', request });
+    await town.does('kaito', OfferCustody, { lot, to: idOf('meridian'), passes: 'custody', request });
     expect(takesBack('meridian-agent')).toEqual({ may: false, why: 'RequestBeingAnswered' });
   });
 
@@ -93,7 +93,7 @@ describe('a lot that nobody has offered', () => {
 describe('a lot on offer', () => {
   let transfer: string;
   beforeEach(async () => {
-    transfer = await commons.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
+    transfer = await town.makes('kaito', OfferCustody, { lot, to: idOf('works'), passes: 'custody' });
   });
 
   test('is answered by somebody acting for the receiver, and withdrawn by somebody acting for the holder', () => {
@@ -109,7 +109,7 @@ describe('a lot on offer', () => {
   });
 
   test('waits for another keeper, not the one who offers or accepts, if a clause requires it', async () => {
-    await commons.enact('second-hands', SECOND);
+    await town.enact('second-hands', SECOND);
     expect(may('works-agent').answer).toMatchObject({ missing: ['keeper'] });
     const confirms = () =>
       Object.fromEntries(['ama', 'kaito', 'zara', 'works-agent'].map((name) => [name, may(name).confirm]));
@@ -120,22 +120,22 @@ describe('a lot on offer', () => {
       'works-agent': { may: false, why: 'MayNotConfirm' },
     });
     const awaited = (name: string) =>
-      offersAwaitingConfirmation(commons.tables(materialCustodyView), asking(name), 10).map(({ key }) => key);
+      offersAwaitingConfirmation(town.tables(materialCustodyView), asking(name), 10).map(({ key }) => key);
     expect(['ama', 'kaito', 'zara'].map(awaited)).toEqual([[transfer], [], []]);
-    await commons.does('ama', ConfirmTransfer, { lot, transfer });
+    await town.does('ama', ConfirmTransfer, { lot, transfer });
     expect(awaited('emre')).toEqual([]);
     expect(may('works-agent').answer).toMatchObject({ missing: [] });
     expect([may('ama').confirm, may('emre').confirm]).toEqual([
       { may: false, why: 'ConfirmedAlready' },
       { may: false, why: 'MayNotConfirm' },
     ]);
-    await commons.does('works-agent', AcceptOffer, { lot, transfer });
+    await town.does('works-agent', AcceptOffer, { lot, transfer });
     expect(may('works-agent').offer.may).toBe(true);
   });
 
   test('agrees with the deciders: a person shown as able to accept is not refused for lack of authority', async () => {
     for (const name of ['zara', 'works-agent']) {
-      const refused = await commons.does(name, AcceptOffer, { lot, transfer }).then(
+      const refused = await town.does(name, AcceptOffer, { lot, transfer }).then(
         () => undefined,
         ({ name: why }: Error) => why,
       );
@@ -146,12 +146,12 @@ describe('a lot on offer', () => {
 });
 
 test('rules keep a material from outside parties, except those with a quota for it', async () => {
-  await commons.party('carts', 'carrier');
-  await commons.party('deepwell', 'external');
+  await town.party('carts', 'carrier');
+  await town.party('deepwell', 'external');
   const closed = (material: string) =>
-    partiesBarredFrom({ ...asking('kaito'), people: commons.tables(communityView) }, material);
+    partiesBarredFrom({ ...asking('kaito'), people: town.tables(communityView) }, material);
   expect(closed('biosilk').size).toBe(0);
-  await commons.enact(
+  await town.enact(
     'silk-stays',
     silkStays({
       exceptions: [idOf('carts')],

@@ -4,28 +4,28 @@ import { attemptStream, materialCustodyView } from '#custody';
 import { AcceptOffer, DeclineOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { DeclineRequest, RequestMaterial, WithdrawRequest } from '#custody/lots/request.commands.ts';
 import { after } from '#kernel';
-import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
-let commons: Commons;
+let town: InMemoryTown;
 let meridian: string;
 let lot: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  await commons.member('zara');
-  meridian = await commons.party('meridian', 'external');
-  lot = await commons.lot();
+  town = await InMemoryTown.found();
+  await town.member('zara');
+  meridian = await town.party('meridian', 'external');
+  lot = await town.lot();
 });
 
 const ask = (by = 'meridian-agent', rest: Partial<RequestMaterial> = {}): Promise<string> =>
-  commons.makes(by, RequestMaterial, { party: meridian, lot, purpose: 'Samples', ...rest });
+  town.makes(by, RequestMaterial, { party: meridian, lot, purpose: 'Samples', ...rest });
 const offer = (request: string, rest: Partial<OfferCustody> = {}): Promise<string> =>
-  commons.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'ownership-and-custody', request, ...rest });
-const state = (request: string) => commons.tables(materialCustodyView).request.get(request)?.state;
+  town.makes('kaito', OfferCustody, { lot, to: meridian, passes: 'ownership-and-custody', request, ...rest });
+const state = (request: string) => town.tables(materialCustodyView).request.get(request)?.state;
 
 describe('before a protocol forbids it', () => {
   test('a representative asks, the holder offers, the representative accepts', async () => {
     const request = await ask();
-    expect(commons.tables(materialCustodyView).request.get(request)).toMatchObject({
+    expect(town.tables(materialCustodyView).request.get(request)).toMatchObject({
       party: meridian,
       lot,
       holder: COMMUNITY,
@@ -34,9 +34,9 @@ describe('before a protocol forbids it', () => {
     });
     const transfer = await offer(request);
     expect(state(request)).toBe('offered');
-    await commons.does('meridian-agent', AcceptOffer, { lot, transfer });
+    await town.does('meridian-agent', AcceptOffer, { lot, transfer });
     expect(state(request)).toBe('met');
-    expect(commons.tables(materialCustodyView).lot.get(lot)).toMatchObject({
+    expect(town.tables(materialCustodyView).lot.get(lot)).toMatchObject({
       owner: meridian,
       custodian: meridian,
       requests: [],
@@ -46,7 +46,7 @@ describe('before a protocol forbids it', () => {
   test('a request stays open if its offer falls through', async () => {
     const request = await ask();
     const transfer = await offer(request);
-    await commons.does('meridian-agent', DeclineOffer, { lot, transfer });
+    await town.does('meridian-agent', DeclineOffer, { lot, transfer });
     expect(state(request)).toBe('open');
     await offer(request);
   });
@@ -55,61 +55,61 @@ describe('before a protocol forbids it', () => {
     expect((await refusal(ask('zara'))).name).toBe('MayNotRequest');
     expect((await refusal(ask('zara', { party: idOf('zara') }))).name).toBe('MayNotRequest');
     expect((await refusal(ask('kaito', { party: COMMUNITY }))).name).toBe('MayNotRequest');
-    const aurelia = await commons.party('aurelia', 'external', ['transfers']);
+    const aurelia = await town.party('aurelia', 'external', ['transfers']);
     expect((await refusal(ask('aurelia-agent', { party: aurelia }))).name).toBe('MayNotRequest');
     expect((await refusal(ask('meridian-agent', { party: aurelia }))).name).toBe('MayNotRequest');
-    await commons.remove('meridian-agent', 'meridian');
+    await town.remove('meridian-agent', 'meridian');
     expect((await refusal(ask())).name).toBe('MayNotRequest');
-    await commons.appoint('meridian-agent', 'meridian', ['requests'], after(MIDSUMMER, { hours: 1 }));
+    await town.appoint('meridian-agent', 'meridian', ['requests'], after(MIDSUMMER, { hours: 1 }));
     await ask();
-    commons.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
     expect((await refusal(ask())).name).toBe('MayNotRequest');
   });
 
   test('a member who represents a party can ask on its behalf', async () => {
-    await commons.appoint('zara', 'meridian');
+    await town.appoint('zara', 'meridian');
     await ask('zara');
   });
 
   test('the requested lot must be registered and held by somebody else', async () => {
     expect((await refusal(ask('meridian-agent', { lot: idOf('no lot') }))).name).toBe('NoSuchLot');
     const transfer = await offer(await ask());
-    await commons.does('meridian-agent', AcceptOffer, { lot, transfer });
+    await town.does('meridian-agent', AcceptOffer, { lot, transfer });
     expect((await refusal(ask())).name).toBe('HeldAlready');
   });
 
   test('an offer can answer only its receiver’s request for the same lot, and only once', async () => {
     const request = await ask();
-    const aurelia = await commons.party('aurelia', 'external');
+    const aurelia = await town.party('aurelia', 'external');
     expect((await refusal(offer(idOf('no request')))).name).toBe('NoSuchRequest');
     expect((await refusal(offer(request, { to: aurelia }))).name).toBe('RequestIsForAnother');
-    const other = await commons.lot();
+    const other = await town.lot();
     expect((await refusal(offer(request, { lot: other }))).name).toBe('RequestIsForAnother');
     const transfer = await offer(request);
-    await commons.does('meridian-agent', AcceptOffer, { lot, transfer });
-    const back = await commons.makes('meridian-agent', OfferCustody, {
+    await town.does('meridian-agent', AcceptOffer, { lot, transfer });
+    const back = await town.makes('meridian-agent', OfferCustody, {
       lot,
       to: COMMUNITY,
       passes: 'ownership-and-custody',
     });
-    await commons.does('kaito', AcceptOffer, { lot, transfer: back });
+    await town.does('kaito', AcceptOffer, { lot, transfer: back });
     expect((await refusal(offer(request))).name).toBe('RequestSettled');
   });
 
   test('the holder can decline and the party can withdraw, which settles the request', async () => {
     const declined = await ask();
-    expect((await refusal(commons.does('zara', DeclineRequest, { request: declined }))).name).toBe('NotTheCustodian');
-    await commons.does('kaito', DeclineRequest, { request: declined });
+    expect((await refusal(town.does('zara', DeclineRequest, { request: declined }))).name).toBe('NotTheCustodian');
+    await town.does('kaito', DeclineRequest, { request: declined });
     expect((await refusal(offer(declined))).name).toBe('RequestSettled');
-    expect((await refusal(commons.does('meridian-agent', WithdrawRequest, { request: declined }))).name).toBe(
+    expect((await refusal(town.does('meridian-agent', WithdrawRequest, { request: declined }))).name).toBe(
       'RequestSettled',
     );
     const withdrawn = await ask();
-    expect((await refusal(commons.does('kaito', WithdrawRequest, { request: withdrawn }))).name).toBe('MayNotRequest');
-    await commons.does('meridian-agent', WithdrawRequest, { request: withdrawn });
+    expect((await refusal(town.does('kaito', WithdrawRequest, { request: withdrawn }))).name).toBe('MayNotRequest');
+    await town.does('meridian-agent', WithdrawRequest, { request: withdrawn });
     expect([state(declined), state(withdrawn)]).toEqual(['declined', 'withdrawn']);
-    expect(commons.tables(materialCustodyView).lot.get(lot)?.requests).toEqual([]);
-    expect((await refusal(commons.does('kaito', DeclineRequest, { request: idOf('no request') }))).name).toBe(
+    expect(town.tables(materialCustodyView).lot.get(lot)?.requests).toEqual([]);
+    expect((await refusal(town.does('kaito', DeclineRequest, { request: idOf('no request') }))).name).toBe(
       'NoSuchRequest',
     );
   });
@@ -117,8 +117,8 @@ describe('before a protocol forbids it', () => {
   test('while an offer answers the request, the parties must respond to the offer instead', async () => {
     const request = await ask();
     await offer(request);
-    expect((await refusal(commons.does('kaito', DeclineRequest, { request }))).name).toBe('RequestBeingAnswered');
-    expect((await refusal(commons.does('meridian-agent', WithdrawRequest, { request }))).name).toBe(
+    expect((await refusal(town.does('kaito', DeclineRequest, { request }))).name).toBe('RequestBeingAnswered');
+    expect((await refusal(town.does('meridian-agent', WithdrawRequest, { request }))).name).toBe(
       'RequestBeingAnswered',
     );
   });
@@ -126,20 +126,20 @@ describe('before a protocol forbids it', () => {
   test('an open request follows the lot to its new holder', async () => {
     const request = await ask();
     const zara = idOf('zara');
-    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: zara, passes: 'custody' });
-    await commons.does('zara', AcceptOffer, { lot, transfer });
-    expect(commons.tables(materialCustodyView).request.get(request)?.holder).toBe(zara);
-    expect((await refusal(commons.does('kaito', DeclineRequest, { request }))).name).toBe('NotTheCustodian');
-    await commons.does('zara', DeclineRequest, { request });
+    const transfer = await town.makes('kaito', OfferCustody, { lot, to: zara, passes: 'custody' });
+    await town.does('zara', AcceptOffer, { lot, transfer });
+    expect(town.tables(materialCustodyView).request.get(request)?.holder).toBe(zara);
+    expect((await refusal(town.does('kaito', DeclineRequest, { request }))).name).toBe('NotTheCustodian');
+    await town.does('zara', DeclineRequest, { request });
   });
 });
 
 describe('once a protocol forbids it', () => {
   test('a request is refused with the deciding clauses in words, and recorded as the party’s attempt', async () => {
-    await commons.enact('silk-protocol', silkStays());
-    await commons.enact('nothing-out', silkStays({ id: 'all', materials: 'all' }));
+    await town.enact('silk-protocol', silkStays());
+    await town.enact('nothing-out', silkStays({ id: 'all', materials: 'all' }));
     const refused = await refusal(
-      commons.does(
+      town.does(
         'meridian-agent',
         RequestMaterial,
         { party: meridian, lot, purpose: 'Samples' },
@@ -167,7 +167,7 @@ describe('once a protocol forbids it', () => {
       ],
     });
     const attempt = refused.details['attempt'] as string;
-    expect(commons.events('SiphonAttempted')).toMatchObject([
+    expect(town.events('SiphonAttempted')).toMatchObject([
       {
         stream: attemptStream(attempt),
         actor: idOf('meridian-agent'),
@@ -186,29 +186,29 @@ describe('once a protocol forbids it', () => {
         },
       },
     ]);
-    expect(commons.events('MaterialRequested')).toEqual([]);
+    expect(town.events('MaterialRequested')).toEqual([]);
   });
 
   test('a request from somebody who is not a representative is not recorded as an attempt', async () => {
-    await commons.enact('silk-protocol', silkStays());
+    await town.enact('silk-protocol', silkStays());
     expect((await refusal(ask('zara'))).name).toBe('MayNotRequest');
-    expect(commons.events('SiphonAttempted')).toEqual([]);
+    expect(town.events('SiphonAttempted')).toEqual([]);
   });
 
   test('another material may still be asked for', async () => {
-    await commons.enact('silk-protocol', silkStays());
-    lot = await commons.lot({ material: 'pet-flakes' });
+    await town.enact('silk-protocol', silkStays());
+    lot = await town.lot({ material: 'pet-flakes' });
     await ask();
   });
 
   test('an earlier request can no longer be met: the holder’s offer is denied and recorded with the request', async () => {
     const request = await ask();
-    await commons.enact('silk-protocol', silkStays());
+    await town.enact('silk-protocol', silkStays());
     expect((await refusal(offer(request))).name).toBe('DeniedByProtocol');
-    expect(commons.events('OfferDenied')).toMatchObject([
+    expect(town.events('OfferDenied')).toMatchObject([
       { data: { request, intendedReceiver: meridian, from: COMMUNITY } },
     ]);
     expect(state(request)).toBe('open');
-    await commons.does('kaito', DeclineRequest, { request });
+    await town.does('kaito', DeclineRequest, { request });
   });
 });

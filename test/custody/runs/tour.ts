@@ -1,5 +1,5 @@
 // A tour of every route and event for facilities, runs and yields.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 const [FACILITY, RUN] = [['facility'], ['facility', 'owner']];
@@ -15,10 +15,10 @@ export const runs: Tour = {
     RunCorrectionDropped: RUN,
     RunCorrected: RUN,
   },
-  async walk(yard) {
-    const { does, makes, reads, kim, lee, mara, loom } = yard;
-    const [pellets, silk] = [await yard.material('Pellets'), await yard.material('Silk')];
-    const lot = await yard.lot(pellets, 100, { custodian: loom });
+  async walk(town) {
+    const { does, makes, reads, kim, lee, mara, loom } = town;
+    const [pellets, silk] = [await town.material('Pellets'), await town.material('Silk')];
+    const lot = await town.lot(pellets, 100, { custodian: loom });
     await does(kim, `PUT /facilities/${loom}`, { type: 'bioloom', state: 'in-use' });
     const made = { outputs: [{ material: silk, quantity: kg(8) }], losses: [{ name: 'Water', mass: kg(2) }] };
     const inputs = [{ material: pellets, quantity: kg(10) }];
@@ -36,7 +36,7 @@ export const runs: Tour = {
       lots: [{ lot, quantity: kg(10) }],
       reason: 'Only one sack.',
     });
-    await does(kim, `POST /lots/${await yard.lot(silk, 1)}/offers`, {
+    await does(kim, `POST /lots/${await town.lot(silk, 1)}/offers`, {
       to: mara.id,
       passes: 'ownership-and-custody',
       purpose: silk,

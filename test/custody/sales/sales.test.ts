@@ -11,30 +11,30 @@ import {
 import { AcceptOffer, ConfirmTransfer, OfferCustody, WithdrawOffer } from '#custody/lots/lot.commands.ts';
 import { RecordAcceptance, RecordHandover } from '#custody/sales/sale.commands.ts';
 import { after, quantity } from '#kernel';
-import { COMMUNITY, Commons, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { COMMUNITY, InMemoryTown, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const kg = (amount: number) => quantity(String(amount), 'KGM');
 const [dealer, museum, kaito] = [idOf('dealer'), idOf('museum'), idOf('kaito')];
 const inPairs: Clause = { kind: 'two-person', id: 'pair', materials: ['biosilk'], second: 'keeper' };
 
-let commons: Commons;
+let town: InMemoryTown;
 let lot: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  await commons.party('museum', 'external');
-  await commons.party('dealer', 'external');
-  await commons.remove('dealer-agent', 'dealer');
-  await commons.member('lena', 'keeper');
-  await commons.member('mara');
-  lot = await commons.lot({ quantity: kg(100) });
+  town = await InMemoryTown.found();
+  await town.party('museum', 'external');
+  await town.party('dealer', 'external');
+  await town.remove('dealer-agent', 'dealer');
+  await town.member('lena', 'keeper');
+  await town.member('mara');
+  lot = await town.lot({ quantity: kg(100) });
 });
 
 const record = (terms: Partial<RecordHandover> = {}, by = 'kaito') =>
-  commons.makes(by, RecordHandover, { lot, to: dealer, passes: 'ownership-and-custody', ...terms });
-const lotRow = (id = lot) => findLotUnchecked(commons.tables(materialCustodyView), id);
-const transferRow = (id: string) => commons.tables(materialCustodyView).transfer.get(id);
+  town.makes(by, RecordHandover, { lot, to: dealer, passes: 'ownership-and-custody', ...terms });
+const lotRow = (id = lot) => findLotUnchecked(town.tables(materialCustodyView), id);
+const transferRow = (id: string) => town.tables(materialCustodyView).transfer.get(id);
 const quotaOf = (amount: number) =>
-  commons.enact('silk-stays', silkStays({ quotas: [{ party: dealer, quantity: kg(amount), window: { days: 30 } }] }));
+  town.enact('silk-stays', silkStays({ quotas: [{ party: dealer, quantity: kg(amount), window: { days: 30 } }] }));
 
 describe('a sale', () => {
   test('takes one step, and the record says who entered it and who did not confirm it', async () => {
@@ -51,7 +51,7 @@ describe('a sale', () => {
 
   test('is recorded only by keepers, and only of lots that they act for', async () => {
     expect((await refusal(record({}, 'mara'))).name).toBe('OnlyKeepersRecord');
-    const hers = await commons.lot({ owner: idOf('mara') });
+    const hers = await town.lot({ owner: idOf('mara') });
     expect(await refusal(record({ lot: hers }))).toMatchObject({
       name: 'AnswersForItself',
       details: { party: idOf('mara') },
@@ -59,8 +59,8 @@ describe('a sale', () => {
   });
 
   test('of an outsider’s lot that we only store is not ours to record, unless it becomes the community’s', async () => {
-    await commons.remove('museum-agent', 'museum');
-    lot = await commons.lot({ owner: museum });
+    await town.remove('museum-agent', 'museum');
+    lot = await town.lot({ owner: museum });
     expect((await refusal(record())).name).toBe('NotTheOwner');
     await record({ to: COMMUNITY });
     expect(lotRow()?.owner).toBe(COMMUNITY);
@@ -74,20 +74,18 @@ describe('a sale', () => {
     silkStays(),
     { kind: 'certified-keeper', id: 'hands', materials: ['biosilk'], roles: ['keeper'] },
   ])('that a clause of the kind $kind forbids is a denied offer, and no siphon attempt', async (clause) => {
-    await commons.enact('rule', clause);
+    await town.enact('rule', clause);
     expect((await refusal(record({ quantity: kg(30) }))).name).toBe('DeniedByProtocol');
-    expect(commons.events('OfferDenied')).toMatchObject([
-      { data: { lot, intendedReceiver: dealer, quantity: kg(30) } },
-    ]);
-    expect(commons.events('SiphonAttempted')).toEqual([]);
+    expect(town.events('OfferDenied')).toMatchObject([{ data: { lot, intendedReceiver: dealer, quantity: kg(30) } }]);
+    expect(town.events('SiphonAttempted')).toEqual([]);
     expect(lotRow()).toMatchObject({ amount: '100', custodian: COMMUNITY, transfer: null });
   });
 
   test('counts towards the buyer’s quota', async () => {
     await quotaOf(50);
     await record({ quantity: kg(30) });
-    commons.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
-    await commons.settle(takingSettlementProcess);
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
+    await town.settle(takingSettlementProcess);
     expect((await refusal(record({ quantity: kg(21) }))).name).toBe('DeniedByProtocol');
     await record({ quantity: kg(20) });
     expect(lotRow()?.amount).toBe('50');
@@ -95,21 +93,21 @@ describe('a sale', () => {
 
   test('cannot share the remainder of a quota with a simultaneous sale', async () => {
     await quotaOf(150);
-    const other = await commons.lot({ quantity: kg(100) });
+    const other = await town.lot({ quantity: kg(100) });
     const outcomes = await Promise.allSettled([record(), record({ lot: other }, 'lena')]);
     expect(outcomes.map(({ status }) => status).toSorted()).toEqual(['fulfilled', 'rejected']);
   });
 
   test('counts towards the buyer’s share', async () => {
     const shares = [{ to: dealer, share: { n: 1, d: 4 } }];
-    await commons.enact('shares', {
+    await town.enact('shares', {
       kind: 'allocation',
       id: 'out',
       materials: ['biosilk'],
       days: 30,
       shares,
     });
-    await commons.settle(enactmentReviewProcess, yieldEntryProcess);
+    await town.settle(enactmentReviewProcess, yieldEntryProcess);
     await record({ quantity: kg(25) });
     expect((await refusal(record({ quantity: kg(1) }))).name).toBe('DeniedByProtocol');
   });
@@ -117,15 +115,15 @@ describe('a sale', () => {
 
 describe('under a two-person clause', () => {
   let transfer: string;
-  const confirms = (name: string) => commons.does(name, ConfirmTransfer, { lot, transfer });
+  const confirms = (name: string) => town.does(name, ConfirmTransfer, { lot, transfer });
   beforeEach(async () => {
-    await commons.enact('pairs', inPairs);
+    await town.enact('pairs', inPairs);
     transfer = await record();
   });
 
   test('a sale waits for a second person with the role, and takes effect when they confirm', async () => {
     expect((await refusal(confirms('kaito'))).name).toBe('OwnOffer');
-    expect((await refusal(commons.does('lena', RecordAcceptance, { lot, transfer }))).name).toBe('DeniedByProtocol');
+    expect((await refusal(town.does('lena', RecordAcceptance, { lot, transfer }))).name).toBe('DeniedByProtocol');
     await confirms('mara');
     expect(lotRow()).toMatchObject({ custodian: COMMUNITY, transfer });
     await confirms('lena');
@@ -134,24 +132,24 @@ describe('under a two-person clause', () => {
   });
 
   test('a sale that has been forbidden meanwhile is denied at its confirmation', async () => {
-    await commons.enact('silk-stays', silkStays());
+    await town.enact('silk-stays', silkStays());
     expect((await refusal(confirms('lena'))).name).toBe('DeniedByProtocol');
     expect(lotRow()?.custodian).toBe(COMMUNITY);
   });
 
   test('a buyer that has gained a representative meanwhile must accept for itself', async () => {
-    await commons.appoint('dora', 'dealer');
+    await town.appoint('dora', 'dealer');
     await confirms('lena');
-    await commons.does('dora', AcceptOffer, { lot, transfer });
+    await town.does('dora', AcceptOffer, { lot, transfer });
     expect(transferRow(transfer)).toMatchObject({ state: 'accepted', enteredBy: null, enteredFor: null });
   });
 
   test('any keeper can call off a sale that waits, even if the lot’s holder has no account', async () => {
-    await commons.remove('museum-agent', 'museum');
-    lot = await commons.lot({ custodian: museum });
+    await town.remove('museum-agent', 'museum');
+    lot = await town.lot({ custodian: museum });
     transfer = await record();
-    expect((await refusal(commons.does('mara', WithdrawOffer, { lot, transfer }))).name).toBe('NotTheCustodian');
-    await commons.does('lena', WithdrawOffer, { lot, transfer });
+    expect((await refusal(town.does('mara', WithdrawOffer, { lot, transfer }))).name).toBe('NotTheCustodian');
+    await town.does('lena', WithdrawOffer, { lot, transfer });
     expect(lotRow()).toMatchObject({ custodian: museum, transfer: null });
   });
 
@@ -167,7 +165,7 @@ describe('under a two-person clause', () => {
 describe('material that comes back', () => {
   test('is accepted by the keeper, even after a protocol keeps it from outsiders', async () => {
     await record();
-    await commons.enact('rule', silkStays(), {
+    await town.enact('rule', silkStays(), {
       kind: 'certified-keeper',
       id: 'hands',
       materials: ['biosilk'],
@@ -180,7 +178,7 @@ describe('material that comes back', () => {
 
   test('is not recorded as going from one outsider to another', async () => {
     await record();
-    await commons.remove('museum-agent', 'museum');
+    await town.remove('museum-agent', 'museum');
     expect((await refusal(record({ to: museum }))).name).toBe('NotOurHandover');
   });
 });
@@ -189,40 +187,40 @@ describe('the holder of a lot', () => {
   test('can buy it, and has still held it since they first got it', async () => {
     await record({ passes: 'custody' });
     const heldFrom = lotRow()?.heldFrom;
-    commons.clock.advanceTo(after(MIDSUMMER, { days: 3 }));
+    town.clock.advanceTo(after(MIDSUMMER, { days: 3 }));
     await record();
     expect(lotRow()).toMatchObject({ owner: dealer, custodian: dealer, heldFrom });
     expect((await refusal(record())).name).toBe('NotOurHandover');
   });
 
   test('cannot buy what they may only carry', async () => {
-    await commons.enact('silk-stays', silkStays({ carriers: [dealer] }));
+    await town.enact('silk-stays', silkStays({ carriers: [dealer] }));
     await record({ passes: 'custody' });
     expect((await refusal(record())).name).toBe('DeniedByProtocol');
   });
 
   test('accepts the owner’s offer, if they have an account', async () => {
-    const held = await commons.lot({ custodian: museum });
+    const held = await town.lot({ custodian: museum });
     const terms = { lot: held, to: museum, passes: 'ownership-and-custody' } as const;
-    expect((await refusal(commons.does('museum-agent', OfferCustody, terms))).name).toBe('NotTheOwner');
-    await commons.does('kaito', WithdrawOffer, {
+    expect((await refusal(town.does('museum-agent', OfferCustody, terms))).name).toBe('NotTheOwner');
+    await town.does('kaito', WithdrawOffer, {
       lot: held,
-      transfer: await commons.makes('kaito', OfferCustody, terms),
+      transfer: await town.makes('kaito', OfferCustody, terms),
     });
-    const transfer = await commons.makes('kaito', OfferCustody, terms);
-    await commons.does('museum-agent', AcceptOffer, { lot: held, transfer });
+    const transfer = await town.makes('kaito', OfferCustody, terms);
+    await town.does('museum-agent', AcceptOffer, { lot: held, transfer });
     expect(lotRow(held)).toMatchObject({ owner: museum, custodian: museum });
   });
 });
 
 test('a keeper completes a member’s offer to somebody without an account, but not one to a party with a representative', async () => {
   const offer = async (to: string) => {
-    const hers = await commons.lot({ owner: idOf('mara'), custodian: idOf('mara') });
-    return { lot: hers, transfer: await commons.makes('mara', OfferCustody, { lot: hers, to, passes: 'custody' }) };
+    const hers = await town.lot({ owner: idOf('mara'), custodian: idOf('mara') });
+    return { lot: hers, transfer: await town.makes('mara', OfferCustody, { lot: hers, to, passes: 'custody' }) };
   };
   const open = await offer(dealer);
-  expect((await refusal(commons.does('mara', RecordAcceptance, open))).name).toBe('OnlyKeepersRecord');
-  await commons.does('kaito', RecordAcceptance, open);
+  expect((await refusal(town.does('mara', RecordAcceptance, open))).name).toBe('OnlyKeepersRecord');
+  await town.does('kaito', RecordAcceptance, open);
   expect(transferRow(open.transfer)).toMatchObject({ state: 'accepted', enteredBy: kaito, enteredFor: [dealer] });
-  expect((await refusal(commons.does('kaito', RecordAcceptance, await offer(museum)))).name).toBe('AnswersForItself');
+  expect((await refusal(town.does('kaito', RecordAcceptance, await offer(museum)))).name).toBe('AnswersForItself');
 });

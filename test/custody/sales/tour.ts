@@ -1,13 +1,13 @@
 // A tour of the routes for sales to somebody without an account.
-import { kg } from '../../support/yard.ts';
+import { kg } from '../../support/town-builders.ts';
 import type { Tour } from '../../tours/tour.ts';
 
 export const sales: Tour = {
   sight: {},
-  async walk(yard) {
-    const { kim, community, place, does, makes, reads } = yard;
+  async walk(town) {
+    const { kim, community, place, does, makes, reads } = town;
     const to = await makes(kim, 'POST /parties', { kind: 'external', name: 'Scrap dealer' });
-    const lot = await yard.lot(await yard.material(), 100);
+    const lot = await town.lot(await town.material(), 100);
     const passes = 'ownership-and-custody';
     await does(kim, `POST /lots/${lot}/handovers`, { to, passes, quantity: kg(40) });
     const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to, passes });

@@ -18,7 +18,7 @@ import { AcceptOffer, OfferCustody } from '#custody/lots/lot.commands.ts';
 import { GiveUpOwnership } from '#custody/trust/trust.commands.ts';
 import { after, SYSTEM_ACTOR, type Recorded } from '#kernel';
 import { given } from '../../support/given.ts';
-import { Commons, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../commons.ts';
+import { InMemoryTown, COMMUNITY, idOf, MIDSUMMER, refusal, silkStays } from '../in-memory-town.ts';
 
 const LATER = after(MIDSUMMER, { days: 7 });
 const EVENTS = {
@@ -44,113 +44,109 @@ const EVENTS = {
   }),
 };
 
-const becomes = (commons: Commons, name: string, what: keyof typeof EVENTS): Promise<void> =>
-  commons.tell(memberStream(idOf(name)), EVENTS[what](idOf(name)));
-const lotOf = (commons: Commons, lot: string): HeldLot =>
-  commons
+const becomes = (town: InMemoryTown, name: string, what: keyof typeof EVENTS): Promise<void> =>
+  town.tell(memberStream(idOf(name)), EVENTS[what](idOf(name)));
+const lotOf = (town: InMemoryTown, lot: string): HeldLot =>
+  town
     .events()
     .filter(({ stream }) => stream === lotStream(lot))
     .reduce((state, event) => lotFold.evolve(state, event as Recorded<LotEvent>), lotFold.initial) as HeldLot;
 
-async function withMara(): Promise<{ commons: Commons; mara: string; lot: string }> {
-  const commons = await Commons.found();
-  const mara = await commons.member('mara');
-  await commons.member('nils');
-  return { commons, mara, lot: await commons.lot({ owner: mara, custodian: mara }) };
+async function withMara(): Promise<{ town: InMemoryTown; mara: string; lot: string }> {
+  const town = await InMemoryTown.found();
+  const mara = await town.member('mara');
+  await town.member('nils');
+  return { town, mara, lot: await town.lot({ owner: mara, custodian: mara }) };
 }
 
 describe('when a holder leaves', () => {
   test('the community holds the lot in trust, the owner is unchanged, and offers from and to the holder lapse', async () => {
-    const { commons, mara, lot } = await withMara();
-    const asked = await commons.lot();
-    await commons.makes('mara', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
-    await commons.makes('kaito', OfferCustody, { lot: asked, to: mara, passes: 'custody' });
-    await becomes(commons, 'mara', 'left');
-    await commons.settle(...trustProcesses);
-    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, trust: { for: mara, ended: true } });
-    expect([lot, asked].map((one) => lotOf(commons, one).offer)).toEqual([undefined, undefined]);
-    const tables = commons.tables(materialCustodyView);
+    const { town, mara, lot } = await withMara();
+    const asked = await town.lot();
+    await town.makes('mara', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
+    await town.makes('kaito', OfferCustody, { lot: asked, to: mara, passes: 'custody' });
+    await becomes(town, 'mara', 'left');
+    await town.settle(...trustProcesses);
+    expect(lotOf(town, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, trust: { for: mara, ended: true } });
+    expect([lot, asked].map((one) => lotOf(town, one).offer)).toEqual([undefined, undefined]);
+    const tables = town.tables(materialCustodyView);
     expect(tables.lot.get(lot)).toMatchObject({ owner: mara, custodian: COMMUNITY, inTrustFor: mara, transfer: null });
     expect([...tables.transfer.scan()].map(({ state }) => state)).toEqual(['lapsed', 'lapsed']);
   });
 
   test('the owner can give the lot up, or take it home unless a protocol keeps it in', async () => {
-    const { commons, mara, lot } = await withMara();
-    const kept = await commons.lot({ owner: mara, custodian: mara });
-    await becomes(commons, 'mara', 'left');
-    await commons.settle(...trustProcesses);
-    const transfer = await commons.makes('kaito', OfferCustody, { lot, to: mara, passes: 'custody' });
-    await commons.does('mara', AcceptOffer, { lot, transfer });
-    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: mara });
+    const { town, mara, lot } = await withMara();
+    const kept = await town.lot({ owner: mara, custodian: mara });
+    await becomes(town, 'mara', 'left');
+    await town.settle(...trustProcesses);
+    const transfer = await town.makes('kaito', OfferCustody, { lot, to: mara, passes: 'custody' });
+    await town.does('mara', AcceptOffer, { lot, transfer });
+    expect(lotOf(town, lot)).toMatchObject({ owner: mara, custodian: mara });
     expect(
-      (await refusal(commons.does('kaito', OfferCustody, { lot: await commons.lot(), to: mara, passes: 'custody' })))
-        .name,
+      (await refusal(town.does('kaito', OfferCustody, { lot: await town.lot(), to: mara, passes: 'custody' }))).name,
     ).toBe('CannotHold');
-    await commons.enact('silk-stays', silkStays());
-    expect((await refusal(commons.does('kaito', OfferCustody, { lot: kept, to: mara, passes: 'custody' }))).name).toBe(
+    await town.enact('silk-stays', silkStays());
+    expect((await refusal(town.does('kaito', OfferCustody, { lot: kept, to: mara, passes: 'custody' }))).name).toBe(
       'DeniedByProtocol',
     );
-    expect((await refusal(commons.does('nils', GiveUpOwnership, { lot: kept }))).name).toBe('NotYourLot');
-    await commons.does('mara', GiveUpOwnership, { lot: kept });
-    expect(lotOf(commons, kept)).toMatchObject({ owner: COMMUNITY, custodian: COMMUNITY });
+    expect((await refusal(town.does('nils', GiveUpOwnership, { lot: kept }))).name).toBe('NotYourLot');
+    await town.does('mara', GiveUpOwnership, { lot: kept });
+    expect(lotOf(town, kept)).toMatchObject({ owner: COMMUNITY, custodian: COMMUNITY });
     // Nothing is in trust any more for who has given it up.
-    await becomes(commons, 'mara', 'back');
-    await commons.settle(...trustProcesses);
-    expect(lotOf(commons, kept)).toMatchObject({ custodian: COMMUNITY });
+    await becomes(town, 'mara', 'back');
+    await town.settle(...trustProcesses);
+    expect(lotOf(town, kept)).toMatchObject({ custodian: COMMUNITY });
   });
 });
 
 describe('when a holder is suspended', () => {
   test('the lot is held in trust, and returned when the member is reinstated', async () => {
-    const { commons, mara, lot } = await withMara();
-    await becomes(commons, 'mara', 'suspended');
-    await commons.settle(...trustProcesses);
-    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY });
-    expect(
-      (await refusal(commons.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' }))).name,
-    ).toBe('HeldInTrust');
-    await becomes(commons, 'mara', 'reinstated');
-    await commons.settle(...trustProcesses);
-    expect(lotOf(commons, lot)).toMatchObject({ owner: mara, custodian: mara });
-    expect(lotOf(commons, lot).trust).toBeUndefined();
-    expect(commons.tables(materialCustodyView).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
+    const { town, mara, lot } = await withMara();
+    await becomes(town, 'mara', 'suspended');
+    await town.settle(...trustProcesses);
+    expect(lotOf(town, lot)).toMatchObject({ owner: mara, custodian: COMMUNITY });
+    expect((await refusal(town.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' }))).name).toBe(
+      'HeldInTrust',
+    );
+    await becomes(town, 'mara', 'reinstated');
+    await town.settle(...trustProcesses);
+    expect(lotOf(town, lot)).toMatchObject({ owner: mara, custodian: mara });
+    expect(lotOf(town, lot).trust).toBeUndefined();
+    expect(town.tables(materialCustodyView).lot.get(lot)).toMatchObject({ custodian: mara, inTrustFor: null });
   });
 
   test('and then leaves, the lot is no longer kept for their return', async () => {
-    const { commons, lot } = await withMara();
-    await becomes(commons, 'mara', 'suspended');
-    await commons.settle(...trustProcesses);
-    await becomes(commons, 'mara', 'left');
-    await commons.settle(...trustProcesses);
-    await commons.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
-    expect(lotOf(commons, lot).offer).toBeDefined();
+    const { town, lot } = await withMara();
+    await becomes(town, 'mara', 'suspended');
+    await town.settle(...trustProcesses);
+    await becomes(town, 'mara', 'left');
+    await town.settle(...trustProcesses);
+    await town.does('kaito', OfferCustody, { lot, to: idOf('nils'), passes: 'custody' });
+    expect(lotOf(town, lot).offer).toBeDefined();
   });
 });
 
 test('two services with the same obligation carry it out once', async () => {
-  const commons = await Commons.found({ voids: true });
-  const mara = await commons.member('mara');
-  const lots = [
-    await commons.lot({ owner: mara, custodian: mara }),
-    await commons.lot({ owner: mara, custodian: mara }),
-  ];
-  const other = commons.replica();
-  await becomes(commons, 'mara', 'left');
-  await Promise.all([commons.settle(...trustProcesses), commons.settleOn(other, ...trustProcesses)]);
-  await commons.settle(...trustProcesses);
+  const town = await InMemoryTown.found({ voids: true });
+  const mara = await town.member('mara');
+  const lots = [await town.lot({ owner: mara, custodian: mara }), await town.lot({ owner: mara, custodian: mara })];
+  const other = town.replica();
+  await becomes(town, 'mara', 'left');
+  await Promise.all([town.settle(...trustProcesses), town.settleOn(other, ...trustProcesses)]);
+  await town.settle(...trustProcesses);
   expect(
-    commons
+    town
       .events('CustodyEntrusted')
       .map(({ data }) => (data as { lot: string }).lot)
       .toSorted(),
   ).toEqual(lots.toSorted());
-  expect(commons.events('HoldingsListed')).toHaveLength(1);
+  expect(town.events('HoldingsListed')).toHaveLength(1);
 });
 
 test('holdings are listed in batches, each lot once', async () => {
-  const { commons, mara } = await withMara();
-  for (let n = 0; n < 4; n += 1) await commons.lot({ owner: mara, custodian: mara });
-  const tables = commons.tables(materialCustodyView);
+  const { town, mara } = await withMara();
+  for (let n = 0; n < 4; n += 1) await town.lot({ owner: mara, custodian: mara });
+  const tables = town.tables(materialCustodyView);
   const all = listAffectedLots(tables, mara).lots;
   expect(all).toHaveLength(5);
   expect(listAffectedLots(tables, mara, all[1]).lots).toEqual(all.slice(2));
@@ -190,42 +186,42 @@ const CAN: Readonly<Record<string, readonly string[]>> = {
 test('in any order of leaving, suspension and return: nothing is lost, no absent person holds another’s lot, and only owners give up ownership', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(step, { maxLength: 14 }), async (steps) => {
-      const { commons, mara, lot } = await withMara();
+      const { town, mara, lot } = await withMara();
       const nils = idOf('nils');
       const lots = [
         lot,
-        await commons.lot({ owner: nils, custodian: nils }),
-        await commons.lot({ owner: nils, custodian: mara }),
-        await commons.lot(),
+        await town.lot({ owner: nils, custodian: nils }),
+        await town.lot({ owner: nils, custodian: mara }),
+        await town.lot(),
       ];
       const standing: Record<string, string> = { mara: 'member', nils: 'member' };
-      const owners = new Map(lots.map((one) => [one, lotOf(commons, one).owner]));
+      const owners = new Map(lots.map((one) => [one, lotOf(town, one).owner]));
       for (const [nth, { who, what, settled }] of steps.entries()) {
         const one = lots[nth % lots.length] as string;
         if (CAN[what]?.includes(standing[who] as string)) {
-          await becomes(commons, who, what as keyof typeof EVENTS);
+          await becomes(town, who, what as keyof typeof EVENTS);
           standing[who] = what === 'suspended' || what === 'left' ? what : 'member';
         } else if (what === 'gives up') {
-          await commons.does(who, GiveUpOwnership, { lot: one }).then(
+          await town.does(who, GiveUpOwnership, { lot: one }).then(
             () => owners.set(one, COMMUNITY),
             () => undefined,
           );
         } else if (what === 'offers') {
           const to = who === 'mara' ? 'nils' : 'mara';
-          const offered = await commons
+          const offered = await town
             .makes(who, OfferCustody, { lot: one, to: idOf(to), passes: 'custody' })
             .catch(() => undefined);
           if (offered !== undefined && nth % 2 === 0)
-            await commons.does(to, AcceptOffer, { lot: one, transfer: offered }).catch(() => undefined);
+            await town.does(to, AcceptOffer, { lot: one, transfer: offered }).catch(() => undefined);
         }
-        await commons.settle(...trustProcesses.slice(0, settled));
+        await town.settle(...trustProcesses.slice(0, settled));
       }
-      await commons.settle(...trustProcesses);
+      await town.settle(...trustProcesses);
       const those = (wanted: string): string[] =>
         Object.entries(standing).flatMap(([name, is]) => (is === wanted ? [idOf(name)] : []));
       const here = [COMMUNITY, ...those('member')];
       for (const one of lots) {
-        const { custodian, owner, offer, trust } = lotOf(commons, one);
+        const { custodian, owner, offer, trust } = lotOf(town, one);
         // Who has left may have been given back what is the own.
         const mayHave = [...here, ...those('left').filter((person) => person === owner)];
         expect(mayHave).toContain(custodian);
@@ -233,7 +229,7 @@ test('in any order of leaving, suspension and return: nothing is lost, no absent
         if (offer) expect(mayHave).toContain(offer.to);
         if (trust) expect(here).not.toContain(trust.for);
       }
-      expect(sumBalancesSync(commons.tables(materialCustodyView), commons.viewer('kaito')).balanced).toEqual([
+      expect(sumBalancesSync(town.tables(materialCustodyView), town.viewer('kaito')).balanced).toEqual([
         { material: 'biosilk', quantity: { amount: '50', unit: 'KGM' }, lots: 4 },
       ]);
     }),

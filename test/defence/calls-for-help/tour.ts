@@ -13,9 +13,10 @@ const EVENTS = [
 
 export const callsForHelp: Tour = {
   sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
-  async walk({ commons, mara, does, makes, reads }) {
+  async walk(town) {
+    const { mara, does, makes, reads } = town;
     const stranger = { id: '', token: undefined };
-    const [dueAt, until] = [commons.place.in({ hours: 1 }), commons.place.in({ hours: 6 })];
+    const [dueAt, until] = [town.in({ hours: 1 }), town.in({ hours: 6 })];
     const fair = { title: 'Open day', where: 'The yard', startsAt: dueAt, endsAt: until };
     const subject = await makes(mara, 'POST /gatherings', fair);
     const ice = { kind: 'things', what: 'Ice', amount: 100, unit: 'kg' };

@@ -19,7 +19,7 @@ import { FileEvidence } from '#community/evidence/evidence.commands.ts';
 import { CorroborateSabotage, ReportSabotage } from '#defence/sabotage/sabotage.commands.ts';
 import type { Page } from '#runtime';
 import { given } from '../../support/given.ts';
-import { catalogue, Commons, idOf, refusal, silkStays } from '../../custody/commons.ts';
+import { catalogue, InMemoryTown, idOf, refusal, silkStays } from '../../custody/in-memory-town.ts';
 import { onDisk, type ViewOnDisk } from './view-files.ts';
 
 const HASH = 'a'.repeat(64);
@@ -27,7 +27,7 @@ const PARTIES = ['meridian', 'aurelia'];
 const FACILITIES = ['works', 'mill'];
 const WITNESSES = ['oren', 'iva'];
 
-let commons: Commons;
+let town: InMemoryTown;
 let view: ViewOnDisk<typeof defenceLogView.tables>;
 let tables: DefenceTables;
 let member: Viewer;
@@ -39,26 +39,26 @@ const reports: { readonly facility: string; readonly sabotage: string; readonly 
 const life: number[] = [];
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  for (const name of ['zara', ...WITNESSES]) await commons.member(name);
-  for (const name of PARTIES) await commons.party(name, 'external');
-  for (const name of FACILITIES) await commons.party(name, 'facility');
-  for (let n = 0; n < 3; n += 1) lots.push(await commons.lot());
-  await commons.enact('silk-stays', silkStays());
+  town = await InMemoryTown.found();
+  for (const name of ['zara', ...WITNESSES]) await town.member(name);
+  for (const name of PARTIES) await town.party(name, 'external');
+  for (const name of FACILITIES) await town.party(name, 'facility');
+  for (let n = 0; n < 3; n += 1) lots.push(await town.lot());
+  await town.enact('silk-stays', silkStays());
   // Each lot is asked for by each party in turn: what is found by two filters lies far apart in the list by either.
   for (let n = 0; n < 72; n += 1) {
     const [party, lot] = [PARTIES[n % 2] as string, lots[n % 3] as string];
-    await refusal(commons.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: `${n}` }));
-    attempts.push({ party: idOf(party), lot, head: commons.log.head().position });
+    await refusal(town.does(`${party}-agent`, RequestMaterial, { party: idOf(party), lot, purpose: `${n}` }));
+    attempts.push({ party: idOf(party), lot, head: town.log.head().position });
   }
   for (const [n, lot] of lots.entries())
-    await refusal(commons.does('kaito', OfferCustody, { lot, to: idOf(PARTIES[n % 2] as string), passes: 'custody' }));
-  await commons.does('zara', FileEvidence, { hash: HASH, size: 3, mediaType: 'text/plain' });
-  const head = (): number => life.push(commons.log.head().position);
+    await refusal(town.does('kaito', OfferCustody, { lot, to: idOf(PARTIES[n % 2] as string), passes: 'custody' }));
+  await town.does('zara', FileEvidence, { hash: HASH, size: 3, mediaType: 'text/plain' });
+  const head = (): number => life.push(town.log.head().position);
   for (let n = 0; n < 60; n += 1) {
     const facility = idOf(FACILITIES[n % 2] as string);
     if (n === 0) head();
-    const sabotage = await commons.makes('zara', ReportSabotage, {
+    const sabotage = await town.makes('zara', ReportSabotage, {
       facility,
       statement: `report ${n}`,
       evidence: [HASH],
@@ -66,14 +66,14 @@ beforeAll(async () => {
     if (n === 0) head();
     const confirmed = n % 6 < 2;
     for (const by of confirmed ? WITNESSES : []) {
-      await commons.does(by, CorroborateSabotage, { sabotage });
+      await town.does(by, CorroborateSabotage, { sabotage });
       if (n === 0) head();
     }
     reports.push({ facility, sabotage, confirmed });
   }
-  view = onDisk(defenceLogView, commons.log, catalogue);
+  view = onDisk(defenceLogView, town.log, catalogue);
   tables = view.tables();
-  member = commons.viewer('zara');
+  member = town.viewer('zara');
 });
 afterAll(() => view.remove());
 
@@ -100,7 +100,7 @@ function expectPaged<R extends { readonly key: string }>(
 }
 
 const attemptKeys = (holds: (one: (typeof attempts)[number], index: number) => boolean): string[] => {
-  const keys = commons.events('SiphonAttempted').map(({ data }) => (data as { attempt: string }).attempt);
+  const keys = town.events('SiphonAttempted').map(({ data }) => (data as { attempt: string }).attempt);
   return keys.filter((_, n) => holds(attempts[n] as (typeof attempts)[number], n)).toReversed();
 };
 const reportKeys = (holds: (one: (typeof reports)[number]) => boolean): string[] =>
@@ -199,10 +199,10 @@ describe('refused requests', () => {
         expected.map(({ party, all }) => ({ party, all, under: { 'silk-stays': all } })),
       );
     }
-    expect(attemptCountsFor(tables, commons.viewer('meridian-agent')).map(({ party, all }) => [party, all])).toEqual([
+    expect(attemptCountsFor(tables, town.viewer('meridian-agent')).map(({ party, all }) => [party, all])).toEqual([
       [idOf('meridian'), 36],
     ]);
-    expect(attemptCountsFor(tables, commons.viewer('nobody'))).toEqual([]);
+    expect(attemptCountsFor(tables, town.viewer('nobody'))).toEqual([]);
   });
 
   test('a cursor works only for the list that issued it', () => {
@@ -217,14 +217,14 @@ describe('refused requests', () => {
 
   test('a party pages through its own refused requests, skipping those of others', () => {
     const own = pages((after) =>
-      listRefusedRequests(tables, commons.viewer('meridian-agent'), { after, limit: 10 }),
+      listRefusedRequests(tables, town.viewer('meridian-agent'), { after, limit: 10 }),
     ).flat();
     expect(own.map(({ key }) => key)).toEqual(attemptKeys((one) => one.party === idOf('meridian')));
   });
 });
 
 test('denied offers are paged separately, newest first', () => {
-  const keys = commons.events('OfferDenied').map(({ data }) => (data as { attempt: string }).attempt);
+  const keys = town.events('OfferDenied').map(({ data }) => (data as { attempt: string }).attempt);
   expectPaged(
     pages((after) => listDeniedOffers(tables, member, { after, limit: 2 })),
     2,
@@ -237,17 +237,17 @@ describe('reports of sabotage', () => {
   test('are paged newest first, and listed by facility, and by state', () => {
     const facility = idOf('mill');
     expectPaged(
-      pages((after) => listSabotageReports(tables, member, commons.secrets, { after, limit: 25 })),
+      pages((after) => listSabotageReports(tables, member, town.secrets, { after, limit: 25 })),
       25,
       reportKeys(() => true),
     );
     expectPaged(
-      pages((after) => listSabotageReports(tables, member, commons.secrets, { facility, after, limit: 7 })),
+      pages((after) => listSabotageReports(tables, member, town.secrets, { facility, after, limit: 7 })),
       7,
       reportKeys((one) => one.facility === facility),
     );
     expectPaged(
-      pages((after) => listSabotageReports(tables, member, commons.secrets, { state: 'confirmed', after, limit: 7 })),
+      pages((after) => listSabotageReports(tables, member, town.secrets, { state: 'confirmed', after, limit: 7 })),
       7,
       reportKeys(({ confirmed }) => confirmed),
     );
@@ -259,7 +259,7 @@ describe('reports of sabotage', () => {
       const wanted = reportKeys((one) => one.facility === facility && one.confirmed === (state === 'confirmed'));
       expect(wanted).toHaveLength(state === 'confirmed' ? 10 : 20);
       expectPaged(
-        pages((after) => listSabotageReports(tables, member, commons.secrets, { facility, state, after, limit })),
+        pages((after) => listSabotageReports(tables, member, town.secrets, { facility, state, after, limit })),
         limit,
         wanted,
       );
@@ -269,7 +269,7 @@ describe('reports of sabotage', () => {
   test('can be read as they were at any past moment', () => {
     const [before, reported, once, confirmed] = life;
     const first = reports[0]?.sabotage ?? '';
-    const then = (at: number | undefined) => findSabotageReport(view.tables(at), member, commons.secrets, first);
+    const then = (at: number | undefined) => findSabotageReport(view.tables(at), member, town.secrets, first);
     expect(then(before)).toBeUndefined();
     expect(then(reported)).toMatchObject({
       state: 'reported',
@@ -289,16 +289,16 @@ describe('reports of sabotage', () => {
       corroborators: { rows: [{ by: idOf('oren') }, { by: idOf('iva') }] },
     });
     const listed = (state: string, at: number | undefined) =>
-      listSabotageReports(view.tables(at), member, commons.secrets, { state }).rows.map(({ key }) => key);
+      listSabotageReports(view.tables(at), member, town.secrets, { state }).rows.map(({ key }) => key);
     expect([listed('reported', once), listed('confirmed', once)]).toEqual([[first], []]);
     expect([listed('reported', confirmed), listed('confirmed', confirmed)]).toEqual([[], [first]]);
   });
 
   test('show who corroborates them page by page', () => {
     const first = reports[0]?.sabotage ?? '';
-    const { corroborators } = findSabotageReport(tables, member, commons.secrets, first, { limit: 1 }) ?? {};
+    const { corroborators } = findSabotageReport(tables, member, town.secrets, first, { limit: 1 }) ?? {};
     expect(corroborators?.rows.map(({ by }) => by)).toEqual([idOf('oren')]);
-    const second = findSabotageReport(tables, member, commons.secrets, first, {
+    const second = findSabotageReport(tables, member, town.secrets, first, {
       limit: 1,
       after: corroborators?.next,
     })?.corroborators;
@@ -307,7 +307,7 @@ describe('reports of sabotage', () => {
 });
 
 test('members can see evidence from the moment it is filed', () => {
-  const filed = commons.events('EvidenceFiled')[0]?.position as number;
+  const filed = town.events('EvidenceFiled')[0]?.position as number;
   expect(findEvidence(tables, member, HASH)).toMatchObject({
     key: HASH,
     since: filed,
@@ -317,7 +317,7 @@ test('members can see evidence from the moment it is filed', () => {
   });
   expect(findEvidence(view.tables(filed - 1), member, HASH)).toBeUndefined();
   for (const outsider of ['works-agent', 'meridian-agent', 'nobody'])
-    expect(findEvidence(tables, commons.viewer(outsider), HASH)).toBeUndefined();
+    expect(findEvidence(tables, town.viewer(outsider), HASH)).toBeUndefined();
 });
 
 test('an attempt that a clause counts is shown like any other', () => {

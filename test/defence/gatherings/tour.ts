@@ -10,14 +10,14 @@ export const gatherings: Tour = {
     'AnnouncementPosted',
     'AnnouncementTakenDown',
   ],
-  async walk(yard) {
-    const { commons, mara, does, makes, reads } = yard;
-    const [startsAt, endsAt] = [commons.place.in({}), commons.place.in({ days: 1 })];
+  async walk(town) {
+    const { mara, does, makes, reads } = town;
+    const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
     const plan = { title: 'Repair fair', where: 'The hall', startsAt, endsAt };
     const path = `/gatherings/${await makes(mara, 'POST /gatherings', plan)}`;
     await does(mara, `PUT ${path}`, { ...plan, programme: [{ title: 'Kettles', startsAt, endsAt, where: 'Bench' }] });
     const announcement = await makes(mara, `POST ${path}/announcements`, { text: 'Use the side door.' });
-    await yard.lot(await yard.material(), 10);
+    await town.lot(await town.material(), 10);
     for (const read of ['/gatherings', path, `${path}/calendar`, `${path}/material`]) await reads(mara, read);
     await does(mara, `DELETE ${path}/announcements/${announcement}`);
     await does(mara, `POST ${path}/cancellation`, { reason: 'The hall is flooded.' });

@@ -11,48 +11,48 @@ import {
 } from '#defence/incidents/incident.commands.ts';
 import { peopleToAlert, incidentsView, type Alarm } from '#defence/incidents';
 import { after } from '#kernel';
-import { Commons, idOf, MIDSUMMER, refusal, type SentOn } from '../../custody/commons.ts';
+import { InMemoryTown, idOf, MIDSUMMER, refusal, type SentOn } from '../../custody/in-memory-town.ts';
 
-let commons: Commons;
+let town: InMemoryTown;
 let works: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['mara', 'nils', 'iva']) await commons.member(name);
-  await commons.member('zara', 'steward');
-  works = await commons.party('works', 'facility');
+  town = await InMemoryTown.found();
+  for (const name of ['mara', 'nils', 'iva']) await town.member(name);
+  await town.member('zara', 'steward');
+  works = await town.party('works', 'facility');
 });
 
 async function raises(by: string, alarm: Partial<RaiseAlarm> = {}, on?: SentOn) {
-  const { events } = await commons.does(by, RaiseAlarm, { kind: 'leak', site: works, ...alarm }, on);
+  const { events } = await town.does(by, RaiseAlarm, { kind: 'leak', site: works, ...alarm }, on);
   const [{ type, data }] = events as [(typeof events)[number]];
   return { type, ...(data as Alarm & { readonly repeats?: boolean }) };
 }
 
-const incidents = () => [...commons.tables(incidentsView).incident.scan()];
-const alerted = (alarm: Alarm) => peopleToAlert(alarm, commons.tables(communityView)).toSorted();
+const incidents = () => [...town.tables(incidentsView).incident.scan()];
+const alerted = (alarm: Alarm) => peopleToAlert(alarm, town.tables(communityView)).toSorted();
 const people = (...names: string[]) => names.map(idOf).toSorted();
 const refused = async (sent: Promise<unknown>) => (await refusal(sent)).name;
 
 describe('an alarm', () => {
   test('is raised by members only, at a place or a facility', async () => {
     expect(await refused(raises('works-agent'))).toBe('MayNotRaiseAlarm');
-    expect(await refused(raises('mara', { site: await commons.party('meridian', 'external') }))).toBe('NoSuchSite');
+    expect(await refused(raises('mara', { site: await town.party('meridian', 'external') }))).toBe('NoSuchSite');
     expect(await raises('mara')).toMatchObject({ type: 'IncidentOpened', facility: works });
   });
 
   test('alerts the contacts, or all keepers and stewards if there is no other contact, but never the person who raised it', async () => {
     expect(alerted(await raises('mara'))).toEqual(people('kaito', 'zara'));
-    await commons.does('kaito', SaveAlarmPlan, { site: works, contacts: people('kaito') });
+    await town.does('kaito', SaveAlarmPlan, { site: works, contacts: people('kaito') });
     expect(alerted(await raises('mara'))).toEqual(people('kaito'));
     expect(alerted(await raises('kaito'))).toEqual(people('zara'));
   });
 
   test('joins the open incident, and alerts again unless the same alarm went out in the last ten minutes', async () => {
     const { incident } = await raises('mara');
-    commons.clock.advanceTo(after(MIDSUMMER, { minutes: 9 }));
+    town.clock.advanceTo(after(MIDSUMMER, { minutes: 9 }));
     expect(await raises('nils')).toMatchObject({ type: 'AlarmJoined', incident, repeats: true });
     expect(await raises('nils', { kind: 'hurt' })).toMatchObject({ incident, repeats: false });
-    commons.clock.advanceTo(after(MIDSUMMER, { minutes: 10 }));
+    town.clock.advanceTo(after(MIDSUMMER, { minutes: 10 }));
     expect(await raises('iva')).toMatchObject({ incident, repeats: false });
     expect(incidents()).toMatchObject([{ kinds: ['leak', 'hurt'] }]);
   });
@@ -60,15 +60,15 @@ describe('an alarm', () => {
   test('opens one incident when several alarms and a report reach different replicas at once', async () => {
     const report = { facility: works, statement: 'The valve was sawn through.', evidence: [] };
     await Promise.all([
-      ...['mara', 'nils', 'iva'].map((name) => raises(name, {}, { to: commons.replica() })),
-      commons.does('zara', ReportSabotage, report, { to: commons.replica() }),
+      ...['mara', 'nils', 'iva'].map((name) => raises(name, {}, { to: town.replica() })),
+      town.does('zara', ReportSabotage, report, { to: town.replica() }),
     ]);
     expect(incidents()).toHaveLength(1);
-    expect(commons.events('AlarmJoined')).toHaveLength(3);
+    expect(town.events('AlarmJoined')).toHaveLength(3);
   });
 
   test('without a place joins only another of the same kind', async () => {
-    for (const kind of ['leak', 'hurt', 'leak'] as const) await commons.does('mara', RaiseAlarm, { kind });
+    for (const kind of ['leak', 'hurt', 'leak'] as const) await town.does('mara', RaiseAlarm, { kind });
     expect(incidents().map(({ kinds }) => kinds)).toEqual([['leak'], ['hurt']]);
   });
 
@@ -83,27 +83,27 @@ describe('an alarm', () => {
 describe('an incident', () => {
   test('is opened by a sabotage report, but not by a refused one', async () => {
     const report = { facility: works, statement: 'The valve was sawn through.', evidence: [] };
-    expect(await refused(commons.does('works-agent', ReportSabotage, report))).toBe('MayNotReport');
+    expect(await refused(town.does('works-agent', ReportSabotage, report))).toBe('MayNotReport');
     expect(incidents()).toEqual([]);
-    const sabotage = await commons.makes('mara', ReportSabotage, report);
+    const sabotage = await town.makes('mara', ReportSabotage, report);
     expect(incidents()).toMatchObject([{ kind: 'sabotage', facility: works, state: 'open' }]);
-    expect(commons.tables(incidentsView).alarm.count({ sabotage })).toBe(1);
+    expect(town.tables(incidentsView).alarm.count({ sabotage })).toBe(1);
   });
 
   test('accepts notes from members, with text or with files that are on record', async () => {
     const { incident } = await raises('mara');
-    const notes = (by: string, note: object) => commons.does(by, AddIncidentNote, { incident, ...note });
+    const notes = (by: string, note: object) => town.does(by, AddIncidentNote, { incident, ...note });
     expect(await refused(notes('works-agent', { text: 'Hello' }))).toBe('NoSuchIncident');
     expect(await refused(notes('nils', {}))).toBe('EmptyNote');
     expect(await refused(notes('nils', { evidence: ['a'.repeat(64)] }))).toBe('EvidenceNotFiled');
     await notes('nils', { text: 'Iva burnt her hand.' });
-    expect(JSON.stringify(commons.log.readAll(0))).not.toContain('burnt');
+    expect(JSON.stringify(town.log.readAll(0))).not.toContain('burnt');
   });
 
   test('is closed once, by an officer or a contact, and the next alarm opens a new one', async () => {
-    await commons.does('zara', SaveAlarmPlan, { site: works, contacts: people('iva') });
+    await town.does('zara', SaveAlarmPlan, { site: works, contacts: people('iva') });
     const { incident } = await raises('mara');
-    const closes = (by: string) => commons.does(by, CloseIncident, { incident, cause: 'Rust', lost: '40 litres' });
+    const closes = (by: string) => town.does(by, CloseIncident, { incident, cause: 'Rust', lost: '40 litres' });
     expect(await refused(closes('mara'))).toBe('MayNotCloseIncident');
     await closes('iva');
     expect(await refused(closes('kaito'))).toBe('IncidentOver');
@@ -112,7 +112,7 @@ describe('an incident', () => {
   });
 
   test('can be taken back by the person who raised it, until somebody else raises it too', async () => {
-    const takesBack = ({ incident }: Alarm) => commons.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
+    const takesBack = ({ incident }: Alarm) => town.does('mara', CloseFalseAlarm, { incident, reason: 'Steam' });
     await takesBack(await raises('mara'));
     await raises('mara');
     expect(await refused(takesBack(await raises('nils')))).toBe('MayNotCloseIncident');
@@ -122,7 +122,7 @@ describe('an incident', () => {
 
 test('a plan is made by keepers and stewards, with members as its contacts', async () => {
   const plans = (by: string, contact: string) =>
-    commons.does(by, SaveAlarmPlan, { site: works, contacts: people(contact) });
+    town.does(by, SaveAlarmPlan, { site: works, contacts: people(contact) });
   expect(await refused(plans('mara', 'nils'))).toBe('MayNotPrepareAlarms');
   expect(await refused(plans('zara', 'works-agent'))).toBe('ContactNotAMember');
 });

@@ -7,8 +7,9 @@ export const incidents: Tour = {
   sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
   // It is public.
   checkedElsewhere: ['EmergencyNumberSet'],
-  async walk({ commons, kim, zara, does, makes, reads }) {
-    const site = await makes(kim, 'POST /places', { name: 'Boiler room', party: commons.community });
+  async walk(town) {
+    const { kim, zara, does, makes, reads } = town;
+    const site = await makes(kim, 'POST /places', { name: 'Boiler room', party: town.community });
     const plan = { contacts: [kim.id], firstStep: 'Turn it off.', call: 'The plumber', phone: '020 7946 0123' };
     await does(kim, `POST /incidents/plans/${site}`, plan);
     await reads(zara, `/incidents/plans/${site}`);

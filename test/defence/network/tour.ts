@@ -3,11 +3,11 @@ import type { Tour } from '../../tours/tour.ts';
 
 export const network: Tour = {
   sight: { GateMarked: [] },
-  async walk(yard) {
-    const { kim, mara, community, does, makes, reads } = yard;
+  async walk(town) {
+    const { kim, mara, community, does, makes, reads } = town;
     const gate = await makes(kim, 'POST /places', { name: 'River gate', party: community });
     await does(kim, `PUT /places/${gate}/gate`, { gate: true });
-    const lot = await yard.lot(await yard.material('Slate'), 5);
+    const lot = await town.lot(await town.material('Slate'), 5);
     await does(kim, `POST /lots/${lot}/moves`, { place: gate });
     await reads(mara, '/network');
     await reads(mara, `/network/gate?label=${lot}`);

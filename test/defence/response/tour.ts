@@ -14,10 +14,11 @@ const EVENTS = [
 export const response: Tour = {
   sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
   checkedElsewhere: ['IncidentTaskOverdue'],
-  async walk({ commons, community, kim, mara, does, makes, reads }) {
+  async walk(town) {
+    const { community, kim, mara, does, makes, reads } = town;
     const site = await makes(kim, 'POST /places', { name: 'Cold store', party: community });
     const incident = `/incidents/${await makes(mara, 'POST /incidents', { site, kind: 'heat' })}`;
-    await does(kim, `POST ${incident}/countdown`, { loss: 'The culture dies', endsAt: commons.place.in({ hours: 3 }) });
+    await does(kim, `POST ${incident}/countdown`, { loss: 'The culture dies', endsAt: town.in({ hours: 3 }) });
     const task = `${incident}/tasks/${await makes(kim, `POST ${incident}/tasks`, { title: 'Fetch ice' })}`;
     await does(mara, `POST ${task}/taking`, { minutes: 30 });
     await does(mara, `POST ${task}/reports`, { report: 'The market is shut.', minutes: 30 });

@@ -7,28 +7,28 @@ import { reportsToCorroborate, defenceLogView, findSabotageReport, listSabotageR
 import { corroborationDecider, reportSabotageDecider, type SabotageEvent } from '#defence/sabotage';
 import { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from '#defence/sabotage/sabotage.commands.ts';
 import { after, Rejection, type Viewer } from '#kernel';
-import { Commons, idOf, MIDSUMMER, refusal } from '../../custody/commons.ts';
+import { InMemoryTown, idOf, MIDSUMMER, refusal } from '../../custody/in-memory-town.ts';
 import { folded, given } from '../../support/given.ts';
 
 const HASH = 'a'.repeat(64);
 const SAID = 'The valve was sawn through.';
-let commons: Commons;
+let town: InMemoryTown;
 let works: string;
 beforeEach(async () => {
-  commons = await Commons.found();
-  for (const name of ['zara', 'oren', 'iva', 'mo']) await commons.member(name);
-  await commons.member('anke', 'auditor');
-  works = await commons.party('works', 'facility');
-  await commons.party('mill', 'facility');
-  await commons.party('meridian', 'external');
-  await commons.does('zara', FileEvidence, { hash: HASH, size: 10, mediaType: 'image/png' });
+  town = await InMemoryTown.found();
+  for (const name of ['zara', 'oren', 'iva', 'mo']) await town.member(name);
+  await town.member('anke', 'auditor');
+  works = await town.party('works', 'facility');
+  await town.party('mill', 'facility');
+  await town.party('meridian', 'external');
+  await town.does('zara', FileEvidence, { hash: HASH, size: 10, mediaType: 'image/png' });
 });
 
 const report = (rest: Partial<ReportSabotage> = {}, by = 'zara') =>
-  commons.makes(by, ReportSabotage, { facility: works, statement: SAID, evidence: [HASH], ...rest });
+  town.makes(by, ReportSabotage, { facility: works, statement: SAID, evidence: [HASH], ...rest });
 const corroborate = (sabotage: string, by: string, statement?: string) =>
-  commons.does(by, CorroborateSabotage, { sabotage, ...(statement === undefined ? {} : { statement }) });
-const tables = () => commons.tables(defenceLogView);
+  town.does(by, CorroborateSabotage, { sabotage, ...(statement === undefined ? {} : { statement }) });
+const tables = () => town.tables(defenceLogView);
 const row = (sabotage: string) => tables().sabotage.get(sabotage);
 
 describe('a report', () => {
@@ -50,7 +50,7 @@ describe('a report', () => {
   test('is made by members in good standing, not by applicants, representatives or strangers', async () => {
     for (const outsider of ['works-agent', 'meridian-agent', 'nobody'])
       expect((await refusal(report({}, outsider))).name).toBe('MayNotReport');
-    expect(commons.events('SabotageReported')).toEqual([]);
+    expect(town.events('SabotageReported')).toEqual([]);
   });
 
   test('is about a facility that the community has registered', async () => {
@@ -64,7 +64,7 @@ describe('a report', () => {
       name: 'EvidenceNotFiled',
       details: { missing: [missing] },
     });
-    await commons.does('oren', FileEvidence, { hash: missing, size: 1, mediaType: 'text/plain' });
+    await town.does('oren', FileEvidence, { hash: missing, size: 1, mediaType: 'text/plain' });
     expect(row(await report({ evidence: [HASH, missing] }))).toMatchObject({ evidence: [HASH, missing] });
     expect(row(await report({ evidence: [] }))).toMatchObject({ evidence: [] });
   });
@@ -77,7 +77,7 @@ describe('a report', () => {
   test('encrypts the statement under its author’s key', async () => {
     const sabotage = await report();
     await corroborate(sabotage, 'oren', 'I heard the saw.');
-    const log = JSON.stringify(commons.log.readAll(0));
+    const log = JSON.stringify(town.log.readAll(0));
     for (const said of [SAID, 'I heard the saw.']) expect(log).not.toContain(said);
     expect(row(sabotage)?.statement).toMatch(new RegExp(`^sealed\\.1\\.${idOf('zara')}\\.`));
     expect(tables().corroboration.get(`${sabotage}/${idOf('oren')}`)?.statement).toMatch(
@@ -91,7 +91,7 @@ describe('corroboration', () => {
     const sabotage = await report();
     await corroborate(sabotage, 'oren');
     expect(row(sabotage)).toMatchObject({ corroborations: 1, state: 'reported' });
-    commons.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
+    town.clock.advanceTo(after(MIDSUMMER, { hours: 1 }));
     const { events } = await corroborate(sabotage, 'iva');
     expect(events.map(({ type }) => type)).toEqual(['SabotageCorroborated', 'SabotageConfirmed']);
     expect(row(sabotage)).toMatchObject({
@@ -132,7 +132,7 @@ describe('corroboration', () => {
     expect(
       answers.map((one) => (one.status === 'fulfilled' ? 'done' : (one.reason as Rejection).name)).toSorted(),
     ).toEqual(['SabotageConfirmedAlready', 'SabotageConfirmedAlready', 'SabotageConfirmedAlready', 'done', 'done']);
-    expect(commons.events('SabotageConfirmed')).toMatchObject([{ data: { sabotage, k: 2 } }]);
+    expect(town.events('SabotageConfirmed')).toMatchObject([{ data: { sabotage, k: 2 } }]);
   });
 
   test('in any order confirms a report with exactly the required number of distinct members, never the reporter', () => {
@@ -212,39 +212,39 @@ describe('reports are shown', () => {
     await corroborate(mine, 'iva', 'I saw it too.');
   });
   const said = (viewer: Viewer) =>
-    listSabotageReports(tables(), viewer, commons.secrets).rows.map(({ statement }) => statement);
+    listSabotageReports(tables(), viewer, town.secrets).rows.map(({ statement }) => statement);
 
   test('to members and auditors with their statements, newest first', () => {
     for (const name of ['mo', 'kaito', 'anke'])
-      expect(said(commons.viewer(name))).toEqual(['The mill’s door was forced.', SAID]);
+      expect(said(town.viewer(name))).toEqual(['The mill’s door was forced.', SAID]);
   });
 
   test('to a facility’s representative, for that facility only', () => {
-    expect(said(commons.viewer('works-agent'))).toEqual([SAID]);
+    expect(said(town.viewer('works-agent'))).toEqual([SAID]);
     expect(
-      listSabotageReports(tables(), commons.viewer('works-agent'), commons.secrets, { facility: idOf('mill') }).rows,
+      listSabotageReports(tables(), town.viewer('works-agent'), town.secrets, { facility: idOf('mill') }).rows,
     ).toEqual([]);
   });
 
   test('to nobody else, not even by its id', () => {
-    for (const viewer of [PUBLIC, commons.viewer('meridian-agent'), commons.viewer('nobody')]) {
+    for (const viewer of [PUBLIC, town.viewer('meridian-agent'), town.viewer('nobody')]) {
       expect(said(viewer)).toEqual([]);
-      expect(findSabotageReport(tables(), viewer, commons.secrets, mine)).toBeUndefined();
+      expect(findSabotageReport(tables(), viewer, town.secrets, mine)).toBeUndefined();
     }
-    expect(findSabotageReport(tables(), commons.viewer('mill-agent'), commons.secrets, mine)).toBeUndefined();
+    expect(findSabotageReport(tables(), town.viewer('mill-agent'), town.secrets, mine)).toBeUndefined();
   });
 
   test('with their corroborators in order, and with a blank statement where the key was destroyed', async () => {
     await corroborate(mine, 'mo');
-    const shown = findSabotageReport(tables(), commons.viewer('kaito'), commons.secrets, mine);
+    const shown = findSabotageReport(tables(), town.viewer('kaito'), town.secrets, mine);
     expect(shown?.corroborators.rows.map(({ by, statement }) => [by, statement])).toEqual([
       [idOf('iva'), 'I saw it too.'],
       [idOf('mo'), null],
     ]);
     const forgotten = {
-      open: (sealed: string) => (sealed.includes(idOf('iva')) ? undefined : commons.secrets.open(sealed)),
+      open: (sealed: string) => (sealed.includes(idOf('iva')) ? undefined : town.secrets.open(sealed)),
     };
-    expect(findSabotageReport(tables(), commons.viewer('kaito'), forgotten, mine)).toMatchObject({
+    expect(findSabotageReport(tables(), town.viewer('kaito'), forgotten, mine)).toMatchObject({
       statement: SAID,
       corroborators: { rows: [{ statement: null }, { statement: null }] },
     });
@@ -252,12 +252,12 @@ describe('reports are shown', () => {
 
   test('as pending to members who can still corroborate them', async () => {
     const waitsFor = (name: string) =>
-      reportsToCorroborate(tables(), commons.viewer(name), 10).map(({ reporter }) => reporter);
+      reportsToCorroborate(tables(), town.viewer(name), 10).map(({ reporter }) => reporter);
     expect(waitsFor('mo')).toEqual([idOf('zara'), idOf('oren')]);
     expect(waitsFor('zara')).toEqual([idOf('oren')]);
     expect(waitsFor('iva')).toEqual([idOf('oren')]);
     expect(waitsFor('works-agent')).toEqual([]);
-    expect(reportsToCorroborate(tables(), commons.viewer('mo'), 1)).toHaveLength(1);
+    expect(reportsToCorroborate(tables(), town.viewer('mo'), 1)).toHaveLength(1);
     await corroborate(mine, 'mo');
     expect(waitsFor('kaito')).toEqual([idOf('oren')]);
   });
@@ -266,8 +266,8 @@ describe('reports are shown', () => {
 describe('evidence that comes later', () => {
   const LATER = 'c'.repeat(64);
   const add = (sabotage: string, by: string, evidence = [LATER]) =>
-    commons.does(by, AddSabotageEvidence, { sabotage, evidence });
-  const file = (hash: string) => commons.does('zara', FileEvidence, { hash, size: 1, mediaType: 'text/plain' });
+    town.does(by, AddSabotageEvidence, { sabotage, evidence });
+  const file = (hash: string) => town.does('zara', FileEvidence, { hash, size: 1, mediaType: 'text/plain' });
 
   test('is added once, by the reporter or a witness, and must be on file', async () => {
     const sabotage = await report();

@@ -13,22 +13,20 @@ import { amiss, Contract } from '../../support/contract.ts';
 import { openIn, type ApiDescription } from '../../support/openapi.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { listen } from '../../support/sse.ts';
+import { until } from '../../support/until.ts';
+import type { Townsperson } from '../../support/person.ts';
 import {
   call,
   charterNow,
   dataOf,
   done,
-  join,
   positionOf,
-  QUICK_RULES,
   showing,
-  Town,
   type CallOptions,
   type Reply,
-  type Townsperson,
-} from '../../support/town.ts';
-import { until } from '../../support/until.ts';
-import { openYard, type Yard } from '../../support/yard.ts';
+} from '../../support/requests.ts';
+import { join, QUICK_RULES, TestTown, townsperson } from '../../support/town.ts';
+import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { TOURS } from '../../tours/index.ts';
 
 const EMERGENCY = {
@@ -46,11 +44,11 @@ let service: ServiceHere;
 let forming: ServiceHere;
 let paper: ServiceHere;
 let small: ServiceHere;
-let yard: Yard;
+let yard: TownWithYard;
 let contract: Contract;
 let stop: () => void;
 let operator: string;
-let town: Town;
+let town: TestTown;
 let member: Townsperson;
 
 beforeAll(async () => {
@@ -180,7 +178,7 @@ describe('a community that is forming', () => {
 
 describe('a community in force', () => {
   test('has people and parties', async () => {
-    town = await Town.found(service, { ...QUICK_RULES, emergency: EMERGENCY });
+    town = await TestTown.found(service, { ...QUICK_RULES, emergency: EMERGENCY });
     member = await town.member('Mira', ['keeper']);
     const { zara, url } = town;
     const invited = await does(zara, 'POST', '/invitations');
@@ -206,19 +204,19 @@ describe('a community in force', () => {
     const away = await town.representative(party, 'Vern');
     await refused(
       'RoleNeedsDecision',
-      tries(zara, 'POST', `/members/${applicant.person}/admission`, { roles: ['steward'] }),
+      tries(zara, 'POST', `/members/${applicant.id}/admission`, { roles: ['steward'] }),
     );
     await mistakes(zara, 'POST', `/parties/${party}/invitations`, {
       InvalidTerm: { scope: ['requests'], until: instantOf(now()) },
     });
-    const admitted = await does(zara, 'POST', `/members/${applicant.person}/admission`, { roles: ['keeper'] });
-    await refused('NotAnApplicant', tries(zara, 'POST', `/members/${applicant.person}/admission`, {}));
+    const admitted = await does(zara, 'POST', `/members/${applicant.id}/admission`, { roles: ['keeper'] });
+    await refused('NotAnApplicant', tries(zara, 'POST', `/members/${applicant.id}/admission`, {}));
     await seesAll(
       zara,
       [
         '/members',
         '/members?status=member&limit=2',
-        `/members/${member.person}`,
+        `/members/${member.id}`,
         '/parties?kind=external',
         `/parties/${party}`,
       ],
@@ -226,8 +224,8 @@ describe('a community in force', () => {
     );
     await everybodySees('/parties', `/parties/${party}`, '/community', `/community?asOf=${positionOf(admitted)}`);
     await sees(away, '/members');
-    await does(zara, 'DELETE', `/parties/${party}/representatives/${away.person}`);
-    await refused('NotRepresented', tries(zara, 'DELETE', `/parties/${party}/representatives/${away.person}`));
+    await does(zara, 'DELETE', `/parties/${party}/representatives/${away.id}`);
+    await refused('NotRepresented', tries(zara, 'DELETE', `/parties/${party}/representatives/${away.id}`));
     const affiliate = await town.party('external', 'Chipyard');
     await mistakes(member, 'POST', `/parties/${party}/affiliates`, { StewardRequired: { affiliate } });
     await mistakes(zara, 'POST', `/parties/${party}/affiliates`, {
@@ -243,17 +241,17 @@ describe('a community in force', () => {
     const mistaken = await town.party('external', 'Chipwroks');
     await does(zara, 'POST', `/parties/${mistaken}/retirement`);
     await refused('PartyRetired', tries(zara, 'POST', `/parties/${mistaken}/retirement`));
-    await does(member, 'PUT', `/persons/${member.person}/name`, { name: 'Mira Lind' });
-    await mistakes(zara, 'PUT', `/persons/${member.person}/name`, { NotYourName: { name: 'Myra' } });
-    await does(member, 'POST', '/tokens', { person: member.person });
-    await done(url, 'POST', '/tokens', { token: operator, body: { person: member.person } });
-    const browser = await does(member, 'POST', '/sign-ins', { person: member.person, device: 'Firefox on Android' });
-    await refused('NotOnesSignIn', tries(member, 'POST', '/sign-ins', { person: zara.person }));
+    await does(member, 'PUT', `/persons/${member.id}/name`, { name: 'Mira Lind' });
+    await mistakes(zara, 'PUT', `/persons/${member.id}/name`, { NotYourName: { name: 'Myra' } });
+    await does(member, 'POST', '/tokens', { person: member.id });
+    await done(url, 'POST', '/tokens', { token: operator, body: { person: member.id } });
+    const browser = await does(member, 'POST', '/sign-ins', { person: member.id, device: 'Firefox on Android' });
+    await refused('NotOnesSignIn', tries(member, 'POST', '/sign-ins', { person: zara.id }));
     const { signIn } = dataOf(browser) as { signIn: string };
     expect((await does(member, 'GET', '/sign-ins')).body).toMatchObject([{ signIn, device: 'Firefox on Android' }]);
     await does(member, 'DELETE', `/sign-ins/${signIn}`);
     await refused('NotSignedIn', tries(member, 'DELETE', `/sign-ins/${signIn}`));
-    await refused('NotOwnToken', tries(member, 'POST', '/tokens', { person: zara.person }));
+    await refused('NotOwnToken', tries(member, 'POST', '/tokens', { person: zara.id }));
     await refused('PersonNotLinked', call(url, 'POST', '/tokens', { token: operator, body: { person: randomUUID() } }));
     expect(told()).toEqual([]);
   });
@@ -316,7 +314,7 @@ describe('a community in force', () => {
   test('refuses applicants, suspends members, lets them leave, and hears appeals', async () => {
     const { zara, oren, iva, url } = town;
     const applicant = await join(url, (await does(zara, 'POST', '/invitations')).body as never, 'Rudo');
-    const [own, path] = ['/membership', `/members/${applicant.person}`];
+    const [own, path] = ['/membership', `/members/${applicant.id}`];
     const decision = { reasons: 'Nobody knows him.' };
     await refused('StewardRequired', tries(member, 'POST', `${path}/refusal`, decision));
     await does(zara, 'POST', `${path}/refusal`, decision);
@@ -329,7 +327,7 @@ describe('a community in force', () => {
     await does(oren, 'POST', `${path}/admission`, {});
     const charge = { ground: 'disruption', reasons: 'Shouted.' };
     await refused('StewardRequired', tries(member, 'POST', `${path}/suspension`, charge));
-    await refused('RecalledByVoteOnly', tries(zara, 'POST', `/members/${oren.person}/suspension`, charge));
+    await refused('RecalledByVoteOnly', tries(zara, 'POST', `/members/${oren.id}/suspension`, charge));
     await refused(
       'SuspensionLimit',
       tries(zara, 'POST', `${path}/suspension`, { ...charge, until: instantOf(now() + 31 * 86_400_000) }),
@@ -338,7 +336,7 @@ describe('a community in force', () => {
     const moved = await does(zara, 'POST', `${path}/suspension`, charge);
     await refused('NotFound', tries(member, 'GET', `${path}/suspension`));
     expect((await sees(iva, '/my-page', moved)).body).toMatchObject({
-      waiting: { suspensions: [{ person: applicant.person, state: 'moved', motion: positionOf(moved) }] },
+      waiting: { suspensions: [{ person: applicant.id, state: 'moved', motion: positionOf(moved) }] },
     });
     const confirmed = { motion: positionOf(moved) };
     await refused('AnotherSteward', tries(zara, 'POST', `${path}/suspension/confirmation`, confirmed));
@@ -365,8 +363,8 @@ describe('a community in force', () => {
     await refused('NotTheirSuspension', tries(iva, 'DELETE', `${path}/suspension`));
     await does(oren, 'DELETE', `${path}/suspension`);
     await refused('NotSuspended', tries(oren, 'DELETE', `${path}/suspension`));
-    await town.material('reeds');
-    const kept = await town.lot('reeds', applicant);
+    await town.addsMaterial('reeds');
+    const kept = await town.ownLot('reeds', applicant);
     const admitted = `/proposals/${id(await does(applicant, 'POST', '/proposals', { title: 'Benches', prose: 'Along the quay.', measure: { kind: 'resolution' } }))}`;
     await does(applicant, 'POST', `${admitted}/submission`);
     await does(zara, 'POST', `${admitted}/admission`);
@@ -374,7 +372,7 @@ describe('a community in force', () => {
     const gone = await does(applicant, 'POST', `${own}/resignation`);
     await sees(member, '/my-page', gone);
     await does(oren, 'POST', `${admitted}/takeover`);
-    await town.until(`/lots/${kept}`, zara.token, ({ inTrustFor }) => inTrustFor === applicant.person);
+    await town.until(`/lots/${kept}`, zara.token, ({ inTrustFor }) => inTrustFor === applicant.id);
     await refused('NotYourLot', tries(zara, 'POST', `/lots/${kept}/relinquishment`));
     await does(applicant, 'POST', `/lots/${kept}/relinquishment`);
     await sees(zara, `${path}`, gone);
@@ -386,7 +384,7 @@ describe('a community in force', () => {
   test('relinks people who have lost their identity', async () => {
     const { zara, oren, iva, url } = town;
     const lost = await join(url, (await does(zara, 'POST', '/invitations')).body as never, 'Lost');
-    const path = `/persons/${lost.person}/relinking`;
+    const path = `/persons/${lost.id}/relinking`;
     await refused('StewardRequired', tries(member, 'POST', path));
     await refused('PersonNotLinked', tries(zara, 'POST', `/persons/${randomUUID()}/relinking`));
     const moved = await does(zara, 'POST', path);
@@ -407,12 +405,12 @@ describe('a community in force', () => {
 
   test('holds material, and passes it on', async () => {
     const { zara, oren } = town;
-    await town.material('pet-flakes');
+    await town.addsMaterial('pet-flakes');
     const party = await town.party('external', 'Plaza');
     const buyer = await town.representative(party, 'Bo');
-    const lots = await Promise.all([1, 2, 3].map(() => town.lot('pet-flakes', member)));
+    const lots = await Promise.all([1, 2, 3].map(() => town.ownLot('pet-flakes', member)));
     const [lot, second, third] = lots as [string, string, string];
-    const [mira, kilo] = [member.person, { amount: '1', unit: 'KGM' }];
+    const [mira, kilo] = [member.id, { amount: '1', unit: 'KGM' }];
     const intake = {
       material: 'pet-flakes',
       quantity: kilo,
@@ -434,7 +432,7 @@ describe('a community in force', () => {
     const offer = (to: string, more: object = {}) => ({ to, passes: 'ownership-and-custody', ...more });
     await mistakes(member, 'POST', `/lots/${lot}/offers`, {
       CannotHold: offer(randomUUID()),
-      OfferedToItsHolder: offer(member.person),
+      OfferedToItsHolder: offer(member.id),
       NoSuchRequest: offer(party, { request: randomUUID() }),
       OfferEndsInThePast: offer(party, { expiresAt: instantOf(now()) }),
     });
@@ -443,9 +441,9 @@ describe('a community in force', () => {
         member,
         'POST',
         `/lots/${lot}/offers`,
-        offer(oren.person, { expiresAt: instantOf(now() + 60_000) }),
+        offer(oren.id, { expiresAt: instantOf(now() + 60_000) }),
       );
-      await refused('AlreadyOffered', tries(member, 'POST', `/lots/${lot}/offers`, offer(zara.person)));
+      await refused('AlreadyOffered', tries(member, 'POST', `/lots/${lot}/offers`, offer(zara.id)));
       await sees(oren, '/my-page', offered);
       await refused('NotTheRecipient', tries(zara, 'POST', `/lots/${lot}/offers/${id(offered)}/acceptance`, {}));
       await refused('OwnOffer', tries(member, 'POST', `/lots/${lot}/offers/${id(offered)}/confirmation`));
@@ -483,17 +481,10 @@ describe('a community in force', () => {
     );
     await seesAll(
       zara,
-      [
-        '/requests?limit=2',
-        `/requests/${id(met)}`,
-        '/flows',
-        '/deadlines',
-        '/balances',
-        `/balances?owner=${oren.person}`,
-      ],
+      ['/requests?limit=2', `/requests/${id(met)}`, '/flows', '/deadlines', '/balances', `/balances?owner=${oren.id}`],
       passed,
     );
-    await sees(member, `/transfers?from=${member.person}&state=accepted`);
+    await sees(member, `/transfers?from=${member.id}&state=accepted`);
     await sees(buyer, `/requests?party=${party}`);
     expect(told()).toEqual([]);
   });
@@ -502,7 +493,7 @@ describe('a community in force', () => {
     const { zara, oren, iva } = town;
     const party = await town.party('external', 'Mall');
     const buyer = await town.representative(party, 'Una');
-    const lot = await town.lot('pet-flakes', member);
+    const lot = await town.ownLot('pet-flakes', member);
     const offered = await does(member, 'POST', `/lots/${lot}/offers`, { to: party, passes: 'custody' });
     const quotas = [{ party, quantity: { amount: '1', unit: 'GRM' }, window: { hours: 1 } }];
     const clauses = [
@@ -682,7 +673,7 @@ describe('a community in force', () => {
       NoRebaseNeeded: measured({ kind: 'resolution' }),
     });
     await does(zara, 'POST', `/proposals/${id(words)}/freeze`, {});
-    const yard = { person: member.person, role: 'auditor' };
+    const yard = { person: member.id, role: 'auditor' };
     await mistakes(oren, 'POST', '/proposals', {
       NotAMember: measured({ kind: 'grant-role', ...yard, person: randomUUID() }),
       RoleNotHeld: measured({ kind: 'recall-role', ...yard }),
@@ -693,7 +684,7 @@ describe('a community in force', () => {
       oren,
       'POST',
       '/proposals',
-      measured({ kind: 'recall-role', person: zara.person, role: 'steward' }),
+      measured({ kind: 'recall-role', person: zara.id, role: 'steward' }),
     );
     for (const one of [election, recall]) await does(oren, 'POST', `/proposals/${id(one)}/submission`);
     await refused('OwnCase', tries(zara, 'POST', `/proposals/${id(recall)}/admission`));
@@ -762,7 +753,7 @@ describe('a community in force', () => {
       '/proposals?search=mal&kind=adopt-protocol&decisionClass=ordinary&limit=1',
       '/my-page/calendar',
     ]);
-    await seesAll(oren, [`/proposals?proposer=${oren.person}&protocol=no-mall`]);
+    await seesAll(oren, [`/proposals?proposer=${oren.id}&protocol=no-mall`]);
     await refused('MembersOnly', tries(buyer, 'GET', `/proposals/${proposal}/tally-over-time`));
     await refused('VotingNotOpen', tries(oren, 'GET', `/proposals/${id(rival)}/tally-over-time`));
     await everybodySees('/calendar', '/proposals?search=mall');
@@ -778,12 +769,12 @@ describe('a community in force', () => {
     await town.until(`/proposals/${id(words)}`, undefined, ({ state }) => state === 'enacted');
     await town.until(`/proposals/${id(election)}`, undefined, ({ state }) => state === 'enacted');
     await town.until('/roles?role=auditor&limit=5', zara.token, ({ rows }) =>
-      (rows as { person: string }[]).some(({ person }) => person === member.person),
+      (rows as { person: string }[]).some(({ person }) => person === member.id),
     );
     await sees(member, '/my-page');
     await does(member, 'POST', '/roles/auditor/resignation');
     await refused('RoleNotHeld', tries(member, 'POST', '/roles/auditor/resignation'));
-    await seesAll(member, ['/roles', `/members/${member.person}`]);
+    await seesAll(member, ['/roles', `/members/${member.id}`]);
     await everybodySees(
       '/proposals',
       '/proposals?state=enacted',
@@ -826,19 +817,19 @@ describe('a community in force', () => {
       await pass(2);
       return id(one);
     };
-    await refused('DelegationOff', tries(iva, 'PUT', '/delegations/all', { to: oren.person }));
+    await refused('DelegationOff', tries(iva, 'PUT', '/delegations/all', { to: oren.id }));
     await town.until(
       `/proposals/${await decided({ kind: 'change-rules', rules: { delegation: { allowed: true, topics: ['trade'] } } })}`,
       undefined,
       ({ state }) => state === 'enacted',
     );
-    await does(iva, 'PUT', '/delegations/all', { to: oren.person, named: true });
-    await does(iva, 'PUT', '/delegations/topic.trade', { to: zara.person });
-    await refused('SameDelegation', tries(iva, 'PUT', '/delegations/topic.trade', { to: zara.person }));
-    await mistakes(iva, 'PUT', '/delegations/topic.art', { NoSuchTopic: { to: oren.person } });
+    await does(iva, 'PUT', '/delegations/all', { to: oren.id, named: true });
+    await does(iva, 'PUT', '/delegations/topic.trade', { to: zara.id });
+    await refused('SameDelegation', tries(iva, 'PUT', '/delegations/topic.trade', { to: zara.id }));
+    await mistakes(iva, 'PUT', '/delegations/topic.art', { NoSuchTopic: { to: oren.id } });
     await mistakes(iva, 'PUT', '/delegations/all', {
-      OwnDelegate: { to: iva.person },
-      DelegateNoMember: { to: buyer.person },
+      OwnDelegate: { to: iva.id },
+      DelegateNoMember: { to: buyer.id },
     });
     const gone = await does(iva, 'DELETE', '/delegations/topic.trade');
     await refused('NoDelegation', tries(iva, 'DELETE', '/delegations/topic.trade'));
@@ -871,18 +862,18 @@ describe('a community in force', () => {
     await town.until(`/transfers/${id(offered)}`, zara.token, ({ state }) => state === 'lapsed');
     await seesAll(zara, ['/grandfathered-holdings', `/grandfathered-holdings?protocol=no-mall&party=${party}&limit=1`]);
     await seesAll(buyer, ['/grandfathered-holdings', '/quotas', '/shares', '/lots/overdue']);
-    const report = { party: member.person, protocol: 'no-mall', clause: 'weekly', statement: 'A heap.' };
+    const report = { party: member.id, protocol: 'no-mall', clause: 'weekly', statement: 'A heap.' };
     await mistakes(member, 'POST', '/reports', {
       NotTheParty: { ...report, party },
       NothingToReport: { ...report, clause: 'daily' },
     });
     await town.until('/reports/due', member.token, ({ rows }) =>
-      (rows as { party: string }[]).some((duty) => duty.party === member.person),
+      (rows as { party: string }[]).some((duty) => duty.party === member.id),
     );
     const reported = await does(member, 'POST', '/reports', report);
     await seesAll(
       zara,
-      ['/reports', `/reports?party=${member.person}&protocol=no-mall&clause=weekly`, '/reports/due', '/my-page'],
+      ['/reports', `/reports?party=${member.id}&protocol=no-mall&clause=weekly`, '/reports/due', '/my-page'],
       reported,
     );
     const disputable = { contest: { ordinary: { seconds: 9 } }, disputes: { arbiters: 1, ruling: { seconds: 60 } } };
@@ -891,7 +882,7 @@ describe('a community in force', () => {
     await town.until(`/proposals/${slower}`, undefined, ({ state }) => state === 'timelocked');
     await pass(10);
     const guardian = await town.member('Guard');
-    await town.elects({ guardian: [guardian.person], arbiter: [guardian.person] }, () => pass(0.5));
+    await town.elects({ guardian: [guardian.id], arbiter: [guardian.id] }, () => pass(0.5));
     const doubted = await decided({ kind: 'resolution' });
     await town.until(`/proposals/${doubted}`, undefined, ({ state }) => state === 'contestable');
     const claim = { irregularity: 'miscount', affected: 1, remedy: 'recount', reasons: 'Oren counted alone.' };
@@ -986,7 +977,10 @@ describe('a community in force', () => {
       await refused('DeniedByProtocol', tries(buyer, 'POST', `/lots/${lot}/offers/${id(offered)}/acceptance`, {})),
       await refused(
         'DeniedByProtocol',
-        tries(member, 'POST', `/lots/${await town.lot('pet-flakes', member)}/offers`, { to: party, passes: 'custody' }),
+        tries(member, 'POST', `/lots/${await town.ownLot('pet-flakes', member)}/offers`, {
+          to: party,
+          passes: 'custody',
+        }),
       ),
     ];
     await does(oren, 'POST', '/protocols/no-mall/renewal');
@@ -1042,7 +1036,7 @@ describe('a community in force', () => {
     };
     await refused('NotSealed', tries(iva, 'PUT', `${proposal}/ballot`, { choice: 'yes' }));
     const cast = await does(iva, 'PUT', `${proposal}/ballot`, {
-      choice: await sealBallot(sealing, { vote, voter: iva.person }, 'yes'),
+      choice: await sealBallot(sealing, { vote, voter: iva.id }, 'yes'),
     });
     await seesAll(iva, [proposal, `${proposal}/ballots`, `${proposal}/ballot`], cast);
     await refused('CountsNotTold', tries(iva, 'GET', `${proposal}/outlook`));
@@ -1085,7 +1079,7 @@ describe('a community in force', () => {
     );
     await refused(
       'NotAFacility',
-      tries(zara, 'POST', '/sabotage', { facility: zara.person, statement: 'Cut.', evidence: [] }),
+      tries(zara, 'POST', '/sabotage', { facility: zara.id, statement: 'Cut.', evidence: [] }),
     );
     await refused(
       'NotYetHappened',
@@ -1192,7 +1186,7 @@ describe('a community in force', () => {
 });
 
 test('a town imports its register, and also votes on paper', async () => {
-  const river = await Town.found(paper, {
+  const river = await TestTown.found(paper, {
     ...QUICK_RULES,
     voting: { minutes: 1 },
     canvass: { minutes: 1 },
@@ -1242,7 +1236,7 @@ test('a town imports its register, and also votes on paper', async () => {
   const late = await join(url, (await there(zara, 'POST', '/invitations')) as never, 'Late');
   await there(zara, 'POST', `${on}/provisional-roll`);
   const { id: objection } = await there(asta, 'POST', `${on}/objections`, {
-    person: late.person,
+    person: late.id,
     says: 'missing',
     grounds: 'She was there.',
   });
@@ -1258,7 +1252,7 @@ test('a town imports its register, and also votes on paper', async () => {
   await passes(1);
   await there(late, 'PUT', `${on}/provisional-ballot`, { choice: 'yes', grounds: 'I was there.' });
   for (const steward of [zara, iva])
-    await there(steward, 'PUT', `${on}/stations/hall`, { name: 'Town hall', officers: [asta.person, bela.person] });
+    await there(steward, 'PUT', `${on}/stations/hall`, { name: 'Town hall', officers: [asta.id, bela.id] });
   const voter = `${on}/stations/hall/voters/${pia as string}`;
   for (const method of ['PUT', 'DELETE', 'PUT'])
     for (const officer of [asta, bela])
@@ -1274,7 +1268,7 @@ test('a town imports its register, and also votes on paper', async () => {
       reason: 'Read upside down.',
     });
   for (const steward of [zara, iva])
-    await there(steward, 'POST', `${on}/claims/${late.person}/findings`, { finding: 'upheld', reason: 'So she was.' });
+    await there(steward, 'POST', `${on}/claims/${late.id}/findings`, { finding: 'upheld', reason: 'So she was.' });
   await there(asta, 'POST', `${on}/canvass/closure`);
   await passes(1);
   const position = await newest();
@@ -1286,10 +1280,10 @@ test('a town imports its register, and also votes on paper', async () => {
 
 test('a small group closes a vote early, and decides by a show of hands', async () => {
   const rules = { reading: {}, voting: { days: 3 }, token: { days: 30 }, earlyClose: true, showOfHands: true };
-  const { zara: founder, oren, iva, url } = await Town.found(small, rules);
+  const { zara: founder, oren, iva, url } = await TestTown.found(small, rules);
   // The first founder's token would not last until the meeting.
-  const renewed = await done(url, 'POST', '/tokens', { token: founder.token, body: { person: founder.person } });
-  const zara = { ...founder, token: renewed.body['token'] as string };
+  const renewed = await done(url, 'POST', '/tokens', { token: founder.token, body: { person: founder.id } });
+  const zara = townsperson(url, founder.id, renewed.body['token'] as string);
   const there = async (who: Townsperson, method: string, path: string, body?: object) =>
     (await done(url, method, path, { token: who.token, ...(body ? { body } : {}) })).body;
   const passes = (hours: number) => small.passTime(instantOf(small.service.stores.clock.now() + hours * 3_600_000));
@@ -1313,12 +1307,12 @@ test('a small group closes a vote early, and decides by a show of hands', async 
   const meeting = { title: 'Spring', place: 'The shed', beginsAt, proposals: [bench] };
   const { id: session } = await there(zara, 'POST', '/sessions', meeting);
   await there(zara, 'POST', `/proposals/${bench}/show-of-hands`, { session, textRevision: 1 });
-  await there(oren, 'PUT', `/proposals/${bench}/tellers`, { tellers: [zara.person, iva.person] });
+  await there(oren, 'PUT', `/proposals/${bench}/tellers`, { tellers: [zara.id, iva.id] });
   await passes(73);
   await there(zara, 'POST', `/sessions/${session}/opening`);
-  const present = [zara.person, oren.person, iva.person];
+  const present = [zara.id, oren.id, iva.id];
   for (const person of present) await there(zara, 'PUT', `/sessions/${session}/attendance/${person}`);
-  for (const method of ['DELETE', 'PUT']) await there(zara, method, `/sessions/${session}/attendance/${oren.person}`);
+  for (const method of ['DELETE', 'PUT']) await there(zara, method, `/sessions/${session}/attendance/${oren.id}`);
   for (const teller of [zara, iva])
     await there(teller, 'PUT', `/proposals/${bench}/hands`, { present, yes: 2, no: 1, abstain: 0 });
   await passes(1);
@@ -1330,7 +1324,7 @@ test('a small group closes a vote early, and decides by a show of hands', async 
 });
 
 test('a yard does everything that custody can do', async () => {
-  yard = await openYard();
+  yard = await openTownWithYard();
   for (const { walk } of Object.values(TOURS)) await walk(yard);
   expect(told()).toEqual([]);
 });

@@ -8,7 +8,7 @@ import { FeedReader } from '#engine/http/feed/feed-reader.ts';
 import { FeedReaders } from '#engine/http/feed/feed-readers.ts';
 import { RateLimit } from '#engine/http/auth/rate-limit.ts';
 import { MemoryLog } from '../../support/memory-log.ts';
-import { catalogue } from './hamlet.ts';
+import { catalogue } from './toy-service.ts';
 
 describe('a rate limit', () => {
   test('allows a burst of ten seconds’ worth, then refills over time', () => {

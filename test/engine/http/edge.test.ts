@@ -3,23 +3,23 @@ import { connect } from 'node:net';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { createLogger } from '#engine/http/opening';
-import { openHamlet, type Hamlet } from './hamlet.ts';
+import { openToyService, type ToyService } from './toy-service.ts';
 
-let hamlet: Hamlet;
+let toy: ToyService;
 let ada: { id: string; token: string };
 let keeper: { id: string; token: string };
 
 beforeAll(async () => {
-  hamlet = await openHamlet();
-  ada = await hamlet.person('ada');
-  keeper = await hamlet.person('kim', ['member', 'keeper']);
+  toy = await openToyService();
+  ada = await toy.person('ada');
+  keeper = await toy.person('kim', ['member', 'keeper']);
 });
-afterAll(() => hamlet.close());
+afterAll(() => toy.close());
 
 let keys = 0;
 const newKey = (): string => `key-${(keys += 1)}`;
 const pin = (body: unknown, key = newKey()) =>
-  request(hamlet.url)
+  request(toy.url)
     .post('/notes')
     .set('Authorization', `Bearer ${ada.token}`)
     .set('Idempotency-Key', key)
@@ -37,7 +37,7 @@ describe('a command', () => {
   test('is acknowledged with its events and position', async () => {
     const response = await pin({ text: 'welcome', frame: { width: 3 } });
     expect(response.status).toBe(200);
-    const { position } = hamlet.log.head();
+    const { position } = toy.log.head();
     expect(response.body).toEqual({
       commandId: expect.any(String),
       id: expect.any(String),
@@ -58,7 +58,7 @@ describe('a command', () => {
   });
 
   test('needs an Idempotency-Key', async () => {
-    const response = await request(hamlet.url)
+    const response = await request(toy.url)
       .post('/notes')
       .set('Authorization', `Bearer ${ada.token}`)
       .send({ text: 'no key' });
@@ -69,9 +69,9 @@ describe('a command', () => {
 
   test('that a rule refuses is answered with the rejection’s name and rule', async () => {
     const response = await pin({ text: 'rude' });
-    isProblem(response, 422, 'HamletRudeNote');
+    isProblem(response, 422, 'ToyRudeNote');
     expect(response.body).toMatchObject({
-      title: 'Hamlet rude note',
+      title: 'Toy rude note',
       detail: 'the note is rude',
       rule: 'Notes are kind.',
       details: { text: 'rude' },
@@ -95,13 +95,13 @@ describe('a command', () => {
       'Idempotency-Key': newKey(),
       'If-Match': tags.replace('NOW', body.position),
     };
-    expect((await request(hamlet.url).post(`/notes/${body.id}/hide`).set(headers).send({})).status).toBe(status);
+    expect((await request(toy.url).post(`/notes/${body.id}/hide`).set(headers).send({})).status).toBe(status);
   });
 
   test('with If-Match is refused when something has happened since', async () => {
     const { body } = await pin({ text: 'to be hidden' });
     const hide = (ifMatch: string) =>
-      request(hamlet.url)
+      request(toy.url)
         .post(`/notes/${body.id}/hide`)
         .set('Authorization', `Bearer ${ada.token}`)
         .set('Idempotency-Key', newKey())
@@ -110,12 +110,12 @@ describe('a command', () => {
     isProblem(await hide(`"${body.position - 1}"`), 412, 'StreamChanged');
     isProblem(await hide('yesterday'), 400, 'InvalidPrecondition');
     expect((await hide(`"${body.position}"`)).status).toBe(200);
-    isProblem(await hide(`"${hamlet.log.head().position}"`), 409, 'HamletNoteHidden');
+    isProblem(await hide(`"${toy.log.head().position}"`), 409, 'ToyNoteHidden');
   });
 
   test('without properties accepts only an empty body or no body', async () => {
     const clear = () =>
-      request(hamlet.url)
+      request(toy.url)
         .post('/notes/clear')
         .set('Authorization', `Bearer ${ada.token}`)
         .set('Idempotency-Key', newKey());
@@ -161,7 +161,7 @@ describe('a body', () => {
 
   test('may not repeat a path parameter', async () => {
     const id = '0'.repeat(8) + '-0000-4000-8000-' + '0'.repeat(12);
-    const response = await request(hamlet.url)
+    const response = await request(toy.url)
       .post(`/notes/${id}/hide`)
       .set('Authorization', `Bearer ${ada.token}`)
       .set('Idempotency-Key', newKey())
@@ -171,7 +171,7 @@ describe('a body', () => {
   });
 
   const raw = (body: string | Buffer, type = 'application/json') =>
-    request(hamlet.url)
+    request(toy.url)
       .post('/notes')
       .set('Authorization', `Bearer ${ada.token}`)
       .set('Idempotency-Key', newKey())
@@ -198,7 +198,7 @@ describe('a body', () => {
   test('of another media type or in invalid UTF-8 is refused', async () => {
     isProblem(await raw('text=x', 'application/x-www-form-urlencoded'), 415, 'UnsupportedMediaType');
     isProblem(await raw('x', 'text/plain'), 415, 'UnsupportedMediaType');
-    const response = await fetch(`${hamlet.url}/notes`, {
+    const response = await fetch(`${toy.url}/notes`, {
       method: 'POST',
       headers: {
         authorization: `Bearer ${ada.token}`,
@@ -213,16 +213,16 @@ describe('a body', () => {
 
 describe('a route', () => {
   test('that does not exist is reported as such, and so is a wrong method', async () => {
-    isProblem(await request(hamlet.url).get('/nowhere'), 404, 'NoSuchRoute');
-    const wrong = await request(hamlet.url).delete('/notes');
+    isProblem(await request(toy.url).get('/nowhere'), 404, 'NoSuchRoute');
+    const wrong = await request(toy.url).delete('/notes');
     isProblem(wrong, 405, 'MethodNotAllowed');
     expect(wrong.headers['allow']).toContain('POST');
-    isProblem(await request(hamlet.url).get('/%zz'), 400, 'MalformedRequest');
-    isProblem(await request(hamlet.url).get(`/notes/${'n'.repeat(300)}`), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get('/%zz'), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get(`/notes/${'n'.repeat(300)}`), 400, 'MalformedRequest');
   });
 
   test('that grants nothing is open to nobody', async () => {
-    const response = await request(hamlet.url)
+    const response = await request(toy.url)
       .get('/notes/forgotten/route')
       .set('Authorization', `Bearer ${keeper.token}`);
     isProblem(response, 403, 'RefusedToAll');
@@ -230,7 +230,7 @@ describe('a route', () => {
 
   test('for a role is open to its current holders', async () => {
     const hang = (token: string) =>
-      request(hamlet.url)
+      request(toy.url)
         .post('/notes/pictures')
         .set('Authorization', `Bearer ${token}`)
         .set('Content-Type', 'image/PNG; x=1')
@@ -247,46 +247,46 @@ describe('a route', () => {
 
 describe('a read', () => {
   test('carries its position as ETag, and is not sent again', async () => {
-    const first = await request(hamlet.url).get('/notes');
-    const position = hamlet.log.head().position;
+    const first = await request(toy.url).get('/notes');
+    const position = toy.log.head().position;
     expect(first.headers).toMatchObject({
       etag: `"${position}"`,
       'biolithic-position': String(position),
       vary: 'accept, authorization, cookie',
     });
-    const again = await request(hamlet.url).get('/notes').set('If-None-Match', `"1", W/"${position}"`);
+    const again = await request(toy.url).get('/notes').set('If-None-Match', `"1", W/"${position}"`);
     expect([again.status, again.text]).toEqual([304, '']);
-    expect((await request(hamlet.url).get('/notes').set('If-None-Match', '"1"')).status).toBe(200);
+    expect((await request(toy.url).get('/notes').set('If-None-Match', '"1"')).status).toBe(200);
   });
 
   test('of the past must name a position or instant that has been reached', async () => {
-    expect((await request(hamlet.url).get('/notes?asOf=1')).headers['biolithic-position']).toBe('1');
-    expect((await request(hamlet.url).get('/notes?asOf=2001-01-01T00:00:00Z')).headers['biolithic-position']).toBe('0');
-    isProblem(await request(hamlet.url).get('/notes?asOf=yesterday'), 400, 'InvalidAsOf');
-    isProblem(await request(hamlet.url).get('/notes?asOf=2001-13-01T00:00:00Z'), 400, 'InvalidAsOf');
-    isProblem(await request(hamlet.url).get('/notes?asOf=1&asOf=2'), 400, 'InvalidAsOf');
-    isProblem(await request(hamlet.url).get('/notes?asOf=2999-01-01T00:00:00Z'), 422, 'InstantInFuture');
-    isProblem(await request(hamlet.url).get('/notes?waitFor=-1'), 400, 'InvalidWaitFor');
+    expect((await request(toy.url).get('/notes?asOf=1')).headers['biolithic-position']).toBe('1');
+    expect((await request(toy.url).get('/notes?asOf=2001-01-01T00:00:00Z')).headers['biolithic-position']).toBe('0');
+    isProblem(await request(toy.url).get('/notes?asOf=yesterday'), 400, 'InvalidAsOf');
+    isProblem(await request(toy.url).get('/notes?asOf=2001-13-01T00:00:00Z'), 400, 'InvalidAsOf');
+    isProblem(await request(toy.url).get('/notes?asOf=1&asOf=2'), 400, 'InvalidAsOf');
+    isProblem(await request(toy.url).get('/notes?asOf=2999-01-01T00:00:00Z'), 422, 'InstantInFuture');
+    isProblem(await request(toy.url).get('/notes?waitFor=-1'), 400, 'InvalidWaitFor');
   });
 
   test('refuses unknown query parameters', async () => {
-    isProblem(await request(hamlet.url).get('/notes?limit=0'), 400, 'MalformedRequest');
-    isProblem(await request(hamlet.url).get('/notes?limit=many'), 400, 'MalformedRequest');
-    isProblem(await request(hamlet.url).get('/notes?colour=red'), 400, 'MalformedRequest');
-    isProblem(await request(hamlet.url).get('/notes?__proto__=a&__proto__=b'), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get('/notes?limit=0'), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get('/notes?limit=many'), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get('/notes?colour=red'), 400, 'MalformedRequest');
+    isProblem(await request(toy.url).get('/notes?__proto__=a&__proto__=b'), 400, 'MalformedRequest');
     isProblem(
-      await request(hamlet.url).get('/notes/x?colour=red').set('Authorization', `Bearer ${ada.token}`),
+      await request(toy.url).get('/notes/x?colour=red').set('Authorization', `Bearer ${ada.token}`),
       400,
       'MalformedRequest',
     );
-    expect((await request(hamlet.url).get('/notes?limit=7&by=ada')).body.filter).toEqual({ limit: 7, by: 'ada' });
+    expect((await request(toy.url).get('/notes?limit=7&by=ada')).body.filter).toEqual({ limit: 7, by: 'ada' });
   });
 });
 
 describe('the HTTP endpoints', () => {
   test('answer invalid HTTP with a problem and close the connection', async () => {
     const answer = await new Promise<string>((done, fail) => {
-      const { port } = new URL(hamlet.url);
+      const { port } = new URL(toy.url);
       let text = '';
       const socket = connect(Number(port), '127.0.0.1', () => socket.write('NONSENSE\r\n\r\n'));
       socket
@@ -299,16 +299,16 @@ describe('the HTTP endpoints', () => {
   });
 
   test('report liveness, readiness and metrics', async () => {
-    expect((await request(hamlet.url).get('/health/live')).body).toEqual({ live: true });
-    expect((await request(hamlet.url).get('/health/ready')).body.ready).toBe(true);
-    const metrics = await request(hamlet.url).get('/metrics');
+    expect((await request(toy.url).get('/health/live')).body).toEqual({ live: true });
+    expect((await request(toy.url).get('/health/ready')).body.ready).toBe(true);
+    const metrics = await request(toy.url).get('/metrics');
     expect(metrics.text).toContain('biolithic_command_seconds_bucket');
-    expect(metrics.text).toMatch(/biolithic_rejections_total\{name="HamletRudeNote"\} 1/);
+    expect(metrics.text).toMatch(/biolithic_rejections_total\{name="ToyRudeNote"\} 1/);
     expect(metrics.text).not.toContain(ada.id);
   });
 
   test('send security headers for browsers', async () => {
-    const { headers } = await request(hamlet.url).get('/health/live');
+    const { headers } = await request(toy.url).get('/health/live');
     expect(headers).toMatchObject({
       'content-security-policy': "default-src 'none';frame-ancestors 'none'",
       'x-content-type-options': 'nosniff',
@@ -317,7 +317,7 @@ describe('the HTTP endpoints', () => {
   });
 
   test('block a client for a second after too many requests', async () => {
-    const busy = await openHamlet({ rateLimit: 1 });
+    const busy = await openToyService({ rateLimit: 1 });
     try {
       const answers = await Promise.all(Array.from({ length: 12 }, () => request(busy.url).get('/health/live')));
       expect(answers.filter(({ status }) => status === 200)).toHaveLength(10);
@@ -330,7 +330,7 @@ describe('the HTTP endpoints', () => {
   });
 
   test('stay open to a client with a token, whatever others do from the same address', async () => {
-    const busy = await openHamlet({ rateLimit: 1 });
+    const busy = await openToyService({ rateLimit: 1 });
     const knocks = async (token?: string): Promise<number> =>
       (
         await request(busy.url)
@@ -355,7 +355,9 @@ describe('the HTTP endpoints', () => {
 
 test('the service log records requests by route, without the caller, body or token', async () => {
   const lines: string[] = [];
-  const told = await openHamlet({ logger: createLogger('debug', { write: (line: string) => void lines.push(line) }) });
+  const told = await openToyService({
+    logger: createLogger('debug', { write: (line: string) => void lines.push(line) }),
+  });
   try {
     const { id, token } = await told.person('nadia');
     const send = (text: string) =>

@@ -4,15 +4,15 @@ import request from 'supertest';
 import { catalogue } from '#registry.ts';
 import { faultsOf, routesOf, type ApiDescription, type Operation } from '../../support/openapi.ts';
 import { startTestService, type TestService } from '../../support/service.ts';
-import { openHamlet, type Hamlet } from './hamlet.ts';
+import { openToyService, type ToyService } from './toy-service.ts';
 
-let hamlet: Hamlet;
+let toy: ToyService;
 let document: ApiDescription;
 beforeAll(async () => {
-  hamlet = await openHamlet();
-  document = (await request(hamlet.url).get('/openapi.json')).body as ApiDescription;
+  toy = await openToyService();
+  document = (await request(toy.url).get('/openapi.json')).body as ApiDescription;
 });
-afterAll(() => hamlet.close());
+afterAll(() => toy.close());
 
 const of = (method: string, path: string): Operation => document.paths[path]?.[method] as Operation;
 const named = (operation: Operation): string[] =>
@@ -104,7 +104,7 @@ describe('the document', () => {
 
   test('names the problems of each route', () => {
     const pin = of('post', '/notes');
-    expect(problems(pin, 422)).toEqual(['NoDryRun', 'IdempotencyKeyReused', 'HamletRudeNote']);
+    expect(problems(pin, 422)).toEqual(['NoDryRun', 'IdempotencyKeyReused', 'ToyRudeNote']);
     expect(problems(pin, 412)).toEqual(['StreamChanged']);
     expect(problems(pin, 403)).toContain('NotLinked');
     expect(problems(of('post', '/notes/pictures'), 403)).toEqual(['NotRepresentative', 'RoleRequired']);
@@ -158,7 +158,7 @@ describe('descriptions', () => {
 });
 
 test('the page for browsing the document loads nothing from other sites', async () => {
-  const page = await request(hamlet.url).get('/docs');
+  const page = await request(toy.url).get('/docs');
   expect(page.headers['content-type']).toContain('text/html');
   expect(page.text).not.toMatch(/https?:\/\//);
   expect(page.headers['content-security-policy']).toContain("default-src 'self'");

@@ -4,12 +4,14 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { instantOf } from '#kernel';
 import { KeyFileDamaged, KeyMissing, SealBroken } from '#runtime';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
-import { call, done, QUICK_RULES, Town, type Townsperson } from '../../support/town.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { call, done } from '../../support/requests.ts';
+import { QUICK_RULES, TestTown } from '../../support/town.ts';
 
 const HOUR = 3_600_000;
 
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let mira: Townsperson;
 let vern: Townsperson;
 let [party, offered, wanted, vote, draft] = ['', '', '', '', ''];
@@ -25,14 +27,14 @@ const post = async ({ token }: Townsperson, path: string, body: object) =>
 beforeAll(async () => {
   service = await startTestService({ argv: ['--clock', 'simulated'] });
   await service.passTime(instantOf(Date.now()));
-  town = await Town.found(service, QUICK_RULES);
+  town = await TestTown.found(service, QUICK_RULES);
   mira = await town.member('Mira', ['keeper']);
   party = await town.party('external', 'Chipworks');
   vern = await town.representative(party, 'Vern');
-  await town.material('copper');
-  offered = await town.lot('copper', mira);
-  const second = await town.lot('copper', mira);
-  wanted = await town.lot('copper', mira);
+  await town.addsMaterial('copper');
+  offered = await town.ownLot('copper', mira);
+  const second = await town.ownLot('copper', mira);
+  wanted = await town.ownLot('copper', mira);
   await post(mira, `/lots/${offered}/offers`, { to: party, passes: 'custody', expiresAt: instantOf(now() + HOUR) });
   await post(mira, `/lots/${second}/offers`, { to: party, passes: 'custody' });
   for (const purpose of ['wire', 'pipes']) await post(vern, '/requests', { party, lot: wanted, purpose });
@@ -106,7 +108,7 @@ test('a total counts all pages, and never a row that the caller cannot see', asy
   expect(await totals('/lots')).toEqual([3, 2]);
   expect(await totals('/lots?limit=1')).toEqual([3, undefined]);
   expect(await totals(`/transfers?limit=1&to=${party}`)).toEqual([2, 2]);
-  expect(await totals(`/transfers?limit=1&from=${mira.person}`)).toEqual([2, undefined]);
+  expect(await totals(`/transfers?limit=1&from=${mira.id}`)).toEqual([2, undefined]);
   expect(await totals(`/requests?limit=1&lot=${wanted}`)).toEqual([2, undefined]);
 });
 

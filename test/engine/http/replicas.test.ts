@@ -6,13 +6,14 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { TestServer } from '../../support/eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { listen } from '../../support/sse.ts';
-import { call, done, positionOf, Town } from '../../support/town.ts';
+import { call, done, positionOf } from '../../support/requests.ts';
+import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
 
 let server: TestServer;
 let directory: string;
 let replicas: readonly [ServiceHere, ServiceHere];
-let town: Town;
+let town: TestTown;
 
 beforeAll(async () => {
   server = await TestServer.start();
@@ -31,7 +32,7 @@ beforeAll(async () => {
       ],
     });
   replicas = [await replica('one'), await replica('two')];
-  town = await Town.found(replicas[0], {});
+  town = await TestTown.found(replicas[0], {});
 });
 
 afterAll(async () => {

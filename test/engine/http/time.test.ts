@@ -4,16 +4,16 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import request from 'supertest';
 import { SteeredClock } from '../runtime/service.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
-import { Town } from '../../support/town.ts';
+import { TestTown } from '../../support/town.ts';
 
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let proposal: string;
 
 beforeAll(async () => {
   const clock = new SteeredClock('2026-07-01T22:59:59.999Z');
   service = await startTestService({ clock });
-  town = await Town.found(service);
+  town = await TestTown.found(service);
   await town.party('carrier', 'Before midnight');
   clock.pass(1);
   await town.party('carrier', 'At midnight');

@@ -6,13 +6,13 @@ import { exportJWK, exportSPKI, generateKeyPair, SignJWT, UnsecuredJWT, type JWT
 import request from 'supertest';
 import { TokenVerifier } from '#engine/http/opening';
 import { instantOf, OPERATOR, personIdOf, SimulatedClock, systemClock } from '#kernel';
-import { AUDIENCE, openHamlet, simulated, type Hamlet } from './hamlet.ts';
+import { AUDIENCE, openToyService, simulated, type ToyService } from './toy-service.ts';
 
 const ask = async (
-  hamlet: Hamlet,
+  toy: ToyService,
   token: string | undefined,
 ): Promise<{ status: number; name?: string; why?: string; challenge?: string }> => {
-  const response = await request(hamlet.url)
+  const response = await request(toy.url)
     .get('/notes/x')
     .set(token === undefined ? {} : { Authorization: token });
   return {
@@ -26,88 +26,86 @@ const ask = async (
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 
 describe('with the local issuer', () => {
-  let hamlet: Hamlet;
+  let toy: ToyService;
   const clock = simulated();
   let person: { id: string; token: string };
 
   beforeAll(async () => {
-    hamlet = await openHamlet({ clock });
-    person = await hamlet.person('ada');
+    toy = await openToyService({ clock });
+    person = await toy.person('ada');
   });
-  afterAll(() => hamlet.close());
+  afterAll(() => toy.close());
 
   test('a minted token names its person until it expires', async () => {
-    const { token } = await hamlet.issuer.mint(person.id, 'one', instantOf(clock.now() + 60_000));
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 200 });
-    expect(await ask(hamlet, `bearer ${token}`)).toMatchObject({ status: 200 });
+    const { token } = await toy.issuer.mint(person.id, 'one', instantOf(clock.now() + 60_000));
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({ status: 200 });
+    expect(await ask(toy, `bearer ${token}`)).toMatchObject({ status: 200 });
     clock.advanceTo(clock.now() + 70_000);
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({
       status: 401,
       name: 'InvalidToken',
       why: 'expired',
       challenge: 'Bearer error="invalid_token"',
     });
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 401, why: 'expired' });
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({ status: 401, why: 'expired' });
   });
 
   test('minting the same token twice gives the same text', async () => {
     const until = instantOf(clock.now() + 60_000);
-    expect(await hamlet.issuer.mint(person.id, 'same', until)).toEqual(
-      await hamlet.issuer.mint(person.id, 'same', until),
-    );
+    expect(await toy.issuer.mint(person.id, 'same', until)).toEqual(await toy.issuer.mint(person.id, 'same', until));
   });
 
   test('a person that nobody linked is a stranger', async () => {
-    const { token } = await hamlet.issuer.mint(personIdOf('hamlet', 'stranger'), 'x', instantOf(clock.now() + 60_000));
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 403, name: 'NotLinked' });
+    const { token } = await toy.issuer.mint(personIdOf('toy', 'stranger'), 'x', instantOf(clock.now() + 60_000));
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({ status: 403, name: 'NotLinked' });
   });
 
   test('a token is accepted when another replica linked its person a moment ago', async () => {
-    const { log } = hamlet;
+    const { log } = toy;
     const { catchUp } = log;
-    const { token } = await hamlet.issuer.mint(personIdOf('hamlet', 'newcomer'), 'x', instantOf(clock.now() + 60_000));
+    const { token } = await toy.issuer.mint(personIdOf('toy', 'newcomer'), 'x', instantOf(clock.now() + 60_000));
     log.catchUp = () => Promise.reject(new Error('out of reach'));
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 403, name: 'NotLinked' });
-    log.catchUp = async () => void (await hamlet.person('newcomer'));
-    expect(await ask(hamlet, `Bearer ${token}`)).toMatchObject({ status: 200 });
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({ status: 403, name: 'NotLinked' });
+    log.catchUp = async () => void (await toy.person('newcomer'));
+    expect(await ask(toy, `Bearer ${token}`)).toMatchObject({ status: 200 });
     log.catchUp = catchUp;
   });
 
   test('a missing token is told apart from another scheme or a malformed token', async () => {
-    expect(await ask(hamlet, undefined)).toMatchObject({ status: 401, name: 'TokenRequired', challenge: 'Bearer' });
-    expect(await ask(hamlet, 'Basic YTpi')).toMatchObject({ status: 401, name: 'InvalidToken' });
-    expect(await ask(hamlet, 'Bearer ')).toMatchObject({ status: 401, name: 'InvalidToken' });
-    expect(await ask(hamlet, `Bearer ${'x'.repeat(9_000)}`)).toMatchObject({ status: 401, why: 'too long' });
-    expect(await ask(hamlet, 'Bearer not.a.token')).toMatchObject({ status: 401, name: 'InvalidToken' });
+    expect(await ask(toy, undefined)).toMatchObject({ status: 401, name: 'TokenRequired', challenge: 'Bearer' });
+    expect(await ask(toy, 'Basic YTpi')).toMatchObject({ status: 401, name: 'InvalidToken' });
+    expect(await ask(toy, 'Bearer ')).toMatchObject({ status: 401, name: 'InvalidToken' });
+    expect(await ask(toy, `Bearer ${'x'.repeat(9_000)}`)).toMatchObject({ status: 401, why: 'too long' });
+    expect(await ask(toy, 'Bearer not.a.token')).toMatchObject({ status: 401, name: 'InvalidToken' });
   });
 
   test('an invalid token is refused on a public route too', async () => {
-    const response = await request(hamlet.url).get('/notes').set('Authorization', 'Bearer not.a.token');
+    const response = await request(toy.url).get('/notes').set('Authorization', 'Bearer not.a.token');
     expect(response.status).toBe(401);
   });
 
   test('a token with the wrong key, issuer, audience or algorithm, or without an expiry, is refused', async () => {
     const ours = await generateKeyPair('EdDSA');
-    const claims = { iss: hamlet.issuer.issuer, aud: AUDIENCE, sub: person.id, exp: seconds(clock.now()) + 60 };
+    const claims = { iss: toy.issuer.issuer, aud: AUDIENCE, sub: person.id, exp: seconds(clock.now()) + 60 };
     const signed = (payload: JWTPayload, alg: string, key: Parameters<SignJWT['sign']>[0]) =>
       new SignJWT(payload).setProtectedHeader({ alg }).sign(key);
-    expect(await ask(hamlet, `Bearer ${await signed(claims, 'EdDSA', ours.privateKey)}`)).toMatchObject({
+    expect(await ask(toy, `Bearer ${await signed(claims, 'EdDSA', ours.privateKey)}`)).toMatchObject({
       status: 401,
       why: 'signature or form',
     });
 
     const unsigned = new UnsecuredJWT(claims).encode();
-    expect(await ask(hamlet, `Bearer ${unsigned}`)).toMatchObject({ status: 401 });
+    expect(await ask(toy, `Bearer ${unsigned}`)).toMatchObject({ status: 401 });
     // The public key, known to everybody, taken for a shared secret.
-    const shared = new TextEncoder().encode(await exportSPKI(hamlet.issuer.publicKey as never));
-    expect(await ask(hamlet, `Bearer ${await signed(claims, 'HS256', shared)}`)).toMatchObject({
+    const shared = new TextEncoder().encode(await exportSPKI(toy.issuer.publicKey as never));
+    expect(await ask(toy, `Bearer ${await signed(claims, 'HS256', shared)}`)).toMatchObject({
       status: 401,
       why: 'algorithm',
     });
 
     // Other communities that have, by whatever accident, the same key.
-    const { token } = await hamlet.issuer.mint(person.id, 'x', instantOf(clock.now() + 60_000));
-    const elsewhere = TokenVerifier.local(hamlet.issuer, 'urn:biolithic:elsewhere', clock);
+    const { token } = await toy.issuer.mint(person.id, 'x', instantOf(clock.now() + 60_000));
+    const elsewhere = TokenVerifier.local(toy.issuer, 'urn:biolithic:elsewhere', clock);
     await expect(elsewhere.identify(token)).rejects.toMatchObject({
       name: 'InvalidToken',
       details: { why: 'claim aud' },
@@ -116,7 +114,7 @@ describe('with the local issuer', () => {
 });
 
 describe('with an external issuer', () => {
-  let hamlet: Hamlet;
+  let toy: ToyService;
   let keySet: Server;
   let keys: Awaited<ReturnType<typeof generateKeyPair>>;
   let reachable = true;
@@ -133,16 +131,16 @@ describe('with an external issuer', () => {
       response.setHeader('content-type', 'application/json').end(JSON.stringify({ keys: [jwk] }));
     });
     await new Promise<void>((done) => keySet.listen(0, '127.0.0.1', done));
-    hamlet = await openHamlet({
+    toy = await openToyService({
       tokens: (clock) => TokenVerifier.external(keySetUrl(), issuer, audience, clock, 'warden'),
     });
-    await hamlet.append(`person-${person}`, {
+    await toy.append(`person-${person}`, {
       type: 'PersonLinked',
       data: { person, purpose: 'member', name: 'sealed', again: false },
     });
   });
   afterAll(async () => {
-    await hamlet.close();
+    await toy.close();
     await new Promise((done) => keySet.close(done));
   });
 
@@ -153,13 +151,13 @@ describe('with an external issuer', () => {
 
   test('an unreachable key set is a server error, not an invalid token', async () => {
     reachable = false;
-    expect(await ask(hamlet, `Bearer ${await token({})}`)).toMatchObject({ status: 503, name: 'IssuerUnavailable' });
+    expect(await ask(toy, `Bearer ${await token({})}`)).toMatchObject({ status: 503, name: 'IssuerUnavailable' });
     reachable = true;
   });
 
   test('the subject is the person that was linked', async () => {
-    expect(await ask(hamlet, `Bearer ${await token({})}`)).toMatchObject({ status: 200 });
-    expect(await ask(hamlet, `Bearer ${await token({ sub: 'eve' })}`)).toMatchObject({
+    expect(await ask(toy, `Bearer ${await token({})}`)).toMatchObject({ status: 200 });
+    expect(await ask(toy, `Bearer ${await token({ sub: 'eve' })}`)).toMatchObject({
       status: 403,
       name: 'NotLinked',
     });
@@ -169,7 +167,7 @@ describe('with an external issuer', () => {
     const verifier = TokenVerifier.external(keySetUrl(), issuer, audience, systemClock, 'warden');
     expect((await verifier.identify(await token({ sub: 'warden' }))).person).toBe(OPERATOR);
     expect((await verifier.identify(await token({}))).person).toBe(person);
-    expect(await ask(hamlet, `Bearer ${await token({ sub: 'warden' })}`)).toMatchObject({
+    expect(await ask(toy, `Bearer ${await token({ sub: 'warden' })}`)).toMatchObject({
       status: 403,
       name: 'NotLinked',
     });
@@ -183,7 +181,7 @@ describe('with an external issuer', () => {
     ['without a subject', { sub: undefined as never }, 'claim sub'],
     ['not valid yet', { nbf: seconds(systemClock.now()) + 600 }, 'claim nbf'],
   ])('a token %s is refused', async (_, claims, why) => {
-    expect(await ask(hamlet, `Bearer ${await token(claims)}`)).toMatchObject({
+    expect(await ask(toy, `Bearer ${await token(claims)}`)).toMatchObject({
       status: 401,
       name: 'InvalidToken',
       why,
@@ -191,11 +189,11 @@ describe('with an external issuer', () => {
   });
 
   test('a key that the set does not have is refused', async () => {
-    expect(await ask(hamlet, `Bearer ${await token({}, { alg: 'ES256', kid: 'two' })}`)).toMatchObject({ status: 401 });
+    expect(await ask(toy, `Bearer ${await token({}, { alg: 'ES256', kid: 'two' })}`)).toMatchObject({ status: 401 });
   });
 
   test('roles claimed in a token are ignored', async () => {
-    const response = await request(hamlet.url)
+    const response = await request(toy.url)
       .post('/notes/pictures')
       .set('Authorization', `Bearer ${await token({ roles: ['keeper'] })}`)
       .set('Content-Type', 'image/png')
@@ -206,10 +204,10 @@ describe('with an external issuer', () => {
 
 test('a verified token is cached, but not beyond its expiry', async () => {
   const clock = new SimulatedClock('2147-01-01T00:00:00Z');
-  const hamlet = await openHamlet({ clock });
+  const toy = await openToyService({ clock });
   try {
-    const verifier = TokenVerifier.local(hamlet.issuer, AUDIENCE, clock);
-    const { token } = await hamlet.issuer.mint(personIdOf('hamlet', 'ada'), 'x', instantOf(clock.now() + 60_000));
+    const verifier = TokenVerifier.local(toy.issuer, AUDIENCE, clock);
+    const { token } = await toy.issuer.mint(personIdOf('toy', 'ada'), 'x', instantOf(clock.now() + 60_000));
     const first = verifier.identify(token);
     expect(first).toBeInstanceOf(Promise);
     expect(verifier.identify(token)).toBeInstanceOf(Promise);
@@ -218,6 +216,6 @@ test('a verified token is cached, but not beyond its expiry', async () => {
     clock.advanceTo(clock.now() + 65_001);
     expect(() => verifier.identify(token)).toThrow('not valid here');
   } finally {
-    await hamlet.close();
+    await toy.close();
   }
 });

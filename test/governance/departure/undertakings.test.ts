@@ -28,7 +28,7 @@ import {
   type UndertakingsEvent,
 } from '#governance';
 import { SYSTEM_ACTOR } from '#kernel';
-import { Commons, idOf } from '../../custody/commons.ts';
+import { InMemoryTown, idOf } from '../../custody/in-memory-town.ts';
 import { at, given, NOON, recorded } from '../../support/given.ts';
 import { tablesAfter } from '../../support/memory-tables.ts';
 import { admittedBy, drafted, ILMARI, inDeliberation, NOOR, P, passed, submitted, ZARA } from '../village.ts';
@@ -214,25 +214,25 @@ describe('when an arbiter’s office ends', () => {
 });
 
 test('a delegation changed or revoked between the end of a membership and its clean-up stays that way, and no obligation is left open', async () => {
-  const commons = await Commons.found();
-  const [mo, nils, pia] = [await commons.member('mo'), await commons.member('nils'), await commons.member('pia')];
+  const town = await InMemoryTown.found();
+  const [mo, nils, pia] = [await town.member('mo'), await town.member('nils'), await town.member('pia')];
   const delegates = (person: string, to: string) =>
-    commons.tell<DelegationEvent>(delegationStream(person), gives(person, to));
+    town.tell<DelegationEvent>(delegationStream(person), gives(person, to));
   for (const person of [nils, pia]) await delegates(person, mo);
-  await commons.tell<MembershipEvent>(memberStream(mo), {
+  await town.tell<MembershipEvent>(memberStream(mo), {
     type: 'MemberLeft',
     data: { person: mo, roles: ['member'] },
   });
   await delegates(nils, pia);
-  await commons.settle(...departureProcesses);
-  expect(commons.events('DelegationRevoked')).toMatchObject([{ data: { person: pia, to: mo } }]);
-  expect(commons.events('UndertakingSettled')).toHaveLength(1);
-  for (const owing of departureProcesses) given(owing, ...commons.events()).thenOwed();
+  await town.settle(...departureProcesses);
+  expect(town.events('DelegationRevoked')).toMatchObject([{ data: { person: pia, to: mo } }]);
+  expect(town.events('UndertakingSettled')).toHaveLength(1);
+  for (const owing of departureProcesses) given(owing, ...town.events()).thenOwed();
 });
 
 test('a large amount of unfinished business is listed in batches, each item once', async () => {
-  const commons = await Commons.found();
-  const mo = await commons.member('mo');
+  const town = await InMemoryTown.found();
+  const mo = await town.member('mo');
   const ids = (of: string) => Array.from({ length: 2_001 }, (_, n) => idOf(`${of} ${n}`));
   const delegation = (person: string, to: string, scope: DelegationScope = 'all'): DelegationEvent => ({
     type: 'DelegationGiven',
@@ -245,14 +245,14 @@ test('a large amount of unfinished business is listed in batches, each item once
     ...ids('draft').map((draft) => delegation(mo, NOOR, `proposal.${draft}`)),
     ...ids('voter').map((voter) => delegation(voter, mo)),
   ];
-  while (drafts.length > 0) await commons.tell('drafts', ...drafts.splice(0, 1_000));
-  while (delegations.length > 0) await commons.tell('delegations', ...delegations.splice(0, 1_000));
-  await commons.tell<MembershipEvent>(memberStream(mo), {
+  while (drafts.length > 0) await town.tell('drafts', ...drafts.splice(0, 1_000));
+  while (delegations.length > 0) await town.tell('delegations', ...delegations.splice(0, 1_000));
+  await town.tell<MembershipEvent>(memberStream(mo), {
     type: 'MemberLeft',
     data: { person: mo, roles: ['member'] },
   });
-  await commons.settle(listUndertakingsProcess);
-  const parts = commons.events('UndertakingsListed').map(({ data }) => data as Undertakings);
+  await town.settle(listUndertakingsProcess);
+  const parts = town.events('UndertakingsListed').map(({ data }) => data as Undertakings);
   expect(parts.map(({ proposals, delegations }) => [proposals.length, delegations.length])).toEqual([
     [2_000, 0],
     [1, 2_000],

@@ -13,9 +13,9 @@ const EVENTS = [
 export const cases: Tour = {
   sight: Object.fromEntries(EVENTS.map((type) => [type, ['parties']])),
   checkedElsewhere: ['CaseLapsed'],
-  async walk(yard) {
-    const { commons, kim, zara, rana, meridian, does, makes, reads } = yard;
-    const lot = await yard.lot(await yard.material(), 100);
+  async walk(town) {
+    const { kim, zara, rana, meridian, does, makes, reads } = town;
+    const lot = await town.lot(await town.material(), 100);
     const transfer = await makes(kim, `POST /lots/${lot}/offers`, { to: meridian, passes: 'ownership-and-custody' });
     await does(rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     const { body: ticket } = await does(rana, 'POST /cases/evidence', `net 90 kg of ${lot}`, {
@@ -27,7 +27,7 @@ export const cases: Tour = {
     const id = await makes(rana, 'POST /cases', complaint);
     await does(kim, `POST /cases/${id}/statements`, { statement: 'It was 100 kg.' });
     await reads(rana, `/cases/${id}/evidence/${ticket['hash'] as string}`);
-    for (const judge of [zara, commons.oren])
+    for (const judge of [zara, town.oren])
       await does(judge, `POST /cases/${id}/opinions`, { finding: 'upheld', reasons: 'The ticket is clear.' });
     await reads(rana, `/cases/${id}`);
     await reads(rana, `/cases?subject=${transfer}`);

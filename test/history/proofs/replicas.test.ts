@@ -3,7 +3,8 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { parsePublicKey, verifyCheckpoint, remoteLog, witnessLog } from '#history/proofs';
 import { Replicas } from '../../support/replicas.ts';
 import type { ServiceHere } from '../../support/service.ts';
-import { done, Town } from '../../support/town.ts';
+import { done } from '../../support/requests.ts';
+import { TestTown } from '../../support/town.ts';
 
 let replicas: Replicas;
 beforeAll(async () => {
@@ -13,7 +14,7 @@ afterAll(() => replicas.close());
 
 test('a replica that is behind catches up to prove that it has the same history', async () => {
   const [first, second] = replicas.services as [ServiceHere, ServiceHere];
-  const town = await Town.found(first);
+  const town = await TestTown.found(first);
   await replicas.settle();
   const key = parsePublicKey((await done(second.url, 'GET', '/record/key')).body['key'] as string);
   const [ahead, behind] = [remoteLog(first.url), remoteLog(second.url)];

@@ -16,7 +16,8 @@ import { biolithic } from '../../cli/biolithic.ts';
 import { Browser } from '../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
-import { call, done, positionOf, Town } from '../../support/town.ts';
+import { call, done, positionOf } from '../../support/requests.ts';
+import { TestTown } from '../../support/town.ts';
 
 const place = temporaryDirectory();
 const [data, backup, kept] = ['data', 'backup', 'kept.txt'].map((name) => join(place.path, name)) as [
@@ -25,7 +26,7 @@ const [data, backup, kept] = ['data', 'backup', 'kept.txt'].map((name) => join(p
   string,
 ];
 let here: ServiceHere;
-let town: Town;
+let town: TestTown;
 let key: string;
 
 const get = (path: string, by?: { readonly token: string }) => call(here.url, 'GET', path, { token: by?.token });
@@ -34,7 +35,7 @@ const witnesses = () => biolithic('witness', here.url, '--key', key, '--keep', k
 
 /** Only Zara and Oren may see this entry. */
 const delegates = async (to = town.oren) =>
-  positionOf(await done(here.url, 'PUT', '/delegations/all', { token: town.zara.token, body: { to: to.person } }));
+  positionOf(await done(here.url, 'PUT', '/delegations/all', { token: town.zara.token, body: { to: to.id } }));
 
 const appends = (type: string, datas: readonly object[]) =>
   here.service.stores.log.append({
@@ -64,7 +65,7 @@ test('before the founding there is nothing to sign', async () => {
 describe('in a community', () => {
   let delegation: number;
   beforeAll(async () => {
-    town = await Town.found(here, { delegation: { allowed: true, topics: [] } });
+    town = await TestTown.found(here, { delegation: { allowed: true, topics: [] } });
     key = (await get('/record/key')).body['key'] as string;
     delegation = await delegates();
   });
@@ -88,7 +89,7 @@ describe('in a community', () => {
     writeFileSync(file, await textOf(`/record/proofs/${delegation}`, town.zara));
     const { code, stdout } = await biolithic('verify', 'proof', file, '--key', key);
     expect(stdout).toContain(`Entry ${delegation} is among`);
-    expect(stdout).toContain(town.oren.person);
+    expect(stdout).toContain(town.oren.id);
     expect(code).toBe(0);
   });
 
@@ -155,7 +156,7 @@ describe('in a community', () => {
   });
 
   test('a trustee’s released key is proven without being shown', async () => {
-    const released = { proposal: randomUUID(), round: 1, trustee: town.iva.person, privateKey: 'never shown' };
+    const released = { proposal: randomUUID(), round: 1, trustee: town.iva.id, privateKey: 'never shown' };
     const { lastPosition } = await appends('governance.trustee-key-released.v1', [released]);
     const proven = verifyProof(await textOf(`/record/proofs/${lastPosition}`), parsePublicKey(key));
     expect(proven.position).toBe(lastPosition);

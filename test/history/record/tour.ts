@@ -4,9 +4,9 @@ import type { Tour } from '../../tours/tour.ts';
 
 export const record: Tour = {
   sight: {},
-  async walk(yard) {
-    const lot = await yard.lot(await yard.material('Slate'), 5);
-    const body = await yard.reads(yard.kim, `/record?about=${lot}`);
+  async walk(town) {
+    const lot = await town.lot(await town.material('Slate'), 5);
+    const body = await town.reads(town.kim, `/record?about=${lot}`);
     expect(body['rows']).toMatchObject([{ type: 'custody.lot-registered.v1', data: { lot } }]);
   },
 };

@@ -7,10 +7,11 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from '@jest/g
 import { jwtVerify } from 'jose';
 import { browserOf } from '../../support/plain-browser.ts';
 import { until } from '../../support/until.ts';
-import { openYard, type Somebody, type Yard } from '../../support/yard.ts';
+import type { Somebody } from '../../support/person.ts';
+import { openTownWithYard, type TownWithYard } from '../../support/town-builders.ts';
 import { insteadOfConnecting, openReceivers, type Receivers } from './receivers.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let receivers: Receivers;
 let restore: () => void;
 let chat: ReturnType<Receivers['webhook']>;
@@ -25,15 +26,15 @@ beforeAll(async () => {
   restore = insteadOfConnecting(() => connect(receivers.port, '127.0.0.1'));
   [chat, siren] = [receivers.webhook('chat'), receivers.webhook('siren', '&only=alarm')];
   [kims, zaras, maras] = [receivers.phone('kim'), receivers.phone('zara'), receivers.phone('mara')];
-  yard = await openYard({
+  town = await openTownWithYard({
     argv: ['--webhooks', `${chat.option} ${siren.option}`, '--public-url', 'https://commons.example'],
   });
-  await yard.does(yard.kim, 'POST /my-page/push', kims.subscription);
-  await yard.does(yard.zara, 'POST /my-page/push', { ...zaras.subscription, language: 'de' });
-  await yard.does(yard.mara, 'POST /my-page/push', maras.subscription);
+  await town.does(town.kim, 'POST /my-page/push', kims.subscription);
+  await town.does(town.zara, 'POST /my-page/push', { ...zaras.subscription, language: 'de' });
+  await town.does(town.mara, 'POST /my-page/push', maras.subscription);
 });
 afterAll(async () => {
-  await yard.close();
+  await town.close();
   await receivers.close();
   restore();
 });
@@ -42,34 +43,34 @@ beforeEach(async () => {
   receivers.forget();
 });
 
-const passes: Yard['commons']['place']['passes'] = (time) => yard.commons.place.passes(time);
-const newPlace = (name: string) => yard.makes(yard.kim, 'POST /places', { name, party: yard.community });
-const raise = (site: string, kind = 'heat') => yard.makes(yard.mara, 'POST /incidents', { kind, site });
+const passes: TownWithYard['passes'] = (time) => town.passes(time);
+const newPlace = (name: string) => town.makes(town.kim, 'POST /places', { name, party: town.community });
+const raise = (site: string, kind = 'heat') => town.makes(town.mara, 'POST /incidents', { kind, site });
 
 /** Mara raises an alarm at a place whose contacts are Kim and Zara. */
-async function alarmAt(name: string, contacts: readonly Somebody[] = [yard.kim, yard.zara]): Promise<string> {
+async function alarmAt(name: string, contacts: readonly Somebody[] = [town.kim, town.zara]): Promise<string> {
   const site = await newPlace(name);
-  await yard.does(yard.kim, `POST /incidents/plans/${site}`, { contacts: contacts.map(({ id }) => id) });
+  await town.does(town.kim, `POST /incidents/plans/${site}`, { contacts: contacts.map(({ id }) => id) });
   return raise(site);
 }
 
 const callForIce = (subject: string) =>
-  yard.makes(yard.kim, 'POST /calls-for-help', {
+  town.makes(town.kim, 'POST /calls-for-help', {
     occasion: 'incident',
     subject,
     title: 'Bring ice',
     where: 'Vat',
-    until: yard.commons.place.in({ hours: 3 }),
+    until: town.in({ hours: 3 }),
     needs: [{ kind: 'things', what: 'Ice', amount: 40 }],
   });
 
 const missed = async (subject: string) =>
-  (await yard.reads<{ rows: object[] }>(yard.mara, `/alerts?subject=${subject}`)).rows;
+  (await town.reads<{ rows: object[] }>(town.mara, `/alerts?subject=${subject}`)).rows;
 
 describe('an alarm', () => {
   test('reaches the phones of keepers and stewards, each in its language, and every webhook', async () => {
     const incident = await raise(await newPlace('Digester'));
-    expect(await yard.reads(yard.mara, `/alerts/reach/${incident}`)).toMatchObject({ people: 2, webhooks: 2 });
+    expect(await town.reads(town.mara, `/alerts/reach/${incident}`)).toMatchObject({ people: 2, webhooks: 2 });
     const path = `/incidents/${incident}`;
     expect(kims.shown()).toMatchObject([{ title: 'Alarm: Too hot – Digester', path, isUrgent: true }]);
     expect(zaras.shown()).toMatchObject([{ title: 'Alarm: Zu heiß – Digester' }]);
@@ -80,7 +81,7 @@ describe('an alarm', () => {
 
   test('is signed with the key that browsers subscribe with', async () => {
     await alarmAt('Gate');
-    const { publicKey } = await yard.reads<{ publicKey: string }>(yard.kim, '/my-page/push');
+    const { publicKey } = await town.reads<{ publicKey: string }>(town.kim, '/my-page/push');
     const { authorization = '', ...headers } = receivers.at('kim')[0]?.headers ?? {};
     expect(headers).toMatchObject({ 'content-encoding': 'aes128gcm', ttl: '900', urgency: 'high' });
     const [, token = '', k] = /^vapid t=(.+), k=(.+)$/.exec(authorization) ?? [];
@@ -105,12 +106,12 @@ describe('an alarm', () => {
   });
 
   test('lists the people it could not reach, for members only', async () => {
-    const incident = await alarmAt('Cellar', [yard.kim, yard.lee]);
-    expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: yard.lee.id, cause: 'NoDevice' }]);
-    const [mara, rana] = [await browserOf(yard.service, yard.mara.id), await browserOf(yard.service, yard.rana.id)];
+    const incident = await alarmAt('Cellar', [town.kim, town.lee]);
+    expect(await missed(incident)).toMatchObject([{ kind: 'alarm', person: town.lee.id, cause: 'NoDevice' }]);
+    const [mara, rana] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
     expect((await mara.open(`/alerts?subject=${incident}`)).text).toContain('Alarm: Cellar Lee Has not switched on');
     expect((await rana.open('/alerts')).status).toBe(403);
-    expect((await yard.tries(yard.rana, 'GET /alerts')).status).toBe(403);
+    expect((await town.tries(town.rana, 'GET /alerts')).status).toBe(403);
   });
 });
 
@@ -121,7 +122,7 @@ describe('a receiver', () => {
     const first = await alarmAt('Kiln');
     await alarmAt('Press');
     await until(() => zaras.shown().length === 2 && siren.ids().length === 2);
-    const reach = async () => (await yard.does(yard.mara, `GET /alerts/reach/${first}`)).body;
+    const reach = async () => (await town.does(town.mara, `GET /alerts/reach/${first}`)).body;
     while ((await reach())['people'] === 0) await sleep(20);
     expect(await reach()).toMatchObject({ people: 1 });
     answer(200);
@@ -136,7 +137,7 @@ describe('a receiver', () => {
     expect(await missed(incident)).toEqual(
       expect.arrayContaining([
         expect.objectContaining({ webhook: 2, cause: 'Unavailable', status: null }),
-        expect.objectContaining({ person: yard.kim.id, cause: 'Unavailable', status: 503 }),
+        expect.objectContaining({ person: town.kim.id, cause: 'Unavailable', status: 503 }),
       ]),
     );
     receivers.manners.clear();
@@ -162,7 +163,7 @@ describe('a receiver', () => {
     const incident = await alarmAt('Loft');
     await callForIce(incident);
     await passes({});
-    await yard.does(yard.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
+    await town.does(town.kim, `POST /incidents/${incident}/false-alarm`, { reason: 'Steam' });
     await passes({ minutes: 10 });
     expect([siren.ids().length, maras.shown().length]).toEqual([1, 1]);
   });
@@ -176,10 +177,10 @@ describe('a receiver', () => {
   });
 
   test('whose subscription is gone is dropped', async () => {
-    await yard.does(yard.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
+    await town.does(town.lee, 'POST /my-page/push', receivers.phone('lee').subscription);
     receivers.manners.set('lee', 410);
-    expect(await missed(await alarmAt('Dock', [yard.lee]))).toMatchObject([{ person: yard.lee.id, cause: 'Gone' }]);
-    expect(await yard.reads(yard.lee, '/my-page/push')).toMatchObject({ subscriptions: [] });
+    expect(await missed(await alarmAt('Dock', [town.lee]))).toMatchObject([{ person: town.lee.id, cause: 'Gone' }]);
+    expect(await town.reads(town.lee, '/my-page/push')).toMatchObject({ subscriptions: [] });
   });
 });
 
@@ -196,9 +197,9 @@ test('a call for help reaches every member but the caller, and the chat but not 
 });
 
 test('a closing vote alerts people who have not voted, and the delivery list does not name them', async () => {
-  const proposal = await yard.commons.town.proposal('lamps', []);
+  const proposal = await town.proposal('lamps', []);
   await passes({ days: 3 });
-  await yard.does(yard.zara, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
+  await town.does(town.zara, `PUT /proposals/${proposal}/ballot`, { choice: 'yes' });
   receivers.manners.set('mara', 400);
   await passes({ days: 6, hours: 1 });
   expect(kims.shown()).toMatchObject([{ title: 'You have not voted yet: lamps', isUrgent: false }]);
@@ -210,20 +211,20 @@ test('a closing vote alerts people who have not voted, and the delivery list doe
 });
 
 test('an alarm is also sent as a letter', async () => {
-  const directory = join(yard.service.data, 'mail');
+  const directory = join(town.service.data, 'mail');
   const letters = () => readdirSync(directory).map((file) => readFileSync(join(directory, file), 'utf8'));
-  await yard.does(yard.lee, 'PUT /my-page/contact', { address: 'lee@quay.example' });
+  await town.does(town.lee, 'PUT /my-page/contact', { address: 'lee@quay.example' });
   await passes({});
   const code = /^Subject: .*: ([0-9a-f]{12})\r?$/m.exec(letters().join('\n'))?.[1];
-  await yard.does(yard.lee, 'POST /my-page/contact/confirmation', { code });
-  await alarmAt('Store', [yard.lee]);
+  await town.does(town.lee, 'POST /my-page/contact/confirmation', { code });
+  await alarmAt('Store', [town.lee]);
   await passes({});
   expect(letters().filter((letter) => /^Message-ID: <alarm-/m.test(letter))).toHaveLength(1);
 });
 
 describe('on My page', () => {
   async function switchOn(name: string, more: object = {}) {
-    const browser = await browserOf(yard.service, yard.lee.id);
+    const browser = await browserOf(town.service, town.lee.id);
     const signIn = /name="signIn" value="([^"]+)"/.exec((await browser.open('/my-page')).html)?.[1] ?? '';
     const phone = receivers.phone(name);
     return { browser, phone, sent: await browser.send('/my-page/push', { ...phone.subscription, signIn, ...more }) };
@@ -235,7 +236,7 @@ describe('on My page', () => {
     expect(text).toContain('Alerts are on for this device.');
     await one.browser.send(/action="(\/my-page\/push\/[^"]+)"/.exec(html)?.[1] ?? '');
     await two.browser.send('/sign-out');
-    await alarmAt('Hall', [yard.lee]);
+    await alarmAt('Hall', [town.lee]);
     await passes({});
     expect([one, two, three].map(({ phone }) => phone.shown().length)).toEqual([0, 0, 1]);
   });
@@ -247,10 +248,10 @@ describe('on My page', () => {
   });
 
   test('subscriptions are never shown, and are encrypted in the log', async () => {
-    const page = await (await browserOf(yard.service, yard.kim.id)).open('/my-page');
-    const log = yard.service.service.stores.log.readAll(0).filter(({ type }) => type.startsWith('alerts.push-'));
+    const page = await (await browserOf(town.service, town.kim.id)).open('/my-page');
+    const log = town.service.service.stores.log.readAll(0).filter(({ type }) => type.startsWith('alerts.push-'));
     expect(log).not.toEqual([]);
-    const everything = JSON.stringify([page.html, await yard.reads(yard.kim, '/my-page/push'), log]);
+    const everything = JSON.stringify([page.html, await town.reads(town.kim, '/my-page/push'), log]);
     for (const secret of Object.values(kims.subscription)) expect(everything).not.toContain(secret);
   });
 });

@@ -3,20 +3,21 @@ import { afterAll, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import type { AlertEvent } from '#personal/alerts/alert.ts';
 import { BOTH, Replicas } from '../../support/replicas.ts';
 import type { ServiceHere } from '../../support/service.ts';
-import { done, Town } from '../../support/town.ts';
+import { done } from '../../support/requests.ts';
+import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
 import { openReceivers, type Receivers } from './receivers.ts';
 
 let receivers: Receivers;
 let siren: ReturnType<Receivers['webhook']>;
 let replicas: Replicas;
-let town: Town;
+let town: TestTown;
 
 beforeAll(async () => {
   receivers = await openReceivers();
   siren = receivers.webhook('siren');
   replicas = await Replicas.start(0, ['--webhooks', siren.option]);
-  town = await Town.found(replicas.services[0] as ServiceHere);
+  town = await TestTown.found(replicas.services[0] as ServiceHere);
 });
 afterAll(async () => {
   await replicas.close();

@@ -4,14 +4,15 @@ import type { Tour } from '../../tours/tour.ts';
 export const erasure: Tour = {
   sight: { PersonErased: [] },
   checkedElsewhere: ['ErasureRequested', 'ErasureRequestDropped'],
-  async walk({ commons, zara, does, reads }) {
-    const [edda, finn] = [await commons.member('Edda'), await commons.member('Finn')];
+  async walk(town) {
+    const { zara, does, reads } = town;
+    const [edda, finn] = [await town.member('Edda'), await town.member('Finn')];
     const request = `/persons/${edda.id}/erasure-request`;
     await reads(edda, '/my-page/data');
     await does(edda, `POST ${request}`);
     await does(edda, `DELETE ${request}`);
     await does(edda, `POST ${request}`);
     await does(zara, `POST /persons/${edda.id}/erasure`);
-    await does(await commons.place.operator(), 'POST /erasures', { person: finn.id });
+    await does(await town.operator(), 'POST /erasures', { person: finn.id });
   },
 };

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { MyPage } from '#personal/my-page';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
-import { call } from '../../support/town.ts';
+import { call } from '../../support/requests.ts';
 import { History, PERSONAL } from '../../visibility/history.ts';
 
 let here: ServiceHere;

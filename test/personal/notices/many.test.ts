@@ -7,13 +7,13 @@ import { catalogue } from '#registry.ts';
 import { spawnTestService, startTestService, type ServiceHere } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
-import { Town } from '../../support/town.ts';
+import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
 
 const PEOPLE = 350;
 const data = temporaryDirectory();
 let server: SmtpServer;
-let town: Town;
+let town: TestTown;
 beforeAll(async () => {
   server = await smtpServer();
 });
@@ -62,7 +62,7 @@ async function settle({ service: { stores } }: ServiceHere): Promise<void> {
 
 test('a large roll is notified by one obligation, a few letters at a time', async () => {
   let service = await open();
-  town = await Town.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
+  town = await TestTown.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
   await settle(service);
   await town.proposal('lamps-out', []);
   await until(() => server.taken.length > 50);

@@ -1,11 +1,12 @@
 // Letters on their way: a mailbox that is gone, one that is full, a server that is away for hours, a service that starts again.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { letterIdOf } from '#personal/notices';
-import { Commons, Person, told } from '../../journeys/people.ts';
 import { startTestService } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
-import { Town } from '../../support/town.ts';
+import { Person, told } from '../../support/person.ts';
+import { TestTown } from '../../support/town.ts';
+import { openTown } from '../../support/town-builders.ts';
 import { until } from '../../support/until.ts';
 
 let server: SmtpServer;
@@ -24,39 +25,39 @@ const codeFor = (to: string): string =>
   /: ([0-9a-f]{12})$/m.exec(server.taken.findLast((one) => one.to === to)?.message ?? '')?.[1] ?? '';
 
 describe('given a mail server', () => {
-  let commons: Commons;
+  let town: TestTown;
   let mara: Person;
   const address = 'mara@quay.example';
   const enters = async (): Promise<void> => {
     await mara.puts('/my-page/contact', { address });
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     expect(told(await mara.posts('/my-page/contact/confirmation', { code: codeFor(address) }))).toBe(
       '200 ContactConfirmed',
     );
   };
   const votes = async (name: string): Promise<void> => {
-    await commons.town.proposal(name, []);
-    await commons.place.passes({ days: 3 });
+    await town.proposal(name, []);
+    await town.passes({ days: 3 });
   };
-  const mine = async () => (await mara.reads('/my-page/notices', await commons.place.head())).body;
+  const mine = async () => (await mara.reads('/my-page/notices', await town.head())).body;
 
   beforeAll(async () => {
-    commons = await Commons.found({ argv: mailTo(server) });
-    mara = await commons.member('Mara');
+    town = await openTown({ argv: mailTo(server) });
+    mara = await town.member('Mara');
     await enters();
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('when a mailbox asks for a retry, then the letter is sent again, and arrives once', async () => {
     server.answers.set(address, '450 4.2.0 greylisted');
     await votes('first');
     expect(got(address)).toEqual(['confirmation']);
     server.answers.delete(address);
-    await commons.place.passes({ minutes: 4 });
+    await town.passes({ minutes: 4 });
     expect(got(address)).toEqual(['confirmation']);
-    await commons.place.passes({ minutes: 1 });
+    await town.passes({ minutes: 1 });
     expect(got(address)).toEqual(['confirmation', 'vote-opens']);
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     expect(got(address)).toEqual(['confirmation', 'vote-opens', 'vote-closes', 'result']);
   });
 
@@ -64,19 +65,19 @@ describe('given a mail server', () => {
     const before = got(address).length;
     server.busy = true;
     await votes('second');
-    await commons.place.passes({ hours: 1 });
+    await town.passes({ hours: 1 });
     server.busy = false;
-    await commons.place.passes({ hours: 1 });
+    await town.passes({ hours: 1 });
     expect(got(address).slice(before)).toEqual(['vote-opens']);
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     const then = got(address).length;
     server.busy = true;
     await votes('third');
-    await commons.place.passes({ days: 6, hours: 1 });
+    await town.passes({ days: 6, hours: 1 });
     server.busy = false;
-    await commons.place.passes({ hours: 1 });
+    await town.passes({ hours: 1 });
     expect(got(address).slice(then)).toEqual(['vote-closes']);
-    await commons.place.passes({ days: 1 });
+    await town.passes({ days: 1 });
   });
 
   test('when the mailbox is gone, then the cause is recorded and shown to her and to stewards, and nothing more is sent there', async () => {
@@ -88,10 +89,10 @@ describe('given a mail server', () => {
       cause: '550 5.1.1',
       onRecord: [{ kind: 'vote-opens', state: 'failed', cause: '550 5.1.1' }],
     });
-    const { rows } = (await commons.zara.reads('/notices?state=failed', await commons.place.head())).body;
+    const { rows } = (await town.zara.reads('/notices?state=failed', await town.head())).body;
     expect(rows).toMatchObject([{ person: mara.id, kind: 'vote-opens' }]);
     server.answers.delete(address);
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     expect(got(address)).toHaveLength(before);
     await enters();
     expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
@@ -100,25 +101,25 @@ describe('given a mail server', () => {
   test('when the server refuses letters for a day under its own policy, then her address stays in use', async () => {
     server.answers.set(address, '554 5.7.1 denied by policy');
     await votes('strict');
-    await commons.place.passes({ days: 1 });
+    await town.passes({ days: 1 });
     server.answers.delete(address);
     expect(await mine()).toMatchObject({ state: 'in-use', cause: null });
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     expect(got(address).slice(-2)).toEqual(['vote-closes', 'result']);
   });
 
   test('when a session is called and then called off, then she is told of both, and calendars are updated', async () => {
     const before = got(address).length;
-    const called = await commons.zara.posts('/sessions', {
+    const called = await town.zara.posts('/sessions', {
       title: 'Spring',
       place: 'Main hall',
-      beginsAt: commons.place.in({ days: 2 }),
+      beginsAt: town.in({ days: 2 }),
     });
-    await commons.place.passes({ seconds: 1 });
-    const calendar = async (path: string) => (await commons.zara.reads(path, await commons.place.head())).text;
+    await town.passes({ seconds: 1 });
+    const calendar = async (path: string) => (await town.zara.reads(path, await town.head())).text;
     expect(await calendar('/calendar')).not.toContain('STATUS:');
-    await commons.zara.posts(`/sessions/${called.body.id}/cancellation`, { reason: 'It rains.' });
-    await commons.place.passes({ seconds: 1 });
+    await town.zara.posts(`/sessions/${called.body.id}/cancellation`, { reason: 'It rains.' });
+    await town.passes({ seconds: 1 });
     expect(got(address).slice(before)).toEqual(['session', 'session-off']);
     for (const path of ['', '/my-page', `/sessions/${called.body.id}`])
       expect(await calendar(`${path}/calendar`)).toContain('STATUS:CANCELLED');
@@ -127,10 +128,10 @@ describe('given a mail server', () => {
   test('when a letter bounces days later, then the operator reports it by its id, once, and she sees it', async () => {
     const letter =
       /^Message-ID: (.*)$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
-    const operator = await commons.place.operator();
+    const operator = await town.operator();
     const report = (who: Person, id = letter) => who.posts('/notices/returns', { letter: id, status: '5.1.1' });
     // Whoever moves her relinking could else keep her from hearing of it.
-    expect(told(await report(commons.zara))).toBe('403 OperatorOnly');
+    expect(told(await report(town.zara))).toBe('403 OperatorOnly');
     expect(told(await report(operator, letterIdOf({ kind: 'token', subject: 's', since: '' }, mara.id)))).toBe(
       '404 NotFound',
     );
@@ -139,11 +140,11 @@ describe('given a mail server', () => {
     expect(told(await report(operator))).toBe('200 NoticeFailed');
     expect(told(await report(operator))).toBe('409 ReturnedBefore');
     expect(await mine()).toMatchObject({ state: 'refused', cause: '5.1.1' });
-    expect((await mara.reads('/my-page', await commons.place.head())).body.contact).toMatchObject({
+    expect((await mara.reads('/my-page', await town.head())).body.contact).toMatchObject({
       state: 'refused',
       address,
     });
-    await commons.place.passes({ days: 1 });
+    await town.passes({ days: 1 });
     await enters();
   });
 
@@ -152,11 +153,11 @@ describe('given a mail server', () => {
     const link =
       /^List-Unsubscribe:\s*<(.*)>$/m.exec(server.taken.findLast(({ to }) => to === address)?.message ?? '')?.[1] ?? '';
     const { pathname } = new URL(link);
-    const page = await commons.place.anybody.reads(pathname);
+    const page = await town.anybody.reads(pathname);
     expect([page.type, page.text.includes('No more notices')]).toEqual(['text/html', true]);
     expect((await mine()).off).toEqual([]);
     const click = (path: string) =>
-      fetch(commons.place.service.url + path, {
+      fetch(town.service.url + path, {
         method: 'POST',
         headers: { 'content-type': 'application/x-www-form-urlencoded' },
         body: 'List-Unsubscribe=One-Click',
@@ -164,20 +165,20 @@ describe('given a mail server', () => {
     expect((await click(pathname.replace(/.{4}$/, 'AAAA'))).status).toBe(404);
     const multipart = new FormData();
     multipart.set('List-Unsubscribe', 'One-Click');
-    expect((await fetch(commons.place.service.url + pathname, { method: 'POST', body: multipart })).status).toBe(200);
+    expect((await fetch(town.service.url + pathname, { method: 'POST', body: multipart })).status).toBe(200);
     expect((await mine()).off).not.toEqual([]);
     expect((await click(pathname)).status).toBe(200);
     const { off, optional, state } = await mine();
     expect([off, state]).toEqual([optional, 'in-use']);
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
     expect(got(address).at(-1)).toBe('vote-opens');
     await mara.puts('/my-page/notices', { off: [] });
   });
 
   test('when somebody mints a token in her name, then she is told', async () => {
-    const operator = await commons.place.operator();
+    const operator = await town.operator();
     expect(told(await operator.posts('/tokens', { person: mara.id }))).toBe('200 TokenMinted');
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     expect(got(address).at(-1)).toBe('token');
   });
 });
@@ -186,7 +187,7 @@ test('a restarted service notifies nobody twice', async () => {
   const data = temporaryDirectory();
   const open = () => startTestService({ data: data.path, argv: mailTo(server) });
   let service = await open();
-  const town = await Town.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
+  const town = await TestTown.found(service, { reading: { seconds: 0 }, voting: { days: 1 } });
   const enter = async (person: { readonly token: string }, address: string): Promise<Person> => {
     const one = new Person(service.url, person);
     await one.puts('/my-page/contact', { address });

@@ -5,7 +5,9 @@ import { TestServer } from '../../support/eventstoredb-server/index.ts';
 import { startTestService, type ServiceHere } from '../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../support/temporary.ts';
-import { done, Town, type Townsperson } from '../../support/town.ts';
+import type { Townsperson } from '../../support/person.ts';
+import { done } from '../../support/requests.ts';
+import { TestTown } from '../../support/town.ts';
 import { until } from '../../support/until.ts';
 
 const directory = temporaryDirectory();
@@ -41,7 +43,7 @@ afterAll(async () => {
 
 test('each notice is sent once, by whichever replica', async () => {
   const [one, two] = replicas as [ServiceHere, ServiceHere];
-  const town = await Town.found(one, { reading: { seconds: 0 }, voting: { days: 1 } });
+  const town = await TestTown.found(one, { reading: { seconds: 0 }, voting: { days: 1 } });
   const lettersTo = (to: string) => mail.taken.filter((letter) => letter.to === to).map(({ message }) => message);
   const people: readonly (readonly [Townsperson, string])[] = [
     [town.zara, 'zara@quay.example'],

@@ -6,18 +6,18 @@ import type { SharedProtocol } from '#chronicle/adoption';
 import { Contract } from '../../../support/contract.ts';
 import type { ApiDescription } from '../../../support/openapi.ts';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
-import { openYard, type Yard } from '../../../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let [zara, mara, visitor] = [] as unknown as [Browser, Browser, Browser];
 
 beforeAll(async () => {
-  yard = await openYard({ rules: { publicity: { totals: false, names: false, pictures: false } } });
-  [zara, mara] = [await browserOf(yard.service, yard.zara.id), await browserOf(yard.service, yard.mara.id)];
-  visitor = new Browser(yard.service.url);
+  town = await openTownWithYard({ rules: { publicity: { totals: false, names: false, pictures: false } } });
+  [zara, mara] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.mara.id)];
+  visitor = new Browser(town.service.url);
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 const sends = (who: Browser, page: Pick<PageSeen, 'html'>, action: string, changed: Record<string, string> = {}) =>
   who.send(action, { ...fieldsOn(page.html, action), ...changed });
@@ -30,12 +30,12 @@ async function uploads(
   body.append('idempotency-key', randomUUID());
   body.append('file', new Blob([content]), 'copper.protocol.json');
   const headers = { accept: 'text/html', 'accept-language': 'en', 'sec-fetch-site': 'same-origin', cookie: who.cookie };
-  const response = await fetch(`${yard.service.url}/adoption`, { method: 'POST', body, headers });
+  const response = await fetch(`${town.service.url}/adoption`, { method: 'POST', body, headers });
   return { status: response.status, html: await response.text() };
 }
 
 const draftAt = ({ location }: PageSeen): string => (location ?? '').replace(/\/preview$/, '');
-const fileOf = (protocol: string) => yard.reads<SharedProtocol>(yard.mara, `/protocols/${protocol}/file`);
+const fileOf = (protocol: string) => town.reads<SharedProtocol>(town.mara, `/protocols/${protocol}/file`);
 
 describe('a community without a protocol', () => {
   test.each(['/proposals/new', '/proposals/new?rule=untouchable'])(
@@ -63,16 +63,16 @@ describe('a protocol for other towns', () => {
   let [glass, before] = ['', 0];
 
   beforeAll(async () => {
-    glass = await yard.material('Glass');
-    const smelter = await yard.commons.town.party('external', 'Northern Smelter');
-    await yard.commons.enacts('glass-stays', [
+    glass = await town.material('Glass');
+    const smelter = await town.party('external', 'Northern Smelter');
+    await town.enacts('glass-stays', [
       { kind: 'untouchable', id: 'kept', materials: [glass], parties: 'all-external', exceptions: [smelter] },
-      { kind: 'dwell', id: 'moving', materials: [glass], longest: { days: 300 }, exceptions: [yard.loom] },
+      { kind: 'dwell', id: 'moving', materials: [glass], longest: { days: 300 }, exceptions: [town.loom] },
     ]);
-    const request = { party: yard.meridian, lot: await yard.lot(glass, 10), purpose: 'Bottles' };
-    await yard.tries(yard.rana, 'POST /requests', request);
-    before = await yard.commons.place.passes({});
-    await yard.shown();
+    const request = { party: town.meridian, lot: await town.lot(glass, 10), purpose: 'Bottles' };
+    await town.tries(town.rana, 'POST /requests', request);
+    before = await town.passes({});
+    await town.shown();
   });
 
   test('shows its text and vote, but no names or totals until the community has voted to publish them', async () => {
@@ -89,36 +89,36 @@ describe('a protocol for other towns', () => {
   });
 
   test('shows outside names and its effect after that vote, and never a facility', async () => {
-    const { charterRevision } = await yard.reads(yard.mara, '/community');
+    const { charterRevision } = await town.reads(town.mara, '/community');
     const measure = { kind: 'change-rules', rules: { publicity: { totals: true, names: true, pictures: false } } };
     const text = { title: 'Publish', prose: 'Show what we do.', measure, writtenAgainst: charterRevision };
-    await passes(`/proposals/${await yard.makes(yard.mara, 'POST /proposals', text)}`, 30);
+    await passes(`/proposals/${await town.makes(town.mara, 'POST /proposals', text)}`, 30);
     const page = await visitor.open('/protocols/glass-stays/share');
     expect(page.text).toMatch(/except Northern Smelter.*Facility 1.*refused 1 attempt to get material, by 1 party/);
     const file = await visitor.open('/protocols/glass-stays/file');
     expect(JSON.parse(file.html)).toMatchObject({ record: { effect: { refused: 1, parties: 1 } } });
-    for (const secret of ['Loom', yard.loom, 'East yard']) expect(page.html + file.html).not.toContain(secret);
+    for (const secret of ['Loom', town.loom, 'East yard']) expect(page.html + file.html).not.toContain(secret);
     expect((await visitor.open(`/protocols/glass-stays/share?asOf=${before}`)).text).toContain('Outside party 1');
   });
 
   test('has a file that answers as the API reference says', async () => {
-    const contract = new Contract((await (await fetch(`${yard.service.url}/openapi.json`)).json()) as ApiDescription);
+    const contract = new Contract((await (await fetch(`${town.service.url}/openapi.json`)).json()) as ApiDescription);
     const stop = contract.listenIn();
     await fileOf('glass-stays').finally(stop);
     expect([...contract.faults]).toEqual([]);
   });
 
   test('is adopted by the address of its page, under a code that replaces none of ours', async () => {
-    const address = `${yard.service.url}/protocols/glass-stays`;
+    const address = `${town.service.url}/protocols/glass-stays`;
     const matching = await mara.send('/adoption', { address });
     expect(fieldsOn(matching.html, '/adoption/matching')).toMatchObject({ 'material-0': glass, 'party-1': '' });
     const unanswered = await sends(mara, matching, '/adoption/matching');
     expect([unanswered.status, unanswered.html]).toEqual([400, expect.stringContaining('href="#party-1">Facility 1')]);
-    const form = await sends(mara, unanswered, '/adoption/matching', { 'party-1': yard.loom });
+    const form = await sends(mara, unanswered, '/adoption/matching', { 'party-1': town.loom });
     const saved = await sends(mara, form, '/adoption/draft', { title: 'Glass stays' });
     const [{ measure }, { clauses }] = [
-      await yard.reads(yard.mara, draftAt(saved)),
-      await yard.reads(yard.mara, '/protocols/glass-stays'),
+      await town.reads(town.mara, draftAt(saved)),
+      await town.reads(town.mara, '/protocols/glass-stays'),
     ];
     expect(measure).toMatchObject({
       protocol: expect.stringMatching(/^glass-stays-\w{4}$/),
@@ -132,7 +132,7 @@ describe('a protocol for other towns', () => {
     ['/protocols/no-such-rule', 'not the address of a protocol'],
     ['/protocols/glass stays', 'not a web address'],
   ])('is not found at %s, and the address stays in its field', async (path, why) => {
-    const address = yard.service.url + path;
+    const address = town.service.url + path;
     const { status, text, html } = await mara.send('/adoption', { address });
     expect([status, text, fieldsOn(html, '/adoption')['address']]).toEqual([
       422,
@@ -142,21 +142,21 @@ describe('a protocol for other towns', () => {
   });
 
   test('is fetched for members only', async () => {
-    const rana = await browserOf(yard.service, yard.rana.id);
-    expect((await rana.send('/adoption', { address: `${yard.service.url}/protocols/glass-stays` })).status).toBe(403);
+    const rana = await browserOf(town.service, town.rana.id);
+    expect((await rana.send('/adoption', { address: `${town.service.url}/protocols/glass-stays` })).status).toBe(403);
   });
 });
 
 /** Takes Mara's draft through an ordinary vote. */
 async function passes(proposal: string, votingDays = 7): Promise<void> {
-  const { zara: steward, oren, iva, place } = yard.commons;
-  await yard.does(yard.mara, `POST ${proposal}/submission`);
+  const { zara: steward, oren, iva } = town;
+  await town.does(town.mara, `POST ${proposal}/submission`);
   for (const step of ['admission', 'freeze']) await steward.posts(`${proposal}/${step}`);
-  await place.passes({ days: 3 });
-  for (const one of [steward, oren, iva, yard.kim, yard.lee]) await one.puts(`${proposal}/ballot`, { choice: 'yes' });
-  await place.passes({ days: votingDays });
-  expect(await yard.reads(yard.mara, proposal)).toMatchObject({ state: 'enacted' });
-  [zara, mara] = [await browserOf(yard.service, yard.zara.id), await browserOf(yard.service, yard.mara.id)];
+  await town.passes({ days: 3 });
+  for (const one of [steward, oren, iva, town.kim, town.lee]) await one.puts(`${proposal}/ballot`, { choice: 'yes' });
+  await town.passes({ days: votingDays });
+  expect(await town.reads(town.mara, proposal)).toMatchObject({ state: 'enacted' });
+  [zara, mara] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.mara.id)];
 }
 
 describe('another town’s file', () => {
@@ -185,7 +185,7 @@ describe('another town’s file', () => {
     expect(form.text).toMatch(/Not carried over This whole clause is left out.*The original says:.*Facility 1/);
     expect(form.text).not.toContain('expiry date');
     expect(matching.html + form.html).not.toMatch(/<script>alert|<b>do/);
-    expect(await yard.reads(yard.mara, '/materials/cobre')).toMatchObject({ name: 'Cobre', wasteCode: '170401' });
+    expect(await town.reads(town.mara, '/materials/cobre')).toMatchObject({ name: 'Cobre', wasteCode: '170401' });
 
     const refused = await sends(zara, form, '/adoption/draft', { title: '', prose: 'Ours now.' });
     expect([refused.status, refused.text]).toEqual([400, expect.stringMatching(/Not carried over.*Ours now\./)]);
@@ -193,8 +193,8 @@ describe('another town’s file', () => {
   });
 
   test('shows whom it would have refused, and keeps its origin through the vote and an amendment', async () => {
-    const request = { party: yard.meridian, lot: await yard.lot('cobre', 10), purpose: 'Wire' };
-    await yard.does(yard.rana, 'POST /requests', request);
+    const request = { party: town.meridian, lot: await town.lot('cobre', 10), purpose: 'Wire' };
+    await town.does(town.rana, 'POST /requests', request);
     const form = await sends(mara, await uploads(mara, json), '/adoption/matching', { 'party-0': ':none' });
     const saved = await sends(mara, form, '/adoption/draft', { title: 'Copper stays' });
     expect((await mara.open(saved.location ?? '')).text).toMatch(/Based on a protocol from Foz.*Meridian/);
@@ -228,8 +228,8 @@ describe('another town’s file', () => {
   });
 
   test('finds our party although the file encodes its accents differently', async () => {
-    const ours = await yard.commons.town.party('carrier', 'Fundição do Rio');
-    await yard.shown();
+    const ours = await town.party('carrier', 'Fundição do Rio');
+    await town.shown();
     const parties = [{ party: depot, kind: 'carrier', name: 'Fundição\u00A0do Rio'.normalize('NFD') }];
     const { html } = await uploads(mara, JSON.stringify({ ...file, parties }));
     expect(fieldsOn(html, '/adoption/matching')['party-0']).toBe(ours);

@@ -9,18 +9,18 @@ import { maySee } from '#kernel';
 import { parsePublicKey } from '#history/proofs';
 import { catalogue } from '#registry.ts';
 import { biolithic } from '../../../cli/biolithic.ts';
-import { download, openChronicle, unpack, type Chronicle } from '../town.ts';
+import { download, openTownWithStory, unpack, type TownWithStory } from '../town.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
 
 const YEAR = { from: '2147-01-01', to: '2147-12-31' };
 const scratch = temporaryDirectory();
-let town: Chronicle;
+let town: TownWithStory;
 let zara: Browser, visitor: Browser;
 let key: string, second: string, path: string;
 
 beforeAll(async () => {
-  town = await openChronicle();
+  town = await openTownWithStory();
   [zara, visitor] = [await browserOf(town.service, town.zara.id), new Browser(town.service.url)];
   ({ key } = await town.reads<{ key: string }>(town.zara, '/record/key'));
   second = await town.drafts('<script>alert(1)</script>', 'How it began. <img src=x onerror=alert(1)>');
@@ -136,10 +136,10 @@ test('the command line accepts the zip, and names the page that was changed in t
 });
 
 test('a withdrawn picture and totals that are no longer public are gone, from past moments too', async () => {
-  const before = await town.commons.place.head();
+  const before = await town.head();
   const { withdrawal } = await town.reads<{ withdrawal: string }>(town.zara, `/media/${town.picture}`);
   await town.does(town.mara, `POST ${new URL(withdrawal).pathname}`, {});
-  await town.commons.decides({ kind: 'change-rules', rules: { publicity: { pictures: true } } });
+  await town.decides({ kind: 'change-rules', rules: { publicity: { pictures: true } } });
   for (const moment of ['', `?asOf=${before}`]) {
     const files = await textsOf(`${path}/zip${moment}`);
     expect(Object.keys(files).filter((name) => name.startsWith('media/'))).toEqual([]);
@@ -157,7 +157,7 @@ test('a steward changes and then withdraws it, which also applies to past moment
     'chapter-1.html',
     'check.html',
   ]);
-  const before = await town.commons.place.head();
+  const before = await town.head();
   expect((await zara.send(`${path}/withdrawal`)).location).toBe('/documentaries');
   for (const gone of [path, `${path}/report`, `${path}/zip`])
     expect((await visitor.open(`${gone}?asOf=${before}`)).status).toBe(404);

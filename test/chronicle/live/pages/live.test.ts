@@ -5,36 +5,37 @@ import type { Duration } from '#kernel';
 import { LiveReports } from '#chronicle/live/live.service.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../media/pictures.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
 const NOBODY = { id: '', token: undefined };
-let yard: Yard;
+let town: TownWithYard;
 let zara: Browser, mara: Browser;
 
 beforeAll(async () => {
-  yard = await openYard({ rules: { publicity: EVERYTHING_PUBLIC }, argv: ['--rate-limit', '20'] });
-  [zara, mara] = [await browserOf(yard.service, yard.zara.id), await browserOf(yard.service, yard.mara.id)];
+  town = await openTownWithYard({ rules: { publicity: EVERYTHING_PUBLIC }, argv: ['--rate-limit', '20'] });
+  [zara, mara] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.mara.id)];
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const passes = (time: Duration) => yard.commons.place.passes(time);
-const photo = (description: string) => addPicture(yard.service.url, yard.zara, description);
+const passes = (time: Duration) => town.passes(time);
+const photo = (description: string) => addPicture(town.service.url, town.zara, description);
 
 /** A query keeps a visitor from getting the shared copy, which may be a second old. */
 const visit = async (path: string, query = '') =>
-  new Browser(yard.service.url).open(`${path}?waitFor=${await passes({})}${query}`);
+  new Browser(town.service.url).open(`${path}?waitFor=${await passes({})}${query}`);
 
 async function fair(): Promise<string> {
   await passes({ minutes: 1 });
-  const [startsAt, endsAt] = [yard.commons.place.in({}), yard.commons.place.in({ days: 1 })];
-  return yard.makes(yard.mara, 'POST /gatherings', { title: 'Repair fair', where: 'The hall', startsAt, endsAt });
+  const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];
+  return town.makes(town.mara, 'POST /gatherings', { title: 'Repair fair', where: 'The hall', startsAt, endsAt });
 }
 
 async function opened(delayMinutes: number, sentence = 'The doors are open.') {
   const page = await fair();
-  await yard.does(yard.zara, 'POST /live', { occasion: 'gathering', page, sentence, delayMinutes });
+  await town.does(town.zara, 'POST /live', { occasion: 'gathering', page, sentence, delayMinutes });
   const path = `/live/${page}`;
-  return { page, path, post: (line: object) => yard.makes(yard.zara, `POST ${path}/lines`, line) };
+  return { page, path, post: (line: object) => town.makes(town.zara, `POST ${path}/lines`, line) };
 }
 
 /** Everything that somebody can read about a page, now and as of a position. */
@@ -44,7 +45,7 @@ async function allSeenBy(who: Somebody, page: string, asOf?: number): Promise<st
   const urls = paths.flatMap((path) => [`${path}?waitFor=${position}`, `${path}?asOf=${asOf ?? position}`]);
   const headers = who.token === undefined ? {} : { authorization: `Bearer ${who.token}` };
   const read = async (url: string, accept: string) =>
-    (await fetch(yard.service.url + url, { headers: { ...headers, accept } })).text();
+    (await fetch(town.service.url + url, { headers: { ...headers, accept } })).text();
   const answers = [
     ...urls.flatMap((url) => [read(url, 'text/html'), read(url, 'application/json')]),
     read(`/events?after=${Math.max(0, position - 50)}`, 'application/json'),
@@ -54,7 +55,7 @@ async function allSeenBy(who: Somebody, page: string, asOf?: number): Promise<st
 
 const statusOf = async (medium: string) => {
   await passes({});
-  const response = await fetch(`${yard.service.url}/media/${medium}/file`);
+  const response = await fetch(`${town.service.url}/media/${medium}/file`);
   await response.arrayBuffer();
   return response.status;
 };
@@ -87,10 +88,10 @@ describe('a live page', () => {
     const { path, post } = await opened(0);
     const line = await post({ text: 'Hello.' });
     const tries = [
-      await yard.tries(yard.mara, `POST ${path}/lines`, { text: 'Me too.' }),
-      await yard.tries(yard.mara, `DELETE ${path}/lines/${line}`),
-      await yard.tries(yard.mara, `PUT ${path}`, { sentence: 'Mine.', delayMinutes: 0 }),
-      await yard.tries(yard.mara, `POST ${path}/end`),
+      await town.tries(town.mara, `POST ${path}/lines`, { text: 'Me too.' }),
+      await town.tries(town.mara, `DELETE ${path}/lines/${line}`),
+      await town.tries(town.mara, `PUT ${path}`, { sentence: 'Mine.', delayMinutes: 0 }),
+      await town.tries(town.mara, `POST ${path}/end`),
       await mara.open(`${path}/write`),
     ];
     expect(tries.map(({ status }) => status)).toEqual([403, 403, 403, 403, 403]);
@@ -102,9 +103,9 @@ describe('a live page', () => {
     await passes({ minutes: 2 });
     await post({ text: 'Liquorice for all.', medium });
     const early = await passes({ minutes: 7 });
-    for (const who of [NOBODY, yard.mara]) expect(await allSeenBy(who, page)).not.toMatch(/Marzipan|Liquorice|nougat/);
+    for (const who of [NOBODY, town.mara]) expect(await allSeenBy(who, page)).not.toMatch(/Marzipan|Liquorice|nougat/);
     expect((await zara.open(`${path}/write`)).text).toMatch(/Liquorice for all\..*Public at/);
-    expect(await allSeenBy(yard.zara, page)).toContain('Liquorice');
+    expect(await allSeenBy(town.zara, page)).toContain('Liquorice');
 
     await passes({ minutes: 2 });
     expect((await visit(path)).text).toContain('Marzipan is coming. Live now You see everything 10 minutes late.');
@@ -121,10 +122,10 @@ describe('a live page', () => {
     const { path, post } = await opened(5);
     const medium = await photo('The side door');
     await post({ medium });
-    await yard.does(yard.zara, `PUT ${path}`, { sentence: 'Wait.', delayMinutes: 30 });
+    await town.does(town.zara, `PUT ${path}`, { sentence: 'Wait.', delayMinutes: 30 });
     await passes({ minutes: 10 });
     expect([await statusOf(medium), (await visit(path)).html.includes(medium)]).toEqual([404, false]);
-    await yard.does(yard.zara, `PUT ${path}`, { sentence: 'All clear.', delayMinutes: 0 });
+    await town.does(town.zara, `PUT ${path}`, { sentence: 'All clear.', delayMinutes: 0 });
     expect([await statusOf(medium), (await visit(path)).html.includes(medium)]).toEqual([200, true]);
   });
 
@@ -140,39 +141,37 @@ describe('a live page', () => {
   });
 
   test('counts from the start of its gathering until the page ends, with the same delay', async () => {
-    const glass = await yard.material();
-    await yard.lot(glass, 500);
+    const glass = await town.material();
+    await town.lot(glass, 500);
     const { path } = await opened(10);
     await passes({ minutes: 10 });
-    await yard.lot(glass, '412.5');
-    const takenIn = async () => (await yard.reads<{ figures: { takenIn: object } }>(NOBODY, path)).figures.takenIn;
+    await town.lot(glass, '412.5');
+    const takenIn = async () => (await town.reads<{ figures: { takenIn: object } }>(NOBODY, path)).figures.takenIn;
     expect(await takenIn()).toEqual(kg(0));
-    await yard.does(yard.zara, `POST ${path}/end`);
-    await yard.lot(glass, 7);
+    await town.does(town.zara, `POST ${path}/end`);
+    await town.lot(glass, 7);
     await passes({ minutes: 10 });
     expect(await takenIn()).toEqual(kg('412.5'));
     expect((await visit(path)).text).toContain('412.5 kg taken in');
   });
 
   test('counts a denied offer apart from refused requests', async () => {
-    const silk = await yard.material();
-    const lot = await yard.lot(silk, 5);
-    await yard.commons.enacts('silk-stays', [
-      { kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' },
-    ]);
+    const silk = await town.material();
+    const lot = await town.lot(silk, 5);
+    await town.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' }]);
     const { path } = await opened(0);
-    await yard.tries(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+    await town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
     expect((await visit(path)).text).toContain('1 sale or offer refused');
-    expect(await yard.reads(NOBODY, path)).toMatchObject({ figures: { refusals: 0, deniedOffers: 1 } });
+    expect(await town.reads(NOBODY, path)).toMatchObject({ figures: { refusals: 0, deniedOffers: 1 } });
   });
 
   test('of an incident says nothing of its place', async () => {
-    const page = await yard.makes(yard.mara, 'POST /incidents', { site: yard.place, kind: 'break-in' });
+    const page = await town.makes(town.mara, 'POST /incidents', { site: town.place, kind: 'break-in' });
     expect((await zara.open(`/incidents/${page}`)).html).toContain(`/live/new/incident/${page}`);
     await zara.send(`/live/new/incident/${page}`, { sentence: 'Nobody is hurt.', delayMinutes: '0' });
     const seen = await allSeenBy(NOBODY, page);
     expect(seen).toContain('Nobody is hurt.');
-    expect(seen).not.toMatch(new RegExp(`East yard|${yard.place}|break-in|Broken into`));
+    expect(seen).not.toMatch(new RegExp(`East yard|${town.place}|break-in|Broken into`));
   });
 });
 
@@ -181,7 +180,7 @@ describe('a crowd behind one address', () => {
   test('is led to the shared copy from links with a social network’s tracking parameters', async () => {
     const { path } = await opened(0);
     const leadsTo = async (query: string) => {
-      const response = await fetch(yard.service.url + path + query, {
+      const response = await fetch(town.service.url + path + query, {
         headers: { accept: 'text/html' },
         redirect: 'manual',
       });
@@ -196,12 +195,12 @@ describe('a crowd behind one address', () => {
     const { path, post } = await opened(0);
     await passes({});
     const polls = async (known = '') => {
-      const response = await fetch(yard.service.url + path, { headers: { 'if-none-match': known } });
+      const response = await fetch(town.service.url + path, { headers: { 'if-none-match': known } });
       return { status: response.status, tag: response.headers.get('etag') ?? '', body: await response.text() };
     };
     const copyExpires = () => setTimeout(1_100);
     const { tag } = await polls();
-    await yard.material();
+    await town.material();
     await copyExpires();
     const unchanged = { status: 304, tag, body: '' };
     expect([await polls(tag), await polls(tag)]).toEqual([unchanged, unchanged]);
@@ -216,11 +215,11 @@ describe('a crowd behind one address', () => {
     const { path, post } = await opened(0);
     await post({ text: 'Soup is ready.' });
     const opens = (to: string, language = 'en') =>
-      new Browser(yard.service.url, { 'accept-language': language }).open(to);
-    const refused = async () => (await yard.tries(NOBODY, 'GET /gatherings')).status === 429;
+      new Browser(town.service.url, { 'accept-language': language }).open(to);
+    const refused = async () => (await town.tries(NOBODY, 'GET /gatherings')).status === 429;
     while (!(await Promise.all(Array.from({ length: 100 }, refused))).includes(true));
 
-    const reports = yard.service.service.edge.app.get(LiveReports);
+    const reports = town.service.service.edge.app.get(LiveReports);
     const report = reports.report.bind(reports);
     let made = 0;
     reports.report = (...asked) => {

@@ -4,49 +4,49 @@ import type { ServerResponse } from 'node:http';
 import { mock } from 'node:test';
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from '@jest/globals';
 import { Neighbourhood } from '#chronicle/neighbours/neighbourhood.service.ts';
-import { Commons } from '../../../journeys/people.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { newSigner, openOtherTown, type OtherTown } from '../other-town.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { until } from '../../../support/until.ts';
 
-let commons: Commons;
+let town: TestTown;
 let neighbourhood: Neighbourhood;
 let zara: Browser, mara: Browser, visitor: Browser;
 let quay: OtherTown;
 
 beforeAll(async () => {
-  commons = await Commons.found({ argv: ['--private-neighbours', '127.0.0.1'] });
-  const { service } = commons.place;
+  town = await openTown({ argv: ['--private-neighbours', '127.0.0.1'] });
+  const { service } = town;
   neighbourhood = service.service.edge.app.get(Neighbourhood);
   // The tests say when it is time for a visit.
   neighbourhood.onApplicationShutdown();
-  zara = await browserOf(service, commons.zara.id);
-  mara = await browserOf(service, (await commons.member('Mara')).id);
+  zara = await browserOf(service, town.zara.id);
+  mara = await browserOf(service, (await town.member('Mara')).id);
   visitor = new Browser(service.url);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 beforeEach(async () => {
-  const { place } = commons;
   quay = await openOtherTown({
-    rules: [{ id: 'copper-stays', title: 'Copper stays', at: place.in({}) }],
-    stories: [{ id: 'barges', title: '<script>barges</script>', at: place.in({}), url: 'https://elsewhere.example' }],
-    rallies: [{ title: 'Hold the gate', place: 'North Gate', until: place.in({ hours: 5 }) }],
+    rules: [{ id: 'copper-stays', title: 'Copper stays', at: town.in({}) }],
+    stories: [{ id: 'barges', title: '<script>barges</script>', at: town.in({}), url: 'https://elsewhere.example' }],
+    rallies: [{ title: 'Hold the gate', place: 'North Gate', until: town.in({ hours: 5 }) }],
   });
 });
 afterEach(async () => {
-  const { body } = await commons.zara.reads('/neighbours', await commons.place.head());
-  for (const { key } of body.rows) await commons.zara.deletes(`/neighbours/${key}`);
+  const { body } = await town.zara.reads('/neighbours', await town.head());
+  for (const { key } of body.rows) await town.zara.deletes(`/neighbours/${key}`);
   await quay.close();
 });
 
 /** Gives the path of the neighbour's page. */
 async function added({ url }: OtherTown = quay): Promise<string> {
-  const { body } = await commons.zara.posts('/neighbours', { address: url });
+  const { body } = await town.zara.posts('/neighbours', { address: url });
   return `/neighbours/${body.neighbour}`;
 }
 
-const shown = async () => (await visitor.open(`/neighbours?waitFor=${await commons.place.head()}`)).text;
+const shown = async () => (await visitor.open(`/neighbours?waitFor=${await town.head()}`)).text;
 
 async function visited(): Promise<string> {
   await neighbourhood.visitAll();
@@ -54,7 +54,7 @@ async function visited(): Promise<string> {
 }
 
 test('a steward adds a neighbour by a link to any of its pages, and everybody sees its news', async () => {
-  const before = await commons.place.head();
+  const before = await town.head();
   const { location } = await zara.send('/neighbours', { address: ` ${quay.url}/stories/barges?from=mail ` });
   expect(location).toBe('/neighbours');
   const { text, html } = await visitor.open('/neighbours');
@@ -82,7 +82,7 @@ test('an address that cannot be added comes back with the reason', async () => {
   for (const [address, reason] of [
     ['North Quay', 'This is not a web address.'],
     [quay.url, 'This community is already a neighbour.'],
-    [commons.place.service.url, 'This is your own community’s address.'],
+    [town.service.url, 'This is your own community’s address.'],
   ] as const) {
     const { text, html } = await zara.send('/neighbours', { address });
     expect(text).toContain(reason);
@@ -94,9 +94,9 @@ test('an address that cannot be added comes back with the reason', async () => {
 
 test('a day without news leaves nothing in the log, and a rally that has ended is not shown', async () => {
   await added();
-  const before = await commons.place.passes({ days: 1 });
+  const before = await town.passes({ days: 1 });
   expect(await visited()).not.toContain('Hold the gate');
-  expect(await commons.place.head()).toBe(before);
+  expect(await town.head()).toBe(before);
 });
 
 test('a neighbour that sends nonsense keeps its last news until it makes sense again', async () => {
@@ -126,12 +126,12 @@ test('a neighbour that does not answer holds up neither another one nor a vote',
   const asked = Promise.withResolvers<ServerResponse>();
   quay.manners.set('/record/checkpoint', asked.resolve);
   dyke.bulletin = { ...dyke.bulletin, name: 'High Dyke' };
-  const [before, { log }] = [await commons.place.head(), commons.place.service.service.stores];
+  const [before, { log }] = [await town.head(), town.service.service.stores];
   const round = visited();
   const unanswered = await asked.promise;
   await until(() => log.head().position > before, 'the news from the dyke');
   expect(await shown()).toContain('High Dyke');
-  const { page } = await commons.decides({ kind: 'register-party', partyKind: 'carrier', name: 'Barges' });
+  const { page } = await town.decides({ kind: 'register-party', partyKind: 'carrier', name: 'Barges' });
   expect(page.state).toBe('enacted');
   unanswered.destroy();
   expect(await round).toContain('It has not answered since');
@@ -145,7 +145,7 @@ test('a rewritten history is reported once, even without a bulletin, and the rep
   await visited();
   expect(await visited()).toContain('North Quay has rewritten its history It had signed a record of 7 entries.');
   quay.manners.clear();
-  expect((await commons.place.anybody.reads(path, await commons.place.head())).body.conflicts).toHaveLength(1);
+  expect((await town.anybody.reads(path, await town.head())).body.conflicts).toHaveLength(1);
   expect((await zara.open('/')).text).toContain('North Quay has rewritten its history');
 
   expect((await mara.open(`${path}/removal`)).text).toContain('Only a steward can do this.');
@@ -158,7 +158,7 @@ test('a rewritten history is reported once, even without a bulletin, and the rep
   expect(text).toContain(quay.head.root.toString('base64'));
   expect((await visitor.open('/record')).text).toContain('Our neighbour North Quay rewrote its history.');
   expect(await added()).toBe(path);
-  await commons.place.passes({ days: 30 });
+  await town.passes({ days: 30 });
   expect(await visited()).toContain('we found that its past records had changed');
 });
 

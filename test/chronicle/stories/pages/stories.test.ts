@@ -10,46 +10,46 @@ import { foldInto, randomActs } from '../../../custody/random-acts.ts';
 import { addPicture, EVERYTHING_PUBLIC } from '../../media/pictures.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { SEED } from '../../../support/seed.ts';
-import { kg, openYard, type Yard } from '../../../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
 const ANYBODY = { id: '', token: undefined };
-let yard: Yard;
+let town: TownWithYard;
 let zara: Browser, mara: Browser, visitor: Browser;
 let silk: string, lot: string, vote: string;
 
 beforeAll(async () => {
-  yard = await openYard();
-  [zara, mara] = [await browserOf(yard.service, yard.zara.id), await browserOf(yard.service, yard.mara.id)];
-  visitor = new Browser(yard.service.url);
-  silk = await yard.material('Silk');
-  lot = await yard.lot(silk, '312.5');
+  town = await openTownWithYard();
+  [zara, mara] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.mara.id)];
+  visitor = new Browser(town.service.url);
+  silk = await town.material('Silk');
+  lot = await town.lot(silk, '312.5');
   const clause = { kind: 'untouchable', id: 'silk', materials: [silk], parties: 'all-external' };
-  await yard.commons.enacts('silk-stays', [clause]);
-  vote = (await yard.reads(ANYBODY, '/protocols/silk-stays'))['proposal'] as string;
+  await town.enacts('silk-stays', [clause]);
+  vote = (await town.reads(ANYBODY, '/protocols/silk-stays'))['proposal'] as string;
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const head = () => yard.service.service.stores.log.head().position;
-const fetched = async (path: string) => (await fetch(yard.service.url + path)).text();
+const head = () => town.service.service.stores.log.head().position;
+const fetched = async (path: string) => (await fetch(town.service.url + path)).text();
 
 async function refusal(): Promise<string> {
-  const asked = { party: yard.meridian, lot, purpose: 'Urgent order' };
-  const headers = { 'biolithic-on-behalf-of': yard.meridian };
-  const { body } = await yard.tries(yard.rana, 'POST /requests', asked, { headers });
-  await yard.shown();
+  const asked = { party: town.meridian, lot, purpose: 'Urgent order' };
+  const headers = { 'biolithic-on-behalf-of': town.meridian };
+  const { body } = await town.tries(town.rana, 'POST /requests', asked, { headers });
+  await town.shown();
   return (body['details'] as { attempt: string }).attempt;
 }
 
 async function drafted(wording: object, ...quotes: readonly object[]): Promise<string> {
-  const path = `/stories/${await yard.makes(yard.zara, 'POST /stories', { title: 'A story', ...wording })}`;
-  for (const quote of quotes) await yard.does(yard.zara, `POST ${path}/draft/quotes`, { position: head(), ...quote });
+  const path = `/stories/${await town.makes(town.zara, 'POST /stories', { title: 'A story', ...wording })}`;
+  for (const quote of quotes) await town.does(town.zara, `POST ${path}/draft/quotes`, { position: head(), ...quote });
   return path;
 }
 
 async function published(...draft: Parameters<typeof drafted>): Promise<string> {
   const path = await drafted(...draft);
-  await yard.does(yard.zara, `POST ${path}/publication`);
+  await town.does(town.zara, `POST ${path}/publication`);
   return path;
 }
 
@@ -114,15 +114,15 @@ test('a steward answers a claim with quotes, and readers see what has changed si
 });
 
 test('a denied offer is quoted and counted apart from requests, without its lot, place or member', async () => {
-  const person = yard.commons.iva.id;
-  const { page } = await yard.commons.decides({ kind: 'grant-role', person, role: 'keeper' });
+  const person = town.iva.id;
+  const { page } = await town.decides({ kind: 'grant-role', person, role: 'keeper' });
   expect(page).toMatchObject({ state: 'enacted' });
-  await yard.shown();
-  const iva = await browserOf(yard.service, person);
-  const before = await yard.reads<Totals>(ANYBODY, '/totals');
+  await town.shown();
+  const iva = await browserOf(town.service, person);
+  const before = await town.reads<Totals>(ANYBODY, '/totals');
   const offer = `/lots/${lot}/offers`;
   const form = fieldsOn((await iva.open(`/lots/${lot}`)).html, offer);
-  const denied = await iva.send(offer, { ...form, to: yard.meridian, passes: 'custody' });
+  const denied = await iva.send(offer, { ...form, to: town.meridian, passes: 'custody' });
   expect(denied.text).toContain('This refusal is on record.');
   for (const link of [linkOn(denied.html, 'Quote this'), await quoteThisOn('/denied-offers')])
     expect((await zara.open(link)).text).toContain('312.5 kg of silk This was to be sold or handed over to Meridian');
@@ -134,7 +134,7 @@ test('a denied offer is quoted and counted apart from requests, without its lot,
     { kind: 'total', subject: 'deniedOffers' },
   );
   expect((await visitor.open(path)).text).toMatch(/We count 1 refused sale or offer.*It was refused under/);
-  expect(await yard.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
+  expect(await town.reads(ANYBODY, '/totals')).toMatchObject({ refusals: before.refusals, deniedOffers: 1 });
   expect((await visitor.open('/totals')).text).toContain('Refused sales and offers 1');
   expect((await visitor.open('/protocols/silk-stays/share')).text).toContain('It has stopped 1 sale or offer.');
   const everything = await allPublicAbout(path);
@@ -154,17 +154,17 @@ test('a correction is marked, and nothing of it is public before it is published
 
 test('a draft is for writers only, and an edit never overwrites one that its writer has not seen', async () => {
   const path = await drafted({ title: 'Embargoed', text: 'Embargoed too.' }, { kind: 'total', subject: 'made' });
-  const medium = await addPicture(yard.service.url, yard.zara, 'Embargoed as well.');
-  await yard.does(yard.zara, `POST ${path}/draft/media`, { medium });
+  const medium = await addPicture(town.service.url, town.zara, 'Embargoed as well.');
+  await town.does(town.zara, `POST ${path}/draft/media`, { medium });
   expect(await allPublicAbout(path)).not.toContain('Embargoed');
-  expect((await fetch(`${yard.service.url}/media/${medium}/file`)).ok).toBe(false);
+  expect((await fetch(`${town.service.url}/media/${medium}/file`)).ok).toBe(false);
   for (const page of ['/stories', `${path}/draft`, `${path}/edit`, '/record'])
     expect((await mara.open(page)).html).not.toContain('Embargoed');
   expect((await mara.open('/stories/new')).text).toContain('Zara');
   expect((await mara.open(`/proposals/${vote}`)).text).not.toContain('Quote this');
 
   const stale = fieldsOn((await zara.open(`${path}/edit`)).html, `${path}/edit`);
-  await yard.does(yard.commons.oren, `PUT ${path}/draft`, { title: 'Embargoed', text: 'By Oren.' });
+  await town.does(town.oren, `PUT ${path}/draft`, { title: 'Embargoed', text: 'By Oren.' });
   const { text } = await zara.send(`${path}/edit`, { ...stale, text: 'By Zara.' });
   expect(text).toMatch(/By Oren\..+By Zara\./);
 
@@ -183,9 +183,9 @@ test('what authors write stays text in pages, previews and the feed', async () =
   const text = '"><b x>]]>&amp;\u0008';
   const claim = { by: text, text, source: text };
   const path = await drafted({ title: text, text, claim }, { kind: 'total', subject: 'made' });
-  await yard.does(yard.zara, `POST ${path}/publication`, { byline: text });
-  await yard.does(yard.zara, `PUT ${path}/draft`, { title: text, text: `${text}!`, claim });
-  await yard.does(yard.zara, `POST ${path}/corrections`, { note: text });
+  await town.does(town.zara, `POST ${path}/publication`, { byline: text });
+  await town.does(town.zara, `PUT ${path}/draft`, { title: text, text: `${text}!`, claim });
+  await town.does(town.zara, `POST ${path}/corrections`, { note: text });
   for (const page of ['/', '/stories', path, `${path}/draft`, `${path}/edit`, '/record'])
     expect((await zara.open(page)).html).not.toContain('<b x');
   const feed = await fetched('/stories.atom');
@@ -195,21 +195,21 @@ test('what authors write stays text in pages, previews and the feed', async () =
 
 test('a withdrawn picture leaves the story, its preview and its past', async () => {
   const path = await drafted({ text: 'Look.' });
-  const medium = await addPicture(yard.service.url, yard.zara);
+  const medium = await addPicture(town.service.url, town.zara);
   const fields = { 'medium.file': medium, 'medium.description': 'Noor lifts a bale.', 'medium.consent': 'agreed' };
   await zara.send(`${path}/draft/media`, fields);
   await submits(`${path}/publication`, { byline: '' });
   const before = head();
   expect((await visitor.open(path)).html).toMatch(new RegExp(`og:image" content="[^"]+/media/${medium}/file`));
-  const { withdrawal } = await yard.reads<{ withdrawal: string }>(yard.zara, `/media/${medium}`);
-  await yard.does(ANYBODY, `POST ${new URL(withdrawal).pathname}`, {});
+  const { withdrawal } = await town.reads<{ withdrawal: string }>(town.zara, `/media/${medium}`);
+  await town.does(ANYBODY, `POST ${new URL(withdrawal).pathname}`, {});
   for (const moment of [before, head()]) expect(await allPublicAbout(path, moment)).not.toMatch(/Noor|\/file"/);
 });
 
 test('on a random history, a quoted total equals the books as of its moment', async () => {
-  const dealing = { ...yard, dealer: await yard.commons.town.party('external', 'Dealer') };
-  const materials = [silk, await yard.material('Glass')];
-  for (const material of materials) await yard.lot(material, 1000, { custodian: yard.loom });
+  const dealing = Object.assign(town, { dealer: await town.party('external', 'Dealer') });
+  const materials = [silk, await town.material('Glass')];
+  for (const material of materials) await town.lot(material, 1000, { custodian: town.loom });
   const [history, lots]: [Recorded[], Map<string, HeldLot>] = [[], new Map()];
   const moments: number[] = [];
   const throws = fc.sample(fc.array(fc.noBias(fc.nat()), { minLength: 41, maxLength: 41 }), {
@@ -217,36 +217,36 @@ test('on a random history, a quoted total equals the books as of its moment', as
     numRuns: 80,
   });
   for (const [step, [first = 0, ...dice]] of throws.entries()) {
-    const stored = yard.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
+    const stored = town.service.service.stores.log.readAll(history.at(-1)?.position ?? 0, 10_000);
     for (const event of stored.flatMap((one) => toRecordedEvent(catalogue, one) ?? [])) {
       history.push(event);
       foldInto(lots, event);
     }
     const acts = Object.values(randomActs(dealing, materials, history, [...lots.values()], dice));
     const [who, request, body] = acts[first % acts.length]!;
-    await yard.tries(who, request, body);
+    await town.tries(who, request, body);
     if (step % 20 === 19) moments.push(head());
     else if (step % 20 === first % 19) await refusal();
   }
 
-  const outsiders = [yard.meridian, dealing.dealer];
+  const outsiders = [town.meridian, dealing.dealer];
   for (const [n, position] of moments.entries()) {
     const material = [undefined, ...materials][n % 3];
     const masses = ['takenIn', 'made', 'inStock'].map((subject) => ({ subject, material }));
     const quotes = [...masses, { subject: 'refusals' }].map((one) => ({ kind: 'total', position, ...one }));
     const path = await published({ text: '[1]' }, ...quotes);
-    const story = await yard.reads<{ quotes: { original: QuotedTotal }[] }>(ANYBODY, path);
+    const story = await town.reads<{ quotes: { original: QuotedTotal }[] }>(ANYBODY, path);
     const figures = story.quotes.map(({ original }) => original.figure);
 
     const asOf = `asOf=${position}&limit=500`;
-    const books = await yard.reads<{ rows: Record<string, string>[] }>(yard.zara, `/ledger?${asOf}`);
+    const books = await town.reads<{ rows: Record<string, string>[] }>(town.zara, `/ledger?${asOf}`);
     const accounts = books.rows.filter(
       (row) => row['unit'] === 'KGM' && (material ?? row['material']) === row['material'],
     );
     const sum = (rows: typeof accounts, term: string) =>
       rows.map((row): Quantity => kg(row[term] ?? '')).reduce(add, kg(0));
     const ours = accounts.filter(({ owner = '' }) => !outsiders.includes(owner));
-    const refused = await yard.reads<{ rows: unknown[] }>(yard.zara, `/refused-requests?${asOf}`);
+    const refused = await town.reads<{ rows: unknown[] }>(town.zara, `/refused-requests?${asOf}`);
     expect(figures).toEqual([sum(accounts, 'intake'), sum(accounts, 'made'), sum(ours, 'held'), refused.rows.length]);
 
     const { html } = await visitor.open(path);
@@ -256,11 +256,11 @@ test('on a random history, a quoted total equals the books as of its moment', as
 });
 
 test('data that the charter stops publishing disappears from stories, including their past versions', async () => {
-  const spared = await yard.material('Wool');
+  const spared = await town.material('Wool');
   const clause = { kind: 'untouchable', id: 'wool', materials: [spared], parties: 'all-external' };
-  await yard.commons.enacts('wool-stays', [{ ...clause, exceptions: [yard.meridian, yard.loom] }]);
-  await yard.lot(spared, '4711.25');
-  lot = await yard.lot(silk, 10);
+  await town.enacts('wool-stays', [{ ...clause, exceptions: [town.meridian, town.loom] }]);
+  await town.lot(spared, '4711.25');
+  lot = await town.lot(silk, 10);
   const path = await published(
     { text: 'We have [1].' },
     { kind: 'total', subject: 'inStock', material: spared },
@@ -269,7 +269,7 @@ test('data that the charter stops publishing disappears from stories, including 
   );
   const before = head();
   const releases = (publicity: object) =>
-    yard.commons.decides({ kind: 'change-rules', rules: { publicity: { ...EVERYTHING_PUBLIC, ...publicity } } });
+    town.decides({ kind: 'change-rules', rules: { publicity: { ...EVERYTHING_PUBLIC, ...publicity } } });
   const told = async () => {
     const paths = [path, `${path}?asOf=${before}`, `/totals?asOf=${before}`, `/stories?asOf=${before}`];
     const all = paths.flatMap((one) => [fetched(one), visitor.open(one).then(({ html }) => html)]);
@@ -283,7 +283,7 @@ test('data that the charter stops publishing disappears from stories, including 
   expect((await visitor.open(path)).text).toContain('We have 4,711.25 kg of wool');
 
   await releases({ totals: false });
-  await yard.commons.decides({ kind: 'repeal-protocol', protocol: 'wool-stays' });
+  await town.decides({ kind: 'repeal-protocol', protocol: 'wool-stays' });
   expect(await told()).not.toContain('711.25');
   const { text } = await visitor.open(path);
   for (const said of ['We have (figure not public)', 'Since then: It is no longer in force.'])

@@ -8,7 +8,8 @@ import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
 import { withSuggestions } from '#community/charter/pages/suggested-rules.ts';
 import { WORDS } from '#web/words';
-import { Commons } from '../../../journeys/people.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 import { reader } from '../../../web/reader.ts';
@@ -16,13 +17,13 @@ import { reader } from '../../../web/reader.ts';
 const RULES = Object.keys(WORDS.en.charter.rules);
 const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum'];
 
-let commons: Commons;
+let town: TestTown;
 let iva: Browser;
 beforeAll(async () => {
-  commons = await Commons.found();
-  iva = await browserOf(commons.place.service, commons.iva.id);
+  town = await openTown();
+  iva = await browserOf(town.service, town.iva.id);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 async function proposes(rule: string, fields: Record<string, string> = {}) {
   const path = `/charter/rules/${rule}`;
@@ -32,7 +33,7 @@ async function proposes(rule: string, fields: Record<string, string> = {}) {
 async function proposed(rule: string, fields: Record<string, string> = {}) {
   const { location, text } = await proposes(rule, fields);
   if (location === null) throw new Error(text);
-  return { ...(await iva.open(location)), rules: (await commons.iva.reads(location)).body.measure.rules };
+  return { ...(await iva.open(location)), rules: (await town.iva.reads(location)).body.measure.rules };
 }
 
 test('every rule is on the page once, and only members get the option to change it', async () => {
@@ -40,7 +41,7 @@ test('every rule is on the page once, and only members get the option to change 
   const { text } = await iva.open('/charter');
   expect(text.match(/Propose a change/g)).toHaveLength(RULES.length);
   expect(text).toContain('A proposal needs more than 50% of the yes and no votes, with at least 1/3 of the voters');
-  const visitor = await new Browser(commons.place.service.url).open('/charter');
+  const visitor = await new Browser(town.service.url).open('/charter');
   expect(visitor.text).toContain('There are no emergency sessions.');
   expect(visitor.text).not.toContain('Propose a change');
 });

@@ -3,10 +3,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { Town, type Townsperson } from '../../../support/town.ts';
+import type { Townsperson } from '../../../support/person.ts';
+import { TestTown } from '../../../support/town.ts';
 
 let here: ServiceHere;
-let town: Town;
+let town: TestTown;
 let zara: Browser;
 let oren: Browser;
 let mara: Townsperson;
@@ -15,12 +16,12 @@ let page: string;
 
 beforeAll(async () => {
   here = await startTestService();
-  town = await Town.found(here);
+  town = await TestTown.found(here);
   mara = await town.member('Mara');
   [zara, oren, hers] = (await Promise.all(
-    [town.zara, town.oren, mara].map(({ person }) => browserOf(here, person)),
+    [town.zara, town.oren, mara].map(({ id: person }) => browserOf(here, person)),
   )) as [Browser, Browser, Browser];
-  page = `/members/${mara.person}`;
+  page = `/members/${mara.id}`;
 });
 afterAll(() => here.close());
 
@@ -83,7 +84,7 @@ describe('given a steward who wants her suspended', () => {
     const motion = /name="motion:number" value="(\d+)"/.exec(seen.html)?.[1] ?? '';
     expect((await zara.open(`${page}/suspension`)).html).not.toContain('motion:number');
     await oren.send(`${page}/suspension/confirmation`, { 'motion:number': motion });
-    const member = await browserOf(here, (await town.member('Nils')).person);
+    const member = await browserOf(here, (await town.member('Nils')).id);
     const { text } = await member.open(`${page}/suspension`);
     expect([text.includes('Mara is suspended until'), text.includes(reasons)]).toEqual([true, false]);
     expect((await hers.open(`${page}/suspension`)).text).toContain('Appeal on your page');
@@ -91,7 +92,7 @@ describe('given a steward who wants her suspended', () => {
 
   test('when she appeals, then the drawn judge reads her statement and rules, and she is reinstated', async () => {
     await hers.send('/my-page/appeal', { statement: 'He had cheated me.' });
-    const iva = await browserOf(here, town.iva.person);
+    const iva = await browserOf(here, town.iva.id);
     const { text } = await saying(iva, `${page}/suspension`, 'You are one of the judges');
     expect(text).toContain('Mara’s response “He had cheated me.”');
     expect((await zara.open(`${page}/suspension`)).text).not.toContain('You are one of the judges');
@@ -101,15 +102,15 @@ describe('given a steward who wants her suspended', () => {
 });
 
 test('a steward is not suspended by stewards', async () => {
-  expect((await zara.open(`/members/${town.oren.person}/suspension`)).text).toContain('Only a vote takes that away');
+  expect((await zara.open(`/members/${town.oren.id}/suspension`)).text).toContain('Only a vote takes that away');
 });
 
 test('a role holder can resign, unless they are indispensable', async () => {
-  const own = `/members/${town.oren.person}`;
+  const own = `/members/${town.oren.id}`;
   expect((await oren.open(own)).text).toContain('A steward');
   expect(await oren.send('/roles/steward/resignation')).toMatchObject({ status: 303, location: own });
   expect((await oren.open(own)).text).toContain('Oren is a member.');
-  await (await browserOf(here, town.iva.person)).send('/roles/steward/resignation');
+  await (await browserOf(here, town.iva.id)).send('/roles/steward/resignation');
   const refused = await zara.send('/roles/steward/resignation');
   expect([refused.status, refused.text]).toEqual([
     409,

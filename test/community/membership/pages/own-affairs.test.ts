@@ -2,23 +2,25 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { noticeKey, noticeStream } from '#personal/notices';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { until } from '../../../support/until.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let hers: Browser;
 let zara: Browser;
 
-const browser = ({ id }: Person): Promise<Browser> => browserOf(commons.place.service, id);
+const browser = ({ id }: Person): Promise<Browser> => browserOf(town.service, id);
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  mara = await commons.member('Mraa');
-  [hers, zara] = [await browser(mara), await browser(commons.zara)];
+  town = await openTown();
+  mara = await town.member('Mraa');
+  [hers, zara] = [await browser(mara), await browser(town.zara)];
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a member corrects her own name, which the log holds only encrypted', async () => {
   const path = `/persons/${mara.id}/name`;
@@ -26,7 +28,7 @@ test('a member corrects her own name, which the log holds only encrypted', async
   expect((await zara.send(path, { name: 'Martha' })).status).toBe(403);
   expect((await hers.send(path, { name: 'Mara' })).location).toBe('/my-page');
   expect((await zara.open(`/members/${mara.id}`)).text).toContain('Mara is a member.');
-  const { log } = commons.place.service.service.stores;
+  const { log } = town.service.service.stores;
   expect(log.readStream(`person-${mara.id}`).at(-1)?.data).toEqual({
     person: mara.id,
     name: expect.stringContaining(`sealed.1.${mara.id}.`),
@@ -39,7 +41,7 @@ test('a calendar link works until it is revoked', async () => {
   expect((await hers.send(page, { label: '' })).location).toBe(page);
   const { html } = await hers.open(page);
   const [feed = ''] = /\/calendars\/[^"<]+\.ics/.exec(html) ?? [];
-  const fetched = () => fetch(commons.place.service.url + feed);
+  const fetched = () => fetch(town.service.url + feed);
   expect(await (await fetched()).text()).toContain('BEGIN:VCALENDAR');
   expect((await zara.open(page)).html).not.toContain(feed);
   await hers.send(/action="([^"]+\/end)"/.exec(html)?.[1] ?? '');
@@ -47,7 +49,7 @@ test('a calendar link works until it is revoked', async () => {
 });
 
 test('her activity says what she voted on', async () => {
-  await commons.decides({ kind: 'resolution' });
+  await town.decides({ kind: 'resolution' });
   const { html } = await zara.open('/my-page/acts');
   expect(html).toMatch(/<b>Voted<\/b><span>[^<]+<\/span><a href="\/proposals\/[\w-]+">[^<]+<\/a>/);
 });
@@ -55,8 +57,8 @@ test('her activity says what she voted on', async () => {
 test('stewards see whom a notice did not reach, and that person sees who looked', async () => {
   expect((await hers.open('/disclosures')).text).toContain('Nothing has been recorded so far.');
   await zara.send(`/members/${mara.id}/striking`, { because: 'moved-away' });
-  await commons.oren.posts(`/members/${mara.id}/striking/confirmation`);
-  const { log } = commons.place.service.service.stores;
+  await town.oren.posts(`/members/${mara.id}/striking/confirmation`);
+  const { log } = town.service.service.stores;
   await until(() => log.readStream(noticeStream(noticeKey('striking', mara.id))).length > 0);
   expect((await zara.open('/notices')).text).toContain('Mara “You are to be struck off”');
   expect((await hers.open('/notices')).status).toBe(403);
@@ -65,7 +67,7 @@ test('stewards see whom a notice did not reach, and that person sees who looked'
 });
 
 test('people who left apply again, and a steward lets several in at once', async () => {
-  const people = [await commons.member('Ada'), await commons.member('Ben'), await commons.member('Cem')];
+  const people = [await town.member('Ada'), await town.member('Ben'), await town.member('Cem')];
   for (const person of people) {
     const theirs = await browser(person);
     await theirs.send('/membership/resignation');
@@ -90,18 +92,18 @@ test('signing out comes with a warning if it would lock the person out', async (
 
 describe('a sign-in', () => {
   const renewals = ({ id }: Person): number =>
-    commons.place.service.service.stores.log
+    town.service.service.stores.log
       .readStream(`signins-${id}`)
       .filter(({ type }) => type === 'community.sign-in-renewed.v1').length;
 
   test('is renewed once when it is due, in the log and in the cookie', async () => {
     hers = await browser(mara);
     const before = renewals(mara);
-    await commons.place.passes({ days: 8 });
+    await town.passes({ days: 8 });
     await hers.open('/');
     expect(renewals(mara)).toBe(before);
-    await commons.place.passes({ days: 1 });
-    const read = () => fetch(`${commons.place.service.url}/my-page`, { headers: { cookie: hers.cookie } });
+    await town.passes({ days: 1 });
+    const read = () => fetch(`${town.service.url}/my-page`, { headers: { cookie: hers.cookie } });
     const answers = await Promise.all([read(), read(), read()]);
     expect(answers.map(({ headers }) => headers.get('set-cookie'))).toContainEqual(
       expect.stringContaining(hers.cookie),
@@ -112,13 +114,13 @@ describe('a sign-in', () => {
   test('lasts while it is in use, unlike an idle one or a token, and ends when it is signed out', async () => {
     const idle = await browser(mara);
     for (let month = 0; month < 6; month += 2) {
-      await commons.place.passes({ days: 60 });
+      await town.passes({ days: 60 });
       expect((await hers.open('/my-page')).status).toBe(200);
     }
     expect([(await idle.open('/my-page')).status, (await mara.reads('/my-page')).status]).toEqual([303, 401]);
-    const copy = Object.assign(new Browser(commons.place.service.url), { cookie: hers.cookie });
+    const copy = Object.assign(new Browser(town.service.url), { cookie: hers.cookie });
     await hers.send('/sign-out');
-    await commons.place.passes({ days: 30 });
+    await town.passes({ days: 30 });
     expect((await copy.open('/my-page')).status).toBe(303);
   });
 });

@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { Town } from '../../../support/town.ts';
+import { TestTown } from '../../../support/town.ts';
 
 let here: ServiceHere;
 let zara: Browser;
@@ -14,9 +14,9 @@ const termIn = (html: string): string => /<option value="([^"]+)" selected/.exec
 
 beforeAll(async () => {
   here = await startTestService();
-  const town = await Town.found(here);
-  zara = await browserOf(here, town.zara.person);
-  member = await browserOf(here, (await town.member('Mara')).person);
+  const town = await TestTown.found(here);
+  zara = await browserOf(here, town.zara.id);
+  member = await browserOf(here, (await town.member('Mara')).id);
 });
 afterAll(() => here.close());
 

@@ -1,10 +1,11 @@
 // Correcting, retiring and affiliating parties: by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons } from '../../../journeys/people.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { done } from '../../../support/town.ts';
+import { done } from '../../../support/requests.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let zara: Browser;
 let oren: Browser;
 let kim: Browser;
@@ -15,16 +16,16 @@ const added = async (name: string): Promise<string> =>
 const idIn = (page: string): string => page.replace('/parties/', '');
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  const people = [commons.zara, commons.oren, await commons.member('Kim', ['keeper']), await commons.member('Mara')];
-  [zara, oren, kim, mara] = (await Promise.all(people.map(({ id }) => browserOf(commons.place.service, id)))) as [
+  town = await openTown();
+  const people = [town.zara, town.oren, await town.member('Kim', ['keeper']), await town.member('Mara')];
+  [zara, oren, kim, mara] = (await Promise.all(people.map(({ id }) => browserOf(town.service, id)))) as [
     Browser,
     Browser,
     Browser,
     Browser,
   ];
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a keeper corrects the name of a buyer, and everybody sees the former one', async () => {
   const page = await added('Meridain');
@@ -33,14 +34,14 @@ test('a keeper corrects the name of a buyer, and everybody sees the former one',
   expect((await kim.open(`${page}/name`)).html).toContain('value="Meridain"');
   expect((await kim.send(`${page}/name`, { name: ' ' })).status).toBe(400);
   expect((await kim.send(`${page}/name`, { name: 'Meridian' })).location).toBe(page);
-  const { text } = await new Browser(commons.place.service.url).open(page);
+  const { text } = await new Browser(town.service.url).open(page);
   expect(text).toMatch(/Meridian is from outside\..*Formerly called Meridain/);
 });
 
 test('a party that a protocol names keeps its name until a second steward confirms the new one', async () => {
   const page = await added('Acne');
   const clause = { kind: 'untouchable', id: 'a', materials: 'all', parties: [idIn(page)], exceptions: [] };
-  await commons.enacts('nothing-for-them', [clause]);
+  await town.enacts('nothing-for-them', [clause]);
   await zara.send(`${page}/name`, { name: 'Acme' });
   const [first, second] = [await zara.open(page), await oren.open(page)];
   expect(first.text).toMatch(/Acne is from outside\..*Should Acne be called Acme\?/);
@@ -48,7 +49,7 @@ test('a party that a protocol names keeps its name until a second steward confir
   expect((await oren.open('/')).text).toContain('Should Acne be called Acme?');
   await oren.send(`${page}/name`, { name: 'Acme' });
   expect((await zara.open(page)).text).toContain('Acme is from outside.');
-  expect((await commons.iva.reads('/my-page')).text).not.toContain('party-names');
+  expect((await town.iva.reads('/my-page')).text).not.toContain('party-names');
 });
 
 test('a steward adds an affiliate and removes it again', async () => {
@@ -73,10 +74,9 @@ test('a party that was entered by mistake is retired, and can no longer be chose
 
 test('a party that was offered material cannot be retired', async () => {
   const page = await added('Glassworks');
-  const { town } = commons;
   const keeper = await town.member('Lee', ['keeper']);
-  await town.material('glass');
-  const lot = await town.lot('glass', keeper);
+  await town.addsMaterial('glass');
+  const lot = await town.ownLot('glass', keeper);
   await done(town.url, 'POST', `/lots/${lot}/offers`, {
     token: keeper.token,
     body: { to: idIn(page), passes: 'custody' },

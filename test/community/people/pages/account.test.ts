@@ -8,7 +8,7 @@ import { NOON } from '../../../support/given.ts';
 import { CLIENT, SECRET, testIssuer, type TestIssuer } from '../../../support/openid-issuer.ts';
 import { Browser, fieldsOfLink, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { call } from '../../../support/town.ts';
+import { call } from '../../../support/requests.ts';
 import { reader } from '../../../web/reader.ts';
 
 let issuer: TestIssuer;

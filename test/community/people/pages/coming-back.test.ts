@@ -6,7 +6,7 @@ import { Browser, browserOf, fieldsOfLink } from '../../../support/plain-browser
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
-import { Town } from '../../../support/town.ts';
+import { TestTown } from '../../../support/town.ts';
 import { until } from '../../../support/until.ts';
 
 const PUBLIC = 'https://commons.example';
@@ -14,7 +14,7 @@ const PHONE = { 'user-agent': 'Mozilla/5.0 (Android 15; Mobile; rv:140.0) Gecko/
 
 let server: SmtpServer;
 let here: ServiceHere;
-let town: Town;
+let town: TestTown;
 let zara: Browser;
 
 /** Letters are quoted-printable: long lines are broken, and `=` is `=3D`. */
@@ -29,8 +29,8 @@ beforeAll(async () => {
   here = await startTestService({
     argv: ['--mail', `smtp://127.0.0.1:${server.port}?from=town@commons.example`, '--public-url', PUBLIC],
   });
-  town = await Town.found(here);
-  zara = await browserOf(here, town.zara.person);
+  town = await TestTown.found(here);
+  zara = await browserOf(here, town.zara.id);
 });
 afterAll(async () => {
   await here.close();
@@ -60,7 +60,7 @@ describe('an address', () => {
     expect(asked).toMatchObject({ status: 303, location: '/sign-in?asked' });
     await until(() => lettersTo(address).length === 2);
     const link = linkIn(lettersTo(address)[1]);
-    expect(link.startsWith(`${PUBLIC}/sign-in/${town.zara.person}`)).toBe(true);
+    expect(link.startsWith(`${PUBLIC}/sign-in/${town.zara.id}`)).toBe(true);
     expect((await lost.send('/sign-in', fieldsOfLink(link))).status).toBe(303);
     expect((await lost.open('/my-page')).text).toContain('Firefox · Android');
     expect((await new Browser(here.url).send('/sign-in', fieldsOfLink(link))).status).toBe(410);
@@ -124,9 +124,9 @@ describe('browsers', () => {
 
   test('can be signed out one by one, all except this one, or this one itself', async () => {
     const [one, two, three] = [
-      await browserOf(here, town.oren.person),
-      await browserOf(here, town.oren.person),
-      await browserOf(here, town.oren.person),
+      await browserOf(here, town.oren.id),
+      await browserOf(here, town.oren.id),
+      await browserOf(here, town.oren.id),
     ];
     const endings = [...(await one.open('/my-page')).html.matchAll(/\/my-page\/devices\/([0-9a-f-]{36})\/end/g)].map(
       ([path]) => path,
@@ -149,14 +149,14 @@ describe('browsers', () => {
   });
 
   test('nobody can sign out another person’s browsers', async () => {
-    const iva = await browserOf(here, town.iva.person);
+    const iva = await browserOf(here, town.iva.id);
     const [ending = ''] = /\/my-page\/devices\/[0-9a-f-]{36}\/end/.exec((await zara.open('/my-page')).html) ?? [];
     expect((await iva.send(ending)).status).toBe(404);
   });
 });
 
 test('people tick the notices they want, and pages switch to the language chosen for them', async () => {
-  const oren = await browserOf(here, town.oren.person);
+  const oren = await browserOf(here, town.oren.id);
   expect((await oren.send('/my-page/notices', { 'wanted[]': 'result', language: 'de' })).status).toBe(303);
   const { html, text } = await oren.open('/my-page/notices');
   expect([...html.matchAll(/value="([a-z-]+)" checked/g)].map(([, kind]) => kind)).toEqual(['result']);
@@ -179,7 +179,7 @@ describe('a test letter', () => {
   });
 
   test('can be sent only by stewards, and only to their own address', async () => {
-    const mara = await browserOf(here, (await town.member('Mara')).person);
+    const mara = await browserOf(here, (await town.member('Mara')).id);
     expect((await mara.send('/my-page/test-letter', { address: 'victim@commons.example' })).status).toBe(403);
     expect((await mara.open('/my-page/notices')).text).not.toContain('Do letters arrive?');
   });
@@ -188,10 +188,10 @@ describe('a test letter', () => {
 test('while letters go only to files, stewards are told, and others are not', async () => {
   const plain = await startTestService();
   try {
-    const hamlet = await Town.found(plain);
+    const town = await TestTown.found(plain);
     const [steward, member] = [
-      await browserOf(plain, hamlet.zara.person),
-      await browserOf(plain, (await hamlet.member('Mara')).person),
+      await browserOf(plain, town.zara.id),
+      await browserOf(plain, (await town.member('Mara')).id),
     ];
     for (const path of ['/members', '/my-page']) {
       expect((await steward.open(path)).text).toContain('Emails are not being sent');
@@ -207,8 +207,8 @@ test('an address given while letters went only to files must be confirmed once r
   const { path: data, remove } = temporaryDirectory();
   const address = 'oren@commons.example';
   const before = await startTestService({ data });
-  const hamlet = await Town.found(before);
-  const oren = await browserOf(before, hamlet.oren.person);
+  const town = await TestTown.found(before);
+  const oren = await browserOf(before, town.oren.id);
   await oren.send('/my-page/contact', { address });
   await until(() => existsSync(join(data, 'mail')) && readdirSync(join(data, 'mail')).length === 1);
   expect((await oren.open('/')).text).not.toContain('Please confirm');
@@ -219,7 +219,7 @@ test('an address given while letters went only to files must be confirmed once r
     argv: ['--mail', `smtp://127.0.0.1:${server.port}?from=town@commons.example`],
   });
   try {
-    const again = await browserOf(after, hamlet.oren.person);
+    const again = await browserOf(after, town.oren.id);
     expect((await again.open('/')).text).toContain(`Please confirm ${address}`);
     expect((await again.open('/my-page')).text).toContain('You do not have a valid code.');
     await again.send('/my-page/contact', { address });

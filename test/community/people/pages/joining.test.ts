@@ -2,18 +2,18 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { Town } from '../../../support/town.ts';
+import { TestTown } from '../../../support/town.ts';
 
 let here: ServiceHere;
-let town: Town;
+let town: TestTown;
 let zara: Browser;
 let oren: Browser;
 
 beforeAll(async () => {
   here = await startTestService();
-  town = await Town.found(here);
-  zara = await browserOf(here, town.zara.person);
-  oren = await browserOf(here, town.oren.person);
+  town = await TestTown.found(here);
+  zara = await browserOf(here, town.zara.id);
+  oren = await browserOf(here, town.oren.id);
 });
 afterAll(() => here.close());
 

@@ -3,9 +3,11 @@ import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { disclosureStream } from '#community';
 import { instantOf } from '#kernel';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let lost: Browser;
 let zara: Browser;
@@ -15,15 +17,15 @@ let back: string;
 let code: string;
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  mara = await commons.member('Mara');
+  town = await openTown();
+  mara = await town.member('Mara');
   [lost, zara, oren] = (await Promise.all(
-    [mara, commons.zara, commons.oren].map(({ id }) => browserOf(commons.place.service, id)),
+    [mara, town.zara, town.oren].map(({ id }) => browserOf(town.service, id)),
   )) as [Browser, Browser, Browser];
-  fresh = new Browser(commons.place.service.url);
+  fresh = new Browser(town.service.url);
   back = `/return/${mara.id}`;
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a steward gets a link for her, which no other steward is shown', async () => {
   const page = (await zara.send(`/persons/${mara.id}/relinking`)).location ?? '';
@@ -55,24 +57,24 @@ test('another steward recognises her by that number, but the one who gave the li
 });
 
 test('a week later her new device is signed in as her, and the lost one is signed out', async () => {
-  await commons.place.passes({ days: 7 });
+  await town.passes({ days: 7 });
   expect(await fresh.send(back)).toMatchObject({ status: 303, location: '/' });
   expect((await fresh.open('/my-page')).text).toContain('Mara, you are a member.');
   expect((await lost.open('/my-page')).location).toMatch(/^\/sign-in/);
-  expect((await new Browser(commons.place.service.url).send(back, { code })).status).toBe(403);
+  expect((await new Browser(town.service.url).send(back, { code })).status).toBe(403);
 });
 
 test('a device that nobody has recognised in time is no longer told to wait', async () => {
-  const { id } = await commons.member('Nils');
+  const { id } = await town.member('Nils');
   const { html } = await zara.open((await zara.send(`/persons/${id}/relinking`)).location ?? '');
-  const phone = new Browser(commons.place.service.url);
+  const phone = new Browser(town.service.url);
   await phone.send(`/return/${id}`, { code: /\/return\/[^#]+#([\w-]{43})/.exec(html)?.[1] ?? '' });
   const toLost = 'href="/relinkings"';
   expect((await oren.open(`/members/${id}`)).html).toContain(toLost);
-  const { log, clock } = commons.place.service.service.stores;
-  const readByOren = log.readStream(disclosureStream(commons.oren.id, instantOf(clock.now())));
+  const { log, clock } = town.service.service.stores;
+  const readByOren = log.readStream(disclosureStream(town.oren.id, instantOf(clock.now())));
   expect(JSON.stringify(readByOren)).toContain(id);
-  await commons.place.passes({ days: 7 });
+  await town.passes({ days: 7 });
   expect((await phone.open(`/return/${id}`)).text).toContain('Come back to');
   expect((await oren.open(`/members/${id}`)).html).not.toContain(toLost);
 });

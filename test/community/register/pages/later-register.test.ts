@@ -3,25 +3,26 @@ import { randomUUID } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { communityView, personIdForNumber, REGISTER_KEY } from '#community';
-import { Commons } from '../../../journeys/people.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 
 const OBJECTIONS = { days: 15 };
 
-let commons: Commons;
+let town: TestTown;
 let zara: Browser;
 let others: readonly Browser[];
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { objections: OBJECTIONS, token: { days: 365 } } });
-  const { service } = commons.place;
-  zara = await browserOf(service, commons.zara.id);
-  others = await Promise.all([commons.oren, commons.iva].map(({ id }) => browserOf(service, id)));
+  town = await openTown({ rules: { objections: OBJECTIONS, token: { days: 365 } } });
+  const { service } = town;
+  zara = await browserOf(service, town.zara.id);
+  others = await Promise.all([town.oren, town.iva].map(({ id }) => browserOf(service, id)));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const numbered = (number: string): string =>
-  personIdForNumber(commons.place.service.service.stores.secrets.key(REGISTER_KEY), number);
+  personIdForNumber(town.service.service.stores.secrets.key(REGISTER_KEY), number);
 
 /** Brings a register that has everybody on it. @returns the address of its import */
 async function brought(lines: readonly string[]): Promise<string> {
@@ -35,7 +36,7 @@ async function entered(lines: readonly string[], meanwhile?: () => Promise<void>
   const address = await brought(lines);
   for (const steward of others) await steward.send(`${address}/confirmation`);
   await meanwhile?.();
-  await commons.place.passes(OBJECTIONS);
+  await town.passes(OBJECTIONS);
 }
 
 test('stewards see first who would be struck off, however many people are new', async () => {
@@ -49,18 +50,18 @@ test('stewards see first who would be struck off, however many people are new', 
 test('a renamed member who applies under the new name gets no second vote unnoticed', async () => {
   await entered(['2,Pia Lind']);
   await entered(['2,Pia Holm']);
-  await expect(commons.member('Pia Holm')).rejects.toThrow(numbered('2'));
+  await expect(town.member('Pia Holm')).rejects.toThrow(numbered('2'));
 });
 
 test('a steward corrects a name that the register got wrong, under that memberâ€™s own key', async () => {
   await entered(['90,Tove Stromm']);
-  await commons.member('Somebody Else');
+  await town.member('Somebody Else');
   const tove = numbered('90');
   expect((await zara.open(`/members/${tove}`)).html).toContain(`href="/persons/${tove}/name"`);
   expect((await zara.send(`/persons/${tove}/name`, { name: 'Tove Ekdal' })).location).toBe(`/members/${tove}`);
   expect((await zara.open(`/members/${tove}`)).text).toContain('Tove Ekdal is a member.');
-  await expect(commons.member('Tove Ekdal')).rejects.toThrow(tove);
-  commons.place.service.service.stores.secrets.destroy(tove);
+  await expect(town.member('Tove Ekdal')).rejects.toThrow(tove);
+  town.service.service.stores.secrets.destroy(tove);
   expect((await zara.open(`/members/${tove}`)).text).not.toContain('Tove');
   expect((await zara.send(`/persons/${tove}/name`, { name: 'Tove' })).status).toBe(404);
 });
@@ -68,13 +69,13 @@ test('a steward corrects a name that the register got wrong, under that memberâ€
 test('a missing member who has left while the register waited is not struck off again', async () => {
   await entered(['3,Uma Ek', '4,Kim Dahl']);
   await entered(['3,Uma Ek'], async () => {
-    await commons.zara.posts(`/members/${numbered('4')}/striking`, { because: 'moved-away' });
-    await commons.oren.posts(`/members/${numbered('4')}/striking/confirmation`);
+    await town.zara.posts(`/members/${numbered('4')}/striking`, { because: 'moved-away' });
+    await town.oren.posts(`/members/${numbered('4')}/striking/confirmation`);
   });
   const {
     obligations,
     stores: { log, views },
-  } = commons.place.service.service;
+  } = town.service.service;
   const { position } = log.head();
   expect((await views.read(communityView, { waitFor: position })).tables.member.get(numbered('4'))?.status).toBe(
     'left',
@@ -87,7 +88,7 @@ test('a double tap shows the letters that the first tap made, and none is for so
   await entered(['5,Eva Sand']);
   const form = { contact: 'Town hall', 'idempotency-key': randomUUID() };
   await zara.send('/register/letters', form);
-  await commons.place.passes({ seconds: 1 });
+  await town.passes({ seconds: 1 });
   const { text } = await zara.open((await zara.send('/register/letters', form)).location ?? '');
   expect([text.includes('Eva Sand'), text.includes('Jon Vik')]).toEqual([true, false]);
 });
@@ -110,14 +111,14 @@ test('a member with a letter is not said to have lost a device', async () => {
 test('somebody who was struck off and is on the register again is named, and not counted as a member', async () => {
   await entered(['8,Tor Moe', '9,Siv Rud']);
   await entered(['8,Tor Moe']);
-  await commons.place.passes({ days: 31 });
+  await town.passes({ days: 31 });
   const sent = async (body: string): Promise<Record<string, unknown>> => {
     const headers = {
-      authorization: `Bearer ${commons.zara.token}`,
+      authorization: `Bearer ${town.zara.token}`,
       'content-type': 'text/csv',
       'idempotency-key': randomUUID(),
     };
-    return (await fetch(`${commons.zara.url}/register/imports`, { method: 'POST', headers, body })).json() as Promise<
+    return (await fetch(`${town.zara.url}/register/imports`, { method: 'POST', headers, body })).json() as Promise<
       Record<string, unknown>
     >;
   };
@@ -130,6 +131,6 @@ test('somebody who was struck off and is on the register again is named, and not
     );
   }
   const proposed = await sent('number,name\n8,Tor Moe\n9,Siv Rud\n10,Alf Nes');
-  await commons.zara.posts(`/register/imports/${String(proposed['import'])}/rejection`, { reason: 'Only a trial.' });
+  await town.zara.posts(`/register/imports/${String(proposed['import'])}/rejection`, { reason: 'Only a trial.' });
   expect(proposed).toMatchObject({ persons: 1, ...told });
 });

@@ -3,18 +3,18 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { Town } from '../../../support/town.ts';
+import { TestTown } from '../../../support/town.ts';
 
 let here: ServiceHere;
-let town: Town;
+let town: TestTown;
 let [zara, oren, iva, mara]: Browser[] = [];
 
 beforeAll(async () => {
   here = await startTestService();
-  town = await Town.found(here);
-  const { person } = await town.member('Mara');
+  town = await TestTown.found(here);
+  const { id: person } = await town.member('Mara');
   [zara, oren, iva, mara] = await Promise.all(
-    [town.zara.person, town.oren.person, town.iva.person, person].map((one) => browserOf(here, one)),
+    [town.zara.id, town.oren.id, town.iva.id, person].map((one) => browserOf(here, one)),
   );
 });
 afterAll(() => here.close());

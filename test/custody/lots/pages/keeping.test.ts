@@ -1,29 +1,29 @@
 // A keeper's first day, by pages alone and without script.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Yard } from '../../../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let kim: Browser;
 let lee: Browser;
 let mara: Browser;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const browser = ({ id }: { readonly id: string }) => browserOf(yard.service, id);
-  [kim, lee, mara] = [await browser(yard.kim), await browser(yard.lee), await browser(yard.mara)];
+  town = await openTownWithYard();
+  const browser = ({ id }: { readonly id: string }) => browserOf(town.service, id);
+  [kim, lee, mara] = [await browser(town.kim), await browser(town.lee), await browser(town.mara)];
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 const optionIn = (html: string, label: string): string =>
   new RegExp(`<option value="([^"]+)"[^>]*>${label}<`).exec(html)?.[1] ?? `no option ${label}`;
 const actionIn = (html: string, end: string): string =>
   new RegExp(`action="([^"]+/${end})"`).exec(html)?.[1] ?? `no form ${end}`;
-const lotOf = async (material: string) => `/lots/${await yard.lot(material, 100)}`;
+const lotOf = async (material: string) => `/lots/${await town.lot(material, 100)}`;
 
 describe('a sale', () => {
   test('to a new buyer takes one form, and the material can come back to a new place', async () => {
-    const lot = await lotOf(await yard.material());
+    const lot = await lotOf(await town.material());
     expect((await kim.open(lot)).html).toContain(`<a class="btn" href="${lot}/sale">Sell or give away</a>`);
     expect((await mara.open(lot)).text).toContain('Only a keeper can sell this lot');
     const sold = (await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Glassworks', amount: '40' })).location ?? '';
@@ -37,7 +37,7 @@ describe('a sale', () => {
   });
 
   test('to private buyers uses one shared entry, however often', async () => {
-    const lot = await lotOf(await yard.material());
+    const lot = await lotOf(await town.material());
     for (const keeper of [kim, lee]) {
       const to = optionIn((await keeper.open(`${lot}/sale`)).html, 'Private buyers');
       expect((await keeper.send(`${lot}/sale`, { to, amount: '1' })).status).toBe(303);
@@ -46,15 +46,15 @@ describe('a sale', () => {
   });
 
   test('to a party with a representative is an offer, and declining it leaves a trace', async () => {
-    const lot = await lotOf(await yard.material());
-    await kim.send(`${lot}/sale`, { to: yard.meridian });
-    const rana = await browserOf(yard.service, yard.rana.id);
+    const lot = await lotOf(await town.material());
+    await kim.send(`${lot}/sale`, { to: town.meridian });
+    const rana = await browserOf(town.service, town.rana.id);
     await rana.send(actionIn((await rana.open(lot)).html, 'refusal'));
     expect((await kim.open(lot)).text).toContain('Meridian declined an offer.');
   });
 
   test('comes back with what was typed when a name or an amount is wrong', async () => {
-    const lot = await lotOf(await yard.material());
+    const lot = await lotOf(await town.material());
     const nameless = await kim.send(`${lot}/sale`, { to: ':new', amount: '40' });
     expect(nameless.text).toContain('Name of the business or organisation : Fill this in.');
     expect(nameless.html).toContain('value="40"');
@@ -63,12 +63,12 @@ describe('a sale', () => {
   });
 
   test('that a protocol forbids is refused with the vote that decided it', async () => {
-    const copper = await yard.material('Copper');
+    const copper = await town.material('Copper');
     const lot = await lotOf(copper);
-    await yard.commons.enacts('copper-stays', [
+    await town.enacts('copper-stays', [
       { kind: 'untouchable', id: 'stays', materials: [copper], parties: 'all-external', exceptions: [] },
     ]);
-    kim = await browserOf(yard.service, yard.kim.id);
+    kim = await browserOf(town.service, town.kim.id);
     const { status, text, html } = await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Scrap Ltd' });
     expect(status).toBe(422);
     expect(text).toMatch(/It stays here.*Decided by vote on/);
@@ -77,8 +77,8 @@ describe('a sale', () => {
   });
 
   test('that was only offered can be completed by a keeper', async () => {
-    const to = await yard.makes(yard.kim, 'POST /parties', { kind: 'external', name: 'Potter' });
-    const lot = await lotOf(await yard.material());
+    const to = await town.makes(town.kim, 'POST /parties', { kind: 'external', name: 'Potter' });
+    const lot = await lotOf(await town.material());
     await kim.send(`${lot}/offers`, { to, passes: 'custody' });
     await kim.send(actionIn((await kim.open(lot)).html, 'collection'));
     expect((await kim.open(lot)).text).toContain('Entered by Kim, not confirmed by Potter.');
@@ -89,35 +89,35 @@ describe('a sale', () => {
 
 const load = { amount: '50', unit: 'KGM', source: '', newSource: 'Quay', into: '' };
 const placeNamed = async (name: string) =>
-  (await yard.reads<{ rows: { key: string; name: string; party: string }[] }>(yard.kim, '/places')).rows.filter(
+  (await town.reads<{ rows: { key: string; name: string; party: string }[] }>(town.kim, '/places')).rows.filter(
     (place) => place.name === name,
   );
 
 describe('adding something that a form needs', () => {
   test('a material is added with its first load, once, and a wrong waste code keeps what was typed', async () => {
-    const typed = { ...load, owner: yard.community, place: yard.place, material: ':new', newMaterial: 'Lead pipe' };
+    const typed = { ...load, owner: town.community, place: town.place, material: ':new', newMaterial: 'Lead pipe' };
     const wrong = await kim.send('/intakes', { ...typed, wasteCode: '17' });
     expect(wrong).toMatchObject({ status: 400, html: expect.stringContaining('value="Lead pipe"') });
     for (const newMaterial of ['Lead pipe', 'lead PIPE']) {
       const { location } = await kim.send('/intakes', { ...typed, newMaterial, wasteCode: '17 04 03' });
       expect((await kim.open(location ?? '')).text).toContain('50 kg of lead pipe');
     }
-    expect(await yard.reads(yard.kim, '/materials/lead-pipe')).toMatchObject({ wasteCode: '170403' });
+    expect(await town.reads(town.kim, '/materials/lead-pipe')).toMatchObject({ wasteCode: '170403' });
   });
 
   test('a place is added while moving or packing a lot', async () => {
-    const lot = await lotOf(await yard.material());
+    const lot = await lotOf(await town.material());
     await kim.send(`${lot}/change/move`, { place: ':new', newPlace: 'Cellar' });
     expect((await kim.open(lot)).text).toContain('Place: Cellar.');
     const packed = { name: 'Crate', 'lots[]': lot.slice('/lots/'.length), place: ':new', newPlace: 'Loft' };
     const { location } = await kim.send('/containers', packed);
     await kim.send(`${location}/moves`, { place: ':new', newPlace: 'cellar' });
     expect((await kim.open(lot)).text).toContain('Place: Cellar.');
-    expect(await placeNamed('Loft')).toMatchObject([{ party: yard.community }]);
+    expect(await placeNamed('Loft')).toMatchObject([{ party: town.community }]);
   });
 
   test('a keeper cannot add a facility while offering a lot', async () => {
-    const lot = await lotOf(await yard.material());
+    const lot = await lotOf(await town.material());
     expect((await kim.open(lot)).text).not.toContain('A new facility');
     const offer = { to: ':facility', newParty: 'Kiln', unit: 'KGM', passes: 'custody' };
     expect(await kim.send(`${lot}/handover`, offer)).toMatchObject({
@@ -134,17 +134,17 @@ describe('adding something that a form needs', () => {
 });
 
 test('a steward’s first load makes the yard the community’s place, not her own', async () => {
-  const zara = await browserOf(yard.service, yard.zara.id);
-  const typed = { ...load, material: await yard.material(), owner: yard.community, custodian: yard.zara.id };
+  const zara = await browserOf(town.service, town.zara.id);
+  const typed = { ...load, material: await town.material(), owner: town.community, custodian: town.zara.id };
   expect((await zara.send('/intakes', { ...typed, place: '', newPlace: 'The yard' })).status).toBe(303);
-  expect(await placeNamed('The yard')).toMatchObject([{ party: yard.community }]);
+  expect(await placeNamed('The yard')).toMatchObject([{ party: town.community }]);
 });
 
 test('a keeper takes a load in at a facility that nobody represents, and runs it into a new product', async () => {
-  const kiln = await yard.commons.town.party('facility', 'Kiln');
-  await yard.shown();
+  const kiln = await town.party('facility', 'Kiln');
+  await town.shown();
   const place = optionIn((await lee.open('/yard/take-in')).html, 'Kiln');
-  const typed = { ...load, material: await yard.material(), owner: yard.community, custodian: '', place };
+  const typed = { ...load, material: await town.material(), owner: town.community, custodian: '', place };
   const lot = (await lee.send('/intakes', typed)).location ?? '';
   expect((await lee.open(lot)).text).toMatch(/held by Kiln.*Record a run/);
   const run = {
@@ -160,8 +160,8 @@ test('a keeper takes a load in at a facility that nobody represents, and runs it
 });
 
 test('an offer to a facility that nobody represents is a task for the keepers, who can accept it', async () => {
-  const zara = await browserOf(yard.service, yard.zara.id);
-  const lot = `/lots/${await yard.lot(await yard.material('Clay'), 7, { custodian: yard.zara.id })}`;
+  const zara = await browserOf(town.service, town.zara.id);
+  const lot = `/lots/${await town.lot(await town.material('Clay'), 7, { custodian: town.zara.id })}`;
   await zara.send(`${lot}/handover`, { to: ':facility', newParty: 'Pottery', unit: 'KGM', passes: 'custody' });
   expect((await lee.open('/')).html).toContain(`href="${lot}"`);
   const arrival = /href="(\/transfers\/[^"]+\/arrival)"/.exec((await lee.open(lot)).html)?.[1] ?? '';
@@ -171,21 +171,21 @@ test('an offer to a facility that nobody represents is a task for the keepers, w
 });
 
 test('under a two-person clause, another keeper confirms a sale and its return on the lot’s page', async () => {
-  const gold = await yard.material('Gold');
-  await yard.commons.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
+  const gold = await town.material('Gold');
+  await town.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
   const lot = await lotOf(gold);
   await kim.send(`${lot}/sale`, { to: ':new', newParty: 'Goldsmith' });
   expect((await kim.open(lot)).text).toContain('takes effect once a second person confirms it');
   await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));
   expect((await kim.open(lot)).text).toContain('held and owned by Goldsmith');
-  await kim.send(`${lot}/return`, { place: yard.place, passes: 'ownership-and-custody' });
+  await kim.send(`${lot}/return`, { place: town.place, passes: 'ownership-and-custody' });
   await lee.send(actionIn((await lee.open(lot)).html, 'confirmation'));
   expect((await kim.open(lot)).text).toMatch(/held and owned by all of us.*Place: East yard/);
 });
 
 describe('a correction', () => {
   test('of a place’s name shows on the lots there, and on loads added later', async () => {
-    const typed = { ...load, material: await yard.material(), owner: yard.community, place: '' };
+    const typed = { ...load, material: await town.material(), owner: town.community, place: '' };
     const heap = (await kim.send('/intakes', { ...typed, newPlace: 'Nroth bay' })).location ?? '';
     const place = `/places/${(await placeNamed('Nroth bay'))[0]?.key}`;
     expect((await mara.open(`${place}/name`)).text).toContain('Ask a keeper or a steward.');
@@ -197,9 +197,9 @@ describe('a correction', () => {
   });
 
   test('of a load’s source reaches its parts, its trace and the totals', async () => {
-    const material = await yard.material();
+    const material = await town.material();
     const lot = await lotOf(material);
-    await yard.does(yard.kim, `POST ${lot}/corrections`, { quantity: kg(90) });
+    await town.does(town.kim, `POST ${lot}/corrections`, { quantity: kg(90) });
     const part = (await kim.send(`${lot}/change/split`, { amount: '1' })).location ?? '';
     expect((await kim.send(`${part}/source`, { provenance: 'The market' })).status).toBe(422);
     expect((await mara.send(`${lot}/source`, { provenance: 'The market' })).status).toBe(403);
@@ -208,25 +208,22 @@ describe('a correction', () => {
       const { text } = await kim.open(page);
       expect([text.includes('The market'), text.includes('Door to door')]).toEqual([true, false]);
     }
-    const { sources } = await yard.reads<{ sources: { material: string }[] }>(yard.kim, '/flows');
+    const { sources } = await town.reads<{ sources: { material: string }[] }>(town.kim, '/flows');
     expect(sources.filter((one) => one.material === material)).toEqual([
       { material, source: 'The market', quantity: kg(90) },
     ]);
   });
 
   test('of a material’s name shows the former one, and waits for a second steward once a protocol names it', async () => {
-    const code = await yard.material('Slik');
+    const code = await town.material('Slik');
     const material = `/materials/${code}`;
     await kim.send(`${material}/name`, { name: 'Silk' });
     expect((await mara.open(material)).text).toMatch(/Silk.*Formerly “Slik”/);
 
-    await yard.commons.enacts('silk-stays', [
+    await town.enacts('silk-stays', [
       { kind: 'untouchable', id: 'stays', materials: [code], parties: 'all-external', exceptions: [] },
     ]);
-    const [zara, oren] = [
-      await browserOf(yard.service, yard.zara.id),
-      await browserOf(yard.service, yard.commons.oren.id),
-    ];
+    const [zara, oren] = [await browserOf(town.service, town.zara.id), await browserOf(town.service, town.oren.id)];
     expect((await kim.send(`${material}/name`, { name: 'Sand' })).status).toBe(403);
     await zara.send(`${material}/name`, { name: 'Sand' });
     await oren.send(`${material}/name`, { name: 'Silk' });
@@ -240,15 +237,15 @@ describe('a correction', () => {
 });
 
 test('a report is filed from its task or its lot, and by a keeper for a buyer without an account', async () => {
-  const material = await yard.material();
-  await yard.commons.enacts('tell-us', [
+  const material = await town.material();
+  await town.enacts('tell-us', [
     { kind: 'reporting', id: 'monthly', report: 'what became of it', materials: [material], every: { days: 30 } },
   ]);
   const sold = await lotOf(material);
   await kim.send(`${sold}/sale`, { to: ':new', newParty: 'Foundry' });
-  const held = `/lots/${await yard.lot(material, 5, { custodian: yard.mara.id })}`;
-  await yard.commons.place.passes({});
-  await yard.shown();
+  const held = `/lots/${await town.lot(material, 5, { custodian: town.mara.id })}`;
+  await town.passes({});
+  await town.shown();
   const formOn = async (reader: Browser, page: string) =>
     /href="(\/reports\/due\/[^"]+)"/.exec((await reader.open(page)).html)?.[1];
 

@@ -1,10 +1,12 @@
 // The address on a lot's label, over HTTP: what members, parties and strangers read there, and what they can do.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { startTestService, type ServiceHere } from '../../../support/service.ts';
-import { call, dataOf, done, showing, Town, type Townsperson } from '../../../support/town.ts';
+import type { Townsperson } from '../../../support/person.ts';
+import { call, dataOf, done, showing } from '../../../support/requests.ts';
+import { TestTown } from '../../../support/town.ts';
 
 let service: ServiceHere;
-let town: Town;
+let town: TestTown;
 let keeper: Townsperson;
 let lucan: Townsperson;
 let meridian: string;
@@ -12,12 +14,12 @@ let lot: string;
 
 beforeAll(async () => {
   service = await startTestService();
-  town = await Town.found(service);
+  town = await TestTown.found(service);
   keeper = await town.member('Kaito', ['keeper']);
   meridian = await town.party('external', 'Meridian');
   lucan = await town.representative(meridian, 'Lucan');
-  await town.material('silk');
-  lot = await town.lot('silk', keeper, '377');
+  await town.addsMaterial('silk');
+  lot = await town.ownLot('silk', keeper, '377');
 });
 afterAll(() => service.close());
 
@@ -97,7 +99,7 @@ test('returns a refused form to the lot’s page with an explanation, and accept
       body: new URLSearchParams({ 'idempotency-key': crypto.randomUUID(), ...fields }),
       headers: { accept: 'text/html', origin: service.url, authorization: `Bearer ${who.token}` },
     });
-  const refused = await send(`/lots/${lot}/offers`, { to: town.oren.person, passes: 'custody' }, keeper);
+  const refused = await send(`/lots/${lot}/offers`, { to: town.oren.id, passes: 'custody' }, keeper);
   expect(refused.status).toBe(409);
   const text = await refused.text();
   expect(text).toContain('This lot is already on offer. Withdraw that offer before making another.');

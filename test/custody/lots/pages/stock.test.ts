@@ -1,19 +1,19 @@
 // What keepers see of their stock, and how it is counted, by pages alone and without script.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Yard } from '../../../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let kim: Browser;
 
 beforeAll(async () => {
-  yard = await openYard();
-  kim = await browserOf(yard.service, yard.kim.id);
+  town = await openTownWithYard();
+  kim = await browserOf(town.service, town.kim.id);
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const amountOf = async (lot: string) => (await yard.reads(yard.kim, `/lots/${lot}`))['amount'];
-const newPlace = (name: string) => yard.makes(yard.kim, 'POST /places', { name, party: yard.community });
+const amountOf = async (lot: string) => (await town.reads(town.kim, `/lots/${lot}`))['amount'];
+const newPlace = (name: string) => town.makes(town.kim, 'POST /places', { name, party: town.community });
 
 const hiddenIn = (html: string): Record<string, string> =>
   Object.fromEntries(
@@ -22,15 +22,15 @@ const hiddenIn = (html: string): Record<string, string> =>
 
 describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () => {
   async function countedAs(kilograms: number) {
-    const material = await yard.material('Cork');
-    const heap = await yard.lot(material, 1000);
-    const occurredAt = yard.commons.place.in({ hours: 1 });
-    await yard.commons.place.passes({ hours: 24 });
+    const material = await town.material('Cork');
+    const heap = await town.lot(material, 1000);
+    const occurredAt = town.in({ hours: 1 });
+    await town.passes({ hours: 24 });
     const lots = [{ lot: heap, quantity: kg(kilograms) }];
-    const count = await yard.makes(yard.kim, 'POST /counts', { place: yard.place, lots });
-    kim = await browserOf(yard.service, yard.kim.id);
+    const count = await town.makes(town.kim, 'POST /counts', { place: town.place, lots });
+    kim = await browserOf(town.service, town.kim.id);
     const typed = { amount: '300', material, newSource: 'Bark Lane', into: heap, when: occurredAt.slice(0, 16) };
-    const holders = { owner: yard.community, custodian: yard.community };
+    const holders = { owner: town.community, custodian: town.community };
     const load = { material, quantity: kg(300), ...holders, provenance: 'Bark Lane', into: heap, occurredAt };
     return { heap, count, typed, load };
   }
@@ -59,33 +59,33 @@ describe('a load of 300 kg that is dated before a count of a 1,000 kg heap', () 
 
   test('leaves the counted amount alone when it is struck out again', async () => {
     const { heap, count, load } = await countedAs(1200);
-    const lot = await yard.makes(yard.kim, 'POST /intakes', { ...load, inCount: 'yes' });
-    const correction = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, {
+    const lot = await town.makes(town.kim, 'POST /intakes', { ...load, inCount: 'yes' });
+    const correction = await town.makes(town.kim, `POST /lots/${lot}/corrections`, {
       quantity: kg(0),
       reason: 'Double',
     });
-    await yard.does(yard.lee, `POST /corrections/${correction}/confirmation`);
+    await town.does(town.lee, `POST /corrections/${correction}/confirmation`);
     expect(await amountOf(heap)).toBe('1200');
-    expect(await yard.reads(yard.kim, `/counts/${count}`)).toMatchObject({ lots: [{ booked: '200' }] });
+    expect(await town.reads(town.kim, `/counts/${count}`)).toMatchObject({ lots: [{ booked: '200' }] });
   });
 
   test('raises the question only for programs that opt in', async () => {
     const { heap, count, load } = await countedAs(1200);
-    const { status, body } = await yard.tries(yard.kim, 'POST /intakes', { ...load, inCount: 'ask' });
+    const { status, body } = await town.tries(town.kim, 'POST /intakes', { ...load, inCount: 'ask' });
     expect([status, body]).toMatchObject([409, { details: { count, counted: kg(1200) } }]);
-    await yard.does(yard.kim, 'POST /intakes', load);
+    await town.does(town.kim, 'POST /intakes', load);
     expect(await amountOf(heap)).toBe('1300');
   });
 });
 
 test('a count of 104 lots leads on to its second sheet, and says how many were not counted', async () => {
-  const [place, material] = [await newPlace('Long shed'), await yard.material('Slate')];
-  await Promise.all(Array.from({ length: 104 }, () => yard.lot(material, 10, { location: 'Long shed' })));
-  await yard.commons.place.passes({ hours: 1 });
+  const [place, material] = [await newPlace('Long shed'), await town.material('Slate')];
+  await Promise.all(Array.from({ length: 104 }, () => town.lot(material, 10, { location: 'Long shed' })));
+  await town.passes({ hours: 1 });
   const fieldsIn = (html: string) => [...html.matchAll(/name="(amounts\.[^"]+)"/g)].map(([, name]) => name ?? '');
   const first = await kim.open(`/counts/new?place=${place}`);
   expect(first.text).toMatch(/Sheet 1 of 2.*Record and go on to sheet 2/);
-  await yard.commons.place.passes({ hours: 1 });
+  await town.passes({ hours: 1 });
 
   const [gone = '', ...others] = fieldsIn(first.html);
   const second = await kim.open((await kim.send('/counts', { ...hiddenIn(first.html), [gone]: '0' })).location ?? '');
@@ -100,37 +100,37 @@ test('a count of 104 lots leads on to its second sheet, and says how many were n
 
 test('materials whose names differ after a comma can be told apart', async () => {
   const place = await newPlace('Bottle bank');
-  const lot = await yard.lot(await yard.material('Glass, green'), 5, { location: 'Bottle bank' });
+  const lot = await town.lot(await town.material('Glass, green'), 5, { location: 'Bottle bank' });
   for (const page of ['/lots', `/lots/${lot}`, '/labels', '/movements', `/counts/new?place=${place}`])
     expect([page, (await kim.open(page)).text]).toEqual([page, expect.stringMatching(/glass, green/i)]);
 });
 
 test('sold material does not count as our stock until it comes back', async () => {
-  const material = await yard.material('Zinc');
-  const lot = await yard.lot(material, 80);
+  const material = await town.material('Zinc');
+  const lot = await town.lot(material, 80);
   const sold = (await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Huber', amount: '50' })).location;
   const stock = async () => (await kim.open(`/lots?material=${material}`)).text;
   expect(await stock()).toMatch(/We have 30 kg of zinc in 1 lot\. Not included: 50 kg.*What there is Zinc 30 kg/);
   expect(await stock()).toContain('owned by Huber');
   expect((await kim.open(`/materials/${material}`)).text).toContain('30 kg in 1 lot');
-  await kim.send(`${sold}/return`, { place: yard.place, passes: 'ownership-and-custody' });
+  await kim.send(`${sold}/return`, { place: town.place, passes: 'ownership-and-custody' });
   expect(await stock()).toContain('We have 80 kg of zinc in 2 lots.');
   expect(await stock()).not.toContain('Not included');
 });
 
 describe('the first run at a facility', () => {
   async function newFacility(name: string) {
-    const facility = await yard.commons.town.party('facility', name);
-    await yard.shown();
+    const facility = await town.party('facility', name);
+    await town.shown();
     return `/facilities/${facility}`;
   }
 
   test('starts by bringing stock there, in one step', async () => {
-    const [kiln, lot] = [await newFacility('Kiln'), await yard.lot(await yard.material('Clay'), 80)];
+    const [kiln, lot] = [await newFacility('Kiln'), await town.lot(await town.material('Clay'), 80)];
     expect((await kim.open(`${kiln}/runs/new`)).html).toContain(`<option value="${lot}"`);
     const tooMuch = await kim.send(`${kiln}/supplies`, { lot, amount: '90' });
     expect(tooMuch).toMatchObject({ status: 422, html: expect.stringContaining('value="90"') });
-    const mara = await browserOf(yard.service, yard.mara.id);
+    const mara = await browserOf(town.service, town.mara.id);
     expect((await mara.send(`${kiln}/supplies`, { lot })).status).toBe(403);
 
     const form = { lot, amount: '30', 'idempotency-key': 'tapped-twice' };
@@ -142,10 +142,10 @@ describe('the first run at a facility', () => {
   });
 
   test('shows a load that waits for a second person', async () => {
-    const gold = await yard.material('Gold');
-    await yard.commons.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
-    kim = await browserOf(yard.service, yard.kim.id);
-    const [forge, lot] = [await newFacility('Forge'), await yard.lot(gold, 2)];
+    const gold = await town.material('Gold');
+    await town.enacts('in-pairs', [{ kind: 'two-person', id: 'two', materials: [gold], second: 'keeper' }]);
+    kim = await browserOf(town.service, town.kim.id);
+    const [forge, lot] = [await newFacility('Forge'), await town.lot(gold, 2)];
     expect((await kim.send(`${forge}/supplies`, { lot })).status).toBe(303);
     for (const page of [forge, `${forge}/runs/new`])
       expect((await kim.open(page)).text).toMatch(/Waiting to be accepted.*2 kg of gold from/);
@@ -153,13 +153,13 @@ describe('the first run at a facility', () => {
 });
 
 test('whoever adds a material is told that protocols will not cover it, and it gets no class', async () => {
-  const brass = await yard.material('Brass');
-  await yard.commons.enacts('brass-stays', [
+  const brass = await town.material('Brass');
+  await town.enacts('brass-stays', [
     { kind: 'untouchable', id: 'stays', materials: [brass], parties: 'all-external', exceptions: [] },
   ]);
-  kim = await browserOf(yard.service, yard.kim.id);
-  await yard.lot(brass, 5, { custodian: yard.loom });
-  for (const page of ['/materials/new', '/yard/take-in', `/facilities/${yard.loom}/runs/new`])
+  kim = await browserOf(town.service, town.kim.id);
+  await town.lot(brass, 5, { custodian: town.loom });
+  for (const page of ['/materials/new', '/yard/take-in', `/facilities/${town.loom}/runs/new`])
     expect((await kim.open(page)).text).toMatch(/Protocols protect .*“Brass”.* will not cover a new material/);
   await kim.send('/materials', { name: 'Brass fittings' });
   expect((await kim.open('/materials/brass-fittings')).text).not.toContain('product');

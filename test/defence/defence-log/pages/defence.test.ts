@@ -1,9 +1,11 @@
 // Pages of defence, and the first page: who finds what there.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 let meridian: string;
 let rana: Person;
 let attempt: string;
@@ -12,26 +14,24 @@ const browsers = new Map<string, Browser>();
 const as = (name: string): Browser => browsers.get(name) as Browser;
 
 beforeAll(async () => {
-  commons = await Commons.found();
-  const { town, place, zara, oren } = commons;
-  const kim = await commons.member('Kim', ['keeper']);
-  await commons.elects({ guardian: [kim.id] });
-  await town.material('silk');
-  await town.material('glass');
-  lot = await town.lot('silk', town.oren, '80');
+  town = await openTown();
+  const { zara, oren } = town;
+  const kim = await town.member('Kim', ['keeper']);
+  await town.elects({ guardian: [kim.id] });
+  await town.addsMaterial('silk');
+  await town.addsMaterial('glass');
+  lot = await town.ownLot('silk', town.oren, '80');
   meridian = await town.party('external', 'Meridian');
-  rana = await commons.representative(meridian, 'Rana');
-  const other = await commons.representative(await town.party('external', 'Aurelia'), 'Arno');
-  await commons.enacts('sovereignty', [
-    { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external' },
-  ]);
+  rana = await town.representative(meridian, 'Rana');
+  const other = await town.representative(await town.party('external', 'Aurelia'), 'Arno');
+  await town.enacts('sovereignty', [{ kind: 'untouchable', id: 'silk', materials: ['silk'], parties: 'all-external' }]);
   attempt = (await rana.posts('/requests', { party: meridian, lot, purpose: 'To bale and ship.' })).body.details
     .attempt;
   const people = { zara, oren, kim, rana, other };
-  for (const [name, { id }] of Object.entries(people)) browsers.set(name, await browserOf(place.service, id));
-  browsers.set('visitor', new Browser(place.service.url));
+  for (const [name, { id }] of Object.entries(people)) browsers.set(name, await browserOf(town.service, id));
+  browsers.set('visitor', new Browser(town.service.url));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('a refused request', () => {
   test('tells the party what was refused, by which rule and vote, and what it can ask for instead', async () => {
@@ -84,8 +84,8 @@ describe('a report of sabotage', () => {
   let page: string;
 
   beforeAll(async () => {
-    const press = await commons.town.party('facility', 'The press');
-    const { body } = await commons.zara.posts('/sabotage', {
+    const press = await town.party('facility', 'The press');
+    const { body } = await town.zara.posts('/sabotage', {
       facility: press,
       statement: 'Somebody cut the lock.',
       evidence: [],
@@ -120,9 +120,9 @@ describe('a report of sabotage', () => {
 });
 
 test('a denied offer is listed for members, with its lot and the rule', async () => {
-  const { body } = await commons.oren.posts(`/lots/${lot}/offers`, { to: meridian, passes: 'custody' });
+  const { body } = await town.oren.posts(`/lots/${lot}/offers`, { to: meridian, passes: 'custody' });
   expect(body.name).toBe('DeniedByProtocol');
-  const path = `/denied-offers?waitFor=${await commons.place.head()}`;
+  const path = `/denied-offers?waitFor=${await town.head()}`;
   expect((await as('zara').open(path)).text).toMatch(
     /80 kg of silk Oren offered it to Meridian, .* The rule: sovereignty/,
   );
@@ -168,7 +168,7 @@ describe('a guardian', () => {
 });
 
 test('a rally says where to come, and why', async () => {
-  const until = commons.place.in({ days: 12 });
-  await commons.decides({ kind: 'mandate-rally', purpose: 'Guard the press.', place: 'the north gate', until });
+  const until = town.in({ days: 12 });
+  await town.decides({ kind: 'mandate-rally', purpose: 'Guard the press.', place: 'the north gate', until });
   expect((await as('visitor').open('/rallies')).text).toMatch(/Come to the north gate, until .* Guard the press\./);
 });

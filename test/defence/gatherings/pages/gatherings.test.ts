@@ -3,26 +3,26 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { PLEDGES_AN_HOUR } from '#defence/calls-for-help';
 import type { Duration } from '#kernel';
 import { Browser, browserOf, type PageSeen } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Yard } from '../../../support/yard.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
 const NOBODY = { id: '', token: undefined };
-let yard: Yard;
+let town: TownWithYard;
 let mara: Browser, kim: Browser, rana: Browser;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const signIn = ({ id }: { id: string }) => browserOf(yard.service, id);
-  [mara, kim, rana] = [await signIn(yard.mara), await signIn(yard.kim), await signIn(yard.rana)];
+  town = await openTownWithYard();
+  const signIn = ({ id }: { id: string }) => browserOf(town.service, id);
+  [mara, kim, rana] = [await signIn(town.mara), await signIn(town.kim), await signIn(town.rana)];
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const visitor = () => new Browser(yard.service.url);
-const passes = (time: Duration) => yard.commons.place.passes(time);
-const at = (time: Duration) => yard.commons.place.in(time);
+const visitor = () => new Browser(town.service.url);
+const passes = (time: Duration) => town.passes(time);
+const at = (time: Duration) => town.in(time);
 
 /** As a form's field has it, in the community's time zone. */
 async function local(time: Duration): Promise<string> {
-  const { timeZone } = await yard.reads<{ timeZone: string }>(yard.mara, '/community');
+  const { timeZone } = await town.reads<{ timeZone: string }>(town.mara, '/community');
   return new Date(at(time)).toLocaleString('sv', { timeZone }).slice(0, 16).replace(' ', 'T');
 }
 
@@ -34,7 +34,7 @@ function ledTo({ location, text }: PageSeen): string {
 const found = (pattern: RegExp, { html }: PageSeen): string => pattern.exec(html)?.[1] ?? `no ${pattern.source}`;
 
 const plans = (more: object = {}) =>
-  yard.makes(yard.mara, 'POST /gatherings', {
+  town.makes(town.mara, 'POST /gatherings', {
     title: 'Repair fair',
     where: 'The hall',
     startsAt: at({ hours: 1 }),
@@ -70,7 +70,7 @@ const pledgeOf = async (browser: Browser, link: string) =>
 
 describe('a call for help', () => {
   test('counts what is missing, on its way and here, and a late pledge is missing again', async () => {
-    const incident = await yard.makes(yard.mara, 'POST /incidents', { site: yard.place, kind: 'heat' });
+    const incident = await town.makes(town.mara, 'POST /incidents', { site: town.place, kind: 'heat' });
     const { path, link } = await calls('incident', incident);
     expect((await kim.open('/')).text).toContain('Help is needed: Bring <ice>');
 
@@ -92,7 +92,7 @@ describe('a call for help', () => {
     ledTo(await mara.send(arrival, { 'amount:number': '80' }));
     expect((await bo.open(link)).text).toContain('Ice 20 kg missing 100 kg needed · 80 kg here · 0 kg on the way');
 
-    await yard.does(yard.kim, `POST /incidents/${incident}/closure`, { cause: 'A valve.' });
+    await town.does(town.kim, `POST /incidents/${incident}/closure`, { cause: 'A valve.' });
     expect((await bo.open(link)).text).toContain('This call has ended');
     expect((await pledges(bo, link, 1, 20, 'Bo')).status).toBe(409);
   });
@@ -105,14 +105,14 @@ describe('a call for help', () => {
 
     const { text } = await visitor().open(link);
     for (const hidden of ['Bo Secret', 'Mara', 'Repair fair']) expect(text).not.toContain(hidden);
-    const board = await yard.reads(NOBODY, link);
+    const board = await town.reads(NOBODY, link);
     expect(Object.keys(board)).toEqual(['title', 'message', 'where', 'until', 'state', 'needs']);
     expect((await mara.open(path)).text).toContain('Bo Secret');
 
     for (const page of ['/', `/gatherings/${gathering}`, '/calls-for-help', path])
       for (const outsider of [visitor(), rana]) expect((await outsider.open(page)).html).not.toContain(code);
-    expect((await yard.tries(yard.rana, `GET ${path}`)).status).toBe(403);
-    const logged = JSON.stringify(yard.service.service.stores.log.readAll(0, 10_000));
+    expect((await town.tries(town.rana, `GET ${path}`)).status).toBe(403);
+    const logged = JSON.stringify(town.service.service.stores.log.readAll(0, 10_000));
     for (const secret of [code, 'Bo Secret']) expect(logged).not.toContain(secret);
 
     for (const wrong of ['0'.repeat(code.length), encodeURIComponent('é'.repeat(code.length))]) {
@@ -160,7 +160,7 @@ describe('a call for help', () => {
 
   test('can be made for a voted rally while it lasts', async () => {
     const rally = { kind: 'mandate-rally', purpose: 'Sandbags', place: 'The dyke', until: at({ days: 12 }) };
-    await yard.commons.decides(rally);
+    await town.decides(rally);
     const form = found(/href="\/calls-for-help\/new\/rally\/([^"]+)"/, await mara.open('/calls-for-help'));
     expect((await calls('rally', form)).link).toMatch(/^\/help\//);
     await passes({ days: 12 });
@@ -209,16 +209,16 @@ describe('a gathering', () => {
     ['GatheringEndsTooEarly', () => ({ endsAt: at({ minutes: 30 }) })],
     ['GatheringTooLong', () => ({ endsAt: at({ days: 40 }) })],
     ['ItemOutsideGathering', () => ({ programme: [{ title: 'Soup', startsAt: at({ hours: 6 }) }] })],
-    ['NoSuchGatheringSite', () => ({ site: yard.meridian })],
+    ['NoSuchGatheringSite', () => ({ site: town.meridian })],
   ])('is refused with %s', async (refusal, fault) => {
     await expect(plans(fault())).rejects.toThrow(refusal);
   });
 
   test('afterwards shows members what came in, went out and was refused there', async () => {
-    const { kim: keeper, does, lot, place, meridian } = yard;
-    const [glass, copper] = [await yard.material('Glass'), await yard.material('Copper')];
+    const { kim: keeper, does, lot, place, meridian } = town;
+    const [glass, copper] = [await town.material('Glass'), await town.material('Copper')];
     const clause = { kind: 'untouchable', id: 'copper', materials: [copper], parties: 'all-external', exceptions: [] };
-    await yard.commons.enacts('copper-stays', [clause]);
+    await town.enacts('copper-stays', [clause]);
     const brings = async (material: string, amount: number) => {
       const id = await lot(material, amount);
       await does(keeper, `POST /lots/${id}/moves`, { place });
@@ -230,24 +230,24 @@ describe('a gathering', () => {
     await passes({ hours: 2 });
     await brings(glass, 100);
     await lot(glass, 5);
-    const offer = await yard.makes(keeper, `POST /lots/${sold}/offers`, { to: meridian, passes: 'custody' });
-    await does(yard.rana, `POST /lots/${sold}/offers/${offer}/acceptance`);
+    const offer = await town.makes(keeper, `POST /lots/${sold}/offers`, { to: meridian, passes: 'custody' });
+    await does(town.rana, `POST /lots/${sold}/offers/${offer}/acceptance`);
     for (const id of [wanted, elsewhere])
-      await yard.tries(keeper, `POST /lots/${id}/offers`, { to: meridian, passes: 'custody' });
+      await town.tries(keeper, `POST /lots/${id}/offers`, { to: meridian, passes: 'custody' });
     await passes({ hours: 4 });
     await brings(glass, 1_000);
 
     expect((await mara.open(`/gatherings/${here}`)).text).toContain(
       'Came in Glass 100 kg Went out Glass 30 kg Refused Copper 7 kg 1 refusal',
     );
-    expect(await yard.reads(keeper, `/gatherings/${everywhere}/material`)).toEqual({
+    expect(await town.reads(keeper, `/gatherings/${everywhere}/material`)).toEqual({
       cameIn: [{ material: glass, quantity: kg(105) }],
       wentOut: [{ material: glass, quantity: kg(30) }],
       refused: [{ material: copper, quantity: kg(16) }],
       refusals: 2,
     });
     expect((await rana.open(`/gatherings/${here}`)).text).not.toContain('Came in');
-    expect((await yard.tries(yard.rana, `GET /gatherings/${here}/material`)).status).toBe(403);
+    expect((await town.tries(town.rana, `GET /gatherings/${here}/material`)).status).toBe(403);
   });
 });
 
@@ -255,7 +255,7 @@ describe('a gathering', () => {
 test('a crowd can pledge from one address, but a flood is stopped', async () => {
   const { link } = await calls('gathering', await plans());
   const pledge = { need: 1, amount: 1, dueAt: at({ hours: 1 }), name: 'Bo' };
-  const send = async () => (await yard.tries(NOBODY, `POST ${link}/pledges`, pledge)).status;
+  const send = async () => (await town.tries(NOBODY, `POST ${link}/pledges`, pledge)).status;
   const statuses = (count: number) => Promise.all(Array.from({ length: count }, send));
   expect(new Set(await statuses(100))).toEqual(new Set([200]));
   expect(await statuses(PLEDGES_AN_HOUR - 90)).toContain(429);

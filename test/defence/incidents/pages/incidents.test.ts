@@ -2,18 +2,19 @@
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
 import { jpegSegment, POSITION, withPosition } from '../../../support/photo.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let kim: Browser, mara: Browser, rana: Browser;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-  [kim, mara, rana] = [await signIn(yard.kim), await signIn(yard.mara), await signIn(yard.rana)];
+  town = await openTownWithYard();
+  const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+  [kim, mara, rana] = [await signIn(town.kim), await signIn(town.mara), await signIn(town.rana)];
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 async function taps(browser: Browser, label: string, kind: string): Promise<string> {
   const { location, text } = await browser.send(label, { kind });
@@ -35,13 +36,13 @@ test('with nothing prepared, an injury shows 112 first, and a tap by mistake can
 });
 
 test('a plan says what to do and whom to call, and the incident leads Today until it is closed', async () => {
-  const [label, form] = [`/alarm/${yard.place}`, `/incidents/plans/${yard.place}`];
+  const [label, form] = [`/alarm/${town.place}`, `/incidents/plans/${town.place}`];
   expect((await mara.open(form)).text).toContain('Only keepers and stewards');
   const plan = {
     ...fieldsOn((await kim.open(form)).html, form),
     firstStep: 'Close the <red> valve.',
     call: 'Lee',
-    [`contacts.${yard.lee.id}`]: 'on',
+    [`contacts.${town.lee.id}`]: 'on',
   };
   const refused = await kim.send(form, { ...plan, phone: 'ask Kim' });
   expect([refused.status, refused.html]).toEqual([400, expect.stringContaining('value="Close the &lt;red>')]);
@@ -49,11 +50,11 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
   await kim.send(form, { ...plan, phone: '+44 (0)20 7946 0123' });
 
   const path = await taps(mara, label, 'leak');
-  const opened = await yard.commons.place.head();
+  const opened = await town.head();
   const { text, html } = await mara.open(path);
   expect(text).toMatch(/East yard: Leaking.*Close the <red> valve.*Call Lee.*For Lee\./);
   expect(html).toContain('href="tel:+442079460123"');
-  const { tasks } = await yard.reads<{ tasks: object[] }>(yard.kim, '/my-page');
+  const { tasks } = await town.reads<{ tasks: object[] }>(town.kim, '/my-page');
   expect(tasks[0]).toMatchObject({ kind: 'incidents', urgency: 'alarm', title: 'East yard: Leaking', href: path });
 
   await mara.send(`${path}/notes`, { text: 'It smells of diesel.', 'evidence[]': '' });
@@ -69,7 +70,7 @@ test('a plan says what to do and whom to call, and the incident leads Today unti
 test('a photo can follow the alarm without words, and only members see it, without its GPS position', async () => {
   const path = await taps(mara, '/alarm', 'break-in');
   const jpeg = Buffer.concat([Buffer.from('ffd8', 'hex'), jpegSegment(0xda, 'scan'), Buffer.from('01ffd9', 'hex')]);
-  const { hash } = (await yard.mara.brings(withPosition(jpeg), 'image/jpeg')).body as { hash: string };
+  const { hash } = (await town.mara.brings(withPosition(jpeg), 'image/jpeg')).body as { hash: string };
   expect((await mara.send(`${path}/notes`, { text: '', 'evidence[]': hash })).location).toBe(`${path}#known`);
 
   const picture = `/evidence/${hash}/picture`;
@@ -80,31 +81,31 @@ test('a photo can follow the alarm without words, and only members see it, witho
 });
 
 test('a facility and its own place share one label and one incident, which a sabotage report joins', async () => {
-  await yard.does(yard.zara, `PUT /facilities/${yard.loom}`, { type: 'bioloom', state: 'in-use' });
-  const { rows } = await yard.reads<{ rows: { key: string; name: string }[] }>(yard.kim, '/places');
+  await town.does(town.zara, `PUT /facilities/${town.loom}`, { type: 'bioloom', state: 'in-use' });
+  const { rows } = await town.reads<{ rows: { key: string; name: string }[] }>(town.kim, '/places');
   const own = rows.find(({ name }) => name === 'Loom')?.key;
-  expect((await mara.open(`/facilities/${yard.loom}`)).html).toContain(`/incidents/plans?site=${yard.loom}`);
+  expect((await mara.open(`/facilities/${town.loom}`)).html).toContain(`/incidents/plans?site=${town.loom}`);
   expect((await mara.open('/incidents/plans')).html.match(/opens the alarm for Loom/g)).toHaveLength(1);
 
   const path = await taps(mara, `/alarm/${own}`, 'break-in');
-  expect(await taps(kim, `/alarm/${yard.loom}`, 'other')).toBe(path);
-  const { location } = await kim.send('/sabotage', { facility: yard.loom, statement: 'The warp is cut.' });
+  expect(await taps(kim, `/alarm/${town.loom}`, 'other')).toBe(path);
+  const { location } = await kim.send('/sabotage', { facility: town.loom, statement: 'The warp is cut.' });
   expect((await mara.open(path)).html).toContain(`href="${location}"`);
 });
 
 test('outsiders who scan a label get the emergency number, and learn nothing else', async () => {
   await kim.send('/incidents/emergency-number', { number: '999' });
-  const [path, passerBy] = [await taps(mara, `/alarm/${yard.place}`, 'heat'), new Browser(yard.service.url)];
+  const [path, passerBy] = [await taps(mara, `/alarm/${town.place}`, 'heat'), new Browser(town.service.url)];
   expect((await mara.open(path)).html).toContain('href="tel:999">Smoke or fire? Call 999');
   for (const outsider of [passerBy, rana]) {
-    const { text, html } = await outsider.open(`/alarm/${yard.place}`);
+    const { text, html } = await outsider.open(`/alarm/${town.place}`);
     expect(text).toMatch(/Call 999 now.*Only members can raise the alarm/);
     expect(html).not.toMatch(/East yard|valve|7946\s?0123/);
     expect((await outsider.open('/incidents/plans')).text).not.toContain('East yard');
   }
   expect((await rana.open(path)).status).toBe(404);
-  expect((await yard.reads(yard.rana, '/incidents'))['rows']).toEqual([]);
-  expect((await yard.tries(yard.rana, `GET /incidents/plans/${yard.place}`)).status).toBe(404);
-  const { text } = await yard.commons.place.anybody.reads('/events?types=incidents.emergency-number-set.v1');
+  expect((await town.reads(town.rana, '/incidents'))['rows']).toEqual([]);
+  expect((await town.tries(town.rana, `GET /incidents/plans/${town.place}`)).status).toBe(404);
+  const { text } = await town.anybody.reads('/events?types=incidents.emergency-number-set.v1');
   expect(text).toContain('"999"');
 });

@@ -3,27 +3,28 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { ANY_OUTSIDER } from '#custody';
 import type { GateCheck } from '#defence/network';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let kim: Browser, mara: Browser, lee: Browser;
 let shed: string, quay: string, deepwell: string;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-  [kim, mara, lee] = [await signIn(yard.kim), await signIn(yard.mara), await signIn(yard.lee)];
+  town = await openTownWithYard();
+  const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+  [kim, mara, lee] = [await signIn(town.kim), await signIn(town.mara), await signIn(town.lee)];
   for (const name of ['Glass', 'Copper', 'Timber', 'Silk', 'Slate'])
-    await yard.does(yard.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
+    await town.does(town.kim, 'POST /materials', { material: name.toLowerCase(), name, productClass: 'reclaimed' });
   [shed, quay] = [await addPlace('Shed <b>'), await addPlace('Quay')];
-  deepwell = await yard.commons.town.party('external', 'Deepwell');
+  deepwell = await town.party('external', 'Deepwell');
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
-const addPlace = (name: string, party = yard.community) => yard.makes(yard.kim, 'POST /places', { name, party });
-const move = (lot: string, place: string) => yard.does(yard.kim, `POST /lots/${lot}/moves`, { place });
-const head = () => yard.service.service.stores.log.head().position;
+const addPlace = (name: string, party = town.community) => town.makes(town.kim, 'POST /places', { name, party });
+const move = (lot: string, place: string) => town.does(town.kim, `POST /lots/${lot}/moves`, { place });
+const head = () => town.service.service.stores.log.head().position;
 const pictureIn = (html: string) => /<svg class="net-map.*?<\/svg>/s.exec(html)?.[0];
 
 /** The address of the first link with this text or label. */
@@ -37,7 +38,7 @@ function linkIn(html: string, name: string): string {
 }
 
 async function placeNamed(name: string) {
-  const { rows } = await yard.reads<{ rows: { name: string }[] }>(yard.mara, '/network');
+  const { rows } = await town.reads<{ rows: { name: string }[] }>(town.mara, '/network');
   return rows.find((row) => row.name === name);
 }
 
@@ -46,23 +47,23 @@ const atTheGate = async (label: string, to = '', asOf = '') =>
 
 describe('the map', () => {
   test('is for members', async () => {
-    const [visitor, outsider] = [new Browser(yard.service.url), await browserOf(yard.service, yard.rana.id)];
+    const [visitor, outsider] = [new Browser(town.service.url), await browserOf(town.service, town.rana.id)];
     for (const path of ['/network', '/network/gate?label=x']) {
       expect([(await visitor.open(path)).status, (await outsider.open(path)).status]).toEqual([403, 403]);
-      expect((await yard.tries(yard.rana, `GET ${path}`)).status).toBe(403);
+      expect((await town.tries(town.rana, `GET ${path}`)).status).toBe(403);
     }
   });
 
   test('explains how to get started while there are no places or no loads', async () => {
-    const { rows } = await yard.reads<{ rows: [{ since: number }] }>(yard.mara, '/places');
+    const { rows } = await town.reads<{ rows: [{ since: number }] }>(town.mara, '/places');
     const founded = rows[0].since - 1;
     expect((await mara.open(`/network?asOf=${founded}`)).text).toContain('There are no places on the map yet');
     expect((await mara.open('/network')).text).toContain('A thread grows here whenever a lot is moved');
   });
 
   test('draws a thread for each load, and the same picture for the same data', async () => {
-    const lot = await yard.lot('glass', 100);
-    for (const place of [shed, yard.place, shed]) await move(lot, place);
+    const lot = await town.lot('glass', 100);
+    for (const place of [shed, town.place, shed]) await move(lot, place);
     const { html, text } = await mara.open('/network');
     expect(text).toContain('3 loads have moved between our places. No barrier is in force.');
     expect(text).toMatch(/Shed <b> .*Stores glass\. Loads to and from East yard \(3\)\./);
@@ -73,19 +74,19 @@ describe('the map', () => {
   test('follows a lot that is split, merged, used up or sold', async () => {
     const bay = await addPlace('Bay');
     const [heap, load] = [
-      await yard.lot('slate', 10, { location: 'Bay' }),
-      await yard.lot('slate', 5, { location: 'Bay' }),
+      await town.lot('slate', 10, { location: 'Bay' }),
+      await town.lot('slate', 5, { location: 'Bay' }),
     ];
-    await yard.does(yard.kim, `POST /lots/${heap}/merges`, { lots: [load] });
-    const part = await yard.makes(yard.kim, `POST /lots/${heap}/splits`, { parts: [kg(4)] });
+    await town.does(town.kim, `POST /lots/${heap}/merges`, { lots: [load] });
+    const part = await town.makes(town.kim, `POST /lots/${heap}/splits`, { parts: [kg(4)] });
     expect(await placeNamed('Bay')).toMatchObject({ key: bay, loads: 0, stored: [{ material: 'slate', lots: 2 }] });
-    await yard.does(yard.kim, `POST /lots/${part}/write-offs`, { cause: 'used', reason: 'Roof' });
-    const transfer = await yard.makes(yard.kim, `POST /lots/${heap}/offers`, { to: yard.meridian, passes: 'custody' });
-    const place = await addPlace('Smelter', yard.meridian);
-    await yard.does(yard.rana, `POST /lots/${heap}/offers/${transfer}/acceptance`, { place });
+    await town.does(town.kim, `POST /lots/${part}/write-offs`, { cause: 'used', reason: 'Roof' });
+    const transfer = await town.makes(town.kim, `POST /lots/${heap}/offers`, { to: town.meridian, passes: 'custody' });
+    const place = await addPlace('Smelter', town.meridian);
+    await town.does(town.rana, `POST /lots/${heap}/offers/${transfer}/acceptance`, { place });
     expect(await placeNamed('Bay')).toMatchObject({ loads: 0, stored: [] });
     expect(await placeNamed('Smelter')).toBeUndefined();
-    expect((await yard.tries(yard.kim, `PUT /places/${place}/gate`, { gate: true })).status).toBe(422);
+    expect((await town.tries(town.kim, `PUT /places/${place}/gate`, { gate: true })).status).toBe(422);
   });
 
   test('has the gates that keepers mark, and tells other members who can', async () => {
@@ -117,8 +118,8 @@ describe('choosing places', () => {
   });
 
   test('fills in a guardian’s order, and the map then shows what it protects', async () => {
-    await yard.commons.decides({ kind: 'grant-role', person: yard.lee.id, role: 'guardian' });
-    await Promise.all([yard.lot('glass', 1), yard.lot('timber', 1)]);
+    await town.decides({ kind: 'grant-role', person: town.lee.id, role: 'guardian' });
+    await Promise.all([town.lot('glass', 1), town.lot('timber', 1)]);
     const path = `/network?places=${shed}`;
     expect((await mara.open(path)).text).toContain('A guardian can order a barrier at once. Ask Lee.');
     const { html } = await lee.open(linkIn((await lee.open(path)).html, 'Order a barrier'));
@@ -132,17 +133,17 @@ describe('choosing places', () => {
 
 describe('at a gate', () => {
   test('a barrier stops a lot from when it is raised, and the check records nothing', async () => {
-    const lot = await yard.lot('copper', 5);
+    const lot = await town.lot('copper', 5);
     const before = head();
     const scope = { materials: ['copper'], parties: 'all-external', exceptions: [deepwell] };
-    await yard.does(yard.lee, 'POST /barriers', {
+    await town.does(town.lee, 'POST /barriers', {
       title: 'No copper',
       scope,
       reasons: 'Raids.',
-      until: yard.commons.place.in({ days: 2 }),
+      until: town.in({ days: 2 }),
     });
-    const position = await yard.commons.place.passes({});
-    for (const to of ['', yard.meridian])
+    const position = await town.passes({});
+    for (const to of ['', town.meridian])
       expect(await atTheGate(lot, to)).toMatch(/leave\? No Lot .*“No copper”.*“Raids\.”/);
     expect(await atTheGate(lot, deepwell)).toMatch(/leave\? Yes Lot .* Nothing keeps it here/);
     expect(await atTheGate(lot, '', String(before))).toContain('leave? Yes');
@@ -150,7 +151,7 @@ describe('at a gate', () => {
   });
 
   test('a label can be scanned or typed, and a wrong one comes back as it was typed', async () => {
-    const lot = await yard.lot('timber', 7);
+    const lot = await town.lot('timber', 7);
     for (const label of [`https://town.example/lots/${lot}`, `${lot.slice(0, 4)} ${lot.slice(4, 8)}`.toUpperCase()])
       expect(await atTheGate(label)).toMatch(/leave\? Yes Lot .* 7.kg of timber/);
     const { status, html, text } = await mara.open('/network/gate?label=0000+zz');
@@ -163,72 +164,72 @@ describe('at a gate', () => {
 
   test('a hold stops a lot', async () => {
     const site = await addPlace('Cellar');
-    const lot = await yard.lot('timber', 3, { location: 'Cellar' });
-    const incident = await yard.makes(yard.kim, 'POST /incidents', { site, kind: 'break-in' });
-    await yard.does(yard.kim, `POST /incidents/${incident}/holds`, { hours: 72 });
+    const lot = await town.lot('timber', 3, { location: 'Cellar' });
+    const incident = await town.makes(town.kim, 'POST /incidents', { site, kind: 'break-in' });
+    await town.does(town.kim, `POST /incidents/${incident}/holds`, { hours: 72 });
     expect(await atTheGate(lot)).toMatch(/leave\? No Lot .* Kim .* on hold/);
   });
 
   test('one lot stops its container', async () => {
-    const lots = [await yard.lot('timber', 2), await yard.lot('glass', 3)];
-    await yard.does(yard.kim, 'POST /containers', { name: 'Pallet 7', place: yard.place, lots });
+    const lots = [await town.lot('timber', 2), await town.lot('glass', 3)];
+    await town.does(town.kim, 'POST /containers', { name: 'Pallet 7', place: town.place, lots });
     const text = await atTheGate('pallet 7');
     expect(text).toMatch(/leave\? No Pallet 7 Lot .* of glass “Glass stays”/);
     expect(text).not.toContain('of timber');
   });
 
   test('a load that was handed over may go, until a barrier calls it back', async () => {
-    const lot = await yard.lot('slate', 9);
-    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+    const lot = await town.lot('slate', 9);
+    const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
     expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Meridian/);
     expect(await atTheGate(lot, deepwell)).toContain('leave? No');
-    await yard.does(yard.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     expect(await atTheGate(lot)).toMatch(/leave\? Yes .* handed over to Meridian/);
     const scope = { materials: ['slate'], parties: 'all-external' };
-    await yard.does(yard.lee, 'POST /barriers', {
+    await town.does(town.lee, 'POST /barriers', {
       title: 'No slate',
       scope,
       reasons: 'Raids.',
-      until: yard.commons.place.in({ days: 2 }),
+      until: town.in({ days: 2 }),
     });
     expect(await atTheGate(lot)).toMatch(/leave\? No .*“No slate”/);
   });
 
   test('a rule against one outsider asks who is taking it, and then answers as the handover would', async () => {
-    await yard.commons.enacts('no-silk', [
-      { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: [yard.meridian], exceptions: [] },
+    await town.enacts('no-silk', [
+      { kind: 'untouchable', id: 'silk', materials: ['silk'], parties: [town.meridian], exceptions: [] },
     ]);
-    const lot = await yard.lot('silk', 4);
-    const check = (query = '') => yard.reads<GateCheck>(yard.mara, `/network/gate?label=${lot}${query}`);
+    const lot = await town.lot('silk', 4);
+    const check = (query = '') => town.reads<GateCheck>(town.mara, `/network/gate?label=${lot}${query}`);
     expect(await check()).toMatchObject({ answer: 'wait', lots: [{ ground: 'depends' }] });
     for (const to of [deepwell, ANY_OUTSIDER]) expect(await check(`&to=${to}`)).toMatchObject({ answer: 'yes' });
-    const { answer, lots } = await check(`&to=${yard.meridian}`);
-    const { body } = await yard.tries(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: 'custody' });
+    const { answer, lots } = await check(`&to=${town.meridian}`);
+    const { body } = await town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: 'custody' });
     expect(answer).toBe('no');
     expect(body).toMatchObject({ details: { clauses: lots[0]?.refusal?.details['clauses'] } });
   });
 
   test('a carrier who may not buy a lot waits until the offer says that it only carries it', async () => {
-    const [tin, barges] = [await yard.material('Tin'), await yard.commons.town.party('carrier', 'Barges')];
-    await yard.commons.enacts('tin-stays', [
+    const [tin, barges] = [await town.material('Tin'), await town.party('carrier', 'Barges')];
+    await town.enacts('tin-stays', [
       { kind: 'untouchable', id: 'tin', materials: [tin], parties: 'all-external', exceptions: [], carriers: [barges] },
     ]);
-    const lot = await yard.lot(tin, 4);
+    const lot = await town.lot(tin, 4);
     expect(await atTheGate(lot, barges)).toMatch(/leave\? Wait .* may be carried or stored, but not sold/);
-    await yard.does(yard.kim, `POST /lots/${lot}/offers`, { to: barges, passes: 'custody' });
+    await town.does(town.kim, `POST /lots/${lot}/offers`, { to: barges, passes: 'custody' });
     expect(await atTheGate(lot)).toMatch(/leave\? Yes .* on offer to Barges/);
   });
 
   test('a rule that shuts out pushy outsiders asks who is taking it', async () => {
-    const [zinc, lead] = [await yard.material('Zinc'), await yard.material('Lead')];
+    const [zinc, lead] = [await town.material('Zinc'), await town.material('Lead')];
     const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
-    await yard.commons.enacts('watchful', [
-      { kind: 'untouchable', id: 'lead', materials: [lead], parties: [yard.meridian], exceptions: [] },
+    await town.enacts('watchful', [
+      { kind: 'untouchable', id: 'lead', materials: [lead], parties: [town.meridian], exceptions: [] },
       { kind: 'barrier-response', id: 'shut', materials: [zinc, lead], closes },
     ]);
-    const request = { party: yard.meridian, material: lead, quantity: kg(1), purpose: 'Trade' };
-    await yard.tries(yard.rana, 'POST /requests', request);
-    const lot = await yard.lot(zinc, 4);
+    const request = { party: town.meridian, material: lead, quantity: kg(1), purpose: 'Trade' };
+    await town.tries(town.rana, 'POST /requests', request);
+    const lot = await town.lot(zinc, 4);
     expect(await atTheGate(lot)).toContain('leave? Wait');
     expect(await atTheGate(lot, deepwell)).toContain('leave? Yes');
   });

@@ -5,34 +5,35 @@ import { PRESETS } from '#community/charter/pages/founding/presets.ts';
 import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let kim: Browser, mara: Browser, zara: Browser;
 let material: string;
 
 beforeAll(async () => {
-  yard = await openYard();
-  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-  [kim, mara, zara] = [await signIn(yard.kim), await signIn(yard.mara), await signIn(yard.zara)];
-  material = await yard.material();
+  town = await openTownWithYard();
+  const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+  [kim, mara, zara] = [await signIn(town.kim), await signIn(town.mara), await signIn(town.zara)];
+  material = await town.material();
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 async function alarmAt(name: string) {
-  const place = await yard.makes(yard.kim, 'POST /places', { name, party: yard.community });
-  const incident = await yard.makes(yard.mara, 'POST /incidents', { site: place, kind: 'heat' });
+  const place = await town.makes(town.kim, 'POST /places', { name, party: town.community });
+  const incident = await town.makes(town.mara, 'POST /incidents', { site: place, kind: 'heat' });
   return { place, incident, path: `/incidents/${incident}` };
 }
 
 const logged = (type: string) =>
-  yard.service.service.stores.log
+  town.service.service.stores.log
     .readAll(0, 10_000)
     .flatMap((one) => toRecordedEvent(catalogue, one) ?? [])
     .filter((event) => event.type === type);
 
-const refusalOf = async (...request: Parameters<Yard['tries']>) => (await yard.tries(...request)).body['name'];
+const refusalOf = async (...request: Parameters<TownWithYard['tries']>) => (await town.tries(...request)).body['name'];
 
 describe('a countdown', () => {
   test('says what is lost at zero, runs out, and can be set again and stopped', async () => {
@@ -44,10 +45,10 @@ describe('a countdown', () => {
     expect(fieldsOn(late.html, form)).toMatchObject({ loss: 'The culture dies' });
 
     await mara.send(form, { ...fieldsOn((await mara.open(form)).html, form), loss: 'The culture dies' });
-    await yard.commons.place.passes({ minutes: 20 });
+    await town.passes({ minutes: 20 });
     expect((await kim.open(path)).text).toMatch(/Time left 0 h 40 min .* The culture dies/);
-    const before = await yard.commons.place.head();
-    await yard.commons.place.passes({ hours: 1 });
+    const before = await town.head();
+    await town.passes({ hours: 1 });
     expect((await kim.open(path)).text).toContain('The time ran out');
 
     await kim.send(form, { ...fieldsOn((await kim.open(form)).html, form), loss: 'The tank cracks' });
@@ -73,9 +74,9 @@ describe('a task', () => {
     expect((await kim.open(`${task}/report`)).text).toContain('This task is not yours');
     expect((await mara.open('/')).text).toContain('Your task: Fetch <b>ice</b>');
 
-    await yard.commons.place.passes({ minutes: 25 });
+    await town.passes({ minutes: 25 });
     await mara.send(`${task}/report`, { report: 'The market is shut.', minutes: '30' });
-    await yard.commons.place.passes({ minutes: 25 });
+    await town.passes({ minutes: 25 });
     expect((await kim.open(path)).text).toMatch(/Mara will report by .* “The market is shut.”/);
     await mara.send(`${task}/finish`);
     expect((await kim.open(path)).text).toContain('Done. Mara');
@@ -86,7 +87,7 @@ describe('a task', () => {
     const { path } = await alarmAt('Pump house');
     const task = await added(path, 'Shut the valve');
     await mara.send(`${task}/take`, { minutes: '10' });
-    await yard.commons.place.passes({ minutes: 10 });
+    await town.passes({ minutes: 10 });
     expect((await mara.open('/')).text).toContain('“Shut the valve” is open again. You did not report by');
     expect((await kim.open('/')).text).toContain('“Shut the valve” is open again. Mara did not report by');
     expect(logged('IncidentTaskOverdue').map((event) => catalogue.audienceOf(event))).toEqual([['community']]);
@@ -103,9 +104,9 @@ describe('a task', () => {
     await mara.send(`${task}/take`, { minutes: '10' });
     const countdown = `${path}/countdown/set`;
     await kim.send(countdown, { ...fieldsOn((await kim.open(countdown)).html, countdown), loss: 'The boiler' });
-    await yard.does(yard.kim, `POST ${path}/closure`, { cause: 'A stuck valve.' });
+    await town.does(town.kim, `POST ${path}/closure`, { cause: 'A stuck valve.' });
     expect((await kim.open(path)).text).toContain('The incident was closed before the time ran out');
-    await yard.commons.place.passes({ hours: 1 });
+    await town.passes({ hours: 1 });
     expect((await kim.open(path)).text).toContain('Call the plumber Not finished when the incident was closed.');
     expect(logged('IncidentTaskOverdue').filter(({ data }) => task.endsWith((data as { task: string }).task))).toEqual(
       [],
@@ -115,18 +116,18 @@ describe('a task', () => {
 
   test('is for members only', async () => {
     const { path } = await alarmAt('Office');
-    expect(await refusalOf(yard.rana, `POST ${path}/tasks`, { title: 'Open the gate' })).toBe('MayNotRespond');
-    expect((await yard.tries(yard.rana, `GET ${path}/response`)).status).toBe(404);
+    expect(await refusalOf(town.rana, `POST ${path}/tasks`, { title: 'Open the gate' })).toBe('MayNotRespond');
+    expect((await town.tries(town.rana, `GET ${path}/response`)).status).toBe(404);
   });
 });
 
 describe('a hold', () => {
   const takeIn = (place: string) => {
-    const { community: owner } = yard;
+    const { community: owner } = town;
     const load = { material, quantity: kg(100), provenance: 'Quay', owner, custodian: owner, place };
-    return yard.makes(yard.kim, 'POST /intakes', load);
+    return town.makes(town.kim, 'POST /intakes', load);
   };
-  const offer = (lot: string) => refusalOf(yard.kim, `POST /lots/${lot}/offers`, { to: yard.loom, passes: 'custody' });
+  const offer = (lot: string) => refusalOf(town.kim, `POST /lots/${lot}/offers`, { to: town.loom, passes: 'custody' });
 
   test('is enabled in both founding presets, and is listed as a rule on the charter’s page', async () => {
     expect(PRESETS.map(({ rules }) => rules.holds)).toEqual([true, true]);
@@ -136,9 +137,9 @@ describe('a hold', () => {
 
   test('lets lots be moved to safety and counted, and nothing else, until a steward lifts it', async () => {
     const { place, path } = await alarmAt('Copper shed');
-    const [lot, offered, elsewhere] = [await takeIn(place), await takeIn(place), await takeIn(yard.place)];
-    const terms = { to: yard.meridian, passes: 'custody' };
-    const transfer = await yard.makes(yard.kim, `POST /lots/${offered}/offers`, terms);
+    const [lot, offered, elsewhere] = [await takeIn(place), await takeIn(place), await takeIn(town.place)];
+    const terms = { to: town.meridian, passes: 'custody' };
+    const transfer = await town.makes(town.kim, `POST /lots/${offered}/offers`, terms);
     const accept = `POST /lots/${offered}/offers/${transfer}/acceptance`;
     expect((await mara.open(path)).text).toContain('A keeper or a guardian can order one.');
     expect((await mara.send(`${path}/hold`, { hours: '72' })).text).toContain('Only a keeper or a guardian');
@@ -155,18 +156,18 @@ describe('a hold', () => {
     expect([sale.text.includes('On hold. Kim put'), sale.html.includes('name="to"')]).toEqual([true, false]);
     expect((await kim.send(`/lots/${lot}/sale`, { to: ':new', newParty: 'Kray' })).text).toContain('Kim put the lots');
     expect((await kim.open('/parties')).text).not.toContain('Kray');
-    expect(await refusalOf(yard.rana, accept)).toBe('LotOnHold');
-    expect(await refusalOf(yard.kim, `POST /lots/${elsewhere}/merges`, { lots: [lot] })).toBe('LotOnHold');
+    expect(await refusalOf(town.rana, accept)).toBe('LotOnHold');
+    expect(await refusalOf(town.kim, `POST /lots/${elsewhere}/merges`, { lots: [lot] })).toBe('LotOnHold');
 
-    await yard.does(yard.kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(90) }] });
-    await yard.does(yard.kim, `POST /lots/${lot}/moves`, { place: yard.place });
+    await town.does(town.kim, 'POST /counts', { place, lots: [{ lot, quantity: kg(90) }] });
+    await town.does(town.kim, `POST /lots/${lot}/moves`, { place: town.place });
     expect([await offer(lot), await offer(elsewhere)]).toEqual(['LotOnHold', undefined]);
     expect((await mara.open(path)).text).toMatch(/2 lots are on hold .* Moved to safety Glass 90 kg · East yard/);
 
     const lift = /href="(\/holds\/[^"]+)"/.exec((await zara.open(path)).html)?.[1] ?? '';
     expect((await kim.send(lift)).text).toContain('Only a steward can lift a hold');
     await zara.send(lift);
-    expect([await offer(lot), await refusalOf(yard.rana, accept)]).toEqual([undefined, undefined]);
+    expect([await offer(lot), await refusalOf(town.rana, accept)]).toEqual([undefined, undefined]);
     expect((await mara.open(path)).text).toContain('Zara lifted it early.');
   });
 
@@ -184,14 +185,14 @@ describe('a hold', () => {
 
   test('refuses what a phone recorded offline before it, and says who ordered it', async () => {
     const { place, path } = await alarmAt('Weighbridge');
-    const [lot, occurredAt] = [await takeIn(place), yard.commons.place.in({})];
-    await yard.commons.place.passes({ minutes: 5 });
+    const [lot, occurredAt] = [await takeIn(place), town.in({})];
+    await town.passes({ minutes: 5 });
     await kim.send(`${path}/hold`, { hours: '1' });
-    const entry = { kind: 'offer', material, quantity: kg(100), lot, body: { to: yard.loom, passes: 'custody' } };
-    const { body } = await yard.tries(
-      yard.kim,
+    const entry = { kind: 'offer', material, quantity: kg(100), lot, body: { to: town.loom, passes: 'custody' } };
+    const { body } = await town.tries(
+      town.kim,
       'POST /yard/entries',
-      { keeper: yard.kim.id, occurredAt, ...entry },
+      { keeper: town.kim.id, occurredAt, ...entry },
       { headers: { accept: 'text/html', 'idempotency-key': randomUUID() } },
     );
     expect(body).toMatchObject({ state: 'refused', why: expect.stringContaining('Kim put the lots at Weighbridge') });
@@ -200,33 +201,33 @@ describe('a hold', () => {
   test('ends by itself, and only a vote repeats it within 30 days', async () => {
     const { place, path } = await alarmAt('Glass bunker');
     const [lot, moved] = [await takeIn(place), await takeIn(place)];
-    const hold = await yard.makes(yard.kim, `POST ${path}/holds`, { hours: 2 });
-    await yard.does(yard.kim, `POST /lots/${moved}/moves`, { place: yard.place });
-    expect(await refusalOf(yard.lee, `POST ${path}/holds`, { hours: 2 })).toBe('OnHoldAlready');
-    await yard.commons.place.passes({ hours: 2 });
-    await yard.does(yard.kim, `POST /lots/${lot}/splits`, { parts: [kg(1)] });
+    const hold = await town.makes(town.kim, `POST ${path}/holds`, { hours: 2 });
+    await town.does(town.kim, `POST /lots/${moved}/moves`, { place: town.place });
+    expect(await refusalOf(town.lee, `POST ${path}/holds`, { hours: 2 })).toBe('OnHoldAlready');
+    await town.passes({ hours: 2 });
+    await town.does(town.kim, `POST /lots/${lot}/splits`, { parts: [kg(1)] });
 
-    await yard.does(yard.kim, `POST ${path}/closure`, { cause: 'The sun.' });
-    const next = `/incidents/${await yard.makes(yard.mara, 'POST /incidents', { site: place, kind: 'break-in' })}`;
-    expect(await refusalOf(yard.lee, `POST ${next}/holds`, { hours: 2 })).toBe('HoldNeedsVote');
+    await town.does(town.kim, `POST ${path}/closure`, { cause: 'The sun.' });
+    const next = `/incidents/${await town.makes(town.mara, 'POST /incidents', { site: place, kind: 'break-in' })}`;
+    expect(await refusalOf(town.lee, `POST ${next}/holds`, { hours: 2 })).toBe('HoldNeedsVote');
     expect((await kim.open(next)).html).toContain(`href="/proposals/new?kind=repeat-hold&amp;hold=${hold}"`);
     const form = await kim.open(`/proposals/new?kind=repeat-hold&hold=${hold}`);
     const drafted = await kim.send('/proposals', { ...fieldsOn(form.html, '/proposals'), prose: 'Again.' });
     const proposal = drafted.location?.replace('/preview', '') ?? '';
     for (const page of [proposal, `${proposal}/preview`])
       expect((await mara.open(page)).text).toMatch(/Repeat a hold.*It covers the lots at Glass bunker/);
-    await yard.does(yard.kim, `POST ${proposal}/submission`);
-    await yard.does(yard.zara, `POST ${proposal}/admission`);
-    const { text, html } = await new Browser(yard.service.url).open(proposal);
+    await town.does(town.kim, `POST ${proposal}/submission`);
+    await town.does(town.zara, `POST ${proposal}/admission`);
+    const { text, html } = await new Browser(town.service.url).open(proposal);
     expect(text).toContain('The hold is repeated for 72 hours');
     expect(html).not.toContain('Glass bunker');
 
-    expect((await yard.commons.decides({ kind: 'repeat-hold', hold })).page).toMatchObject({ state: 'enacted' });
+    expect((await town.decides({ kind: 'repeat-hold', hold })).page).toMatchObject({ state: 'enacted' });
     expect([await offer(lot), await offer(moved)]).toEqual(['LotOnHold', 'LotOnHold']);
     expect((await kim.open(`/lots/${moved}`)).text).toContain('A vote put the lots at Glass bunker on hold until');
     expect(logged('HoldRepeated').map((event) => catalogue.audienceOf(event))).toEqual([['community']]);
 
-    await yard.commons.place.passes({ days: 30 });
-    expect(await refusalOf(yard.lee, `POST ${next}/holds`, { hours: 2 })).toBeUndefined();
+    await town.passes({ days: 30 });
+    expect(await refusalOf(town.lee, `POST ${next}/holds`, { hours: 2 })).toBeUndefined();
   });
 });

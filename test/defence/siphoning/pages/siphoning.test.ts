@@ -1,46 +1,46 @@
 // Who is after what: members' reports, the summaries and their patterns, and who may see them.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import type { PatternWithEntries, Summary } from '#defence/siphoning';
-import type { Person } from '../../../journeys/people.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Person, Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
 type Answered = Omit<Summary, 'patterns'> & { trend: number[]; patterns: PatternWithEntries[] };
 
 const SOLD = 'ownership-and-custody';
-let yard: Yard;
+let town: TownWithYard;
 let mara: Browser, rana: Browser, arno: Browser;
 let agent: Person;
 let aurelia: string, silk: string, glass: string;
 
 beforeAll(async () => {
-  yard = await openYard();
-  aurelia = await yard.commons.town.party('external', 'Aurelia');
-  agent = await yard.commons.representative(aurelia, 'Arno');
-  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-  [mara, rana, arno] = [await signIn(yard.mara), await signIn(yard.rana), await signIn(agent)];
+  town = await openTownWithYard();
+  aurelia = await town.party('external', 'Aurelia');
+  agent = await town.representative(aurelia, 'Arno');
+  const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+  [mara, rana, arno] = [await signIn(town.mara), await signIn(town.rana), await signIn(agent)];
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 const summary = (who: Somebody, party: string, query = '') =>
-  yard.reads<Answered>(who, `/defence/parties/${party}${query}`);
+  town.reads<Answered>(who, `/defence/parties/${party}${query}`);
 
 async function asks(who: Somebody, party: string, material: string, amount: number): Promise<number> {
-  const { status } = await yard.tries(who, 'POST /requests', {
+  const { status } = await town.tries(who, 'POST /requests', {
     party,
     material,
     quantity: kg(amount),
     purpose: 'Trade',
   });
-  await yard.shown();
+  await town.shown();
   return status;
 }
 
 /** Mara sells a lot of her own. */
 async function sells(material: string, amount: number, to: string, buyer: Somebody): Promise<void> {
-  const lot = await yard.lot(material, amount, { owner: yard.mara.id, custodian: yard.mara.id });
-  const transfer = await yard.makes(yard.mara, `POST /lots/${lot}/offers`, { to, passes: SOLD });
-  await yard.does(buyer, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+  const lot = await town.lot(material, amount, { owner: town.mara.id, custodian: town.mara.id });
+  const transfer = await town.makes(town.mara, `POST /lots/${lot}/offers`, { to, passes: SOLD });
+  await town.does(buyer, `POST /lots/${lot}/offers/${transfer}/acceptance`);
 }
 
 describe('a member’s report', () => {
@@ -60,16 +60,16 @@ describe('a member’s report', () => {
 
   test('can be withdrawn by the member who made it, and then no longer counts', async () => {
     const mistaken = { channel: 'gate', statement: 'The wrong firm.', party: aurelia };
-    const report = await yard.makes(yard.mara, 'POST /reported-attempts', mistaken);
-    const [before, withdrawal] = [await yard.commons.place.head(), `/reported-attempts/${report}/withdrawal`];
+    const report = await town.makes(town.mara, 'POST /reported-attempts', mistaken);
+    const [before, withdrawal] = [await town.head(), `/reported-attempts/${report}/withdrawal`];
     expect((await mara.open('/reported-attempts')).html).toContain(`href="${withdrawal}"`);
-    expect((await yard.tries(yard.kim, `POST ${withdrawal}`)).body['name']).toBe('NotYourAttemptReport');
+    expect((await town.tries(town.kim, `POST ${withdrawal}`)).body['name']).toBe('NotYourAttemptReport');
     expect((await mara.open(withdrawal)).text).toContain('It will no longer be listed or counted');
     expect((await mara.send(withdrawal)).location).toBe('/reported-attempts');
     expect((await mara.open('/defence')).text).not.toMatch(/The wrong firm|Aurelia/);
-    expect((await summary(yard.mara, aurelia)).reports).toBe(0);
+    expect((await summary(town.mara, aurelia)).reports).toBe(0);
     expect((await mara.open(`/reported-attempts?asOf=${before}`)).text).toContain('The wrong firm.');
-    expect((await yard.tries(yard.mara, `POST ${withdrawal}`)).body['name']).toBe('NoSuchAttemptReport');
+    expect((await town.tries(town.mara, `POST ${withdrawal}`)).body['name']).toBe('NoSuchAttemptReport');
   });
 
   test('is refused with a time in the future, a facility or an unknown material, and keeps what was typed', async () => {
@@ -77,29 +77,29 @@ describe('a member’s report', () => {
     const { status, html } = await mara.send('/reported-attempts/new', { ...report, occurredAt: '2999-01-01T10:00' });
     expect([status, html.includes('They rang twice.')]).toEqual([422, true]);
     const refusal = async (who: Somebody, more: object) =>
-      (await yard.tries(who, 'POST /reported-attempts', { ...report, ...more })).body['name'];
-    expect(await refusal(yard.mara, { party: yard.loom })).toBe('NotAnOutsideParty');
-    expect(await refusal(yard.mara, { material: 'gold' })).toBe('NotInTheCatalogue');
-    expect(await refusal(yard.rana, {})).toBe('MayNotReportAttempt');
+      (await town.tries(who, 'POST /reported-attempts', { ...report, ...more })).body['name'];
+    expect(await refusal(town.mara, { party: town.loom })).toBe('NotAnOutsideParty');
+    expect(await refusal(town.mara, { material: 'gold' })).toBe('NotInTheCatalogue');
+    expect(await refusal(town.rana, {})).toBe('MayNotReportAttempt');
   });
 
   test('shuts nobody out, counts in no total, and stays hidden from the party', async () => {
-    glass = await yard.material('Glass');
+    glass = await town.material('Glass');
     const closes = { attempts: 1, within: { days: 7 }, lasting: { days: 7 } };
-    await yard.commons.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [glass], closes }]);
-    const report = { channel: 'phone', statement: 'Offered cash.', party: yard.meridian, material: glass };
+    await town.enacts('watchful', [{ kind: 'barrier-response', id: 'shut', materials: [glass], closes }]);
+    const report = { channel: 'phone', statement: 'Offered cash.', party: town.meridian, material: glass };
     const { location } = await mara.send('/reported-attempts/new', report);
-    expect(location).toBe(`/defence/parties/${yard.meridian}#reports`);
-    expect(await summary(yard.mara, yard.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
+    expect(location).toBe(`/defence/parties/${town.meridian}#reports`);
+    expect(await summary(town.mara, town.meridian)).toMatchObject({ reports: 1, asked: 0, refused: 0 });
     expect((await mara.open('/defence')).text).toContain('No outsider’s request was refused');
     expect((await mara.open('/defence')).text).not.toContain('Asked for nothing');
 
-    expect(await yard.reads(yard.rana, '/defence')).toEqual({ rows: [] });
-    expect(await yard.reads(yard.rana, '/reported-attempts')).toEqual({ rows: [] });
-    expect((await summary(yard.rana, yard.meridian)).reports).toBe(0);
-    expect((await rana.open(`/defence/parties/${yard.meridian}`)).text).not.toMatch(/Offered cash|Mara/);
+    expect(await town.reads(town.rana, '/defence')).toEqual({ rows: [] });
+    expect(await town.reads(town.rana, '/reported-attempts')).toEqual({ rows: [] });
+    expect((await summary(town.rana, town.meridian)).reports).toBe(0);
+    expect((await rana.open(`/defence/parties/${town.meridian}`)).text).not.toMatch(/Offered cash|Mara/);
     expect((await rana.open('/reported-attempts')).status).toBe(403);
-    expect(await asks(yard.rana, yard.meridian, glass, 10)).toBe(200);
+    expect(await asks(town.rana, town.meridian, glass, 10)).toBe(200);
   });
 });
 
@@ -107,28 +107,28 @@ describe('the summary of a party', () => {
   let beforeAffiliation: number;
 
   beforeAll(async () => {
-    const { commons, meridian } = yard;
-    silk = await yard.material('Silk');
-    await commons.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: [meridian] }]);
-    await asks(yard.rana, meridian, silk, 80);
-    await commons.place.passes({ days: 31 });
+    const { meridian } = town;
+    silk = await town.material('Silk');
+    await town.enacts('silk-stays', [{ kind: 'untouchable', id: 'silk', materials: [silk], parties: [meridian] }]);
+    await asks(town.rana, meridian, silk, 80);
+    await town.passes({ days: 31 });
     // Too long after the refusal to be pointed out.
     await sells(silk, 5, aurelia, agent);
-    await asks(yard.rana, meridian, silk, 70);
+    await asks(town.rana, meridian, silk, 70);
     await asks(agent, aurelia, silk, 60);
     await sells(silk, 40, aurelia, agent);
-    await sells(glass, 25, meridian, yard.rana);
-    beforeAffiliation = await commons.place.head();
-    await yard.does(yard.zara, `POST /parties/${meridian}/affiliates`, { affiliate: aurelia });
-    const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-    [mara, rana, arno] = [await signIn(yard.mara), await signIn(yard.rana), await signIn(agent)];
+    await sells(glass, 25, meridian, town.rana);
+    beforeAffiliation = await town.head();
+    await town.does(town.zara, `POST /parties/${meridian}/affiliates`, { affiliate: aurelia });
+    const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+    [mara, rana, arno] = [await signIn(town.mara), await signIn(town.rana), await signIn(agent)];
   });
 
   test('says what it and its affiliates asked for, were refused and got, and the trend', async () => {
-    const { rows } = await yard.reads<{ rows: Answered[] }>(yard.mara, '/defence');
+    const { rows } = await town.reads<{ rows: Answered[] }>(town.mara, '/defence');
     expect(rows).toMatchObject([
       {
-        party: yard.meridian,
+        party: town.meridian,
         affiliates: [aurelia],
         trend: [0, 0, 0, 1, 0, 0, 0, 1],
         materials: [
@@ -144,7 +144,7 @@ describe('the summary of a party', () => {
   });
 
   test('points out three patterns with their entries, also from before the affiliation was known', async () => {
-    const { patterns } = await summary(yard.mara, aurelia);
+    const { patterns } = await summary(town.mara, aurelia);
     const told = patterns.map(({ kind, entries }) => [
       kind,
       ...entries.map((one) => `${one.kind} ${one.quantity.amount}`),
@@ -160,9 +160,9 @@ describe('the summary of a party', () => {
   });
 
   test('can be read as of any moment', async () => {
-    const then = await summary(yard.mara, yard.meridian, `?asOf=${beforeAffiliation}`);
+    const then = await summary(town.mara, town.meridian, `?asOf=${beforeAffiliation}`);
     expect([then.affiliates, then.patterns.map(({ kind }) => kind)]).toEqual([[], ['repeated-tries']]);
-    const { text } = await mara.open(`/defence/parties/${yard.meridian}?asOf=${beforeAffiliation}`);
+    const { text } = await mara.open(`/defence/parties/${town.meridian}?asOf=${beforeAffiliation}`);
     expect(text).toContain('2 of 3 requests were refused.');
     expect(text).not.toMatch(/Aurelia|Propose a rule|Record an attempt/);
   });
@@ -171,14 +171,14 @@ describe('the summary of a party', () => {
     expect(await summary(agent, aurelia)).toMatchObject({ party: aurelia, affiliates: [], refused: 0, patterns: [] });
     for (const path of ['/defence', `/defence/parties/${aurelia}`])
       expect((await arno.open(path)).text).not.toMatch(/Meridian|Mara|Patterns/);
-    const theirs = `/defence/parties/${yard.meridian}`;
+    const theirs = `/defence/parties/${town.meridian}`;
     expect((await arno.open(theirs)).status).toBe(404);
-    expect((await yard.tries(agent, `GET ${theirs}`)).status).toBe(404);
-    expect((await new Browser(yard.service.url).open(theirs)).status).toBe(403);
+    expect((await town.tries(agent, `GET ${theirs}`)).status).toBe(404);
+    expect((await new Browser(town.service.url).open(theirs)).status).toBe(403);
   });
 
   test('leads to a rule and to a barrier with the parties and the materials ticked', async () => {
-    const { html } = await mara.open(`/defence/parties/${yard.meridian}`);
+    const { html } = await mara.open(`/defence/parties/${town.meridian}`);
     for (const [label, at] of [
       ['Propose a rule', 'clauses.0'],
       ['Propose a barrier', 'scope'],
@@ -186,45 +186,45 @@ describe('the summary of a party', () => {
       const href = new RegExp(`href="([^"]+)">${label}<`).exec(html)?.[1] ?? '';
       const form = (await mara.open(href.replaceAll('&amp;', '&'))).html;
       const ticked = [...form.matchAll(/<input[^>]* name="([^"]+)"[^>]* checked/g)].map(([, name]) => name);
-      const wanted = [`materials.${silk}`, `materials.${glass}`, `parties.${yard.meridian}`, `parties.${aurelia}`];
+      const wanted = [`materials.${silk}`, `materials.${glass}`, `parties.${town.meridian}`, `parties.${aurelia}`];
       expect(ticked).toEqual(expect.arrayContaining(wanted.map((name) => `${at}.${name}`)));
     }
   });
 
   test('follows a corrected weight', async () => {
-    const timber = await yard.material('Timber');
-    const lot = await yard.lot(timber, 100);
-    const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: aurelia, passes: SOLD });
-    const { body } = await yard.does(agent, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+    const timber = await town.material('Timber');
+    const lot = await town.lot(timber, 100);
+    const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: aurelia, passes: SOLD });
+    const { body } = await town.does(agent, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     const correction = { entry: body['position'], quantity: kg(90), reason: 'The pallet was weighed too.' };
-    const id = await yard.makes(yard.kim, `POST /lots/${lot}/corrections`, correction);
-    await yard.does(yard.lee, `POST /corrections/${id}/confirmation`);
-    const { materials } = await summary(yard.mara, aurelia);
+    const id = await town.makes(town.kim, `POST /lots/${lot}/corrections`, correction);
+    await town.does(town.lee, `POST /corrections/${id}/confirmation`);
+    const { materials } = await summary(town.mara, aurelia);
     expect(materials.find(({ material }) => material === timber)?.received).toEqual([kg(90)]);
   });
 
   test('counts a lot once, however often it changes hands between affiliates', async () => {
-    const slate = await yard.material('Slate');
-    const lot = await yard.lot(slate, 30);
+    const slate = await town.material('Slate');
+    const lot = await town.lot(slate, 30);
     const hands = async (giver: Somebody, to: string, taker: Somebody) => {
-      const transfer = await yard.makes(giver, `POST /lots/${lot}/offers`, { to, passes: SOLD });
-      await yard.does(taker, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+      const transfer = await town.makes(giver, `POST /lots/${lot}/offers`, { to, passes: SOLD });
+      await town.does(taker, `POST /lots/${lot}/offers/${transfer}/acceptance`);
     };
-    await hands(yard.kim, aurelia, agent);
-    await hands(agent, yard.meridian, yard.rana);
+    await hands(town.kim, aurelia, agent);
+    await hands(agent, town.meridian, town.rana);
     const received = async (who: Somebody) =>
-      (await summary(who, yard.meridian)).materials.find(({ material }) => material === slate)?.received;
-    expect([await received(yard.mara), await received(yard.rana)]).toEqual([[kg(30)], [kg(30)]]);
+      (await summary(who, town.meridian)).materials.find(({ material }) => material === slate)?.received;
+    expect([await received(town.mara), await received(town.rana)]).toEqual([[kg(30)], [kg(30)]]);
   });
 });
 
 test('the headline counts every offer that was stopped in the last seven days', async () => {
-  const lot = await yard.lot(silk, 10);
-  const offer = () => yard.tries(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: SOLD });
+  const lot = await town.lot(silk, 10);
+  const offer = () => town.tries(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
   await offer();
-  await yard.commons.place.passes({ days: 8 });
+  await town.passes({ days: 8 });
   await Promise.all(Array.from({ length: 101 }, offer));
-  await yard.shown();
-  const { text } = await (await browserOf(yard.service, yard.mara.id)).open('/defence');
+  await town.shown();
+  const { text } = await (await browserOf(town.service, town.mara.id)).open('/defence');
   expect(text).toContain('Protocols stopped 101 of our own sales or offers');
 });

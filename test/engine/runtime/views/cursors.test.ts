@@ -5,12 +5,12 @@ import type { Columns, LiveViews, ListOptions, TableReader } from '#runtime';
 import { tablesAt, ViewReader } from '#engine/runtime/views/view-reader.ts';
 import { diary, yard } from '../../../support/registry-views.ts';
 import { pagesOf } from './agreement.ts';
-import { gone, passed, stored, Yard } from './yard-log.ts';
+import { gone, passed, stored, ToyLog } from './toy-log.ts';
 
-let place: Yard;
+let place: ToyLog;
 let live: LiveViews;
 beforeAll(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
   live = await place.views();
 });
 afterAll(() => place.close());

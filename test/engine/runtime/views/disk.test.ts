@@ -1,13 +1,13 @@
 // A disk that takes no more of a view: the view stands still and says why, the others go on, and it recovers by itself.
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
 import type { YardEvent } from '../../../support/registry-views.ts';
-import { expectAgreement, expectVerified, stored, Yard } from './yard-log.ts';
+import { expectAgreement, expectVerified, stored, ToyLog } from './toy-log.ts';
 import { YardProcess } from './yard-process.ts';
 
-let place: Yard;
+let place: ToyLog;
 let child: YardProcess | undefined;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
   await place.shut();
 });
 afterEach(async () => {

@@ -4,12 +4,12 @@ import fc from 'fast-check';
 import { viewsOf } from '#runtime';
 import * as registry from '../../../support/registry-views.ts';
 import { chores, diary, yard } from '../../../support/registry-views.ts';
-import { expectAgreement, expectVerified, gone, owed, passed, stored, weighed, Yard } from './yard-log.ts';
+import { expectAgreement, expectVerified, gone, owed, passed, stored, weighed, ToyLog } from './toy-log.ts';
 import { histories } from './yard-history.ts';
 
-let place: Yard;
+let place: ToyLog;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(() => place.close());
 

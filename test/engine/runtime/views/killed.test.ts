@@ -2,14 +2,14 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from '@jest/globals';
-import { expectAgreement, expectVerified, gateMet, stored, weighed, Yard } from './yard-log.ts';
+import { expectAgreement, expectVerified, gateMet, stored, weighed, ToyLog } from './toy-log.ts';
 import { YardProcess } from './yard-process.ts';
 import { until } from '../../../support/until.ts';
 
-let place: Yard;
+let place: ToyLog;
 let child: YardProcess | undefined;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(async () => {
   await child?.kill();

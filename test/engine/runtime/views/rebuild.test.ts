@@ -16,12 +16,12 @@ import {
 import * as registry from '../../../support/registry-views.ts';
 import { diary, fragile, yard } from '../../../support/registry-views.ts';
 import { settled } from '../../../contract/requests.ts';
-import { broken, expectAgreement, expectVerified, gateMet, gone, stored, weighed, Yard } from './yard-log.ts';
+import { broken, expectAgreement, expectVerified, gateMet, gone, stored, weighed, ToyLog } from './toy-log.ts';
 import { until } from '../../../support/until.ts';
 
-let place: Yard;
+let place: ToyLog;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(() => place.close());
 

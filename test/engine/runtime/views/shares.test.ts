@@ -4,11 +4,11 @@ import { facts, view, viewsOf, type View } from '#runtime';
 import { groupViewsByCost } from '#engine/runtime/views/build-groups.ts';
 import * as registry from '../../../support/registry-views.ts';
 import type { YardEvent } from '../../../support/registry-views.ts';
-import { stored, weighed, Yard } from './yard-log.ts';
+import { stored, weighed, ToyLog } from './toy-log.ts';
 
-let place: Yard;
+let place: ToyLog;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(() => place.close());
 

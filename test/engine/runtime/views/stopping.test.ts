@@ -5,13 +5,13 @@ import * as registry from '../../../support/registry-views.ts';
 import { diary, fragile, yard } from '../../../support/registry-views.ts';
 import * as next from '../../../support/registry-views-next.ts';
 import { settled } from '../../../contract/requests.ts';
-import { broken, expectAgreement, stored, Yard } from './yard-log.ts';
+import { broken, expectAgreement, stored, ToyLog } from './toy-log.ts';
 import { until } from '../../../support/until.ts';
 
 const NEXT = new URL('../../../support/registry-views-next.ts', import.meta.url).href;
-let place: Yard;
+let place: ToyLog;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(() => place.close());
 

@@ -6,13 +6,13 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from '@jest/globals';
 import { verifyViews, viewsOf, type VerifiedView } from '#runtime';
 import * as registry from '../../../support/registry-views.ts';
-import { broken, expectAgreement, gone, owed, passed, split, stored, weighed, Yard } from './yard-log.ts';
+import { broken, expectAgreement, gone, owed, passed, split, stored, weighed, ToyLog } from './toy-log.ts';
 
 /** Something has happened in it, all views have noted it, and nothing runs. */
-let lived: Yard;
-let place: Yard;
+let lived: ToyLog;
+let place: ToyLog;
 beforeAll(async () => {
-  lived = await Yard.open();
+  lived = await ToyLog.open();
   const live = await lived.views();
   await lived.happens(stored('a', 'ada'), stored('b', 'ada', 70), stored('c', 'zoë'), stored('d', 'zoë'));
   await lived.happens(
@@ -27,7 +27,7 @@ beforeAll(async () => {
   await lived.shut();
 });
 beforeEach(async () => {
-  place = await Yard.open(lived.directory);
+  place = await ToyLog.open(lived.directory);
 });
 afterEach(() => place.close());
 afterAll(() => lived.close());

@@ -7,13 +7,13 @@ import { settled } from '../../../contract/requests.ts';
 import * as next from '../../../support/registry-views-next.ts';
 import { diary as diaryBefore } from '../../../support/registry-views.ts';
 import { agree } from './agreement.ts';
-import { gateMet, stored, Yard } from './yard-log.ts';
+import { gateMet, stored, ToyLog } from './toy-log.ts';
 import { until } from '../../../support/until.ts';
 
 const NEXT = { registry: next, registryUrl: new URL('../../../support/registry-views-next.ts', import.meta.url).href };
-let place: Yard;
+let place: ToyLog;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
 });
 afterEach(() => place.close());
 

@@ -8,15 +8,15 @@ import { rebuildViews, viewFilesStatus, ViewsLocked, type LiveViews } from '#run
 import { diary, yard } from '../../../support/registry-views.ts';
 import { settled } from '../../../contract/requests.ts';
 import { temporaryDirectory } from '../../../support/temporary.ts';
-import { expectAgreement, gateMet, passed, stored, weighed, Yard } from './yard-log.ts';
+import { expectAgreement, gateMet, passed, stored, weighed, ToyLog } from './toy-log.ts';
 import { YardProcess } from './yard-process.ts';
 import { until } from '../../../support/until.ts';
 
 /** Something has happened in it, all views have noted it, and nothing runs. */
-let lived: Yard;
-let place: Yard;
+let lived: ToyLog;
+let place: ToyLog;
 beforeAll(async () => {
-  lived = await Yard.open();
+  lived = await ToyLog.open();
   const live = await lived.views();
   await lived.fills(12);
   await lived.happens(passed('ada 3', 'zoë'), weighed('ada 4', 99));
@@ -24,7 +24,7 @@ beforeAll(async () => {
   await lived.shut();
 });
 beforeEach(async () => {
-  place = await Yard.open(lived.directory);
+  place = await ToyLog.open(lived.directory);
 });
 afterEach(() => place.close());
 afterAll(() => lived.close());

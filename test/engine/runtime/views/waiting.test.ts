@@ -6,13 +6,13 @@ import { viewsOf, type LiveViews, type ReadAt } from '#runtime';
 import * as registry from '../../../support/registry-views.ts';
 import { yard } from '../../../support/registry-views.ts';
 import { settled } from '../../../contract/requests.ts';
-import { gateMet, owed, stored, Yard } from './yard-log.ts';
+import { gateMet, owed, stored, ToyLog } from './toy-log.ts';
 
-let place: Yard;
+let place: ToyLog;
 let live: LiveViews;
 let gate: string;
 beforeEach(async () => {
-  place = await Yard.open();
+  place = await ToyLog.open();
   gate = join(place.directory, 'gate');
 });
 afterEach(async () => {

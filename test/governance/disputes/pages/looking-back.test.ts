@@ -4,18 +4,19 @@ import { FOUNDING_RULES } from '#community';
 import { timingOf } from '#custody/ledger';
 import type { Recorded } from '#kernel';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
-let yard: Yard;
-const as = ({ id }: Somebody) => browserOf(yard.service, id);
+let town: TownWithYard;
+const as = ({ id }: Somebody) => browserOf(town.service, id);
 
 beforeAll(async () => {
   const veto = { guardians: 1, grounds: ['unlawful'], window: { days: 1 }, override: FOUNDING_RULES.decision.charter };
-  yard = await openYard({ rules: { contest: { ordinary: { days: 2 } }, veto } });
-  await yard.commons.elects({ guardian: [yard.lee.id] });
+  town = await openTownWithYard({ rules: { contest: { ordinary: { days: 2 } }, veto } });
+  await town.elects({ guardian: [town.lee.id] });
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 describe('a dispute', () => {
   const COMPLAINT = { irregularity: 'miscount', affected: '1', remedy: 'recount', reasons: 'It went too fast.' };
@@ -23,10 +24,10 @@ describe('a dispute', () => {
   let dispute: string;
 
   test('is sent, corrected and joined, and a refused form keeps what was typed', async () => {
-    const { page } = await yard.commons.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
+    const { page } = await town.decides({ kind: 'resolution' }, ['yes', 'yes', 'no']);
     proposal = `/proposals/${page.key}`;
     const form = `${proposal}/dispute`;
-    const [mara, iva] = [await as(yard.mara), await as(yard.commons.iva)];
+    const [mara, iva] = [await as(town.mara), await as(town.iva)];
     expect((await mara.open(proposal)).html).toContain(`href="${form}"`);
     const refused = await iva.send(form, { ...COMPLAINT, affected: 'many' });
     expect([refused.status, refused.text]).toEqual([400, expect.stringContaining(COMPLAINT.reasons)]);
@@ -48,8 +49,8 @@ describe('a dispute', () => {
   });
 
   test('asks a visitor to sign in, and shows an outsider neither complaints nor names', async () => {
-    expect((await new Browser(yard.service.url).open(dispute)).location).toMatch(/^\/sign-in/);
-    const rana = await as(yard.rana);
+    expect((await new Browser(town.service.url).open(dispute)).location).toMatch(/^\/sign-in/);
+    const rana = await as(town.rana);
     const { text } = await rana.open(dispute);
     expect(text).toContain('This vote is disputed');
     expect(text).not.toMatch(/cousins|Mara|Iva|Zara|Counted again/);
@@ -57,7 +58,7 @@ describe('a dispute', () => {
   });
 
   test('is ruled on where the arbiter’s task leads, and an opinion that comes too late is not lost', async () => {
-    const zara = await as(yard.zara);
+    const zara = await as(town.zara);
     const rules = (finding: string, reasons: string) => zara.send(`${dispute}/opinions`, { finding, reasons });
     expect((await zara.open('/')).html).toContain(`href="${dispute}"`);
     expect((await rules('upheld', 'It costs nothing to look.')).location).toBe(dispute);
@@ -65,8 +66,8 @@ describe('a dispute', () => {
       /was upheld The recount gave the same figures.*Zara upholds the dispute\. It costs nothing to look\./,
     );
     expect((await zara.open('/cases')).html).toContain(`href="${dispute}"`);
-    expect((await (await as(yard.rana)).open('/cases')).html).not.toContain(dispute);
-    for (const complainant of [yard.commons.iva, yard.mara])
+    expect((await (await as(town.rana)).open('/cases')).html).not.toContain(dispute);
+    for (const complainant of [town.iva, town.mara])
       expect((await (await as(complainant)).open('/?waits=all')).text).toContain('The dispute was upheld.');
     expect((await zara.open('/?waits=all')).text).not.toContain('The dispute was upheld.');
     const late = await rules('rejected', 'On second thoughts.');
@@ -74,12 +75,12 @@ describe('a dispute', () => {
   });
 
   test('still shows the count that it was about after a later vote on the proposal', async () => {
-    const { place, zara, oren, iva } = yard.commons;
-    await place.passes({ days: 2, hours: 1 });
-    await yard.does(yard.lee, `POST ${proposal}/veto`, { ground: 'unlawful', reasons: 'The county forbids it.' });
-    await place.passes({ days: 1 });
+    const { zara, oren, iva } = town;
+    await town.passes({ days: 2, hours: 1 });
+    await town.does(town.lee, `POST ${proposal}/veto`, { ground: 'unlawful', reasons: 'The county forbids it.' });
+    await town.passes({ days: 1 });
     for (const voter of [zara, oren, iva]) await voter.puts(`${proposal}/ballot`, { choice: 'no' });
-    const { body } = await zara.reads(proposal, await place.passes({ days: 7 }));
+    const { body } = await zara.reads(proposal, await town.passes({ days: 7 }));
     expect(body.certificate).toMatchObject({ yes: 0, no: 3 });
     const { text } = await (await as(iva)).open(dispute);
     expect(text).toContain('This dispute is about vote 1 on the proposal.');
@@ -88,18 +89,18 @@ describe('a dispute', () => {
 
   test('is not offered if nobody could rule on it, and the page says what to do instead', async () => {
     // Oren proposes, and it is about Iva. That leaves Zara as the only steward.
-    const { page } = await yard.commons.decides({ kind: 'grant-role', person: yard.commons.iva.id, role: 'keeper' });
+    const { page } = await town.decides({ kind: 'grant-role', person: town.iva.id, role: 'keeper' });
     const seenBy = async (who: Somebody) => (await (await as(who)).open(`/proposals/${page.key}`)).text;
-    expect(await seenBy(yard.mara)).toMatch(/drawn by lot from: Zara\. .* does not bar anybody\. Dispute this vote/);
-    const text = await seenBy(yard.zara);
+    expect(await seenBy(town.mara)).toMatch(/drawn by lot from: Zara\. .* does not bar anybody\. Dispute this vote/);
+    const text = await seenBy(town.zara);
     expect(text).toMatch(/Nobody could rule on a dispute of yours.*Propose an arbiter/);
     expect(text).not.toContain('Dispute this vote');
 
-    const file = await (await as(yard.mara)).open(`/case-files/vote/${page.key}`);
-    expect(file.text).toMatch(new RegExp(`What it would do ${yard.commons.iva.id.slice(0, 8)} `));
+    const file = await (await as(town.mara)).open(`/case-files/vote/${page.key}`);
+    expect(file.text).toMatch(new RegExp(`What it would do ${town.iva.id.slice(0, 8)} `));
     expect(file.html).not.toMatch(/\bIva\b/);
-    await yard.commons.place.passes({ days: 3 });
-    expect(await seenBy(yard.mara)).toContain('The time to dispute this vote is over.');
+    await town.passes({ days: 3 });
+    expect(await seenBy(town.mara)).toContain('The time to dispute this vote is over.');
   });
 });
 
@@ -113,28 +114,28 @@ describe('what was known at the time', () => {
   const at = (path: string, day: string) => `${path}${path.includes('?') ? '&' : '?'}at=${day}T12:00`;
 
   beforeAll(async () => {
-    [glass, copper] = [await yard.material(), await yard.material('Copper')];
-    lot = await yard.lot(glass, 100);
-    mara = await as(yard.mara);
+    [glass, copper] = [await town.material(), await town.material('Copper')];
+    lot = await town.lot(glass, 100);
+    mara = await as(town.mara);
   });
 
   test('a correction shows both dates, and changes the days since the entry that it corrects', async () => {
-    await yard.service.passTime('2147-05-01T09:00:00.000Z');
-    const mistyped = await yard.lot(copper, 100);
-    await yard.service.passTime('2147-05-03T09:00:00.000Z');
-    await yard.does(yard.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(98), reason: 'Mistyped.' });
+    await town.service.passTime('2147-05-01T09:00:00.000Z');
+    const mistyped = await town.lot(copper, 100);
+    await town.service.passTime('2147-05-03T09:00:00.000Z');
+    await town.does(town.kim, `POST /lots/${mistyped}/corrections`, { quantity: kg(98), reason: 'Mistyped.' });
     const dates = 'Correction to the entry of 1 May, 10:00, recorded on 3 May, 10:00';
-    mara = await as(yard.mara);
+    mara = await as(town.mara);
     expect(await shown(`/lots/${mistyped}`)).toContain(dates);
     expect(await shown(at(`/lots/${mistyped}`, '2147-05-02'))).toMatch(new RegExp(`${NOTICE}.*−2 kg ${dates}`));
     expect(await shown(at('/lots', '2147-04-30'))).not.toContain(NOTICE);
   });
 
   test('a lot offered on 25 January and accepted on 1 February as “arrived on the 26th” shows both dates', async () => {
-    await yard.service.passTime('2148-01-25T09:00:00.000Z');
-    await (await as(yard.kim)).send(`/lots/${lot}/offers`, { to: yard.mara.id, passes: 'custody' });
-    await yard.service.passTime('2148-02-01T09:00:00.000Z');
-    mara = await as(yard.mara);
+    await town.service.passTime('2148-01-25T09:00:00.000Z');
+    await (await as(town.kim)).send(`/lots/${lot}/offers`, { to: town.mara.id, passes: 'custody' });
+    await town.service.passTime('2148-02-01T09:00:00.000Z');
+    mara = await as(town.mara);
     const [, arrival = ''] = /href="([^"]+\/arrival)"/.exec((await mara.open(`/lots/${lot}`)).html) ?? [];
     await mara.send(arrival, { ...fieldsOn((await mara.open(arrival)).html, arrival), when: '2148-01-26T14:00' });
     for (const path of [`/lots/${lot}`, '/movements', `/record?about=${lot}`]) {
@@ -169,7 +170,7 @@ describe('what was known at the time', () => {
   });
 
   test('an outsider is not told about an entry that they may not see', async () => {
-    const rana = await as(yard.rana);
+    const rana = await as(town.rana);
     for (const path of ['/lots', '/movements']) {
       const { status, text } = await rana.open(at(path, '2148-01-28'));
       expect([status, text.includes(NOTICE)]).toEqual([200, false]);

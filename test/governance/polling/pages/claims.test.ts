@@ -1,9 +1,11 @@
 // Late is not on the roll and has voted all the same: stewards read why, and decide whether it counts, by pages alone.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 let late: Person;
 let vote: string;
 let page: string;
@@ -14,17 +16,17 @@ const finds = (steward: Browser | undefined, finding: string, reason = 'The minu
 const read = async (who: Browser | undefined) => (await (who as Browser).open(page)).text;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { canvass: { days: 2 } } });
-  const proposal = await commons.town.proposal('ferry', []);
-  late = await commons.member('Late');
-  await commons.place.passes({ days: 3 });
+  town = await openTown({ rules: { canvass: { days: 2 } } });
+  const proposal = await town.proposal('ferry', []);
+  late = await town.member('Late');
+  await town.passes({ days: 3 });
   vote = `/proposals/${proposal}`;
   page = `${vote}/claims`;
   [zara, oren, iva, hers] = await Promise.all(
-    [commons.zara, commons.oren, commons.iva, late].map(({ id }) => browserOf(commons.place.service, id)),
+    [town.zara, town.oren, town.iva, late].map(({ id }) => browserOf(town.service, id)),
   );
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('somebody missing from the roll is offered a provisional ballot, which needs grounds', async () => {
   const [claimant, steward, form] = [hers as Browser, zara as Browser, `${vote}/provisional-ballot`];

@@ -1,9 +1,11 @@
 // The roll is checked before the freeze, by pages alone: a steward opens it, members object, and two stewards rule.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from '../../../journeys/people.ts';
+import { told, type Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 let proposal: string;
 let late: Person;
 let at: Record<'zara' | 'oren' | 'iva' | 'late', Browser>;
@@ -13,8 +15,8 @@ const linkTo = async (who: Browser, path: string, label: string) =>
   new RegExp(`href="([^"]+)"[^>]*>${label}<`).exec((await who.open(proposal + path)).html)?.[1] ?? 'no such link';
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { objections: { days: 1 } } });
-  const { zara, oren, iva, place } = commons;
+  town = await openTown({ rules: { objections: { days: 1 } } });
+  const { zara, oren, iva } = town;
   const { body } = await oren.posts('/proposals', {
     title: 'A ferry',
     prose: 'Daily.',
@@ -25,20 +27,20 @@ beforeAll(async () => {
   await zara.posts(`${proposal}/admission`);
   const browsers = Object.entries({ zara, oren, iva }).map(async ([name, { id }]) => [
     name,
-    await browserOf(place.service, id),
+    await browserOf(town.service, id),
   ]);
   at = Object.fromEntries(await Promise.all(browsers));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 test('a steward opens the roll, and members see who is on it', async () => {
   const form = await linkTo(at.zara, '', 'Open the roll for inspection');
   expect((await at.zara.send(form)).location).toBe(`${proposal}/objections`);
-  late = await commons.member('Late');
-  at.late = await browserOf(commons.place.service, late.id);
+  late = await town.member('Late');
+  at.late = await browserOf(town.service, late.id);
   expect(await read(at.iva, '/objections')).toContain('Iva On the roll Object Late Not on the roll Object');
   expect(await read(at.iva, '/objections?search=za')).not.toContain('Late');
-  expect((await new Browser(commons.zara.url).open(`${proposal}/objections`)).status).toBe(403);
+  expect((await new Browser(town.zara.url).open(`${proposal}/objections`)).status).toBe(403);
 });
 
 test('somebody who is left off is told, and objects', async () => {
@@ -53,7 +55,7 @@ test('somebody who is left off is told, and objects', async () => {
 });
 
 test('two stewards who are not involved rule on it, and the vote waits for them', async () => {
-  await commons.place.passes({ days: 1 });
+  await town.passes({ days: 1 });
   expect(await read(at.zara)).toContain('to decide the objections. The vote waits for them.');
   expect((await at.zara.open(proposal)).html).not.toContain(`action="${proposal}/freeze"`);
   expect((await at.zara.open('/')).html).toContain(`href="${proposal}/objections"`);
@@ -64,5 +66,5 @@ test('two stewards who are not involved rule on it, and the vote waits for them'
   await at.iva.send(form, { finding: 'upheld', reason: 'They do.' });
   expect(await read(at.late, '/objections')).toMatch(/The roll has been checked\. .* Upheld: .* Late On the roll/);
   expect((await at.zara.open(proposal)).html).toContain(`action="${proposal}/freeze"`);
-  expect(told(await commons.zara.posts(`${proposal}/freeze`))).toMatch(/^200/);
+  expect(told(await town.zara.posts(`${proposal}/freeze`))).toMatch(/^200/);
 });

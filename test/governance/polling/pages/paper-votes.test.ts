@@ -1,10 +1,12 @@
 // A paper vote by pages alone: two stewards open a station, and two officers mark voters and count.
 import { createHash, randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 let people: Record<'asta' | 'bela' | 'joao' | 'late', Person>;
 let at: Record<'zara' | 'oren' | 'asta' | 'bela' | 'joao', Browser>;
 /** The addresses of a yes/no vote and of a secret vote between options. */
@@ -18,7 +20,7 @@ const hashOf = (scan: string) => createHash('sha256').update(scan).digest('hex')
 
 async function post({ cookie }: Browser, path: string, body: FormData | URLSearchParams) {
   const headers = { cookie, accept: 'text/html', 'sec-fetch-site': 'same-origin' };
-  const response = await fetch(commons.zara.url + path, { method: 'POST', redirect: 'manual', headers, body });
+  const response = await fetch(town.zara.url + path, { method: 'POST', redirect: 'manual', headers, body });
   return { status: response.status, html: await response.text() };
 }
 
@@ -43,21 +45,17 @@ async function bothMark(vote: string, voter: string) {
 }
 
 async function frozen(draft: object, terms: object = {}): Promise<string> {
-  const { body } = await commons.oren.posts('/proposals', { prose: 'As told.', ...draft });
-  await commons.oren.posts(`/proposals/${body.id}/submission`);
-  await commons.zara.posts(`/proposals/${body.id}/admission`);
-  await commons.zara.posts(`/proposals/${body.id}/freeze`, terms);
+  const { body } = await town.oren.posts('/proposals', { prose: 'As told.', ...draft });
+  await town.oren.posts(`/proposals/${body.id}/submission`);
+  await town.zara.posts(`/proposals/${body.id}/admission`);
+  await town.zara.posts(`/proposals/${body.id}/freeze`, terms);
   return `/proposals/${body.id}`;
 }
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { canvass: { days: 2 } } });
-  const { zara, oren, iva, place } = commons;
-  const [asta, bela, joao] = [
-    await commons.member('Asta'),
-    await commons.member('Bela'),
-    await commons.member('João Reis'),
-  ];
+  town = await openTown({ rules: { canvass: { days: 2 } } });
+  const { zara, oren, iva } = town;
+  const [asta, bela, joao] = [await town.member('Asta'), await town.member('Bela'), await town.member('João Reis')];
   const register = await fetch(`${zara.url}/register/imports`, {
     method: 'POST',
     headers: { authorization: `Bearer ${zara.token}`, 'idempotency-key': randomUUID(), 'content-type': 'text/csv' },
@@ -65,7 +63,7 @@ beforeAll(async () => {
   });
   const { import: id } = (await register.json()) as { import: string };
   for (const steward of [oren, iva]) await steward.posts(`/register/imports/${id}/confirmation`);
-  pia = (await zara.reads('/register/person?number=4711', await place.passes({ days: 1 }))).body.person;
+  pia = (await zara.reads('/register/person?number=4711', await town.passes({ days: 1 }))).body.person;
   ferry = await frozen({ title: 'A ferry', measure: { kind: 'resolution' } });
   const options = ['Quay', 'Hill'].map((title) => ({
     option: title.toLowerCase(),
@@ -78,14 +76,14 @@ beforeAll(async () => {
     privacy: 'secret',
     measure: { kind: 'choose-one', method: 'approval', options },
   });
-  people = { asta, bela, joao, late: await commons.member('Late') };
+  people = { asta, bela, joao, late: await town.member('Late') };
   const browsers = Object.entries({ zara, oren, asta, bela, joao }).map(async ([name, one]) => [
     name,
-    await browserOf(place.service, one.id),
+    await browserOf(town.service, one.id),
   ]);
   at = Object.fromEntries(await Promise.all(browsers));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('a polling station', () => {
   test('is offered to stewards, with only those who may serve as officers', async () => {
@@ -112,7 +110,7 @@ describe('a polling station', () => {
 });
 
 describe('at the table', () => {
-  beforeAll(() => commons.place.passes({ days: 3 }));
+  beforeAll(() => town.passes({ days: 3 }));
   const found = (search: string) => read(at.asta, `${hall(ferry)}?search=${search}`);
 
   test('an officer finds a voter by part of the name or by number, and is told who cannot vote', async () => {
@@ -127,7 +125,7 @@ describe('at the table', () => {
   test('others see no desk, and the public sees no names', async () => {
     expect(await read(at.joao, `${hall(ferry)}?search=4711`)).not.toContain('Pia');
     expect(await read(at.joao, hall(ferry))).toContain('Only they can mark voters');
-    expect(await read(new Browser(commons.zara.url), hall(ferry))).not.toMatch(/Asta|Pia/);
+    expect(await read(new Browser(town.zara.url), hall(ferry))).not.toMatch(/Asta|Pia/);
   });
 
   test('a mark waits for the second officer', async () => {
@@ -140,8 +138,8 @@ describe('at the table', () => {
   });
 
   test('a mark made by mistake is removed by two officers', async () => {
-    const removal = `${hall(ferry)}/voters/${commons.iva.id}/removal`;
-    await bothMark(ferry, commons.iva.id);
+    const removal = `${hall(ferry)}/voters/${town.iva.id}/removal`;
+    await bothMark(ferry, town.iva.id);
     await at.bela.send(removal);
     expect(await read(at.asta, hall(ferry))).toContain('Iva Bela says the mark was a mistake Confirm the removal');
     await at.asta.send(removal);
@@ -153,11 +151,11 @@ describe('the count', () => {
   const batch = (vote: string) => `${hall(vote)}/batches/1`;
 
   beforeAll(async () => {
-    for (const voter of [people.joao.id, commons.iva.id, commons.zara.id, commons.oren.id]) {
+    for (const voter of [people.joao.id, town.iva.id, town.zara.id, town.oren.id]) {
       await bothMark(ferry, voter);
       await bothMark(site, voter);
     }
-    await commons.place.passes({ days: 7 });
+    await town.passes({ days: 7 });
   });
 
   test('is for officers, and needs whole numbers and a scan', async () => {
@@ -196,7 +194,7 @@ describe('the count', () => {
     await counts(at.asta, `${batch(ferry)}/correction`, correction);
     expect(await read(at.asta, hall(ferry))).toMatch(/Yes 4 Invalid 1 .* “One was torn\.” .* End the count/);
     expect((await at.asta.send(`${ferry}/canvass/closure`)).location).toBe(ferry);
-    const { body } = await commons.zara.reads(ferry, await commons.place.passes({ minutes: 1 }));
+    const { body } = await town.zara.reads(ferry, await town.passes({ minutes: 1 }));
     expect(body.certificate).toMatchObject({ yes: 4, no: 0 });
   });
 
@@ -219,26 +217,26 @@ describe('the count', () => {
     expect(await read(at.joao, hall(site))).toContain(
       'Batch 1 Papers in all 4 Counted by Asta and Bela. The vote is secret',
     );
-    expect((await commons.zara.reads(`/evidence/${hashOf('secret papers')}`)).status).toBe(404);
-    const { body } = await commons.zara.reads(site, await commons.place.passes({ days: 2 }));
+    expect((await town.zara.reads(`/evidence/${hashOf('secret papers')}`)).status).toBe(404);
+    const { body } = await town.zara.reads(site, await town.passes({ days: 2 }));
     expect(body.certificate.election).toMatchObject({ options: ['quay', 'hill'], approvals: [3, 1] });
   });
 });
 
 test('a vote that was called with paper votes keeps them when the charter drops them', async () => {
-  const { zara, oren, iva, place } = commons;
+  const { zara, oren, iva } = town;
   const resolution = { title: 'A bridge', measure: { kind: 'resolution' } };
-  const before = await frozen(resolution, { closesAt: place.in({ days: 35 }) });
+  const before = await frozen(resolution, { closesAt: town.in({ days: 35 }) });
   const change = await frozen({
     title: 'No papers',
     writtenAgainst: 1,
     measure: { kind: 'change-rules', rules: { canvass: { days: 0 } } },
   });
-  await place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   for (const one of [zara, oren, iva, ...Object.values(people)]) await one.puts(`${change}/ballot`, { choice: 'yes' });
-  expect((await zara.reads(change, await place.passes({ days: 7 }))).body).toMatchObject({ state: 'enacted' });
+  expect((await zara.reads(change, await town.passes({ days: 7 }))).body).toMatchObject({ state: 'enacted' });
   const since = await frozen(resolution);
-  const steward = await browserOf(place.service, zara.id);
+  const steward = await browserOf(town.service, zara.id);
   expect((await steward.open(`${since}/stations`)).html).not.toContain('/new-station"');
   expect((await steward.open(`${before}/stations`)).html).toContain(`href="${before}/new-station"`);
 });

@@ -1,10 +1,12 @@
 // A proposal's way through its pages: admission, calling the vote, its roll, comments, and the protocol that comes of it.
 import { generateKeyPairSync } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let visitor: Browser;
 let browsers: Record<'zara' | 'oren' | 'iva' | 'mara', Browser>;
@@ -12,14 +14,14 @@ let browsers: Record<'zara' | 'oren' | 'iva' | 'mara', Browser>;
 const READ = { 'textRevision:number': '1' };
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { reading: { seconds: 0 }, voting: { days: 3 } } });
-  mara = await commons.member('Mara');
-  visitor = new Browser(commons.place.service.url);
-  const of = ({ id }: Person) => browserOf(commons.place.service, id);
-  const { zara, oren, iva } = commons;
+  town = await openTown({ rules: { reading: { seconds: 0 }, voting: { days: 3 } } });
+  mara = await town.member('Mara');
+  visitor = new Browser(town.service.url);
+  const of = ({ id }: Person) => browserOf(town.service, id);
+  const { zara, oren, iva } = town;
   browsers = { zara: await of(zara), oren: await of(oren), iva: await of(iva), mara: await of(mara) };
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 /** @returns its address */
 async function submitted(by: Person, text: object = {}): Promise<string> {
@@ -33,27 +35,27 @@ async function submitted(by: Person, text: object = {}): Promise<string> {
   return `/proposals/${body.id}`;
 }
 
-async function admitted(text: object = {}, by = commons.oren): Promise<string> {
+async function admitted(text: object = {}, by = town.oren): Promise<string> {
   const at = await submitted(by, text);
-  await commons.zara.posts(`${at}/admission`);
+  await town.zara.posts(`${at}/admission`);
   return at;
 }
 
 async function voting(text: object = {}): Promise<string> {
   const at = await admitted(text);
   expect((await browsers.zara.send(`${at}/freeze`, READ)).location).toBe(at);
-  await commons.place.passes({ minutes: 1 });
+  await town.passes({ minutes: 1 });
   return at;
 }
 
 async function decided(at: string, choice: string): Promise<void> {
-  for (const one of [commons.zara, commons.oren, commons.iva]) await one.puts(`${at}/ballot`, { choice });
-  await commons.place.passes({ days: 3 });
+  for (const one of [town.zara, town.oren, town.iva]) await one.puts(`${at}/ballot`, { choice });
+  await town.passes({ days: 3 });
 }
 
 describe('before the vote', () => {
   test('a steward who proposed something is told who can admit it', async () => {
-    const { text } = await browsers.oren.open(await submitted(commons.oren));
+    const { text } = await browsers.oren.open(await submitted(town.oren));
     expect(text).toContain('Stewards cannot admit their own proposals. Iva or Zara can admit it.');
   });
 
@@ -66,7 +68,7 @@ describe('before the vote', () => {
   });
 
   test('a supporter withdraws their support', async () => {
-    const at = await submitted(commons.oren);
+    const at = await submitted(town.oren);
     const form = `${at}/sponsorship/withdrawal`;
     await browsers.mara.send(`${at}/sponsorship`, READ);
     expect((await browsers.mara.open(at)).html).toContain(`href="${form}"`);
@@ -83,7 +85,7 @@ describe('before the vote', () => {
   });
 
   test('a member takes over a proposal whose proposer has left', async () => {
-    const noor = await commons.member('Noor');
+    const noor = await town.member('Noor');
     const at = await admitted({}, noor);
     expect((await browsers.mara.open(at)).html).not.toContain('/takeover');
     await noor.posts('/membership/resignation');
@@ -112,7 +114,7 @@ describe('calling the vote', () => {
   test('a sealed vote names the trustees who are ticked', async () => {
     const at = await admitted({ privacy: 'sealed' });
     const keys: string[] = [];
-    for (const trustee of [commons.oren, commons.iva, mara]) {
+    for (const trustee of [town.oren, town.iva, mara]) {
       const { x: key = '' } = generateKeyPairSync('x25519').publicKey.export({ format: 'jwk' });
       await trustee.posts(`${at}/trustee-keys`, { key });
       keys.push(key);
@@ -121,7 +123,7 @@ describe('calling the vote', () => {
     for (const key of keys) expect(html).toContain(`name="trustees.${key}" checked`);
     const ticked = Object.fromEntries(keys.map((key) => [`trustees.${key}`, 'on']));
     await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true', ...ticked });
-    expect((await mara.reads(at, await commons.place.head())).body.sealing).toMatchObject({
+    expect((await mara.reads(at, await town.head())).body.sealing).toMatchObject({
       threshold: 2,
       trustees: keys.map((key) => ({ key })),
     });
@@ -130,7 +132,7 @@ describe('calling the vote', () => {
   test('with nobody ticked, the service opens a sealed vote', async () => {
     const at = await admitted({ privacy: 'sealed' });
     await browsers.zara.send(`${at}/freeze`, { ...READ, 'sealed:boolean': 'true' });
-    expect((await mara.reads(at, await commons.place.head())).body.sealing.threshold).toBe(1);
+    expect((await mara.reads(at, await town.head())).body.sealing.threshold).toBe(1);
   });
 });
 
@@ -224,7 +226,7 @@ describe('a comment', () => {
     const form = `${comment}/appeal-decision/${decision}`;
     expect((await browsers.zara.open(comment)).html).not.toContain(form);
     expect((await visitor.open(comment)).text).not.toMatch(/Coffee|a drink/);
-    expect((await commons.iva.reads('/my-page')).body.tasks).toContainEqual(expect.objectContaining({ href: comment }));
+    expect((await town.iva.reads('/my-page')).body.tasks).toContainEqual(expect.objectContaining({ href: comment }));
     expect((await browsers.iva.open(comment)).html).toContain(`href="${form}"`);
     expect((await browsers.iva.open(form)).html).toContain(`name="hidden.restore:boolean" value="${isShown}"`);
     await browsers.iva.send(form, { 'hidden.restore:boolean': String(isShown), reason: 'I have read it.' });
@@ -236,17 +238,17 @@ describe('a comment', () => {
 
 test('a generated title names the member to members alone, even if it was stored with the name', async () => {
   // Today lists only the first few open votes.
-  await commons.place.passes({ days: 10 });
+  await town.passes({ days: 10 });
   const title = 'Mara becomes a keeper';
   const at = await voting({ title, measure: { kind: 'grant-role', person: mara.id, role: 'keeper' } });
   for (const path of [at, '/proposals', '/proposals?search=mara', '/'])
     expect((await browsers.iva.open(path)).text).toContain(title);
-  expect((await commons.iva.reads(at)).body.title).toBe(title);
+  expect((await town.iva.reads(at)).body.title).toBe(title);
 
-  await commons.place.passes({ days: 3 });
+  await town.passes({ days: 3 });
   expect((await visitor.open(at)).text).toContain('A member becomes a keeper');
   for (const path of [at, '/proposals', '/']) expect((await visitor.open(path)).html).not.toContain('Mara');
-  const { anybody } = commons.place;
+  const { anybody } = town;
   for (const path of [at, '/proposals', `${at}/revisions`, `${at}/revisions/1`])
     expect((await anybody.reads(path)).text).not.toContain('Mara');
   expect((await anybody.reads('/proposals?search=mara')).text).not.toContain('keeper');
@@ -254,7 +256,7 @@ test('a generated title names the member to members alone, even if it was stored
 
 test('an election names its candidates to members, and marks who was chosen', async () => {
   const title = 'A member becomes a guardian';
-  const options = Object.entries({ first: mara, second: commons.iva }).map(([option, { id: person }]) => ({
+  const options = Object.entries({ first: mara, second: town.iva }).map(([option, { id: person }]) => ({
     option,
     title,
     prose: title,
@@ -273,23 +275,23 @@ describe('a protocol', () => {
   let adoption: string;
 
   beforeAll(async () => {
-    await commons.town.material('copper');
+    await town.addsMaterial('copper');
     const measure = {
       kind: 'adopt-protocol',
       protocol: 'copper-stays',
       clauses,
-      until: commons.place.in({ days: 60 }),
+      until: town.in({ days: 60 }),
     };
     adoption = await voting({ title, measure });
     await decided(adoption, 'yes');
   });
 
   test('tells members what it refused lately', async () => {
-    const before = commons.place.service.service.stores.log.head().position;
+    const before = town.service.service.stores.log.head().position;
     for (const path of [PROTOCOL, '/'])
       expect((await browsers.mara.open(path)).text).toContain('It has refused nothing in the last 30 days.');
-    const party = await commons.town.party('external', 'Harbour Metals');
-    const buyer = await commons.representative(party, 'Hugo');
+    const party = await town.party('external', 'Harbour Metals');
+    const buyer = await town.representative(party, 'Hugo');
     await buyer.posts('/requests', {
       party,
       material: 'copper',

@@ -1,23 +1,25 @@
 // Every kind of proposal and every clause, written without script in a community that starts with an empty catalogue.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser, type PageSeen } from '../../../support/plain-browser.ts';
 import { editOn, fieldsOn } from '../../../web/form-fields.ts';
 
 type Fields = Readonly<Record<string, string>>;
 
-let commons: Commons;
+let town: TestTown;
 let mara: Person;
 let member: Browser;
 let steward: Browser;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 }, delegation: { allowed: true, topics: ['water'] } } });
-  mara = await commons.member('Mara');
-  member = await browserOf(commons.place.service, mara.id);
-  steward = await browserOf(commons.place.service, commons.zara.id);
+  town = await openTown({ rules: { token: { days: 365 }, delegation: { allowed: true, topics: ['water'] } } });
+  mara = await town.member('Mara');
+  member = await browserOf(town.service, mara.id);
+  steward = await browserOf(town.service, town.zara.id);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const WORDS = { title: 'For the yard', prose: 'It is time.' };
 
@@ -29,7 +31,7 @@ const form = (query: string): Promise<PageSeen> => steward.open(`/proposals/new?
 async function stored({ location, text }: PageSeen) {
   if (location === null) throw new Error(text);
   const proposal = location.split('/')[2];
-  return { ...(await commons.zara.reads(`/proposals/${proposal}`, await commons.place.head())).body, proposal };
+  return { ...(await town.zara.reads(`/proposals/${proposal}`, await town.head())).body, proposal };
 }
 
 /** Revises a draft, and returns what it says then. */
@@ -125,7 +127,7 @@ describe('clauses', () => {
 
   beforeAll(async () => {
     cafe = await partyNamed('Repair Café');
-    await commons.enacts('lending', [{ kind: 'two-person', id: 'pair', materials: ['glass'], second: 'keeper' }]);
+    await town.enacts('lending', [{ kind: 'two-person', id: 'pair', materials: ['glass'], second: 'keeper' }]);
   });
 
   test('keep all materials from named parties, with a carrier, a quota and a mandate', async () => {
@@ -204,12 +206,12 @@ describe('a proposal about a member', () => {
     expect(await stored(sent)).toMatchObject({
       measure: { kind: 'grant-role', person: mara.id, role: 'keeper', until: expect.stringMatching(/^2148-01-31/) },
     });
-    const { body } = await commons.zara.reads(`${sent.location?.replace('/preview', '')}/revisions/1`);
+    const { body } = await town.zara.reads(`${sent.location?.replace('/preview', '')}/revisions/1`);
     expect(body.title).toBe('A member becomes a keeper');
   });
 
   test('recalls or expels the person named in its URL', async () => {
-    const person = commons.oren.id;
+    const person = town.oren.id;
     const recall = await proposed(await form(`kind=recall-role&person=${person}&role=steward`), {});
     expect(recall.measure).toEqual({ kind: 'recall-role', person, role: 'steward' });
     const expulsion = await proposed(await form(`kind=expel-member&person=${mara.id}`), {});
@@ -220,9 +222,9 @@ describe('a proposal about a member', () => {
     const { proposal } = await proposed(await form(`kind=grant-role&person=${mara.id}&role=arbiter`), {});
     const at = `/proposals/${proposal}`;
     const early = await steward.open(`${at}/revisions`);
-    await commons.zara.posts(`${at}/submission`);
-    await commons.oren.posts(`${at}/admission`, { textRevision: 2 });
-    const late = await send(early, { person: commons.iva.id }, undefined, `${at}/revisions`);
+    await town.zara.posts(`${at}/submission`);
+    await town.oren.posts(`${at}/admission`, { textRevision: 2 });
+    const late = await send(early, { person: town.iva.id }, undefined, `${at}/revisions`);
     expect(late.status).toBe(422);
     const { html, text } = await member.open(`${at}/amendments`);
     expect(text).not.toMatch(/Which role\?|Decide something else/);
@@ -244,7 +246,7 @@ test('a repeal names the protocol by its title', async () => {
     protocol: 'rule-7',
     clauses: [{ kind: 'dwell', id: 'brief', materials: ['glass'], longest: { days: 9 } }],
   };
-  await commons.decides(measure);
+  await town.decides(measure);
   const { location } = await send(await form('kind=repeal-protocol&protocol=rule-7'), { prose: WORDS.prose });
   const { text } = await steward.open(location as string);
   expect(text).toMatch(/End “As told”.*“As told” is repealed/);
@@ -258,7 +260,7 @@ test('parties are registered, allied and expelled, and rallies are called', asyn
     title: 'Register North Quay',
     measure: { kind: 'register-party', name: 'North Quay', partyKind: 'facility' },
   });
-  const party = await commons.town.party('external', 'Deepwell');
+  const party = await town.party('external', 'Deepwell');
   for (const kind of ['ally-party', 'expel-party'])
     expect((await proposed(await form(`kind=${kind}&party=${party}`), {})).measure).toEqual({ kind, party });
   const rally = { purpose: 'Guard the gate', place: 'The gate' };
@@ -275,9 +277,9 @@ test('a barrier is proposed, and a guardian’s order is picked by name to be li
     transit: 'finish',
     reasons: 'Raids.',
   });
-  const guardian = await commons.member('Gil');
-  await commons.decides({ kind: 'grant-role', person: guardian.id, role: 'guardian' });
-  const order = { title: 'Night watch', scope, reasons: 'Raids.', until: commons.place.in({ days: 20 }) };
+  const guardian = await town.member('Gil');
+  await town.decides({ kind: 'grant-role', person: guardian.id, role: 'guardian' });
+  const order = { title: 'Night watch', scope, reasons: 'Raids.', until: town.in({ days: 20 }) };
   const { id } = (await guardian.posts('/barriers', order)).body;
   await guardian.posts('/protocols/lending/clauses/pair/suspension', { ground: 'endangers-people' });
   expect(await proposed(await form(`kind=lift-barrier&barrier=${id}`), {})).toMatchObject({
@@ -318,12 +320,12 @@ describe('a choice between options', () => {
   });
 
   test('elects one of several candidates, and stores none of their names', async () => {
-    const candidates = [mara.id, commons.iva.id].flatMap((person, n) => [
+    const candidates = [mara.id, town.iva.id].flatMap((person, n) => [
       [`options.${n}.person`, person],
       [`options.${n}.role`, 'auditor'],
     ]);
     const { proposal } = await proposed(await form('kind=election'), { ...WORDS, ...Object.fromEntries(candidates) });
-    const { body, text } = await commons.zara.reads(`/proposals/${proposal}/revisions/2`);
+    const { body, text } = await town.zara.reads(`/proposals/${proposal}/revisions/2`);
     expect(body.measure.options[0].measure).toEqual({ kind: 'grant-role', person: mara.id, role: 'auditor' });
     expect(text).not.toMatch(/mara/i);
   });
@@ -341,10 +343,10 @@ describe('a choice between options', () => {
 });
 
 test('a rule shows a material by its current catalogue name, and a protocol by its title', async () => {
-  await commons.town.material('pet');
-  await commons.zara.puts('/materials/pet/name', { name: 'PET flakes' });
-  await commons.enacts('loan-terms', [{ kind: 'two-person', id: 'pair', materials: ['pet'], second: 'keeper' }]);
-  const { title } = (await commons.zara.reads('/protocols/loan-terms', await commons.place.head())).body;
+  await town.addsMaterial('pet');
+  await town.zara.puts('/materials/pet/name', { name: 'PET flakes' });
+  await town.enacts('loan-terms', [{ kind: 'two-person', id: 'pair', materials: ['pet'], second: 'keeper' }]);
+  const { title } = (await town.zara.reads('/protocols/loan-terms', await town.head())).body;
   const { location } = await send(await form('rule=untouchable'), {
     ...WORDS,
     'clauses.0.materials.pet': 'true',
@@ -390,7 +392,7 @@ describe('a draft', () => {
   });
 
   test('keeps what its form cannot show', async () => {
-    const first = (await commons.zara.posts('/proposals', { ...WORDS, measure: { kind: 'resolution' } })).body.id;
+    const first = (await town.zara.posts('/proposals', { ...WORDS, measure: { kind: 'resolution' } })).body.id;
     const protocol = {
       kind: 'adopt-protocol',
       protocol: 'borrowed',
@@ -403,10 +405,10 @@ describe('a draft', () => {
     };
     const rules = { kind: 'change-rules', rules: { voting: { days: 5 } } };
     const options = [protocol, rules].map((measure, n) => ({ ...WORDS, option: `way-${n}`, measure }));
-    const { charterRevision: writtenAgainst } = (await mara.reads('/community', await commons.place.head())).body;
+    const { charterRevision: writtenAgainst } = (await mara.reads('/community', await town.head())).body;
     for (const measure of [protocol, rules, { kind: 'choose-one', method: 'approval', tie: 'lot', options }]) {
       const text = { ...WORDS, measure, requires: [first], privacy: 'open' };
-      const { id } = (await commons.zara.posts('/proposals', { ...text, writtenAgainst })).body;
+      const { id } = (await town.zara.posts('/proposals', { ...text, writtenAgainst })).body;
       const after = await revised(id, { prose: 'Reworded.' });
       expect(after).toMatchObject({ ...text, prose: 'Reworded.' });
       expect(after.measure).toEqual(measure);

@@ -1,23 +1,23 @@
 // A proposal's text on its pages: several rules and a last day, changes that others suggest, and a text that a vote has overtaken. All without script.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { editOn, fieldsOn } from '../../../web/form-fields.ts';
 
-let commons: Commons;
+let town: TestTown;
 let nils: Person;
 let [atMara, atNils, atZara]: Browser[] = [];
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
-  const mara = await commons.member('Mara');
-  nils = await commons.member('Nils');
-  for (const material of ['silk', 'glass']) await commons.town.material(material);
-  [atMara, atNils, atZara] = await Promise.all(
-    [mara, nils, commons.zara].map(({ id }) => browserOf(commons.place.service, id)),
-  );
+  town = await openTown({ rules: { token: { days: 365 } } });
+  const mara = await town.member('Mara');
+  nils = await town.member('Nils');
+  for (const material of ['silk', 'glass']) await town.addsMaterial(material);
+  [atMara, atNils, atZara] = await Promise.all([mara, nils, town.zara].map(({ id }) => browserOf(town.service, id)));
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 const silk = { kind: 'adopt-protocol', 'clauses.0.kind': 'untouchable', 'clauses.0.materials.silk': 'true' };
 const draft = { title: 'Silk stays', prose: 'We weave it ourselves.', ...silk };
@@ -165,16 +165,15 @@ describe('a text under discussion', () => {
 });
 
 test('a text made outdated by another vote is rewritten, with the text in force beside it', async () => {
-  await commons.enacts('sovereignty', [
+  await town.enacts('sovereignty', [
     { kind: 'untouchable', id: 'all', materials: ['silk'], parties: 'all-external', exceptions: [] },
   ]);
-  const charter = async () =>
-    (await nils.reads('/community', await commons.place.head())).body.charterRevision as number;
+  const charter = async () => (await nils.reads('/community', await town.head())).body.charterRevision as number;
   const measure = {
     kind: 'adopt-protocol',
     protocol: 'sovereignty',
     clauses: [{ kind: 'untouchable', id: 'all', materials: ['silk'], parties: 'all-external', exceptions: [] }],
-    until: commons.place.in({ days: 200 }),
+    until: town.in({ days: 200 }),
   };
   const { body } = await nils.posts('/proposals', {
     title: 'For this year',
@@ -184,8 +183,8 @@ test('a text made outdated by another vote is rewritten, with the text in force 
   });
   const at = `/proposals/${body.id as string}`;
   await nils.posts(`${at}/submission`);
-  await commons.zara.posts(`${at}/admission`);
-  await commons.enacts('sovereignty', [
+  await town.zara.posts(`${at}/admission`);
+  await town.enacts('sovereignty', [
     { kind: 'untouchable', id: 'all', materials: ['silk', 'glass'], parties: 'all-external', exceptions: [] },
   ]);
   expect((await (atNils as Browser).open('/')).html).toContain(`href="${at}/rebase"`);
@@ -197,7 +196,7 @@ test('a text made outdated by another vote is rewritten, with the text in force 
     'clauses.0.materials.glass': 'true',
   });
   expect(sent).toMatchObject({ status: 303, location: at });
-  expect((await nils.reads(at, await commons.place.head())).body).toMatchObject({
+  expect((await nils.reads(at, await town.head())).body).toMatchObject({
     state: 'deliberation',
     measure: { until: measure.until, clauses: [{ id: 'all', materials: ['silk', 'glass'] }] },
   });
@@ -207,7 +206,7 @@ describe('a protocol that is in force', () => {
   const glass = { kind: 'two-person', id: 'glass', materials: ['glass'], second: 'keeper' };
   const silk = { kind: 'dwell', id: 'silk', materials: ['silk'], longest: { hours: 36 } };
   const lastOf = async (location: string | null) =>
-    (await nils.reads((location as string).replace('/preview', ''), await commons.place.head())).body;
+    (await nils.reads((location as string).replace('/preview', ''), await town.head())).body;
 
   let ours: object;
 
@@ -217,9 +216,9 @@ describe('a protocol that is in force', () => {
       id: 'ours',
       materials: ['glass', 'silk'],
       parties: 'all-external',
-      exceptions: [await commons.town.party('carrier', 'Tidal Carriers')],
+      exceptions: [await town.party('carrier', 'Tidal Carriers')],
     };
-    await commons.enacts('second-hands', [glass, silk, ours]);
+    await town.enacts('second-hands', [glass, silk, ours]);
   });
 
   test('can get a proposed change, which keeps the untouched parts as they are', async () => {
@@ -270,8 +269,8 @@ describe('shares', () => {
   let district = '';
 
   beforeAll(async () => {
-    for (const material of ['wool', 'felt', 'yarn']) await commons.town.material(material);
-    district = await commons.town.party('facility', 'North Quay');
+    for (const material of ['wool', 'felt', 'yarn']) await town.addsMaterial(material);
+    district = await town.party('facility', 'North Quay');
   });
 
   test.each([
@@ -347,22 +346,22 @@ describe('shares', () => {
     const at = (location as string).replace('/preview', '');
     await mara.send(`${at}/submission`);
     await zara.send(`${at}/admission`, { 'textRevision:number': '1' });
-    await commons.zara.posts(`${at}/freeze`);
-    await commons.place.passes({ days: 3 });
-    for (const voter of [commons.zara, commons.oren, commons.iva]) await voter.puts(`${at}/ballot`, { choice: 'yes' });
-    await commons.place.passes({ days: 7 });
-    const kim = await commons.member('Kim', ['keeper']);
+    await town.zara.posts(`${at}/freeze`);
+    await town.passes({ days: 3 });
+    for (const voter of [town.zara, town.oren, town.iva]) await voter.puts(`${at}/ballot`, { choice: 'yes' });
+    await town.passes({ days: 7 });
+    const kim = await town.member('Kim', ['keeper']);
     await kim.posts('/lots', {
       material: 'wool',
       quantity: { amount: '200', unit: 'KGM' },
       method: 'weighed',
-      owner: commons.community,
-      custodian: commons.community,
+      owner: town.community,
+      custodian: town.community,
       location: 'Yard',
       provenance: 'Shearing',
       model: 'segregated',
     });
-    const atKim = await browserOf(commons.place.service, kim.id);
+    const atKim = await browserOf(town.service, kim.id);
     expect((await atKim.open('/yields')).html).toContain(`href="/yields/${district}"`);
     expect((await atKim.open(`/yields/${district}`)).text).toMatch(/Full share \(62.5%\)\s*125\skg/);
 
@@ -380,14 +379,14 @@ describe('shares', () => {
       materials: ['yarn'],
       shares: thirds.shares.map(({ to }) => ({ to, share: { n: 2, d: 3 } })),
     };
-    await commons.enacts('felt', [thirds, freed, overlapping]);
+    await town.enacts('felt', [thirds, freed, overlapping]);
     const path = '/protocols/felt/change';
     const changed = await atKim.send(path, {
       ...fieldsOn((await atKim.open(path)).html, path),
       [share]: '50',
       'clauses.1.second': 'steward',
     });
-    const { body } = await kim.reads((changed.location as string).replace('/preview', ''), await commons.place.head());
+    const { body } = await kim.reads((changed.location as string).replace('/preview', ''), await town.head());
     const shares = [{ to: district, share: { n: 50, d: 100 } }, thirds.shares[1]];
     expect(body.measure.clauses).toEqual([{ ...thirds, shares }, { ...freed, second: 'steward' }, overlapping]);
   });

@@ -2,7 +2,9 @@
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { communityView } from '#community';
 import { FilledSession, toConveneSession } from '#governance/sessions/pages/calling.form.ts';
-import { Commons, type Person } from '../../../journeys/people.ts';
+import type { Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { browserOf, Browser } from '../../../support/plain-browser.ts';
 
 const EMERGENCY = {
@@ -15,34 +17,34 @@ const EMERGENCY = {
   every: { days: 2 },
 };
 
-let commons: Commons;
+let town: TestTown;
 let [steward, member, passer]: Browser[] = [];
 let bridge: string;
 
 /** Admitted, and talked about. */
 async function proposed(title: string, measure: object): Promise<string> {
-  const { id } = (await commons.oren.posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 }))
+  const { id } = (await town.oren.posts('/proposals', { title, prose: 'As told.', measure, writtenAgainst: 1 }))
     .body as { id: string };
-  await commons.oren.posts(`/proposals/${id}/submission`);
-  const { position } = (await commons.zara.posts(`/proposals/${id}/admission`)).body as { position: number };
-  await commons.place.service.service.stores.views.read(communityView, { waitFor: position });
+  await town.oren.posts(`/proposals/${id}/submission`);
+  const { position } = (await town.zara.posts(`/proposals/${id}/admission`)).body as { position: number };
+  await town.service.service.stores.views.read(communityView, { waitFor: position });
   return id;
 }
 /** A time as its field has it; the town's clocks show UTC. */
 const local = (instant: string): string => instant.slice(0, 16);
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { emergency: EMERGENCY, token: { days: 365 } } });
-  const mara: Person = await commons.member('Mara');
-  const { service } = commons.place;
+  town = await openTown({ rules: { emergency: EMERGENCY, token: { days: 365 } } });
+  const mara: Person = await town.member('Mara');
+  const { service } = town;
   [steward, member, passer] = [
-    await browserOf(service, commons.zara.id),
+    await browserOf(service, town.zara.id),
     await browserOf(service, mara.id),
     new Browser(service.url),
   ];
   bridge = await proposed('A footbridge', { kind: 'resolution' });
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('an ordinary session', () => {
   let at = '';
@@ -72,7 +74,7 @@ describe('an ordinary session', () => {
     expect(missing.html).toMatch(new RegExp(`name="proposals.${bridge}:boolean"[^>]* checked`));
     const past = await (steward as Browser).send('/sessions', {
       ...filled,
-      beginsAt: local(commons.place.in({ days: -1 })),
+      beginsAt: local(town.in({ days: -1 })),
     });
     expect([past.status, past.text]).toEqual([
       422,
@@ -80,7 +82,7 @@ describe('an ordinary session', () => {
     ]);
     const called = await (steward as Browser).send('/sessions', {
       ...filled,
-      beginsAt: local(commons.place.in({ days: 3 })),
+      beginsAt: local(town.in({ days: 3 })),
     });
     expect(called).toMatchObject({ status: 303, location: expect.stringMatching(/^\/sessions\/[\da-f-]{36}$/) });
     at = called.location as string;
@@ -125,7 +127,7 @@ describe('an ordinary session', () => {
   });
 
   test('is opened on time; members check in, and the outcome of each item is recorded', async () => {
-    await commons.place.passes({ days: 3, minutes: 1 });
+    await town.passes({ days: 3, minutes: 1 });
     expect((await (member as Browser).open('/')).text).toContain('Spring council, Main hall It has begun');
     expect((await (member as Browser).open(at)).text).toContain('I am here');
     expect((await (member as Browser).send(`${at}/presence`)).location).toBe(at);
@@ -168,7 +170,7 @@ describe('an emergency session', () => {
       kind: 'raise-barrier',
       scope: { materials: 'all', parties: 'all-external' },
       reasons: 'Lorries.',
-      until: commons.place.in({ days: 60 }),
+      until: town.in({ days: 60 }),
     });
     const { text, html } = await (steward as Browser).open('/sessions/new?kind=emergency');
     for (const rule of [
@@ -188,17 +190,17 @@ describe('an emergency session', () => {
     expect((await (steward as Browser).open('/sessions/new?kind=emergency')).text).toContain(
       'Another emergency session is called or under way.',
     );
-    await commons.place.passes({ minutes: 30 });
+    await town.passes({ minutes: 30 });
     await (steward as Browser).send(`${at}/opening`);
     expect((await (steward as Browser).open(at)).text).toContain('The vote opens only with at least 2.');
     for (const one of [steward, member]) await (one as Browser).send(`${at}/presence`);
-    await commons.oren.puts(`${at}/presence`, {});
+    await town.oren.puts(`${at}/presence`, {});
     expect((await (steward as Browser).open(at)).text).toContain('Put it to the vote');
     expect((await (steward as Browser).send(`${at}/votes`, { proposal: barrier })).location).toBe(at);
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     expect((await (member as Browser).open(at)).text).toContain('Waiting for your vote');
-    for (const who of [commons.zara, commons.oren]) await who.puts(`/proposals/${barrier}/ballot`, { choice: 'yes' });
-    await commons.place.passes({ minutes: 15 });
+    for (const who of [town.zara, town.oren]) await who.puts(`/proposals/${barrier}/ballot`, { choice: 'yes' });
+    await town.passes({ minutes: 15 });
     await (steward as Browser).send(`${at}/close`);
     expect((await (passer as Browser).open(`${at}/minutes`)).text).toContain(
       'Result: passed (2 yes, 0 no, 0 abstentions; 3 on the roll)',
@@ -211,20 +213,20 @@ describe('an emergency session', () => {
 
   test('does not offer a second vote on what it has turned down', async () => {
     const chair = steward as Browser;
-    await commons.place.passes({ days: 2 });
+    await town.passes({ days: 2 });
     const rally = await proposed('All hands to the dyke', {
       kind: 'mandate-rally',
       purpose: 'Sandbags',
       place: 'The dyke',
-      until: commons.place.in({ days: 5 }),
+      until: town.in({ days: 5 }),
     });
     const call = { kind: 'emergency', title: 'The dyke', place: 'The dyke', [`proposals.${rally}:boolean`]: 'true' };
     const at = (await chair.send('/sessions', call)).location as string;
-    await commons.place.passes({ minutes: 30 });
+    await town.passes({ minutes: 30 });
     for (const one of [steward, member]) await (one as Browser).send(`${at}/presence`);
     await chair.send(`${at}/opening`);
     await chair.send(`${at}/votes`, { proposal: rally });
-    await commons.place.passes({ minutes: 16 });
+    await town.passes({ minutes: 16 });
     const { text } = await chair.open(at);
     expect(text).toContain('It did not pass at this session.');
     expect(text).not.toContain('Put it to the vote');

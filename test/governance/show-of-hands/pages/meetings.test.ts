@@ -1,6 +1,8 @@
 // A small group decides without waiting: by closing a vote early, and by a show of hands.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
-import { Commons, told, type Person } from '../../../journeys/people.ts';
+import { told, type Person } from '../../../support/person.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 
 const SMALL_GROUP = {
@@ -12,36 +14,35 @@ const SMALL_GROUP = {
   showOfHands: true,
 };
 
-let commons: Commons;
+let town: TestTown;
 let zara: Browser;
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: SMALL_GROUP });
-  zara = await browserOf(commons.place.service, commons.zara.id);
+  town = await openTown({ rules: SMALL_GROUP });
+  zara = await browserOf(town.service, town.zara.id);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 /** Oren proposes it and Zara admits it. Returns its path. */
 async function admitted(title: string): Promise<string> {
-  const { body } = await commons.oren.posts('/proposals', {
+  const { body } = await town.oren.posts('/proposals', {
     title,
     prose: 'As told.',
     measure: { kind: 'resolution' },
   });
   const at = `/proposals/${body.id}`;
-  await commons.oren.posts(`${at}/submission`);
-  await commons.zara.posts(`${at}/admission`);
+  await town.oren.posts(`${at}/submission`);
+  await town.zara.posts(`${at}/admission`);
   return at;
 }
 
 /** Reads a path once the service has done what it owes. */
-const settled = async (path: string) =>
-  (await commons.zara.reads(path, await commons.place.passes({ seconds: 1 }))).body;
+const settled = async (path: string) => (await town.zara.reads(path, await town.passes({ seconds: 1 }))).body;
 
 describe('closing early', () => {
   async function opened(title: string): Promise<string> {
     const at = await admitted(title);
-    await commons.zara.posts(`${at}/freeze`);
+    await town.zara.posts(`${at}/freeze`);
     await settled(at);
     return at;
   }
@@ -49,44 +50,44 @@ describe('closing early', () => {
 
   test('three founders vote 3 to 0, and one button puts the decision in force', async () => {
     const at = await opened('Soup on Fridays');
-    for (const who of [commons.zara, commons.oren]) await votes(who, at, 'yes');
+    for (const who of [town.zara, town.oren]) await votes(who, at, 'yes');
     expect((await zara.open(at)).text).toContain('1 person has not voted yet.');
-    expect(told(await commons.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
+    expect(told(await town.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
 
-    await votes(commons.iva, at, 'yes');
+    await votes(town.iva, at, 'yes');
     expect((await zara.open('/')).text).toContain('Everybody has voted on “Soup on Fridays”');
     expect((await zara.open(at)).text).toContain('Close the vote now');
-    expect((await new Browser(commons.place.service.url).open(at)).text).not.toContain('Everybody has voted');
+    expect((await new Browser(town.service.url).open(at)).text).not.toContain('Everybody has voted');
     expect((await zara.send(`${at}/early-close`)).location).toBe(at);
 
     const proposal = await settled(at);
     expect(proposal).toMatchObject({ state: 'enacted', certificate: { yes: 3, no: 0, closedEarly: true } });
-    expect(proposal.closesAt < commons.place.in({})).toBe(true);
+    expect(proposal.closesAt < town.in({})).toBe(true);
     expect((await settled(`${at}/recount`)).agrees).toBe(true);
   });
 
   test('a split vote waits until no ballot has changed for a while, and its result can be disputed', async () => {
     const at = await opened('Bread on Mondays');
-    for (const who of [commons.zara, commons.oren]) await votes(who, at, 'no');
-    await votes(commons.iva, at, 'yes');
+    for (const who of [town.zara, town.oren]) await votes(who, at, 'no');
+    await votes(town.iva, at, 'yes');
     expect((await zara.open(at)).text).toContain('If no ballot changes, a steward can close the vote from');
 
-    await commons.place.passes({ hours: 7 });
-    await votes(commons.oren, at, 'yes');
-    await commons.place.passes({ hours: 7 });
+    await town.passes({ hours: 7 });
+    await votes(town.oren, at, 'yes');
+    await town.passes({ hours: 7 });
     expect((await zara.send(`${at}/early-close`)).text).toContain('A ballot was cast or changed too recently.');
     expect((await zara.open('/')).text).not.toContain('Everybody has voted');
 
-    await commons.place.passes({ minutes: 12 });
+    await town.passes({ minutes: 12 });
     expect((await zara.send(`${at}/early-close`)).location).toBe(at);
     expect(await settled(at)).toMatchObject({ state: 'contestable', extended: null, certificate: { yes: 2, no: 1 } });
   });
 
   test('a withdrawn ballot is missing again', async () => {
     const at = await opened('Tea on Sundays');
-    for (const who of [commons.zara, commons.oren, commons.iva]) await votes(who, at, 'yes');
-    await commons.iva.deletes(`${at}/ballot`);
-    expect(told(await commons.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
+    for (const who of [town.zara, town.oren, town.iva]) await votes(who, at, 'yes');
+    await town.iva.deletes(`${at}/ballot`);
+    expect(told(await town.zara.posts(`${at}/early-close`))).toBe('409 BallotsMissing');
   });
 });
 
@@ -96,7 +97,7 @@ describe('a show of hands', () => {
   const idOf = (path: string): string => path.split('/')[2] as string;
   const ticks = (name: string, people: readonly Person[], type = '') =>
     Object.fromEntries(people.map(({ id }) => [`${name}.${id}${type}`, 'true']));
-  const founders = () => [commons.zara, commons.oren, commons.iva];
+  const founders = () => [town.zara, town.oren, town.iva];
   const count = (yes: number, no: number, present = founders()) => ({
     ...ticks('present', present),
     yes: `${yes}`,
@@ -109,7 +110,7 @@ describe('a show of hands', () => {
       kind: 'ordinary',
       title: 'Spring meeting',
       place: 'The shed',
-      beginsAt: commons.place.in({ days, hours: 1 }).slice(0, 16),
+      beginsAt: town.in({ days, hours: 1 }).slice(0, 16),
       [`proposals.${idOf(proposal)}:boolean`]: 'true',
       items: 'Soup',
     });
@@ -119,10 +120,7 @@ describe('a show of hands', () => {
     zara.send(`${proposal}/show-of-hands`, { session: idOf(of), 'hidden.textRevision:number': '1' });
 
   beforeAll(async () => {
-    [oren, iva] = [
-      await browserOf(commons.place.service, commons.oren.id),
-      await browserOf(commons.place.service, commons.iva.id),
-    ];
+    [oren, iva] = [await browserOf(town.service, town.oren.id), await browserOf(town.service, town.iva.id)];
     at = await admitted('A footbridge');
   });
 
@@ -141,8 +139,8 @@ describe('a show of hands', () => {
     expect((await calls(at, session)).location).toBe(at);
     expect((await zara.send(`${session}/agenda`, { items: 'Soup' })).text).toContain('must stay on the agenda');
 
-    await commons.place.passes({ days: 3, hours: 1 });
-    expect(told(await commons.iva.puts(`${at}/ballot`, { choice: 'yes' }))).toBe('409 VotingNotOpen');
+    await town.passes({ days: 3, hours: 1 });
+    expect(told(await town.iva.puts(`${at}/ballot`, { choice: 'yes' }))).toBe('409 VotingNotOpen');
     expect((await iva.open(at)).text).toContain('There is no online vote');
   });
 
@@ -150,18 +148,17 @@ describe('a show of hands', () => {
     expect((await zara.open(at)).text).toContain('It needs two tellers to count the hands. Oren can do this.');
     expect((await oren.open('/')).text).toContain('“A footbridge” needs two tellers');
     expect((await oren.open(`${at}/tellers`)).text).toContain('Name these two');
-    expect((await oren.send(`${at}/tellers`, ticks('tellers', [commons.zara, commons.iva]))).location).toBe(at);
+    expect((await oren.send(`${at}/tellers`, ticks('tellers', [town.zara, town.iva]))).location).toBe(at);
     expect((await iva.open(session)).text).toContain('Tellers: Zara and Iva.');
-    expect((await new Browser(commons.place.service.url).open(session)).text).not.toContain('Iva');
+    expect((await new Browser(town.service.url).open(session)).text).not.toContain('Iva');
   });
 
   test('has a steward tick off who is there, without removing anybody who checked in meanwhile', async () => {
     await zara.send(`${session}/opening`);
-    const mara = await commons.member('Mara');
+    const mara = await town.member('Mara');
     await iva.send(`${session}/presence`);
     expect(
-      (await zara.send(`${session}/attendance`, ticks('present', [commons.zara, commons.oren, mara], ':boolean')))
-        .location,
+      (await zara.send(`${session}/attendance`, ticks('present', [town.zara, town.oren, mara], ':boolean'))).location,
     ).toBe(session);
     expect((await zara.open(session)).text).toContain('4 people have checked in.');
     // Mara joined after the freeze.
@@ -188,11 +185,11 @@ describe('a show of hands', () => {
 
     await zara.send(`${at}/hands`, count(3, 0));
     await zara.send(`${session}/close`);
-    const hands = { session: idOf(session), present: 3, tellers: [commons.iva.id, commons.zara.id] };
+    const hands = { session: idOf(session), present: 3, tellers: [town.iva.id, town.zara.id] };
     expect(await settled(at)).toMatchObject({ state: 'contestable', certificate: { yes: 3, no: 0, roll: 3, hands } });
     expect(await settled(`${at}/recount`)).toMatchObject({ agrees: true, recounted: { yes: 3, hands } });
 
-    await commons.place.passes({ days: 2 });
+    await town.passes({ days: 2 });
     expect((await oren.open(`${session}/minutes`)).text).toMatch(
       /Result: passed \(by a show of hands: 3 yes, 0 no, 0 abstentions; 3 present; 3 on the roll\) Tellers: Iva and Zara\..* Enacted/,
     );
@@ -207,7 +204,7 @@ describe('a show of hands', () => {
 
     await calls(proposal, await convened(proposal, 3));
     expect((await settled(proposal)).state).toBe('frozen');
-    await commons.place.passes({ days: 4 });
+    await town.passes({ days: 4 });
     expect((await settled(proposal)).state).toBe('deliberation');
   });
 });

@@ -5,34 +5,35 @@ import { protocolStatusView, type Certificate, type ProposalRow, type Recount } 
 import { CountPage } from '#governance/voting/pages/count.page.tsx';
 import { hasPreferenceCycle, compareOptionPairs } from '#governance/voting/pages/count.ts';
 import { passed, P } from '../../village.ts';
-import { Commons } from '../../../journeys/people.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { recorded, type Past } from '../../../support/given.ts';
 import { tablesAfter } from '../../../support/memory-tables.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { reader } from '../../../web/reader.ts';
 
 describe('a closed vote', () => {
-  let commons: Commons;
+  let town: TestTown;
   let path = '';
 
   beforeAll(async () => {
-    commons = await Commons.found({ rules: { token: { days: 365 } } });
+    town = await openTown({ rules: { token: { days: 365 } } });
     const words = (option: string, title: string) => ({
       option,
       title,
       prose: 'As told.',
       measure: { kind: 'resolution' },
     });
-    const { page } = await commons.decides(
+    const { page } = await town.decides(
       { kind: 'choose-one', method: 'approval', options: [words('bench', 'A bench'), words('tree', 'A tree')] },
       ['bench', 'bench,tree', 'none'],
     );
     path = `/proposals/${page.key as string}/recount`;
   });
-  afterAll(() => commons.close());
+  afterAll(() => town.close());
 
   test('is counted again for members, step by step', async () => {
-    const { text } = await (await browserOf(commons.place.service, commons.zara.id)).open(path);
+    const { text } = await (await browserOf(town.service, town.zara.id)).open(path);
     for (const said of [
       'We have counted again: it is right.',
       '3 members were on the roll',
@@ -45,17 +46,17 @@ describe('a closed vote', () => {
   });
 
   test('is shown to everybody else as it was announced', async () => {
-    const { text } = await new Browser(commons.place.service.url).open(path);
+    const { text } = await new Browser(town.service.url).open(path);
     expect(text).toContain('This is how it was counted.');
     expect(text).toContain('A bench 2 A tree 1');
     expect(text).not.toContain('Count it yourself');
   });
 
   test('gives receipts that everybody can check, and that say nothing of the ballot', async () => {
-    const { zara, place } = commons;
-    const { body } = await zara.reads(path.replace('recount', 'ballot'), await place.head());
+    const { zara } = town;
+    const { body } = await zara.reads(path.replace('recount', 'ballot'), await town.head());
     const receipt = (await zara.reads(`/receipts/${body.position as number}`)).text;
-    const anybody = new Browser(place.service.url);
+    const anybody = new Browser(town.service.url);
     const genuine = await anybody.send('/receipts', { receipt });
     expect(genuine.text).toContain(
       `This receipt is genuine. Signature Our community signed it. Entry Entry ${body.position as number}, made on`,

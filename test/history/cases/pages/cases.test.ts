@@ -5,32 +5,33 @@ import { catalogue } from '#registry.ts';
 import { toRecordedEvent } from '#runtime';
 import { browserOf, type Browser } from '../../../support/plain-browser.ts';
 import { smtpServer, type SmtpServer } from '../../../support/smtp-server.ts';
-import { kg, openYard, type Somebody, type Yard } from '../../../support/yard.ts';
+import type { Somebody } from '../../../support/person.ts';
+import { kg, openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 
 const SOLD = 'ownership-and-custody';
-let yard: Yard;
+let town: TownWithYard;
 let mail: SmtpServer;
 let kim: Browser, mara: Browser, rana: Browser, zara: Browser, oren: Browser;
 let material: string;
 
 beforeAll(async () => {
   mail = await smtpServer();
-  yard = await openYard({ argv: ['--mail', `smtp://127.0.0.1:${mail.port}?from=town@quay.example`] });
-  const signIn = ({ id }: Somebody) => browserOf(yard.service, id);
-  [kim, mara, rana] = [await signIn(yard.kim), await signIn(yard.mara), await signIn(yard.rana)];
-  [zara, oren] = [await signIn(yard.zara), await signIn(yard.commons.oren)];
-  material = await yard.material();
+  town = await openTownWithYard({ argv: ['--mail', `smtp://127.0.0.1:${mail.port}?from=town@quay.example`] });
+  const signIn = ({ id }: Somebody) => browserOf(town.service, id);
+  [kim, mara, rana] = [await signIn(town.kim), await signIn(town.mara), await signIn(town.rana)];
+  [zara, oren] = [await signIn(town.zara), await signIn(town.oren)];
+  material = await town.material();
 });
 afterAll(async () => {
-  await yard.close();
+  await town.close();
   await mail.close();
 });
 
 async function sale(): Promise<{ lot: string; transfer: string }> {
-  const lot = await yard.lot(material, 100);
-  const transfer = await yard.makes(yard.kim, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: SOLD });
-  await yard.does(yard.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+  const lot = await town.lot(material, 100);
+  const transfer = await town.makes(town.kim, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
+  await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   return { lot, transfer };
 }
 
@@ -46,7 +47,7 @@ async function opens(browser: Browser, fields: Record<string, string>): Promise<
 
 const formFor = (named: Record<string, string>) => `/cases/new?${new URLSearchParams(named).toString()}`;
 const logged = () =>
-  yard.service.service.stores.log.readAll(0, 10_000).flatMap((one) => toRecordedEvent(catalogue, one) ?? []);
+  town.service.service.stores.log.readAll(0, 10_000).flatMap((one) => toRecordedEvent(catalogue, one) ?? []);
 
 test('both sides are heard, and an upheld complaint leads a keeper to the correction', async () => {
   const named = await sale();
@@ -78,9 +79,9 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   expect(correction).toMatch(new RegExp(`^/lots/${named.lot}/entries/\\d+$`));
 
   const entry = Number(correction.split('/').at(-1));
-  const id = await yard.makes(yard.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
-  await yard.does(yard.lee, `POST /corrections/${id}/confirmation`);
-  await yard.shown();
+  const id = await town.makes(town.kim, `POST /lots/${named.lot}/corrections`, { entry, quantity: kg(90) });
+  await town.does(town.lee, `POST /corrections/${id}/confirmation`);
+  await town.shown();
   const history = (await kim.open(`/record?about=${named.lot}`)).text;
   expect(history).toMatch(/Kim corrected .* from 100 kg to 90 kg\. Confirmed by Lee\..* was upheld, 2 to 0/);
   expect(history).not.toContain('A correction changed');
@@ -90,8 +91,8 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
   );
   const file = (await rana.open(path.replace('/cases', '/case-files/case'))).text;
   expect(file).toContain('first recorded as 100 kg, and later corrected to 90 kg');
-  expect(file).toMatch(new RegExp(`${yard.rana.id.slice(0, 8)} ?: accepted the material; complainant`));
-  expect(file).toMatch(new RegExp(`${yard.zara.id.slice(0, 8)} ?: judge.* print them from there`));
+  expect(file).toMatch(new RegExp(`${town.rana.id.slice(0, 8)} ?: accepted the material; complainant`));
+  expect(file).toMatch(new RegExp(`${town.zara.id.slice(0, 8)} ?: judge.* print them from there`));
 
   const late = await kim.send(`${path}/statements`, { statement: 'One more thing.' });
   expect([late.status, late.text]).toEqual([409, expect.stringContaining('One more thing.')]);
@@ -100,38 +101,38 @@ test('both sides are heard, and an upheld complaint leads a keeper to the correc
 });
 
 test('the other side, the judges and the complainant each get their letters', async () => {
-  const readers = { kim: yard.kim, zara: yard.zara, rana: yard.rana, mara: yard.mara };
+  const readers = { kim: town.kim, zara: town.zara, rana: town.rana, mara: town.mara };
   const lettersTo = (name: string) => mail.taken.filter(({ to }) => to === `${name}@quay.example`);
   for (const [name, who] of Object.entries(readers)) {
-    await yard.does(who, 'PUT /my-page/contact', { address: `${name}@quay.example` });
-    await yard.commons.place.passes({ seconds: 1 });
+    await town.does(who, 'PUT /my-page/contact', { address: `${name}@quay.example` });
+    await town.passes({ seconds: 1 });
     const [, code] = /: ([0-9a-f]{12})$/m.exec(lettersTo(name).at(-1)?.message ?? '') ?? [];
-    await yard.does(who, 'POST /my-page/contact/confirmation', { code });
+    await town.does(who, 'POST /my-page/contact/confirmation', { code });
   }
   const path = await opens(rana, await sale());
-  await yard.commons.place.passes({ seconds: 1 });
+  await town.passes({ seconds: 1 });
   await rana.send(`${path}/withdrawal`);
-  await yard.commons.place.passes({ seconds: 1 });
+  await town.passes({ seconds: 1 });
   const kindsTo = (name: string) =>
     lettersTo(name).flatMap(({ message }) => /^Message-ID: <case-([a-z]+)-/m.exec(message)?.[1] ?? []);
   expect(Object.keys(readers).map(kindsTo)).toEqual([['opened', 'closed'], ['judge', 'closed'], ['closed'], []]);
 });
 
 test('a former keeper is asked about their sale, though they speak for no party', async () => {
-  const lot = await yard.lot(material, 5);
-  const sam = await yard.commons.member('Sam', ['keeper']);
-  const transfer = await yard.makes(sam, `POST /lots/${lot}/offers`, { to: yard.meridian, passes: SOLD });
-  await yard.does(yard.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
-  await yard.does(sam, 'POST /roles/keeper/resignation');
-  const [path, former] = [await opens(rana, { lot, transfer }), await browserOf(yard.service, sam.id)];
+  const lot = await town.lot(material, 5);
+  const sam = await town.member('Sam', ['keeper']);
+  const transfer = await town.makes(sam, `POST /lots/${lot}/offers`, { to: town.meridian, passes: SOLD });
+  await town.does(town.rana, `POST /lots/${lot}/offers/${transfer}/acceptance`);
+  await town.does(sam, 'POST /roles/keeper/resignation');
+  const [path, former] = [await opens(rana, { lot, transfer }), await browserOf(town.service, sam.id)];
   expect((await former.open('/')).html).toContain(`href="${path}"`);
   await former.send(`${path}/statements`, { statement: 'I weighed it twice.' });
   expect((await former.open('/')).html).not.toContain(`href="${path}"`);
 });
 
 test('a private sale offers no invitation, and nothing says that its buyer accepted it', async () => {
-  const lot = await yard.lot(material, 5);
-  const to = derivedId(derivedId(yard.community, 'private buyers'));
+  const lot = await town.lot(material, 5);
+  const to = derivedId(derivedId(town.community, 'private buyers'));
   await kim.send(`/lots/${lot}/sale`, {
     ...fieldsOn((await kim.open(`/lots/${lot}/sale`)).html, `/lots/${lot}/sale`),
     to,
@@ -148,19 +149,19 @@ test('a private sale offers no invitation, and nothing says that its buyer accep
 });
 
 test('keepers can still record sales to a buyer who was invited from a sale’s page', async () => {
-  const { commons, does, makes } = yard;
-  const to = await makes(yard.kim, 'POST /parties', { kind: 'external', name: 'Bottle Works' });
-  const [sold, next] = [await yard.lot(material, 5), await yard.lot(material, 6)];
-  await does(yard.kim, `POST /lots/${sold}/handovers`, { to, passes: SOLD });
+  const { does, makes } = town;
+  const to = await makes(town.kim, 'POST /parties', { kind: 'external', name: 'Bottle Works' });
+  const [sold, next] = [await town.lot(material, 5), await town.lot(material, 6)];
+  await does(town.kim, `POST /lots/${sold}/handovers`, { to, passes: SOLD });
   expect((await kim.open(`/lots/${sold}`)).text).toContain('A steward can invite them');
   const [, scope] = /name="scope\[\]" value="(\w+)"/.exec((await zara.open(`/lots/${sold}`)).html) ?? [];
-  const { body } = await commons.zara.posts(`/parties/${to}/invitations`, {
+  const { body } = await town.zara.posts(`/parties/${to}/invitations`, {
     scope: [scope],
-    until: commons.place.in({ days: 90 }),
+    until: town.in({ days: 90 }),
   });
-  await yard.mara.accepts(body.invitation, body.code, 'Mara');
-  await commons.place.passes({});
-  expect((await yard.tries(yard.kim, `POST /lots/${next}/handovers`, { to, passes: SOLD })).status).toBe(200);
+  await town.mara.accepts(body.invitation, body.code, 'Mara');
+  await town.passes({});
+  expect((await town.tries(town.kim, `POST /lots/${next}/handovers`, { to, passes: SOLD })).status).toBe(200);
 });
 
 test('a subject has one case at a time, and opening it again brings the same judges', async () => {
@@ -169,7 +170,7 @@ test('a subject has one case at a time, and opening it again brings the same jud
   expect((await kim.open(formFor(named))).html).toContain(`href="${first}"`);
   expect((await rana.send(`${first}/withdrawal`)).location).toBe(first);
   const second = await opens(rana, named);
-  const judges = async (path: string) => (await yard.reads(yard.rana, path))['judges'];
+  const judges = async (path: string) => (await town.reads(town.rana, path))['judges'];
   expect(await judges(second)).toEqual(await judges(first));
 });
 
@@ -179,8 +180,8 @@ test('a member who is not involved is told who can open a case', async () => {
 });
 
 test('an outsider sees neither the cases of others nor their files', async () => {
-  const lot = await yard.lot(material, 5);
-  const { hash } = (await yard.kim.brings('The tally', 'text/plain')).body as { hash: string };
+  const lot = await town.lot(material, 5);
+  const { hash } = (await town.kim.brings('The tally', 'text/plain')).body as { hash: string };
   const path = await opens(kim, { lot, 'evidence[]': hash });
   expect((await mara.open(`${path}/evidence/${hash}`)).html).toBe('The tally');
   for (const hidden of [path, `${path}/evidence/${hash}`]) expect((await rana.open(hidden)).status).toBe(404);
@@ -192,34 +193,34 @@ test('an outsider sees neither the cases of others nor their files', async () =>
 });
 
 test('if every steward is involved, the form says so beforehand, and the case lapses', async () => {
-  const { commons, zara: giver, does, makes } = yard;
-  const lot = await yard.lot(material, 5);
+  const { zara: giver, does, makes } = town;
+  const lot = await town.lot(material, 5);
   for (const [from, to] of [
-    [yard.kim, giver],
-    [giver, commons.oren],
-    [commons.oren, commons.iva],
+    [town.kim, giver],
+    [giver, town.oren],
+    [town.oren, town.iva],
   ] as const) {
     const transfer = await makes(from, `POST /lots/${lot}/offers`, { to: to.id, passes: 'custody' });
     await does(to, `POST /lots/${lot}/offers/${transfer}/acceptance`);
   }
   expect((await kim.open(formFor({ lot }))).text).toContain('Nobody can judge this case');
   const path = await opens(kim, { lot });
-  await commons.place.passes({ days: 8 });
-  await yard.shown();
+  await town.passes({ days: 8 });
+  await town.shown();
   expect((await kim.open(path)).text).toContain('Closed without a ruling');
   const lapsed = logged().findLast(({ type }) => type === 'CaseLapsed');
   expect(lapsed && catalogue.audienceOf(lapsed)).toEqual([
     'community',
-    { party: yard.community },
-    { party: commons.iva.id },
+    { party: town.community },
+    { party: town.iva.id },
   ]);
 });
 
 test('an upheld complaint about a refusal leads to the rule, which stays in force', async () => {
   const clause = { kind: 'untouchable', id: 'stays', materials: [material], parties: 'all-external', exceptions: [] };
-  await yard.commons.enacts('glass-stays', [clause]);
-  const request = { party: yard.meridian, lot: await yard.lot(material, 5), purpose: 'Bottles' };
-  await yard.tries(yard.rana, 'POST /requests', request);
+  await town.enacts('glass-stays', [clause]);
+  const request = { party: town.meridian, lot: await town.lot(material, 5), purpose: 'Bottles' };
+  await town.tries(town.rana, 'POST /requests', request);
   const [refusal = ''] = logged().flatMap(({ type, data }) =>
     type === 'SiphonAttempted' ? (data as { attempt: string }).attempt : [],
   );
@@ -228,15 +229,15 @@ test('an upheld complaint about a refusal leads to the rule, which stays in forc
     await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'The rule is too wide.' });
   expect((await rana.open(`/refused-requests/${refusal}`)).text).toContain('Complaint upheld');
   expect((await mara.open(path)).html).toContain('href="/protocols/glass-stays"');
-  expect((await yard.tries(yard.rana, 'POST /requests', request)).body['name']).toBe('DeniedByProtocol');
+  expect((await town.tries(town.rana, 'POST /requests', request)).body['name']).toBe('DeniedByProtocol');
 });
 
 test('a keeper disputes an offer that the rules denied', async () => {
-  const stuff = await yard.material('Copper');
+  const stuff = await town.material('Copper');
   const clause = { kind: 'untouchable', id: 'stays', materials: [stuff], parties: 'all-external', exceptions: [] };
-  await yard.commons.enacts('copper-stays', [clause]);
-  await yard.tries(yard.kim, `POST /lots/${await yard.lot(stuff, 5)}/offers`, { to: yard.meridian, passes: SOLD });
-  await yard.shown();
+  await town.enacts('copper-stays', [clause]);
+  await town.tries(town.kim, `POST /lots/${await town.lot(stuff, 5)}/offers`, { to: town.meridian, passes: SOLD });
+  await town.shown();
   const [, refusal = ''] = /cases\/new\?refusal=([\w-]+)/.exec((await kim.open('/denied-offers')).html) ?? [];
   const path = await opens(kim, { refusal });
   for (const judge of [zara, oren]) await judge.send(`${path}/opinions`, { finding: 'upheld', reasons: 'Too wide.' });

@@ -1,9 +1,9 @@
 // Reading the record: a lot's and a vote's history, filters, steps and comparisons.
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
-import { openYard, type Yard } from '../../../support/yard.ts';
+import { openTownWithYard, type TownWithYard } from '../../../support/town-builders.ts';
 
-let yard: Yard;
+let town: TownWithYard;
 let mara: Browser;
 let rana: Browser;
 let visitor: Browser;
@@ -13,21 +13,21 @@ const linkTo = (html: string, text: string): string =>
   (new RegExp(`<a [^>]*href="([^"]+)"[^>]*>${text}<`).exec(html)?.[1] ?? `no link: ${text}`).replaceAll('&amp;', '&');
 
 beforeAll(async () => {
-  yard = await openYard({ rules: { delegation: { allowed: true } } });
-  const { commons, kim, does, makes } = yard;
-  const slate = await yard.material('Slate');
-  [sold, kept] = [await yard.lot(slate, 120), await yard.lot(slate, 75)];
-  const transfer = await makes(kim, `POST /lots/${sold}/offers`, { to: yard.meridian, passes: 'custody' });
-  await commons.place.passes({ days: 2 });
-  await does(yard.rana, `POST /lots/${sold}/offers/${transfer}/acceptance`, {});
-  await does(yard.lee, 'PUT /delegations/all', { to: yard.mara.id });
-  await does(yard.lee, 'DELETE /delegations/all');
-  proposal = (await commons.decides({ kind: 'resolution' }, ['yes', 'no', 'no'])).page.key;
-  await yard.shown();
-  [mara, rana] = [await browserOf(yard.service, yard.mara.id), await browserOf(yard.service, yard.rana.id)];
-  visitor = new Browser(yard.service.url);
+  town = await openTownWithYard({ rules: { delegation: { allowed: true } } });
+  const { kim, does, makes } = town;
+  const slate = await town.material('Slate');
+  [sold, kept] = [await town.lot(slate, 120), await town.lot(slate, 75)];
+  const transfer = await makes(kim, `POST /lots/${sold}/offers`, { to: town.meridian, passes: 'custody' });
+  await town.passes({ days: 2 });
+  await does(town.rana, `POST /lots/${sold}/offers/${transfer}/acceptance`, {});
+  await does(town.lee, 'PUT /delegations/all', { to: town.mara.id });
+  await does(town.lee, 'DELETE /delegations/all');
+  proposal = (await town.decides({ kind: 'resolution' }, ['yes', 'no', 'no'])).page.key;
+  await town.shown();
+  [mara, rana] = [await browserOf(town.service, town.mara.id), await browserOf(town.service, town.rana.id)];
+  visitor = new Browser(town.service.url);
 });
-afterAll(() => yard.close());
+afterAll(() => town.close());
 
 describe('a history', () => {
   test('is linked from a lot’s page, and says who did what', async () => {
@@ -71,7 +71,7 @@ describe('a history', () => {
 describe('filters', () => {
   test('accept names, and ask when a name matches several things', async () => {
     expect((await mara.open('/record?thing=told&person=oren&from=')).location).toBe(
-      `/record?about=${proposal}&by=${yard.commons.oren.id}`,
+      `/record?about=${proposal}&by=${town.oren.id}`,
     );
     const { text, html } = await mara.open('/record?thing=slate');
     expect(text).toContain('Which “slate” do you mean?');
@@ -111,27 +111,27 @@ describe('each reader sees only their part', () => {
   });
 
   test('a private delegation is shown to its owner alone', async () => {
-    const path = `/record?by=${yard.lee.id}`;
-    expect((await (await browserOf(yard.service, yard.lee.id)).open(path)).text).toContain('delegated their vote');
+    const path = `/record?by=${town.lee.id}`;
+    expect((await (await browserOf(town.service, town.lee.id)).open(path)).text).toContain('delegated their vote');
     expect((await mara.open(path)).text).not.toMatch(/delegat/i);
   });
 
   test('an officer’s look at confidential entries is recorded', async () => {
-    const { log } = yard.service.service.stores;
-    await yard.reads(yard.zara, '/record?limit=400');
-    expect(log.readAll(log.head().position - 1, 1)).toMatchObject([{ data: { reader: yard.zara.id, matter: 'log' } }]);
+    const { log } = town.service.service.stores;
+    await town.reads(town.zara, '/record?limit=400');
+    expect(log.readAll(log.head().position - 1, 1)).toMatchObject([{ data: { reader: town.zara.id, matter: 'log' } }]);
   });
 });
 
 test('programs page through the same entries', async () => {
   type Listed = { readonly rows: readonly { readonly type: string }[]; readonly next?: string };
-  const first = await yard.reads<Listed>(yard.mara, `/record?about=${sold}&limit=2`);
-  const rest = await yard.reads<Listed>(yard.mara, `/record?about=${sold}&limit=2&cursor=${first.next}`);
+  const first = await town.reads<Listed>(town.mara, `/record?about=${sold}&limit=2`);
+  const rest = await town.reads<Listed>(town.mara, `/record?about=${sold}&limit=2&cursor=${first.next}`);
   expect([...first.rows, ...rest.rows].map(({ type }) => type)).toEqual([
     'custody.offer-accepted.v1',
     'custody.custody-offered.v1',
     'custody.lot-registered.v1',
   ]);
   expect(rest.next).toBeUndefined();
-  expect((await yard.tries(yard.mara, 'GET /record?cursor=x')).body['name']).toBe('InvalidCursor');
+  expect((await town.tries(town.mara, 'GET /record?cursor=x')).body['name']).toBe('InvalidCursor');
 });

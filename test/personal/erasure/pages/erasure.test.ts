@@ -7,21 +7,23 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { personIdForNumber, REGISTER_KEY } from '#community';
 import { WORDS } from '#web/words';
 import { biolithic } from '../../../cli/biolithic.ts';
-import { Commons, told, type Person } from '../../../journeys/people.ts';
 import { roundsChecked } from '../../../support/case-file.ts';
 import { Browser, browserOf, fieldsOfLink, signInUrl } from '../../../support/plain-browser.ts';
-import { charterNow, done } from '../../../support/town.ts';
+import { told, type Person } from '../../../support/person.ts';
+import { charterNow, done } from '../../../support/requests.ts';
+import type { TestTown } from '../../../support/town.ts';
+import { openTown } from '../../../support/town-builders.ts';
 import { until } from '../../../support/until.ts';
 
 const ADDRESS = 'marisol@quay.example';
 const COMMENT = 'My back is too bad for night shifts.';
 
-let commons: Commons;
+let town: TestTown;
 let zara: Browser;
 let oren: Browser;
 let iva: Browser;
 
-const service = () => commons.place.service;
+const service = () => town.service;
 const pageOf = (person: string): string => `/persons/${person}/erasure`;
 /** Searches in another process: closing a database file in this one would drop the service's locks on it. */
 const filesWith = (...search: string[]): string[] =>
@@ -32,11 +34,11 @@ const lettersTo = (address: string): string[] =>
   filesWith('--include=*.eml', '-F', `To: ${address}`, join(service().data, 'mail'));
 
 beforeAll(async () => {
-  commons = await Commons.found({ rules: { token: { days: 365 } } });
+  town = await openTown({ rules: { token: { days: 365 } } });
   const signedIn = ({ id }: Person) => browserOf(service(), id);
-  [zara, oren, iva] = await Promise.all([signedIn(commons.zara), signedIn(commons.oren), signedIn(commons.iva)]);
+  [zara, oren, iva] = await Promise.all([signedIn(town.zara), signedIn(town.oren), signedIn(town.iva)]);
 });
-afterAll(() => commons.close());
+afterAll(() => town.close());
 
 describe('a member who asks for erasure', () => {
   let marisol: Person;
@@ -49,12 +51,12 @@ describe('a member who asks for erasure', () => {
     const { url } = service();
     const does = async ({ token }: Person, method: string, path: string, body?: object) =>
       (await done(url, method, path, { token, body })).body;
-    marisol = await commons.member('Marisol Quist');
+    marisol = await town.member('Marisol Quist');
     phone = await browserOf(service(), marisol.id);
     await does(marisol, 'PUT', `/persons/${marisol.id}/name`, { name: 'Marisol Quistgaard' });
     await does(marisol, 'PUT', '/my-page/contact', { address: ADDRESS });
-    await does(commons.iva, 'PUT', '/my-page/contact', { address: 'iva@quay.example' });
-    await commons.place.passes({ seconds: 1 });
+    await does(town.iva, 'PUT', '/my-page/contact', { address: 'iva@quay.example' });
+    await town.passes({ seconds: 1 });
     const body = readFileSync(lettersTo(ADDRESS)[0]!, 'latin1')
       .replace(/^.*?\r\n\r\n/s, '')
       .replaceAll('=\r\n', '');
@@ -66,16 +68,16 @@ describe('a member who asks for erasure', () => {
 
     const measure = { kind: 'grant-role', person: marisol.id, role: 'guardian' };
     const text = { title: 'A member becomes a guardian', prose: 'We need one.', measure };
-    const drafted = await does(commons.oren, 'POST', '/proposals', { ...text, writtenAgainst: await charterNow(url) });
+    const drafted = await does(town.oren, 'POST', '/proposals', { ...text, writtenAgainst: await charterNow(url) });
     proposal = drafted['id'] as string;
-    await does(commons.oren, 'POST', `/proposals/${proposal}/submission`);
-    await does(commons.zara, 'POST', `/proposals/${proposal}/admission`);
+    await does(town.oren, 'POST', `/proposals/${proposal}/submission`);
+    await does(town.zara, 'POST', `/proposals/${proposal}/admission`);
     await does(marisol, 'POST', `/proposals/${proposal}/comments`, { text: COMMENT });
-    await does(commons.zara, 'POST', `/proposals/${proposal}/freeze`);
-    await commons.place.passes({ days: 3 });
-    for (const voter of [marisol, commons.zara, commons.iva])
+    await does(town.zara, 'POST', `/proposals/${proposal}/freeze`);
+    await town.passes({ days: 3 });
+    for (const voter of [marisol, town.zara, town.iva])
       await does(voter, 'PUT', `/proposals/${proposal}/ballot`, { choice: 'no' });
-    before = await commons.place.passes({});
+    before = await town.passes({});
   });
 
   const placesOfHerName = () =>
@@ -96,16 +98,16 @@ describe('a member who asks for erasure', () => {
       expect.arrayContaining([
         expect.objectContaining({ type: 'ContactEntered', data: expect.objectContaining({ address: ADDRESS }) }),
         expect.objectContaining({ type: 'CommentMade', data: expect.objectContaining({ text: COMMENT }) }),
-        expect.objectContaining({ type: 'MemberAdmitted', by: commons.zara.id }),
+        expect.objectContaining({ type: 'MemberAdmitted', by: town.zara.id }),
       ]),
     );
-    expect((await commons.zara.reads('/my-page/data')).text).not.toContain('Marisol');
+    expect((await town.zara.reads('/my-page/data')).text).not.toContain('Marisol');
   });
 
   test('cannot be erased by stewards before she asks', async () => {
     expect((await zara.open(pageOf(marisol.id))).text).toContain(WORDS.en.refusals('StillAMember'));
     expect((await zara.send(pageOf(marisol.id))).status).toBe(409);
-    expect((await phone.open(pageOf(commons.zara.id))).status).toBe(403);
+    expect((await phone.open(pageOf(town.zara.id))).status).toBe(403);
     for (const path of placesOfHerName())
       expect([path, (await zara.open(path)).text]).toEqual([path, expect.stringContaining('Marisol')]);
   });
@@ -117,8 +119,8 @@ describe('a member who asks for erasure', () => {
     expect((await phone.open(pageOf(marisol.id))).text).toContain('Withdraw the request');
     expect((await marisol.reads('/my-page')).body.status).toBe('left');
     expect((await zara.open('/')).text).toContain('A request to erase Marisol Quistgaard is waiting');
-    expect((await commons.zara.reads('/events')).text).toContain('erasure-requested');
-    expect((await (await commons.member('Nils')).reads('/events')).text).not.toContain('erasure-requested');
+    expect((await town.zara.reads('/events')).text).toContain('erasure-requested');
+    expect((await (await town.member('Nils')).reads('/events')).text).not.toContain('erasure-requested');
   });
 
   test('is erased by a steward, also from the past', async () => {
@@ -131,25 +133,23 @@ describe('a member who asks for erasure', () => {
       expect([path, status, /Marisol|night shifts/.test(html)]).toEqual([path, 200, false]);
     }
     for (const path of ['/members', '/events', `/proposals/${proposal}/comments`]) {
-      const { status, text } = await commons.zara.reads(path);
+      const { status, text } = await town.zara.reads(path);
       expect([path, status, /Marisol|night shifts/.test(text)]).toEqual([path, 200, false]);
     }
   });
 
   test('still counts in the vote that was open, whose case file verifies', async () => {
-    await commons.place.passes({ days: 7 });
-    expect((await commons.zara.reads(`/proposals/${proposal}`)).text).toContain('"no":3');
-    expect(await roundsChecked(commons.zara, proposal)).toEqual(['turnout']);
+    await town.passes({ days: 7 });
+    expect((await town.zara.reads(`/proposals/${proposal}`)).text).toContain('"no":3');
+    expect(await roundsChecked(town.zara, proposal)).toEqual(['turnout']);
   });
 
   test('can no longer sign in', async () => {
     expect(told(await marisol.puts('/my-page/contact', { address: ADDRESS }))).toBe('401 InvalidToken');
     expect((await phone.open('/my-page')).location).toMatch(/^\/sign-in/);
-    expect((await commons.place.anybody.reads(calendar)).status).toBe(404);
+    expect((await town.anybody.reads(calendar)).status).toBe(404);
     expect((await phone.send('/sign-in', fieldsOfLink(signInUrl(service(), marisol.id)))).status).toBe(403);
-    expect(told(await (await commons.place.operator()).posts('/tokens', { person: marisol.id }))).toMatch(
-      /PersonNotLinked/,
-    );
+    expect(told(await (await town.operator()).posts('/tokens', { person: marisol.id }))).toMatch(/PersonNotLinked/);
   });
 
   test('leaves nothing readable on disk, and other people keep their letters', async () => {
@@ -160,7 +160,7 @@ describe('a member who asks for erasure', () => {
 });
 
 test('somebody who has left is erased by two stewards', async () => {
-  const tomas = await commons.member('Tomas');
+  const tomas = await town.member('Tomas');
   await tomas.posts('/membership/resignation');
   expect((await zara.open(`/members/${tomas.id}`)).html).toContain(`href="${pageOf(tomas.id)}"`);
   await zara.send(`${pageOf(tomas.id)}-request`);
@@ -182,13 +182,13 @@ describe('the operator', () => {
   test('erases a member from a register, by id only, and the next register does not bring the name back', async () => {
     const address = ((await register('1,Ola Berg', '2,Pia Lind')).location ?? '').replace('/persons', '');
     for (const steward of [oren, iva]) await steward.send(`${address}/confirmation`);
-    await commons.place.passes({ seconds: 1 });
+    await town.passes({ seconds: 1 });
     const ola = personIdForNumber(service().service.stores.secrets.key(REGISTER_KEY), '1');
 
     expect(await erase('Ola', '--yes')).toMatchObject({ code: 1, stderr: expect.stringContaining(`${ola} --yes`) });
     expect((await zara.open('/members')).text).toContain('Ola Berg');
     expect(await erase(ola, '--yes')).toMatchObject({ code: 0 });
-    expect((await commons.zara.reads(`/members/${ola}`)).body).toMatchObject({ name: null, status: 'left' });
+    expect((await town.zara.reads(`/members/${ola}`)).body).toMatchObject({ name: null, status: 'left' });
     expect((await register('1,Ola Berg', '2,Pia Lind')).status).toBe(409);
     expect((await zara.open('/members')).text).toContain('Pia Lind');
     expect((await zara.open(`${address}/persons`)).text).not.toContain('Ola Berg');

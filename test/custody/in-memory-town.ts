@@ -1,4 +1,4 @@
-// A community with people and parties around it, over a log in memory: what the tests of custody, defence and my page happen in.
+// A town over an in-memory log, without HTTP, for fast tests of custody, defence and My page.
 import { FEATURE_MODULES } from '#app/app.module.ts';
 import { bindingsOf } from '#http';
 import {
@@ -123,7 +123,7 @@ export interface SentOn {
   readonly to?: CommandExecutor;
 }
 
-export class Commons {
+export class InMemoryTown {
   readonly clock = new SimulatedClock(MIDSUMMER);
   readonly log: MemoryLog;
   readonly secrets = plainSecrets;
@@ -154,9 +154,9 @@ export class Commons {
   }
 
   /** In force, with a catalogue of `biosilk` and `pet-flakes`, and a keeper named `kaito`. */
-  static async found({ voids = false } = {}): Promise<Commons> {
-    const commons = new Commons(voids);
-    await commons.tell<CharterEvent>(
+  static async found({ voids = false } = {}): Promise<InMemoryTown> {
+    const town = new InMemoryTown(voids);
+    await town.tell<CharterEvent>(
       CHARTER_STREAM,
       {
         type: 'CommunityFounded',
@@ -174,14 +174,14 @@ export class Commons {
       },
       { type: 'CommunityInForce', data: { community: COMMUNITY, founders: [idOf('iva')] } },
     );
-    await commons.member('kaito', 'keeper');
-    await commons.does('kaito', RegisterMaterial, {
+    await town.member('kaito', 'keeper');
+    await town.does('kaito', RegisterMaterial, {
       material: 'biosilk',
       name: 'Biosilk',
       productClass: 'grown textile',
     });
-    await commons.does('kaito', RegisterMaterial, { material: 'pet-flakes', name: 'PET flakes', wasteCode: '150102' });
-    return commons;
+    await town.does('kaito', RegisterMaterial, { material: 'pet-flakes', name: 'PET flakes', wasteCode: '150102' });
+    return town;
   }
 
   /** Appends what other modules would. */

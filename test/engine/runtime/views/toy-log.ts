@@ -1,4 +1,4 @@
-// A log of yard events in a directory of its own, the views on it, and what they should say.
+// A log of toy events in its own directory, the views on it, and what they should say.
 import { randomUUID } from 'node:crypto';
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -25,7 +25,7 @@ const REGISTRY = new URL('../../../support/registry-views.ts', import.meta.url).
 
 const open = (directory: string, clock: SimulatedClock) => openSqliteLog({ directory, namespace: 'yard', clock });
 
-export class Yard {
+export class ToyLog {
   readonly directory: string;
   log: SqliteEventLog;
   private readonly remove: () => void;
@@ -41,11 +41,11 @@ export class Yard {
   }
 
   /** A new yard, or a copy of one that is shut. */
-  static async open(copied?: string): Promise<Yard> {
+  static async open(copied?: string): Promise<ToyLog> {
     const { path, remove } = temporaryDirectory();
     if (copied !== undefined) cpSync(copied, path, { recursive: true });
     const clock = new SimulatedClock('2026-03-01T00:00:00.000Z');
-    return new Yard(path, remove, await open(path, clock), clock);
+    return new ToyLog(path, remove, await open(path, clock), clock);
   }
 
   get head(): number {
@@ -140,7 +140,7 @@ export class Yard {
 
 /** Every view has come to the log's head and says what happened: as of so many positions, evenly spread, the first and the last among them. */
 export async function expectAgreement(
-  yard: Yard,
+  yard: ToyLog,
   live: LiveViews,
   positions = 40,
   views: readonly View[] = viewsOf(registry),
@@ -158,7 +158,7 @@ export async function expectAgreement(
 }
 
 /** A comparison with a build from the log finds no difference, in any view. */
-export async function expectVerified(yard: Yard): Promise<void> {
+export async function expectVerified(yard: ToyLog): Promise<void> {
   const verified = await verifyViews(yard.offline);
   expect(verified).toEqual(
     viewsOf(registry).map(({ name, version }) => ({

@@ -1,4 +1,4 @@
-// A small domain behind the real edge, to test the edge with: a board of notes that the hamlet's people pin.
+// A toy domain behind the real HTTP edge, for testing the edge: a board on which people pin notes.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -82,14 +82,14 @@ type NoteEvent =
   | Event<'BoardCleared', { by: string }>;
 
 const noteEvents = describeEvents<NoteEvent>({
-  NotePinned: { wire: 'hamlet.note-pinned.v1', visibility: 'public' },
-  NoteHidden: { wire: 'hamlet.note-hidden.v1', visibility: 'community' },
-  BoardCleared: { wire: 'hamlet.board-cleared.v1', visibility: 'community' },
+  NotePinned: { wire: 'toy.note-pinned.v1', visibility: 'public' },
+  NoteHidden: { wire: 'toy.note-hidden.v1', visibility: 'community' },
+  BoardCleared: { wire: 'toy.board-cleared.v1', visibility: 'community' },
 });
 
 const rejections = defineRejections({
-  HamletNoteHidden: [409, 'the note is hidden', 'A hidden note stays hidden.'],
-  HamletRudeNote: [422, 'the note is rude', 'Notes are kind.'],
+  ToyNoteHidden: [409, 'the note is hidden', 'A hidden note stays hidden.'],
+  ToyRudeNote: [422, 'the note is rude', 'Notes are kind.'],
 });
 
 class Frame {
@@ -119,20 +119,20 @@ export class HideNote {
 }
 
 const note = decider<NoteEvent, { hidden: boolean; exists: boolean }>()({
-  name: 'hamlet-note',
+  name: 'toy-note',
   initial: { hidden: false, exists: false },
   decide: {
     PinNote: ({ text }: PinNote, _: { hidden: boolean }, { newId, actor }: Act) => {
       if (text === 'break-it') throw new Error('a bug');
       return text === 'rude'
-        ? refuse(rejections.HamletRudeNote({ text }))
+        ? refuse(rejections.ToyRudeNote({ text }))
         : accept<NoteEvent>({ type: 'NotePinned', data: { note: newId(), text, by: actor } });
     },
     ClearBoard: (_: ClearBoard, __: { hidden: boolean }, { actor }: Act) =>
       accept<NoteEvent>({ type: 'BoardCleared', data: { by: actor } }),
     HideNote: ({ note: id }: HideNote, { hidden }: { hidden: boolean }, { actor }: Act) =>
       hidden
-        ? refuse(rejections.HamletNoteHidden())
+        ? refuse(rejections.ToyNoteHidden())
         : accept<NoteEvent>({ type: 'NoteHidden', data: { note: id, by: actor } }),
   },
   evolve: (state, event) => ({ exists: true, hidden: state.hidden || event.type === 'NoteHidden' }),
@@ -160,7 +160,7 @@ class NoteController {
   @Post()
   @ForLinkedPersons()
   @Describes('Pin a note')
-  @Rejects('HamletRudeNote')
+  @Rejects('ToyRudeNote')
   pin(@Command(PinNote) command: PinNote, @Acting() acting: Acting): Promise<Acknowledgement> {
     return this.commands.run(command, acting);
   }
@@ -168,7 +168,7 @@ class NoteController {
   @Post(':note/hide')
   @ForLinkedPersons()
   @Describes('Hide a note')
-  @Rejects('HamletNoteHidden')
+  @Rejects('ToyNoteHidden')
   hide(@Command(HideNote) command: HideNote, @Acting() acting: Acting): Promise<Acknowledgement> {
     return this.commands.run(command, acting);
   }
@@ -223,18 +223,18 @@ class NotesModule {}
 
 @Global()
 @Module({ providers: [{ provide: LogDisclosures, useClass: Disclosures }], exports: [LogDisclosures] })
-class HamletModule {}
+class ToyModule {}
 
 export const catalogue = new EventCatalogue([noteEvents, personEvents, membershipEvents]);
 
-const noViews: ViewsPort = { read: () => Promise.reject(new Error('the hamlet has no views')) };
-const noInquiries = { answer: () => Promise.reject(new Error('the hamlet answers no inquiries')) };
+const noViews: ViewsPort = { read: () => Promise.reject(new Error('the toy service has no views')) };
+const noInquiries = { answer: () => Promise.reject(new Error('the toy service answers no inquiries')) };
 const noBlobs: BlobsPort = {
-  put: () => Promise.reject(new Error('the hamlet keeps no files')),
+  put: () => Promise.reject(new Error('the toy service keeps no files')),
   get: () => Promise.resolve(undefined),
 };
 
-export interface Hamlet {
+export interface ToyService {
   readonly url: string;
   readonly log: MemoryLog;
   readonly clock: Clock;
@@ -248,26 +248,26 @@ export interface Hamlet {
   close(): Promise<void>;
 }
 
-export interface HamletOptions {
+export interface ToyServiceOptions {
   readonly clock?: Clock;
   readonly rateLimit?: number;
   readonly logger?: Logger;
   readonly tokens?: (clock: Clock) => TokenVerifier;
 }
 
-export const AUDIENCE = 'urn:biolithic:hamlet';
+export const AUDIENCE = 'urn:biolithic:toy';
 
-export async function openHamlet({
+export async function openToyService({
   clock = systemClock,
   rateLimit = 0,
   tokens,
   logger = createLogger(process.env['BIOLITHIC_TEST_LOG'] ?? 'silent'),
-}: HamletOptions = {}): Promise<Hamlet> {
-  const directory = mkdtempSync(join(tmpdir(), 'biolithic-hamlet-'));
+}: ToyServiceOptions = {}): Promise<ToyService> {
+  const directory = mkdtempSync(join(tmpdir(), 'biolithic-toy-'));
   const log = new MemoryLog({ clock });
   const secrets = openSecretsDirectory(directory, { create: true, clock });
   const metrics = new Metrics();
-  const issuer = new SigningIssuer(secrets, 'hamlet', AUDIENCE);
+  const issuer = new SigningIssuer(secrets, 'toy', AUDIENCE);
   const feed = new Feed(log, catalogue, (error) => {
     throw error;
   });
@@ -319,12 +319,12 @@ export async function openHamlet({
     ),
     limit: new RateLimit(rateLimit),
     evidenceLimit: new EvidenceLimit(1024),
-    publicUrl: { url: 'http://hamlet.example' },
+    publicUrl: { url: 'http://toy.example' },
     outbound: new Outbound({ permitted: [] }),
     post: { means: 'file', send: () => Promise.resolve({ outcome: 'sent' }) },
   });
   edge = await openEdge(
-    { module: HamletModule, imports: [http, NotesModule] },
+    { module: ToyModule, imports: [http, NotesModule] },
     {
       bodyLimit: 64 * 1024,
       evidenceLimit: 1024,
@@ -335,7 +335,7 @@ export async function openHamlet({
     },
   );
   const url = await edge.listen('127.0.0.1', 0);
-  const append: Hamlet['append'] = async (stream, ...events) => {
+  const append: ToyService['append'] = async (stream, ...events) => {
     const { lastPosition } = await log.append({
       stream,
       expected: log.streamHead(stream)?.revision ?? 'none',
@@ -356,7 +356,7 @@ export async function openHamlet({
     edge,
     append,
     async person(name, roles) {
-      const id = personIdOf('hamlet', name);
+      const id = personIdOf('toy', name);
       await append(`person-${id}`, {
         type: 'PersonLinked',
         data: { person: id, purpose: 'member', name: secrets.seal(id, name), again: false },

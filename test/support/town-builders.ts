@@ -1,0 +1,84 @@
+// Builders of a `TestTown` that has its own service and a simulated clock.
+import { randomUUID } from 'node:crypto';
+import { communityView } from '#community';
+import type { ServiceHereOptions } from './service.ts';
+import { SimulatedService } from './simulated-service.ts';
+import { TestTown } from './town.ts';
+
+export interface TownOptions extends ServiceHereOptions {
+  /** Where the charter differs from the default rules. */
+  readonly rules?: object;
+  readonly founderNames?: readonly string[];
+}
+
+export const kg = (amount: number | string) => ({ amount: String(amount), unit: 'KGM' as const });
+
+/** Only the three founders. Close votes have no contest period, because the founders often decide alone. */
+export async function openTown({ rules = {}, founderNames, ...options }: TownOptions = {}): Promise<TestTown> {
+  const simulated = await SimulatedService.open(options);
+  const { url, token = '' } = await simulated.founder();
+  const host = { url, simulated, founderToken: () => Promise.resolve(token) };
+  return TestTown.found(host, { contest: { close: {} }, ...rules }, founderNames);
+}
+
+export type TownWithYard = Awaited<ReturnType<typeof openTownWithYard>>;
+
+/** Adds the keepers Kim and Lee, the member Mara, a place, the facility Loom, and Rana of the outside party Meridian. */
+export async function openTownWithYard(options: TownOptions = {}) {
+  const argv = ['--private-neighbours', '127.0.0.1', ...(options.argv ?? [])];
+  const rules = { holds: true, publicity: { totals: true, names: true, pictures: true }, ...options.rules };
+  const town = await openTown({ ...options, argv, rules });
+  const { zara, community, service, does, makes } = town;
+  const [kim, lee, mara] = [
+    await town.member('Kim', ['keeper']),
+    await town.member('Lee', ['keeper']),
+    await town.member('Mara'),
+  ];
+  const [meridian, loom] = [await town.party('external', 'Meridian'), await town.party('facility', 'Loom')];
+  const rana = await town.representative(meridian, 'Rana');
+  // Kim acts for the facility, too.
+  const { body: seat } = await zara.posts(`/parties/${loom}/invitations`, {
+    scope: ['requests', 'transfers'],
+    until: town.in({ days: 300 }),
+  });
+  await kim.accepts(seat.invitation, seat.code, 'Kim');
+
+  /** Waits until pages show all that has happened: they are as of this view's position. */
+  const shown = () => {
+    const { views, log } = service.service.stores;
+    return views.read(communityView, { waitFor: log.head().position });
+  };
+  town.does = (...request) => does(...request).finally(shown);
+
+  return Object.assign(town, {
+    kim,
+    lee,
+    mara,
+    meridian,
+    rana,
+    loom,
+    shown,
+    place: await makes(kim, 'POST /places', { name: 'East yard', party: community }),
+
+    /** Adds a material that no other test uses, and returns its code. */
+    async material(name = 'Glass'): Promise<string> {
+      const material = `m-${randomUUID().slice(0, 8)}`;
+      await town.does(kim, 'POST /materials', { material, name, productClass: 'reclaimed' });
+      return material;
+    },
+
+    /** Kim registers a lot of the community's, in kilograms. */
+    lot: (material: string, amount: number | string, more: object = {}) =>
+      makes(kim, 'POST /lots', {
+        material,
+        quantity: kg(amount),
+        method: 'weighed',
+        owner: community,
+        custodian: community,
+        location: 'East yard',
+        provenance: 'Door to door',
+        model: 'segregated',
+        ...more,
+      }),
+  });
+}
