@@ -1,19 +1,15 @@
 // Response schemas of the routes for adopting protocols.
 import { CLAUSES } from '#governance/proposals/clause.commands.ts';
 import { StatedOrigin } from '#governance/proposals/measure.commands.ts';
-import { orNull, listOf, objectOf } from '#http';
+import { count, instant, listOf, objectOf, orNull, text } from '#http';
 import { StatedFileMaterial, StatedFileParty } from './adoption.commands.ts';
 import type { LeftOut, MatchResult } from './matching.ts';
 import { FORMAT, type ProtocolRecord, type SharedProtocol } from './protocol-file.ts';
 
-const text = (description: string) => ({ type: 'string', description });
-const count = (description: string) => ({ type: 'integer', minimum: 0, description });
-const instant = { type: 'string', format: 'date-time' };
-
 const record = objectOf<ProtocolRecord>({
-  enactedAt: { ...instant, description: 'When this text came into force.' },
-  until: orNull(instant, 'The protocol’s expiry date, if it has one.'),
-  endedAt: orNull(instant, 'When it ceased to apply; null while it is in force.'),
+  enactedAt: instant('When this text came into force.'),
+  until: orNull(instant(), 'The protocol’s expiry date, if it has one.'),
+  endedAt: orNull(instant(), 'When it ceased to apply; null while it is in force.'),
   vote: orNull(
     objectOf<NonNullable<ProtocolRecord['vote']>>({
       yes: count('Votes for it.'),

@@ -1,13 +1,11 @@
 // Response schemas for live pages.
-import { orNull, textOrNull, objectOf } from '#http';
+import { instant, objectOf, orNull, textOrNull } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { shownMedium } from '../media/media.schemas.ts';
 import type { Page } from '#runtime';
 import type { LiveFigures } from './figures.ts';
 import { LIVE_OCCASIONS } from './live.events.ts';
 import { LIVE_STATES, type LiveHeading, type LiveLine, type LiveReport } from './live.service.ts';
-
-const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
 
 const heading = {
   key: { type: 'string', format: 'uuid', description: 'The id of the gathering or incident.' },

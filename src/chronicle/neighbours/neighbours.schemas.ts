@@ -1,14 +1,12 @@
 // Response schemas for neighbours and the bulletin.
 import { IsUUID } from 'class-validator';
-import { Acknowledgement, objectOf, rowOf } from '#http';
+import { Acknowledgement, instant, objectOf, rowOf, text } from '#http';
 import { Doc } from '#validation';
 import { MOST_ITEMS, type Bulletin, type Headline, type Rally } from './bulletin.ts';
 import { BREACHES, TROUBLES, type Checkpoint } from './neighbour.events.ts';
 import type { ConflictFound } from './neighbours.queries.ts';
 import { neighboursView } from './neighbours.view.ts';
 
-const text = (description: string) => ({ type: 'string', description });
-const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
 const latestListSchema = (items: object, what: string) => ({
   type: 'array',
   items,

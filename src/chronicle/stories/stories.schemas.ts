@@ -1,7 +1,7 @@
 // Response schemas for stories and totals.
 import { CLAUSES } from '#governance/proposals/clause.commands.ts';
 import { FINDINGS } from '#governance';
-import { listOf, textOrNull, objectOf, rowOf } from '#http';
+import { instant, integer, listOf, objectOf, rowOf, text, textOrNull } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import type { QuotedProtocol, QuotedRefusal, QuotedTotal, QuotedVote } from './quotes.ts';
 import { storiesView, type Correction } from './stories.view.ts';
@@ -9,9 +9,6 @@ import type { ResolvedQuote } from './story-resolver.service.ts';
 import { QUOTE_KINDS, type Claim, type Quote, type StoryMedium } from './story.events.ts';
 import { TOTALS, type MaterialTotals, type Totals } from './totals.ts';
 
-const text = (description: string) => ({ type: 'string', description });
-const integer = (description: string) => ({ type: 'integer', description });
-const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
 const kind = (name: string) => ({ enum: [name], description: 'What kind of thing is quoted.' });
 const quantity = (description: string) => ({
   ...objectOf<Quantity>({ amount: text('An exact decimal.'), unit: { enum: UNITS, description: 'Its unit.' } }),

@@ -3,8 +3,8 @@ import { Controller, Delete, Get, Post } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import {
   Acting,
-  Answers,
   answer,
+  Answers,
   Command,
   Commands,
   Describes,
@@ -19,6 +19,7 @@ import {
   Rejects,
   rowOf,
   Secrets,
+  text,
   Viewing,
   Views,
 } from '#http';
@@ -69,7 +70,6 @@ class PartyFilter extends Paging {
   readonly standing?: PartyStanding;
 }
 
-const id = { type: 'string' };
 const name = {
   type: ['string', 'null'],
   description: 'The person’s name; null if it was erased or you may not see it.',
@@ -89,7 +89,7 @@ const MEMBER = responseSchemaFromRow(
   }),
   ['admissions', 'onPaper'],
   {
-    person: id,
+    person: text(),
     name,
     terms: {
       ...listOf({
@@ -111,7 +111,7 @@ const REPRESENTATIVE = responseSchemaFromRow(
     until: 'When the appointment ends.',
   }),
   ['party'],
-  { person: id, name },
+  { person: text(), name },
 );
 
 const PARTY = responseSchemaFromRow(
@@ -127,7 +127,7 @@ const PARTY = responseSchemaFromRow(
     formerNames: { ...listOf({ type: 'string' }), description: 'The names it had before, oldest first.' },
   }),
   ['formerly'],
-  { party: id },
+  { party: text() },
   {
     representatives: {
       ...listOf(REPRESENTATIVE),

@@ -8,12 +8,15 @@ import {
   Commands,
   Describes,
   ForLinkedPersons,
+  instant,
   notFound,
   objectOf,
   PathId,
   Reading,
   Rejects,
   Secrets,
+  uuid,
+  uuids,
   Viewing,
   Views,
 } from '#http';
@@ -41,9 +44,6 @@ import {
 } from './standing.queries.ts';
 import type { Viewer } from '#kernel';
 
-const person = { type: 'string', format: 'uuid' };
-const persons = { type: 'array', items: person };
-const instant = { type: 'string', format: 'date-time' };
 const inConfidence = {
   type: ['string', 'null'],
   description: 'The steward’s reasons; null unless you are the member, an officer or a judge.',
@@ -54,14 +54,14 @@ const MOTION = {
   description: 'The motion’s position in the log. Quote it to confirm the motion.',
 };
 const SUSPENSION = objectOf<SuspensionShown>({
-  person,
+  person: uuid(),
   state: { enum: SUSPENSION_STATES, description: 'The stage the suspension has reached.' },
   ground: { enum: MISCONDUCT, description: 'The kind of misconduct alleged.' },
-  by: { ...persons, description: 'Ids of the stewards who proposed and confirmed it.' },
-  since: { ...instant, description: 'When the suspension began or, until it is confirmed, when it was proposed.' },
-  until: { ...instant, description: 'When the suspension ends.' },
+  by: uuids('Ids of the stewards who proposed and confirmed it.'),
+  since: instant('When the suspension began or, until it is confirmed, when it was proposed.'),
+  until: instant('When the suspension ends.'),
   nextUntil: {
-    ...instant,
+    ...instant(),
     type: ['string', 'null'],
     description: 'The deadline for the next step: confirmation, appeal or ruling.',
   },
@@ -73,11 +73,8 @@ const SUSPENSION = objectOf<SuspensionShown>({
         type: 'string',
         description: 'SHA-256 over three lines: PersonId, position of the appeal, its log time in ms.',
       },
-      candidates: { ...persons, description: 'Ids of everyone who could have been drawn.' },
-      judges: {
-        ...persons,
-        description: 'The candidates with the lowest SHA-256 of the seed, a line feed and their id.',
-      },
+      candidates: uuids('Ids of everyone who could have been drawn.'),
+      judges: uuids('The candidates with the lowest SHA-256 of the seed, a line feed and their id.'),
     }),
     type: ['object', 'null'],
     description: 'How the appeal judges were drawn; null before the draw.',
@@ -85,7 +82,7 @@ const SUSPENSION = objectOf<SuspensionShown>({
   opinions: {
     type: 'array',
     items: objectOf<SuspensionShown['opinions'][number]>({
-      judge: { ...person, description: 'The judge’s id.' },
+      judge: uuid('The judge’s id.'),
       finding: { enum: APPEAL_FINDINGS, description: 'The judge’s finding.' },
     }),
     description: 'The judges’ opinions so far.',
@@ -94,12 +91,12 @@ const SUSPENSION = objectOf<SuspensionShown>({
     type: 'array',
     items: objectOf<MotionShown>({
       motion: MOTION,
-      by: { ...person, description: 'Id of the steward who proposed it.' },
+      by: uuid('Id of the steward who proposed it.'),
       ground: { enum: MISCONDUCT, description: 'The kind of misconduct alleged.' },
       reasons: inConfidence,
-      since: { ...instant, description: 'When it was proposed.' },
-      until: { ...instant, description: 'When the suspension would end.' },
-      nextUntil: { ...instant, description: 'The deadline for confirming it.' },
+      since: instant('When it was proposed.'),
+      until: instant('When the suspension would end.'),
+      nextUntil: instant('The deadline for confirming it.'),
     }),
     description: 'Motions awaiting confirmation. The other properties describe the latest one.',
   },

@@ -17,6 +17,7 @@ import {
   Rejects,
   rowOf,
   Secrets,
+  uuid,
   Viewing,
   Views,
 } from '#http';
@@ -35,11 +36,10 @@ import { RELINKING_COLUMNS } from './relinking.schemas.ts';
 
 type Moved = Extract<RelinkingEvent, { type: 'RelinkingMoved' }>;
 
-const person = { type: 'string', format: 'uuid' };
 const RELINKING = responseSchemaFromRow(
   rowOf(communityView.tables.relinking, RELINKING_COLUMNS),
   ['letterHash', 'letter'],
-  { person },
+  { person: uuid() },
 );
 
 @Controller('relinkings')

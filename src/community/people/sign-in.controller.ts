@@ -11,6 +11,7 @@ import {
   Describes,
   ForIdentified,
   ForLinkedPersons,
+  instant,
   objectOf,
   Rejects,
   Viewing,
@@ -22,12 +23,11 @@ import type { Somebody } from '../directory/viewer.ts';
 
 type SignedIn = Extract<SignInEvent, { type: 'SignedIn' }>;
 
-const instant = { type: 'string', format: 'date-time' };
 const device = objectOf<Omit<Device, 'identity' | 'renewedAt'>, 'device'>(
   {
     signIn: { type: 'string', format: 'uuid' },
-    since: { ...instant, description: 'When the browser signed in.' },
-    expiresAt: { ...instant, description: 'When the sign-in expires, unless the browser is used before then.' },
+    since: instant('When the browser signed in.'),
+    expiresAt: instant('When the sign-in expires, unless the browser is used before then.'),
   },
   { device: { type: 'string', description: 'A name for the device, such as "Firefox on Android".' } },
 );

@@ -1,5 +1,5 @@
 // Response types and schemas for register imports.
-import { objectOf } from '#http';
+import { count, objectOf, text, uuid } from '#http';
 import type { ReadColumn } from '../sheets/index.ts';
 import { READ_COLUMNS } from '../sheets/table.schemas.ts';
 import type { ImportCounts, ImportEffect, ImportShown, BeforeAndAfter } from './import.queries.ts';
@@ -39,22 +39,19 @@ export interface AffectedPerson extends OnRegister {
   readonly before: string | null;
 }
 
-const text = { type: 'string' };
-const uuid = { type: 'string', format: 'uuid' };
-const count = { type: 'integer', minimum: 0 };
 const nameListSchema = (items: object) => ({ type: 'array', maxItems: MOST_NAMED, items });
 const beforeAndAfterSchema = (description: string) => ({
   ...objectOf<BeforeAndAfter>({
-    now: { ...count, description: 'The number now.' },
-    afterwards: { ...count, description: 'The number after the import.' },
+    now: count('The number now.'),
+    afterwards: count('The number after the import.'),
   }),
   description,
 });
 
 const CHANGED = {
-  persons: { ...count, description: 'How many people would become members.' },
-  renamed: { ...count, description: 'How many members have a different name on the register.' },
-  missing: { ...count, description: 'How many members are no longer on the register and would be struck off.' },
+  persons: count('How many people would become members.'),
+  renamed: count('How many members have a different name on the register.'),
+  missing: count('How many members are no longer on the register and would be struck off.'),
   members: beforeAndAfterSchema('How many members the community has.'),
   quorum: beforeAndAfterSchema('How many yes or no ballots an ordinary vote needs in order to count.'),
 };
@@ -67,13 +64,13 @@ export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
       format: 'uuid',
       description: 'Id of the import, for other stewards to confirm; null for a dry run.',
     },
-    known: { ...count, description: 'How many people in the file are already members.' },
+    known: count('How many people in the file are already members.'),
     former: {
       ...nameListSchema(
         objectOf<FormerMember>({
-          person: { ...uuid, description: 'The former member’s id.' },
-          name: { ...text, description: 'The name in the file.' },
-          line: { ...count, description: 'The line number in the file.' },
+          person: uuid('The former member’s id.'),
+          name: text('The name in the file.'),
+          line: count('The line number in the file.'),
         }),
       ),
       description:
@@ -83,17 +80,17 @@ export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
     names: {
       anyOf: [
         objectOf<AffectedNames>({
-          new: { ...nameListSchema(text), description: 'People who would become members.' },
+          new: { ...nameListSchema(text()), description: 'People who would become members.' },
           renamed: {
             ...nameListSchema(
               objectOf({
-                from: { ...text, description: 'The name on record.' },
-                to: { ...text, description: 'The name in the file.' },
+                from: text('The name on record.'),
+                to: text('The name in the file.'),
               }),
             ),
             description: 'Members whose name would change.',
           },
-          missing: { ...nameListSchema(text), description: 'Members who would be struck off.' },
+          missing: { ...nameListSchema(text()), description: 'Members who would be struck off.' },
         }),
         { type: 'null' },
       ],
@@ -102,14 +99,14 @@ export const IMPORT_RESULT = objectOf<ImportResult, 'columns' | 'skipped'>(
   },
   {
     columns: READ_COLUMNS,
-    skipped: { ...count, description: 'In a dry run: how many lines a `filter` column keeps from counting.' },
+    skipped: count('In a dry run: how many lines a `filter` column keeps from counting.'),
   },
 );
 
 export const IMPORT = objectOf<ImportShown>({
   ...CHANGED,
-  import: uuid,
-  by: { type: 'array', items: uuid, description: 'Ids of the stewards who uploaded or confirmed it.' },
+  import: uuid(),
+  by: { type: 'array', items: uuid(), description: 'Ids of the stewards who uploaded or confirmed it.' },
   entersAt: {
     type: ['string', 'null'],
     format: 'date-time',
@@ -118,7 +115,7 @@ export const IMPORT = objectOf<ImportShown>({
 });
 
 const someone = {
-  person: uuid,
+  person: uuid(),
   name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' },
 };
 export const ON_REGISTER = objectOf<OnRegister>(someone);

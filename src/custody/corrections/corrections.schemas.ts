@@ -1,15 +1,9 @@
 // API schemas for entries and corrections.
-import { rowOf } from '#http';
+import { quantity, rowOf } from '#http';
 import { UNITS } from '#kernel';
 import { ENTRY_CAUSES, CONFIRMATION_REASONS } from './correction.events.ts';
 import { CORRECTION_STATES } from './corrections.queries.ts';
 import { correctionsView } from './corrections.view.ts';
-
-const quantity = {
-  type: 'object',
-  properties: { amount: { type: 'string' }, unit: { enum: UNITS } },
-  required: ['amount', 'unit'],
-};
 
 const about = {
   lot: 'Id of the lot that the entry was made on.',
@@ -31,8 +25,8 @@ export const entryRow = rowOf(correctionsView.tables.entry, {
 export const correctionRow = rowOf(correctionsView.tables.correction, {
   ...about,
   key: { format: 'uuid', description: 'The correction’s id.' },
-  was: { ...quantity, description: 'What the entry said before.' },
-  quantity: { ...quantity, description: 'What it should say. Zero strikes it out.' },
+  was: quantity('What the entry said before.'),
+  quantity: quantity('What it should say. Zero strikes it out.'),
   reason: 'What was wrong, if stated.',
   state: { enum: CORRECTION_STATES, description: 'The status of the correction.' },
   because: { enum: [...CONFIRMATION_REASONS, null], description: 'Why it needed a second person; null if it did not.' },

@@ -6,21 +6,26 @@ import type { Conflict, Somebody } from '#community';
 import { findVisibleProposal, assertMembersOnly, protocolStatusView } from '#governance';
 import {
   Answers,
+  count,
   Describes,
   ForLinkedPersons,
   Inquiries,
+  instant,
   Listing,
+  listOf,
   LogReader,
+  momentOf,
+  notFound,
+  objectOf,
   PathId,
   Reading,
   Rejects,
   ServiceClock,
+  text,
+  timedAnswer,
+  uuid,
   Viewing,
   Views,
-  momentOf,
-  notFound,
-  objectOf,
-  timedAnswer,
 } from '#http';
 import { instantOf, msOf } from '#kernel';
 import { previewInquiry, PREVIEWED, type Preview, type PreviewCase } from './preview.ts';
@@ -43,59 +48,54 @@ class PreviewListing {
   readonly option?: string;
 }
 
-const text = { type: 'string' };
-const id = { type: 'string', format: 'uuid' };
-const instant = { type: 'string', format: 'date-time' };
-const count = { type: 'integer', minimum: 0 };
 const counts = objectOf<Preview['judged']>({
-  intake: { ...count, description: 'The number of intakes.' },
-  request: { ...count, description: 'The number of requests.' },
-  offer: { ...count, description: 'The number of offers.' },
-  acceptance: { ...count, description: 'The number of acceptances.' },
-  stay: { ...count, description: 'The number of stays: periods that a lot spent with one custodian.' },
+  intake: count('The number of intakes.'),
+  request: count('The number of requests.'),
+  offer: count('The number of offers.'),
+  acceptance: count('The number of acceptances.'),
+  stay: count('The number of stays: periods that a lot spent with one custodian.'),
 });
-const list = (items: object) => ({ type: 'array', items });
 const previewAnswer = objectOf<Preview>({
-  proposal: id,
-  protocol: text,
-  since: { ...instant, description: 'The start of the period examined.' },
+  proposal: uuid(),
+  protocol: text(),
+  since: instant('The start of the period examined.'),
   judged: { ...counts, description: 'How many acts were examined.' },
   refused: { ...counts, description: 'How many of them would have been refused.' },
   clauses: {
-    ...list(
+    ...listOf(
       objectOf<Preview['clauses'][number]>({
-        clause: text,
-        words: text,
-        refused: { ...count, description: 'How many acts this clause would have refused.' },
+        clause: text(),
+        words: text(),
+        refused: count('How many acts this clause would have refused.'),
       }),
     ),
     description: 'The result for each proposed clause.',
   },
   cases: {
-    ...list(
+    ...listOf(
       objectOf<PreviewCase>({
         position: { type: 'integer', minimum: 1, description: 'The act’s position in the log.' },
-        at: { ...instant, description: 'When it happened.' },
+        at: instant('When it happened.'),
         act: { type: 'string', enum: PREVIEWED, description: 'The kind of act.' },
         lot: {
-          ...id,
+          ...uuid(),
           type: ['string', 'null'],
           description: 'The lot’s id; null for a request for an amount of a material.',
         },
-        material: text,
-        parties: { ...list(id), description: 'Ids of the parties that would not have received the lot.' },
-        clauses: { ...list(text), description: 'Ids of the clauses that would have refused it.' },
+        material: text(),
+        parties: { ...listOf(uuid()), description: 'Ids of the parties that would not have received the lot.' },
+        clauses: { ...listOf(text()), description: 'Ids of the clauses that would have refused it.' },
       }),
     ),
     description: 'The first 50 acts that would have been refused, in log order.',
   },
   conflicts: {
-    ...list(
+    ...listOf(
       objectOf<Conflict>({
-        clause: { ...text, description: 'Id of the proposed clause.' },
-        protocol: { ...text, description: 'Code of the protocol in force that it conflicts with.' },
-        against: { ...text, description: 'Id of the conflicting clause in that protocol.' },
-        words: { ...text, description: 'What the clause in force says.' },
+        clause: text('Id of the proposed clause.'),
+        protocol: text('Code of the protocol in force that it conflicts with.'),
+        against: text('Id of the conflicting clause in that protocol.'),
+        words: text('What the clause in force says.'),
         how: {
           type: 'string',
           enum: ['denied-here', 'denied-there', 'other-hands', 'no-share'],
@@ -103,7 +103,7 @@ const previewAnswer = objectOf<Preview>({
             '`denied-here`: the clause in force denies what the new one allows. `denied-there`: the reverse. ' +
             '`other-hands`: no single role satisfies both. `no-share`: a recipient has a share under only one of them.',
         },
-        hits: { ...list(text), description: 'The party ids or purpose codes affected.' },
+        hits: { ...listOf(text()), description: 'The party ids or purpose codes affected.' },
       }),
     ),
     description: 'Conflicts with other protocols in force.',

@@ -6,18 +6,16 @@ import {
   Describes,
   ForLinkedPersons,
   Listing,
-  objectOf,
   Paging,
+  quantity,
   Reading,
   rowOf,
   Viewing,
   Views,
 } from '#http';
-import { UNITS, type Viewer } from '#kernel';
+import { type Viewer } from '#kernel';
 import { listThefts } from './heaps.queries.ts';
 import { heapsView } from './heaps.view.ts';
-
-const quantity = objectOf({ amount: { type: 'string' }, unit: { enum: UNITS } });
 
 const theftRow = rowOf(heapsView.tables.theft, {
   key: { description: 'The ids of the lot and its owner, separated by a space.' },
@@ -26,8 +24,8 @@ const theftRow = rowOf(heapsView.tables.theft, {
   reason: 'What happened.',
   by: 'Id of the person who recorded it.',
   at: 'When it was taken.',
-  taken: { ...quantity, description: 'How much was taken.' },
-  missing: { ...quantity, description: 'How much has not been recovered.' },
+  taken: quantity('How much was taken.'),
+  missing: quantity('How much has not been recovered.'),
 });
 
 @Controller('thefts')

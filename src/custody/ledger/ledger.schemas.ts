@@ -1,16 +1,12 @@
 // Response schemas for the ledger's routes.
-import { objectOf, rowOf } from '#http';
+import { objectOf, quantity, rowOf, text, uuid } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
-import { UNITS } from '#kernel';
 import { ENTRY_KINDS } from './entries.ts';
 import { ledgerView } from './ledger.view.ts';
 import { END_KINDS, STEP_KINDS, type Trace, type TraceEnd, type TraceSide, type TraceStep } from './trace.ts';
 
 export const ENTRY_PARTIES = ['bookedTo', 'owner', 'custodian', 'formerOwner', 'formerCustodian', 'by'] as const;
 
-const text = { type: 'string' };
-const id = (description: string) => ({ type: 'string', format: 'uuid', description });
-const quantity = (description: string) => ({ ...objectOf({ amount: text, unit: { enum: UNITS } }), description });
 const unit = {
   enum: ['KGM', 'LTR', 'H87'],
   description: 'The unit of all amounts in this row: kilograms, litres or pieces.',
@@ -68,16 +64,16 @@ export const ACCOUNT = rowOf(
     taken: 'Taken without right.',
   },
   {
-    difference: { ...text, description: 'What came in, less what is accounted for: `0` when it adds up.' },
+    difference: text('What came in, less what is accounted for: `0` when it adds up.'),
     names: namesSchema(['owner']),
   },
 );
 
 const STEP = objectOf<TraceStep>({
   kind: { enum: STEP_KINDS, description: 'How the material passed.' },
-  from: id('The lot that it left, or for `made` the run.'),
-  to: id('The lot that it entered, or for `used` the run.'),
-  material: text,
+  from: uuid('The lot that it left, or for `made` the run.'),
+  to: uuid('The lot that it entered, or for `used` the run.'),
+  material: text(),
   quantity: quantity('All that passed, as corrected since.'),
   share: quantity('How much of that belongs to this trace, rounded down to nine decimal places.'),
   position: { type: 'integer', description: 'The log position of the step.' },
@@ -89,11 +85,11 @@ const END = objectOf<TraceEnd>({
     enum: END_KINDS,
     description: 'Why the trace ends here. Only an outsider’s trace ends in `received` or `given`.',
   },
-  lot: text,
-  material: text,
+  lot: text(),
+  material: text(),
   share: quantity('How much of the traced material this accounts for.'),
   provenance: { type: ['string', 'null'], description: 'The source of a load.' },
-  party: id('The lot’s holder, or for `received` its previous holder.'),
+  party: uuid('The lot’s holder, or for `received` its previous holder.'),
 });
 
 const side = (description: string) => ({
@@ -109,8 +105,8 @@ const side = (description: string) => ({
 });
 
 export const TRACE = objectOf<Trace>({
-  lot: text,
-  material: text,
+  lot: text(),
+  material: text(),
   up: side('Where it came from.'),
   down: side('Where it went.'),
 });

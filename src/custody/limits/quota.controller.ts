@@ -10,20 +10,23 @@ import {
   objectOf,
   Reading,
   ServiceClock,
+  text,
+  timedAnswer,
   timeOfPosition,
   Viewing,
   Views,
-  timedAnswer,
 } from '#http';
 import { instantOf, type Viewer } from '#kernel';
 import { listVisibleQuotas, listVisibleShares, type QuotaShown, type ShareShown } from './accounts.queries.ts';
 import { accountsView } from './accounts.view.ts';
 
-const text = { type: 'string' };
-const mass = objectOf<QuotaShown['quantity']>({ amount: text, unit: { type: 'string', enum: ['KGM', 'TNE', 'GRM'] } });
+const mass = objectOf<QuotaShown['quantity']>({
+  amount: text(),
+  unit: { type: 'string', enum: ['KGM', 'TNE', 'GRM'] },
+});
 const quota = objectOf<QuotaShown>({
-  protocol: text,
-  clause: text,
+  protocol: text(),
+  clause: text(),
   party: { type: 'string', format: 'uuid' },
   quantity: { ...mass, description: 'The most the party and its affiliates may take within the window.' },
   window: { $ref: '#/components/schemas/StatedDuration', description: 'The length of the rolling window.' },
@@ -31,9 +34,9 @@ const quota = objectOf<QuotaShown>({
   left: { ...mass, description: 'How much can still be taken.' },
 });
 const share = objectOf<ShareShown>({
-  protocol: text,
-  clause: text,
-  to: { ...text, description: 'The recipient: a party’s id, or the code of a purpose named in offers.' },
+  protocol: text(),
+  clause: text(),
+  to: text('The recipient: a party’s id, or the code of a purpose named in offers.'),
   share: {
     $ref: '#/components/schemas/StatedFraction',
     description: 'The largest fraction of the intake that this recipient may get.',

@@ -1,5 +1,5 @@
 // Response schemas for facilities, runs and yields.
-import { objectOf } from '#http';
+import { listOf, objectOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import type { Line, Loss, Recipe } from './balance.ts';
 import { FACILITY_STATES, FACILITY_TYPES, type Description } from './facilities/facility.ts';
@@ -7,24 +7,21 @@ import type { FacilityShown, RunShown } from './production.queries.ts';
 import { RUN_STATES, type LotLine, type RunCorrection } from './recording/run.ts';
 import { DELIVERY_STATES, type Delivery, type YieldShare } from './yields/yields.queries.ts';
 
-const term = { type: 'string' };
-const text = (description: string) => ({ ...term, description });
 const instant = (description: string) => ({ ...text(description), format: 'date-time' });
-const list = (items: object, description: string) => ({ type: 'array', items, description });
 const quantity = (description: string) => ({
-  ...objectOf<Quantity>({ amount: term, unit: { ...term, enum: UNITS } }),
+  ...objectOf<Quantity>({ amount: text(), unit: { ...text(), enum: UNITS } }),
   description,
 });
 
 const line = {
-  material: term,
+  material: text(),
   quantity: quantity('How much of the material.'),
   mass: quantity('What it weighs, in kilograms.'),
 };
 const batch = (item: object) => ({
-  inputs: list(item, 'What goes in.'),
-  outputs: list(item, 'The products.'),
-  losses: list(objectOf<Loss>({ name: text('What is lost.'), mass: line.mass }), 'The named losses.'),
+  inputs: listOf(item, 'What goes in.'),
+  outputs: listOf(item, 'The products.'),
+  losses: listOf(objectOf<Loss>({ name: text('What is lost.'), mass: line.mass }), 'The named losses.'),
 });
 
 const recipe = objectOf<Recipe>({
@@ -45,13 +42,13 @@ const description = objectOf<Description, 'takes' | 'capacity'>(
     location: text('The name of that place.'),
   },
   {
-    takes: list(term, 'Codes of the materials it takes. Absent if it takes any.'),
+    takes: listOf(text(), 'Codes of the materials it takes. Absent if it takes any.'),
     capacity: quantity('How much fits. Absent if there is no limit.'),
   },
 );
 
 export const facilitySchema = objectOf<FacilityShown, 'description'>(
-  { facility: term, name: text('The facility’s name.'), recipes: list(recipe, 'Its recipes.') },
+  { facility: text(), name: text('The facility’s name.'), recipes: listOf(recipe, 'Its recipes.') },
   {
     description: {
       ...description,
@@ -63,8 +60,8 @@ export const facilitySchema = objectOf<FacilityShown, 'description'>(
 const figures = {
   ...batch(
     objectOf<LotLine, 'madeOf'>(
-      { lot: term, ...line },
-      { madeOf: list(term, 'Codes of the materials an input was made of.') },
+      { lot: text(), ...line },
+      { madeOf: listOf(text(), 'Codes of the materials an input was made of.') },
     ),
   ),
   state: { ...text('An `unusual` run is outside its tolerance and waits for a review.'), enum: RUN_STATES },
@@ -80,7 +77,7 @@ const correction = objectOf<RunCorrection>({
 export const runSchema = objectOf<RunShown, 'recipe' | 'waiting'>(
   {
     run: text('The run’s id.'),
-    facility: term,
+    facility: text(),
     owner: text('Id of the owner of the inputs and products.'),
     at: instant('When the run took place.'),
     ...figures,
@@ -94,13 +91,13 @@ export const runSchema = objectOf<RunShown, 'recipe' | 'waiting'>(
 
 export const yieldSchema = objectOf<YieldShare>({
   account: text('A party’s id, or the code of a purpose.'),
-  protocol: term,
+  protocol: text(),
   title: text('The protocol’s title.'),
-  clause: term,
+  clause: text(),
   materials: {
     oneOf: [
-      { ...term, enum: ['all'] },
-      { type: 'array', items: term },
+      { ...text(), enum: ['all'] },
+      { type: 'array', items: text() },
     ],
     description: 'Codes of the materials shared out, or `all`.',
   },
@@ -114,9 +111,9 @@ export const yieldSchema = objectOf<YieldShare>({
 });
 
 export const deliverySchema = objectOf<Delivery>({
-  transfer: term,
-  lot: term,
-  material: term,
+  transfer: text(),
+  lot: text(),
+  material: text(),
   quantity: quantity('How much was offered or, once delivered, accepted.'),
   state: {
     ...text('On offer, accepted, or back because the offer was declined, withdrawn or lapsed.'),

@@ -1,15 +1,13 @@
 // Response schemas for the ticket file routes.
 import { READ_COLUMNS } from '#community/sheets/table.schemas.ts';
 import type { ReadColumn } from '#community';
-import { objectOf, rowOf } from '#http';
+import { objectOf, rowOf, text } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { METHODS } from '../lots/lot.events.ts';
 import { SKIP_REASONS, type Skipped, type WrongSum } from './reading/findings.ts';
 import type { Intake } from './ticket-file.events.ts';
 import { ticketFilesView } from './ticket-files.view.ts';
 import type { TakenIn } from './ticket-uploads.service.ts';
-
-const text = (description: string) => ({ type: 'string', description });
 
 const lines = {
   type: 'array',

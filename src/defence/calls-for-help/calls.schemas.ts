@@ -1,13 +1,11 @@
 // Response schemas for calls for help.
 import { IsString } from 'class-validator';
-import { Acknowledgement, objectOf, rowOf, withProperties } from '#http';
+import { Acknowledgement, integer, objectOf, rowOf, withProperties } from '#http';
 import { Doc } from '#validation';
 import { NEED_KINDS, OCCASIONS } from './call.events.ts';
 import { PLEDGE_STATES, type Pledge, type Tally } from './call.ts';
 import { CALL_STATES, type Board } from './calls.queries.ts';
 import { callsView } from './calls.view.ts';
-
-const integer = (description: string) => ({ type: 'integer', description });
 
 const need = objectOf<Tally, 'unit'>(
   {

@@ -1,6 +1,6 @@
 // The filters and response schemas of the defence routes.
 import { IsIn, IsUUID } from 'class-validator';
-import { Paging, rowOf, withProperties } from '#http';
+import { listOf, Paging, rowOf, text, withProperties } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { UNITS } from '#kernel';
 import type { DecidingBarrier, DecidingClause } from '#custody';
@@ -12,16 +12,21 @@ import { Doc, Optional } from '#validation';
 type Schema = Record<string, unknown>;
 
 const { tables: shapes } = defenceLogView;
-export const arraySchema = (items: object): Schema => ({ type: 'array', items });
 export const pageSchema = (row: Schema): Schema => ({
   type: 'object',
-  properties: { rows: { ...arraySchema(row), description: 'The entries on this page.' }, next: { type: 'string' } },
+  properties: { rows: { ...listOf(row), description: 'The entries on this page.' }, next: { type: 'string' } },
   required: ['rows'],
 });
 const id = { format: 'uuid' };
-const text = { type: 'string' };
-const clauseProperties: Readonly<Record<keyof DecidingClause, Schema>> = { protocol: text, clause: text, words: text };
-const barrierProperties: Readonly<Record<keyof DecidingBarrier, Schema>> = { barrier: { ...text, ...id }, words: text };
+const clauseProperties: Readonly<Record<keyof DecidingClause, Schema>> = {
+  protocol: text(),
+  clause: text(),
+  words: text(),
+};
+const barrierProperties: Readonly<Record<keyof DecidingBarrier, Schema>> = {
+  barrier: { ...text(), ...id },
+  words: text(),
+};
 const REFUSAL_FIELDS = {
   key: { ...id, description: 'Id of the refused attempt.' },
   unit: { enum: UNITS },
@@ -30,18 +35,18 @@ const REFUSAL_FIELDS = {
     description: 'Whether custody alone or ownership too would have passed.',
   },
   clauses: {
-    ...arraySchema({ type: 'object', properties: clauseProperties, required: Object.keys(clauseProperties) }),
+    ...listOf({ type: 'object', properties: clauseProperties, required: Object.keys(clauseProperties) }),
     description: 'Every clause that denied it.',
   },
   barriers: {
-    ...arraySchema({ type: 'object', properties: barrierProperties, required: Object.keys(barrierProperties) }),
+    ...listOf({ type: 'object', properties: barrierProperties, required: Object.keys(barrierProperties) }),
     description: 'Every barrier that stood in its way.',
   },
 };
 const REPORT_FIELDS = {
   key: { ...id, description: 'The report’s id.' },
   state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
-  evidence: { ...arraySchema(text), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
+  evidence: { ...listOf(text()), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
   reporter: 'Id of the person who filed the report.',
   occurredAt: 'When the sabotage happened, if known.',
   needed: 'How many corroborations it takes to confirm the report.',

@@ -5,59 +5,59 @@ import { attemptIdOfStream, custodyRejections, type DecidingBarrier } from '#cus
 import { defenceLogView } from './index.ts';
 import { protocolStatusView } from '#governance';
 import {
+  answer,
   Answers,
   Describes,
   ForLinkedPersons,
+  logPosition,
   LogReader,
-  PathId,
-  Reading,
-  Viewing,
-  Views,
-  answer,
   notFound,
   objectOf,
+  PathId,
+  Reading,
+  text,
+  uuid,
+  Viewing,
+  Views,
 } from '#http';
 import { explainRefusal, findRecordedRefusal, type ExplainedRefusal, type ExplainedClause } from './refusal.ts';
 
-const text = { type: 'string' };
-const id = { type: 'string', format: 'uuid' };
-const position = { type: 'integer', minimum: 1 };
 const clause = objectOf<ExplainedClause>({
-  protocol: text,
-  clause: text,
-  words: text,
-  proposal: { ...id, description: 'Id of the proposal that enacted the clause.' },
+  protocol: text(),
+  clause: text(),
+  words: text(),
+  proposal: uuid('Id of the proposal that enacted the clause.'),
   needed: {
     type: 'array',
-    items: text,
+    items: text(),
     description: 'Conditions under which the clause would have allowed it. Any one is enough.',
   },
 });
 const refusal = objectOf<ExplainedRefusal & { readonly name: string; readonly rule: string }>({
-  attempt: id,
-  position: { ...position, description: 'The refusal’s position in the log.' },
+  attempt: uuid(),
+  position: logPosition('The refusal’s position in the log.'),
   at: { type: 'string', format: 'date-time', description: 'When it was refused.' },
-  party: { ...id, description: 'Id of the party that was refused the lot.' },
+  party: uuid('Id of the party that was refused the lot.'),
   lot: {
-    ...id,
+    ...uuid(),
     type: ['string', 'null'],
     description: 'The lot’s id; null for a request for an amount of a material.',
   },
-  material: text,
+  material: text(),
   passes: {
     type: ['string', 'null'],
     enum: ['custody', 'ownership-and-custody', null],
     description: 'Whether custody alone or ownership too would have passed.',
   },
-  name: { ...text, description: 'The refusal’s name, for programs to match on.' },
-  rule: { ...text, description: 'The rule behind the refusal.' },
-  charterRevision: { ...position, description: 'The charter revision in force at the time.' },
+  name: text('The refusal’s name, for programs to match on.'),
+  rule: text('The rule behind the refusal.'),
+  charterRevision: logPosition('The charter revision in force at the time.'),
   clauses: { type: 'array', items: clause, description: 'Every clause that denied it.' },
   barriers: {
     type: 'array',
     items: objectOf<DecidingBarrier>({
-      barrier: { ...id, description: 'Id of the barrier that applied.' },
-      words: text,
+      barrier: uuid('Id of the barrier that applied.'),
+      words: text(),
     }),
     description: 'Every barrier that blocked it.',
   },

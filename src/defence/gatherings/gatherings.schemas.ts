@@ -1,11 +1,9 @@
 // Response schemas for gatherings.
-import { listOf, objectOf, rowOf } from '#http';
+import { instant, listOf, objectOf, rowOf } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { GATHERING_STATES, TIMINGS, type TimedItem } from './gatherings.queries.ts';
 import { gatheringsView, type Announcement } from './gatherings.view.ts';
 import type { MaterialReport, MaterialTotal } from './material-report.ts';
-
-const instant = (description: string) => ({ type: 'string', format: 'date-time', description });
 
 const item = objectOf<TimedItem, 'endsAt' | 'where'>(
   {

@@ -1,10 +1,8 @@
 // Response schemas for incidents and alarm plans.
-import { objectOf, rowOf, withProperties } from '#http';
+import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { INCIDENT_KINDS } from './incident.events.ts';
 import { INCIDENT_STATES } from './incident.ts';
 import { incidentsView } from './incidents.view.ts';
-
-const ids = (description: string) => ({ type: 'array', items: { type: 'string', format: 'uuid' }, description });
 
 export const incidentRow = rowOf(incidentsView.tables.incident, {
   key: { format: 'uuid', description: 'The incident’s id.' },
@@ -29,7 +27,7 @@ const alarmRow = rowOf(incidentsView.tables.alarm, {
   incident: 'The incident’s id.',
   kind: { enum: INCIDENT_KINDS, description: 'What the alarm said was wrong.' },
   by: 'Id of the member who raised it.',
-  contacts: ids('Ids of the contacts to alert. If it is empty, all keepers and stewards are alerted.'),
+  contacts: uuids('Ids of the contacts to alert. If it is empty, all keepers and stewards are alerted.'),
   repeats: 'Whether the same alarm had gone out in the ten minutes before, so that nobody was alerted again.',
   sabotage: 'Id of the sabotage report that raised it, if one did.',
   tappedAt: 'When the button was tapped, if the alarm could only be sent later.',
@@ -52,7 +50,7 @@ export const incidentInFull = withProperties(incidentRow, {
 
 export const planRow = rowOf(incidentsView.tables.plan, {
   key: { format: 'uuid', description: 'Id of the place or facility.' },
-  contacts: ids('Ids of the members to alert.'),
+  contacts: uuids('Ids of the members to alert.'),
   firstStep: 'The first thing to do, if the plan says.',
   call: 'Whom to call, if the plan says.',
   phone: 'The phone number to call, if the plan has one.',

@@ -1,6 +1,6 @@
 // Response schemas for countdowns, tasks and holds.
 import { holdsView } from '#custody';
-import { objectOf, rowOf, withProperties } from '#http';
+import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { TASK_STATES } from './response.ts';
 import { responseView } from './response.view.ts';
 
@@ -55,9 +55,7 @@ export const holdRow = withProperties(
   { standing: { type: 'boolean', description: 'Whether it is in force.' } },
 );
 
-const lots = (description: string) => ({ type: 'array', items: { type: 'string', format: 'uuid' }, description });
-
 export const holdWithLots = withProperties(holdRow, {
-  lots: lots('Ids of the lots on hold at its place. Empty unless it is in force.'),
-  moved: lots('Ids of the lots that were moved to safety, and are still on hold.'),
+  lots: uuids('Ids of the lots on hold at its place. Empty unless it is in force.'),
+  moved: uuids('Ids of the lots that were moved to safety, and are still on hold.'),
 });

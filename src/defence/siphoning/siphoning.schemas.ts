@@ -1,6 +1,6 @@
 // Response schemas for summaries, patterns and members' reports.
 import { IsUUID } from 'class-validator';
-import { objectOf, Paging, rowOf } from '#http';
+import { count, listOf, objectOf, Paging, rowOf, uuid } from '#http';
 import { UNITS, type Quantity } from '#kernel';
 import { Doc, Optional } from '#validation';
 import {
@@ -15,10 +15,6 @@ import { ENTRY_KINDS, siphoningTables } from './siphoning.tables.ts';
 import { FOLLOW_UP_DAYS } from './siphoning.view.ts';
 import type { MaterialSummary, Summary } from './summaries.queries.ts';
 
-const id = (description: string) => ({ type: 'string', format: 'uuid', description });
-const count = (description: string) => ({ type: 'integer', minimum: 0, description });
-const list = (items: object, description: string) => ({ type: 'array', items, description });
-
 const material = { type: 'string', description: 'The material’s code.' };
 const asked = count('How often they asked, including every time they were refused.');
 const refused = count('How many of their requests and acceptances were refused.');
@@ -31,14 +27,14 @@ const materialSummary = objectOf<MaterialSummary>({
   material,
   asked,
   refused,
-  refusedBy: list(
+  refusedBy: listOf(
     objectOf<MaterialSummary['refusedBy'][number]>({
       rule: { type: 'string', description: 'A protocol’s code or a barrier’s id.' },
       refused: count('How often this rule refused them.'),
     }),
     'The rules behind the refusals. One refusal can have several.',
   ),
-  received: list(
+  received: listOf(
     quantity,
     'What was handed over to them, except by each other: one sum each for mass, volume and pieces.',
   ),
@@ -50,32 +46,32 @@ const pattern = {
     description: `What followed a refusal: another one, an affiliate’s request, or a member’s handover within ${FOLLOW_UP_DAYS} days.`,
   },
   material,
-  party: id('Id of the party that was refused.'),
-  later: id('Id of the party that asked for the material afterwards, or received it.'),
+  party: uuid('Id of the party that was refused.'),
+  later: uuid('Id of the party that asked for the material afterwards, or received it.'),
 };
 
 const entry = objectOf<PatternEntry, 'member'>(
   {
     kind: { enum: ENTRY_KINDS, description: 'What kind of entry it is.' },
-    id: id('Id of the request, the refused request or the transfer.'),
-    party: id('Id of the party that asked or received.'),
+    id: uuid('Id of the request, the refused request or the transfer.'),
+    party: uuid('Id of the party that asked or received.'),
     quantity: { ...quantity, description: 'How much was asked for or received.' },
     position: count('Its position in the log.'),
     at: { type: 'string', format: 'date-time', description: 'When it was recorded.' },
   },
-  { member: id('For a handover: id of the member who held or sold the lot.') },
+  { member: uuid('For a handover: id of the member who held or sold the lot.') },
 );
 
 const summaryWith = (patterns: object) =>
   objectOf<Summary & { readonly trend: readonly number[] }>({
-    party: id('Id of the outside party.'),
-    affiliates: list(id('A party’s id.'), 'Its affiliates, which all figures include. Empty for representatives.'),
+    party: uuid('Id of the outside party.'),
+    affiliates: listOf(uuid('A party’s id.'), 'Its affiliates, which all figures include. Empty for representatives.'),
     asked,
     refused,
     reports: count('How many attempts members reported. No other figure includes them. 0 for representatives.'),
-    materials: list(materialSummary, 'The figures for each material, the most often refused first.'),
-    patterns: list(patterns, 'Observations, not findings. Empty for representatives.'),
-    trend: list(count('Refusals in seven days.'), 'Refusals in each of the last eight weeks, oldest first.'),
+    materials: listOf(materialSummary, 'The figures for each material, the most often refused first.'),
+    patterns: listOf(patterns, 'Observations, not findings. Empty for representatives.'),
+    trend: listOf(count('Refusals in seven days.'), 'Refusals in each of the last eight weeks, oldest first.'),
   });
 
 export const summary = summaryWith(objectOf<Pattern>(pattern));
@@ -83,7 +79,7 @@ export const summary = summaryWith(objectOf<Pattern>(pattern));
 export const summaryWithEntries = summaryWith(
   objectOf<PatternWithEntries>({
     ...pattern,
-    entries: list(entry, `The latest ${LATEST_ENTRIES} entries and the refusals that they followed, oldest first.`),
+    entries: listOf(entry, `The latest ${LATEST_ENTRIES} entries and the refusals that they followed, oldest first.`),
     hasMore: { type: 'boolean', description: 'Whether older entries were left out.' },
   }),
 );

@@ -63,7 +63,7 @@ export { CALENDAR, renderCalendar, type CalendarEntry } from './responses/calend
 export { Commands } from './commands/commands.ts';
 export { DeciderHandler } from './commands/decider-handler.ts';
 export { Answers, Describes, objectOf, Rejects, rowOf, withProperties } from './openapi/describe.ts';
-export { listOf, orNull, textOrNull } from './openapi/properties.ts';
+export * from './openapi/properties.ts';
 export { bindingsOf, featureModule, Feature, valuesProvidedBy } from './feature-module.ts';
 export { PendingSignIns, type PendingSignIn } from './auth/pending-sign-ins.ts';
 export { ReadsForm, SentFile } from './requests/form-file.ts';

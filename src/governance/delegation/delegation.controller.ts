@@ -3,8 +3,8 @@ import { Controller, Delete, Get, Put } from '@nestjs/common';
 import { communityView, toListOptions, type Somebody } from '#community';
 import {
   Acting,
-  Answers,
   answer,
+  Answers,
   Command,
   Commands,
   Describes,
@@ -22,6 +22,7 @@ import {
   Rejects,
   ServiceClock,
   timeOfPosition,
+  uuid,
   Viewing,
   Views,
 } from '#http';
@@ -52,17 +53,16 @@ class DelegateFilter extends Paging {
   readonly scope?: string;
 }
 
-const person = { type: 'string', format: 'uuid' };
 const scope = { type: 'string', description: 'What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.' };
 const DELEGATION = objectOf<DelegationShown>({
-  person: { ...person, description: 'Id of the member who delegated their vote.' },
-  to: { ...person, description: 'The delegate’s id.' },
+  person: uuid('Id of the member who delegated their vote.'),
+  to: uuid('The delegate’s id.'),
   scope,
   named: { type: 'boolean', description: 'Whether others, including the delegate, may see who gave the delegation.' },
   givenAt: { type: 'string', format: 'date-time', description: 'When the delegation was given.' },
 });
 const DELEGATE = objectOf<DelegateShown>({
-  person: { ...person, description: 'The delegate’s id.' },
+  person: uuid('The delegate’s id.'),
   scope,
   direct: {
     type: 'integer',
@@ -92,7 +92,7 @@ const CHAIN = objectOf<OwnChain>({
 });
 const LOAD = objectOf<DelegateLoad, 'beyond'>(
   {
-    person: { ...person, description: 'The delegate’s id.' },
+    person: uuid('The delegate’s id.'),
     carried: { type: 'integer', minimum: 1, description: 'How many votes the delegate carried besides their own.' },
   },
   {

@@ -6,23 +6,24 @@ import type { ProtocolOrigin } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
+  answer,
   Answers,
   Command,
   Commands,
+  count,
   Describes,
   ForLinkedPersons,
   Listing,
+  notFound,
+  objectOf,
   Paging,
   PathId,
   Public,
   Reading,
   Rejects,
+  rowOf,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
-  rowOf,
 } from '#http';
 import { CLAUSES } from '../proposals/clause.commands.ts';
 import { TEXT_REJECTIONS } from '../proposals/text-checks.ts';
@@ -51,7 +52,6 @@ class Compared {
 }
 
 const number = { type: 'integer', minimum: 1 };
-const lines = { type: 'integer', minimum: 0 };
 export const requires = {
   type: 'array',
   items: { type: 'string', format: 'uuid' },
@@ -59,8 +59,8 @@ export const requires = {
 };
 export const measure = { oneOf: [...Object.values(SINGLE_MEASURES), ChooseOne] };
 export const differenceAnswer = {
-  added: { ...lines, description: 'The number of lines added.' },
-  removed: { ...lines, description: 'The number of lines removed.' },
+  added: count('The number of lines added.'),
+  removed: count('The number of lines removed.'),
   diff: {
     type: 'string',
     description:

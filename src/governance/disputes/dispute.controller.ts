@@ -4,23 +4,26 @@ import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
+  answer,
   Answers,
   Command,
   Commands,
   Describes,
   ForLinkedPersons,
   Listing,
+  notFound,
+  objectOf,
   Paging,
   PathId,
   Reading,
   Rejects,
+  rowOf,
   Secrets,
+  text,
+  uuid,
+  uuids,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
-  rowOf,
 } from '#http';
 import { CorrectDispute, GiveOpinion, OpenDispute } from './dispute.commands.ts';
 import { BENCHES, FINDINGS, IRREGULARITIES, REMEDIES, type Bench, type RecountOnRecord } from './dispute.events.ts';
@@ -29,10 +32,7 @@ import { recountedVote } from '../voting/checking.controller.ts';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 
-const person = { type: 'string', format: 'uuid' };
-const persons = { type: 'array', items: person };
 const finding = { type: 'string', enum: FINDINGS };
-const reasons = { type: 'string' };
 const disputeRow = rowOf(
   disputesView.tables.dispute,
   {
@@ -59,22 +59,20 @@ const disputeRow = rowOf(
         },
         seed: { type: 'string', description: 'SHA-256 over three lines: root of the sealed roll, secret, DisputeId.' },
         office: { enum: BENCHES, description: 'The candidates’ role. Stewards stand in if no arbiter is eligible.' },
-        candidates: { ...persons, description: 'Ids of everyone who could have been drawn.' },
-        arbiters: {
-          ...persons,
-          description:
-            'The candidates with the lowest SHA-256 of the seed, a line feed and their id, in that order. ' +
+        candidates: uuids('Ids of everyone who could have been drawn.'),
+        arbiters: uuids(
+          'The candidates with the lowest SHA-256 of the seed, a line feed and their id, in that order. ' +
             'The next in line replaces anyone who leaves office before giving an opinion.',
-        },
+        ),
       }),
       description: 'How the arbiters were drawn; null before the draw.',
     },
     opinions: {
       type: 'array',
       items: objectOf<Opinion>({
-        arbiter: { ...person, description: 'The arbiter’s id.' },
+        arbiter: uuid('The arbiter’s id.'),
         finding: { ...finding, description: 'The arbiter’s finding.' },
-        reasons: { ...reasons, description: 'The arbiter’s reasons, which all members can read.' },
+        reasons: text('The arbiter’s reasons, which all members can read.'),
         at: { type: 'string', format: 'date-time', description: 'When the opinion was given.' },
       }),
       description: 'The arbiters’ opinions so far.',

@@ -18,6 +18,7 @@ import {
   Rejects,
   rowOf,
   Secrets,
+  uuid,
   Viewing,
   Views,
 } from '#http';
@@ -30,7 +31,6 @@ import { CLAIM_FINDINGS } from './claim.ts';
 import { claimStateIn } from './polling.queries.ts';
 import { CLAIM_STATES, pollingView, type ClaimRow, type FindingShown } from './polling.view.ts';
 
-const person = { type: 'string', format: 'uuid' };
 const claimRow = rowOf(pollingView.tables.claim, {
   voter: { format: 'uuid' },
   state: { enum: CLAIM_STATES, description: 'The status of the claim.' },
@@ -41,7 +41,7 @@ const claimRow = rowOf(pollingView.tables.claim, {
   findings: {
     type: 'array',
     items: objectOf<FindingShown>({
-      steward: { ...person, description: 'The steward’s id.' },
+      steward: uuid('The steward’s id.'),
       finding: { type: 'string', enum: CLAIM_FINDINGS, description: 'The steward’s finding.' },
       reason: { type: ['string', 'null'], description: 'The steward’s reason; null if it was erased.' },
     }),

@@ -3,23 +3,24 @@ import { Controller, Get, Post } from '@nestjs/common';
 import { readCommunity, communityView, mapPage, toListOptions, readPersonName, type Admission } from '#community';
 import {
   Acting,
+  answer,
   Answers,
   Command,
   Commands,
   Describes,
   ForLinkedPersons,
   Listing,
+  notFound,
+  objectOf,
   Paging,
   PathId,
   Reading,
   Rejects,
+  rowOf,
   Secrets,
+  uuid,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
-  rowOf,
 } from '#http';
 import { msOf, type Viewer } from '#kernel';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
@@ -30,7 +31,6 @@ import { OBJECTION_FINDINGS, objectionRejections, OBJECTIONS } from './objection
 import { objectionStateIn } from './polling.queries.ts';
 import { CLAIM_STATES, pollingView, type FindingShown, type ObjectionFound } from './polling.view.ts';
 
-const person = { type: 'string', format: 'uuid' };
 const objectionRow = rowOf(pollingView.tables.objection, {
   key: { format: 'uuid', description: 'The objection’s id.' },
   person: { format: 'uuid', description: 'Id of the person the objection is about.' },
@@ -44,7 +44,7 @@ const objectionRow = rowOf(pollingView.tables.objection, {
   findings: {
     type: 'array',
     items: objectOf<FindingShown>({
-      steward: { ...person, description: 'The steward’s id.' },
+      steward: uuid('The steward’s id.'),
       finding: { type: 'string', enum: OBJECTION_FINDINGS, description: 'The steward’s finding.' },
       reason: { type: ['string', 'null'], description: 'The steward’s reason; null if it was erased.' },
     }),
@@ -60,7 +60,7 @@ interface Listed {
 }
 
 const LISTED = objectOf<Listed>({
-  person,
+  person: uuid(),
   name: { type: ['string', 'null'], description: 'The person’s name; null if it was erased.' },
   onRoll: {
     type: 'boolean',

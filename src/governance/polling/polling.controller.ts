@@ -4,23 +4,24 @@ import { toListOptions } from '#community';
 import type { Viewer } from '#kernel';
 import {
   Acting,
+  answer,
   Answers,
   Command,
   Commands,
+  count,
   Describes,
   ForLinkedPersons,
   Listing,
+  notFound,
+  objectOf,
   Paging,
   PathId,
   Public,
   Reading,
   Rejects,
+  rowOf,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
-  rowOf,
 } from '#http';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertMembersOnly, currentVoteKey, findVisibleProposal, type ProposalRow } from '../proposals/queries.ts';
@@ -33,14 +34,10 @@ const officers = {
   items: { type: 'string', format: 'uuid' },
   description: 'The polling officers’ ids.',
 };
-const count = { type: 'integer', minimum: 0 };
 const stationRow = rowOf(pollingView.tables.station, {
   officers,
-  papers: { ...count, description: 'The number of papers that two officers have agreed on, including invalid ones.' },
-  drawn: {
-    ...count,
-    description: 'How many papers were removed at random, unread, because there were more papers than marked voters.',
-  },
+  papers: count('The number of papers that two officers have agreed on, including invalid ones.'),
+  drawn: count('How many papers were removed at random, unread, because there were more papers than marked voters.'),
   name: 'The polling station’s name.',
   key: '`<vote>/<station>`.',
 });
@@ -54,12 +51,9 @@ const batchRow = rowOf(pollingView.tables.batch, {
     }),
     description: 'The count for each choice; null in a secret vote.',
   },
-  papers: { ...count, description: 'The number of papers that two officers have agreed on, including invalid ones.' },
-  invalid: { ...count, description: 'The number of invalid papers.' },
-  drawn: {
-    ...count,
-    description: 'How many papers were removed at random, unread, because there were more papers than marked voters.',
-  },
+  papers: count('The number of papers that two officers have agreed on, including invalid ones.'),
+  invalid: count('The number of invalid papers.'),
+  drawn: count('How many papers were removed at random, unread, because there were more papers than marked voters.'),
   scan:
     'SHA-256 of the scanned papers, already filed as evidence. ' +
     'In a secret vote the officers keep the file instead, since all members can read evidence.',

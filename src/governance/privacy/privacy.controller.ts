@@ -3,24 +3,26 @@ import { Controller, Get, Post } from '@nestjs/common';
 import type { Viewer } from '#kernel';
 import {
   Acting,
+  answer,
   Answers,
   Command,
   Commands,
+  count,
   Describes,
   ForLinkedPersons,
+  instant,
+  notFound,
+  objectOf,
   PathId,
   Public,
   Reading,
   Rejects,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
 } from '#http';
 import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { currentVoteKey, findVisibleProposal } from '../proposals/queries.ts';
-import { count, duration } from '../voting/result.schemas.ts';
+import { duration } from '../voting/result.schemas.ts';
 import { BringTrusteeKey, ReleaseTrusteeKey } from './privacy.commands.ts';
 import type { Sealing, Trustee } from './sealing.ts';
 import { trusteesView } from './trustees.view.ts';
@@ -37,14 +39,13 @@ interface KeyShown extends Trustee {
   readonly releasedAt: string | null;
 }
 
-const instant = { type: 'string', format: 'date-time' };
 const trustee = {
   trustee: { type: 'string', description: 'The trustee’s id, or `service` if the service opens the ballots alone.' },
   key: { type: 'string', description: 'X25519 public key, base64url.' },
 };
 export const sealing = objectOf<Sealing & { readonly release: object }>({
-  length: { ...count, description: 'The length, in characters, to which every choice is padded.' },
-  threshold: { ...count, description: 'How many trustees it takes to open the ballots.' },
+  length: count('The length, in characters, to which every choice is padded.'),
+  threshold: count('How many trustees it takes to open the ballots.'),
   trustees: { type: 'array', items: objectOf<Trustee>(trustee), description: 'The trustees and their public keys.' },
   release: { ...duration, description: 'How long trustees have to release their keys after the vote closes.' },
 });
@@ -58,7 +59,7 @@ const sealingShown = objectOf<SealingShown>({
     type: 'array',
     items: objectOf<KeyShown>({
       ...trustee,
-      broughtAt: { ...instant, description: 'When the trustee submitted the public key.' },
+      broughtAt: instant('When the trustee submitted the public key.'),
       releasedAt: {
         type: ['string', 'null'],
         format: 'date-time',

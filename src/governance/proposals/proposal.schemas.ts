@@ -1,11 +1,10 @@
 // The filter and the response schema of the proposal routes.
 import { IsIn, IsUUID, Matches } from 'class-validator';
 import { PRIVACIES, VETO_GROUNDS, VOTE_CLASSES, type VoteClass } from '#community';
-import { objectOf, Paging, rowOf } from '#http';
+import { count, objectOf, Paging, rowOf } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import {
   certificate,
-  count,
   duration,
   extended,
   markedCounts,
@@ -74,7 +73,7 @@ const enactmentDelaysSchema = {
       timelock: { ...duration, description: 'The delay between the end of the dispute period and enactment.' },
       veto: {
         ...objectOf<NonNullable<EnactmentDelays['veto']>>({
-          guardians: { ...count, description: 'How many guardians it takes to veto the proposal.' },
+          guardians: count('How many guardians it takes to veto the proposal.'),
           grounds: { type: 'array', items: ground, description: 'The permitted grounds for a veto.' },
           window: { ...duration, description: 'How long guardians have to veto. Enactment waits until then.' },
           override: { ...rule, description: 'The rule for a vote to override a veto.' },
@@ -84,7 +83,7 @@ const enactmentDelaysSchema = {
       },
       disputes: {
         ...objectOf<NonNullable<EnactmentDelays['disputes']>>({
-          arbiters: { ...count, description: 'How many arbiters are drawn for each dispute.' },
+          arbiters: count('How many arbiters are drawn for each dispute.'),
           ruling: { ...duration, description: 'How long the arbiters have to rule. Enactment waits for them.' },
         }),
         description: 'Rules for hearing disputes about a vote.',
@@ -176,7 +175,7 @@ export const proposalPage = rowOf(
         {},
         {
           topic: { type: 'string' },
-          cap: { ...count, description: 'The most votes a delegate can carry besides their own. No limit if absent.' },
+          cap: count('The most votes a delegate can carry besides their own. No limit if absent.'),
         },
       ),
       description: 'The delegation rules fixed at the freeze, if delegation applies.',

@@ -12,10 +12,9 @@ import {
 } from '#community';
 import {
   Acting,
-  Answers,
   answer,
+  Answers,
   CALENDAR,
-  renderCalendar,
   Command,
   Commands,
   Describes,
@@ -31,8 +30,10 @@ import {
   PublicUrl,
   Reading,
   Rejects,
+  renderCalendar,
   rowOf,
   Secrets,
+  text,
   timeOfPosition,
   Viewing,
   Views,
@@ -75,13 +76,12 @@ class SessionFilter extends Paging {
   readonly kind?: SessionKind;
 }
 
-const text = { type: 'string' };
 const item = {
   oneOf: [
     {
       type: 'object',
       properties: {
-        proposal: { ...text, format: 'uuid' },
+        proposal: { ...text(), format: 'uuid' },
         textRevision: {
           type: 'integer',
           minimum: 1,
@@ -90,7 +90,7 @@ const item = {
       },
       required: ['proposal', 'textRevision'],
     },
-    { type: 'object', properties: { words: { ...text, description: 'The subject to discuss.' } }, required: ['words'] },
+    { type: 'object', properties: { words: text('The subject to discuss.') }, required: ['words'] },
   ],
 };
 const sessionRow = rowOf(
@@ -300,7 +300,7 @@ export class SessionController {
   @Get(':session/agenda')
   @Public()
   @Describes('A session’s agenda, as Markdown')
-  @Answers(text, 'one', { mediaType: 'text/markdown' })
+  @Answers(text(), 'one', { mediaType: 'text/markdown' })
   async agenda(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, row, paper } = await this.loadSessionDocument(session, at, viewer);
     const [convened, begins, ends] = [row.convenedAt, row.beginsAt, row.endsAt].map(msOf) as [number, number, number];
@@ -313,7 +313,7 @@ export class SessionController {
     'A session’s minutes, as Markdown',
     'Attendance, business and results, each with its position in the log. Only members see names.',
   )
-  @Answers(text, 'one', { mediaType: 'text/markdown' })
+  @Answers(text(), 'one', { mediaType: 'text/markdown' })
   @Rejects('TooMuchContention', 'ShuttingDown')
   async minutes(@PathId('session') session: string, @Reading() at: Reading, @Viewing() viewer: Viewer) {
     const { position, paper } = await this.loadSessionDocument(session, at, viewer);
@@ -329,7 +329,7 @@ export class SessionController {
     'A session as a calendar entry',
     'One iCalendar event, marked CANCELLED if the session is cancelled. Subscribe to `/calendar` for all sessions.',
   )
-  @Answers(text, 'one', { mediaType: 'text/calendar' })
+  @Answers(text(), 'one', { mediaType: 'text/calendar' })
   async calendar(@PathId('session') session: string, @Reading() at: Reading) {
     const { position, tables } = await this.views.read(sessionsView, at);
     const row = tables.session.get(session) ?? notFound('session', session);

@@ -2,21 +2,23 @@
 import { Controller, Get } from '@nestjs/common';
 import { admissionsOf, communityView, type Somebody } from '#community';
 import {
+  answer,
   Answers,
+  count,
   Describes,
   ForLinkedPersons,
   Inquiries,
   Listing,
+  logPosition,
   LogReader,
+  notFound,
+  objectOf,
   PathId,
   Reading,
   Rejects,
   Secrets,
   Viewing,
   Views,
-  answer,
-  notFound,
-  objectOf,
 } from '#http';
 import { findBallotPosition } from './ballot-entry.ts';
 import { ballotRejections } from './ballot.ts';
@@ -24,7 +26,6 @@ import { BALLOTS_KEY } from '../privacy/secrecy.ts';
 import { ballotCountInquiry as countInquiry } from './counting.ts';
 import {
   certificate,
-  count,
   delegation,
   election,
   electionCounts,
@@ -33,7 +34,6 @@ import {
   paper,
   provisional,
   plainCounts,
-  position,
   rule,
   spoiled,
   withCounts,
@@ -65,10 +65,7 @@ import { CountAsked, RuleAsked } from './rule-asked.commands.ts';
 import type { Counted } from './certificate.ts';
 
 const hash = { type: 'string', pattern: '^[0-9a-f]{64}$' };
-const recountedRoll = {
-  ...count,
-  description: 'The number of people on the roll, rebuilt from the recorded admissions.',
-};
+const recountedRoll = count('The number of people on the roll, rebuilt from the recorded admissions.');
 export const recountedVote = withCounts(
   objectOf<Omit<RecountedVote, keyof Counted>, 'delegation' | 'paper' | 'hands' | 'provisional' | 'spoiled'>(
     {
@@ -95,7 +92,7 @@ const recounted = withCounts(
 const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(
   {
     proposal: { type: 'string', format: 'uuid' },
-    round: { ...position, description: 'Which vote on the proposal this is about, counting from 1.' },
+    round: logPosition('Which vote on the proposal this is about, counting from 1.'),
     certificate: { ...certificate, description: 'The certified result of the vote.' },
     certificateHash: { ...hash, description: 'SHA-256 of the canonical JSON of the certificate.' },
     recounted: { ...recounted, description: 'The result of the recount.' },
@@ -121,11 +118,11 @@ const recountAnswer = objectOf<Recount, 'leftOut' | 'otherwise'>(
   },
 );
 const open = {
-  roll: { ...count, description: 'The number of people on the roll.' },
+  roll: count('The number of people on the roll.'),
   rule: { ...rule, description: 'The decision rule applied.' },
   closesAt: { type: 'string', format: 'date-time', description: 'When the vote closes, unless it is extended.' },
   outcome: { ...outcome, description: 'The outcome if the vote closed now.' },
-  outstanding: { ...count, description: 'How many people on the roll have not voted.' },
+  outstanding: count('How many people on the roll have not voted.'),
 };
 const outlook = {
   oneOf: [
@@ -144,7 +141,7 @@ const outlook = {
 const rollEntryAnswer = objectOf<RollEntry>({
   person: { type: 'string', format: 'uuid', description: 'Your id.' },
   salt: { ...hash, description: 'The salt hashed into your entry, in hex.' },
-  index: { ...count, description: 'Place on the roll, from 0.' },
+  index: count('Place on the roll, from 0.'),
   size: { type: 'integer', minimum: 1, description: 'The number of people on the roll.' },
   path: { type: 'array', items: hash, description: 'The Merkle proof: sibling hashes from your entry up to the root.' },
   root: { ...hash, description: 'The Merkle root of the sealed roll.' },

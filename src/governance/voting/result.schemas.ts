@@ -1,6 +1,6 @@
 // Response schemas for the results of votes: counts, elections and certificates.
 import { OUTCOMES } from '#community';
-import { objectOf } from '#http';
+import { count, logPosition, objectOf } from '#http';
 import type { MarkedCounts, UnreadCounts } from '../proposals/queries.ts';
 import type { Election } from './election.ts';
 import {
@@ -19,8 +19,6 @@ import {
 /** The same schemas as in the command that founds a community. */
 export const rule = { $ref: '#/components/schemas/StatedDecisionRule' };
 export const duration = { $ref: '#/components/schemas/StatedDuration' };
-export const count = { type: 'integer', minimum: 0 };
-export const position = { type: 'integer', minimum: 1 };
 export const root = { type: 'string', description: 'Merkle root of the roll.' };
 export const outcome = { type: 'string', enum: OUTCOMES };
 export const extended = {
@@ -30,19 +28,19 @@ export const extended = {
 };
 
 export const plainCounts = objectOf<PlainCounts>({
-  yes: { ...count, description: 'The number of yes votes.' },
-  no: { ...count, description: 'The number of no votes.' },
-  abstain: { ...count, description: 'The number of abstentions.' },
+  yes: count('The number of yes votes.'),
+  no: count('The number of no votes.'),
+  abstain: count('The number of abstentions.'),
 });
 export const markedCounts = objectOf<MarkedCounts>({
-  marked: { ...count, description: 'The number of ballots that approve or rank options.' },
-  abstain: { ...count, description: 'The number of abstentions.' },
+  marked: count('The number of ballots that approve or rank options.'),
+  abstain: count('The number of abstentions.'),
 });
 export const unreadCounts = objectOf<UnreadCounts>({
-  cast: { ...count, description: 'The number of ballots cast. Their contents are hidden.' },
+  cast: count('The number of ballots cast. Their contents are hidden.'),
 });
 const codes = { type: 'array', items: { type: 'string' } };
-const matrix = { type: 'array', items: { type: 'array', items: count } };
+const matrix = { type: 'array', items: { type: 'array', items: count() } };
 type Shared = keyof Election & ('eligible' | 'options');
 type Result<M extends Election['method']> = Omit<Extract<Election, { readonly method: M }>, 'method'> & {
   readonly method: M;
@@ -61,7 +59,7 @@ export const election = {
       {
         method: { type: 'string', const: 'approval', description: 'Voters approved any number of options.' },
         ...elected,
-        approvals: { type: 'array', items: count, description: 'The number of approvals for each option.' },
+        approvals: { type: 'array', items: count(), description: 'The number of approvals for each option.' },
       },
       settled,
     ),
@@ -96,39 +94,37 @@ export const election = {
   ],
 };
 export const electionCounts = objectOf<ElectionCounts>({
-  ballots: { ...count, description: 'The number of ballots that approve or rank options.' },
-  abstain: { ...count, description: 'The number of abstentions.' },
+  ballots: count('The number of ballots that approve or rank options.'),
+  abstain: count('The number of abstentions.'),
   election: { ...election, description: 'How the options fared.' },
 });
 export const unopenedCount = objectOf<UnopenedCount>({
-  unopened: { ...count, description: 'Sealed ballots that were not opened in time.' },
+  unopened: count('Sealed ballots that were not opened in time.'),
 });
 export const delegation = {
   ...objectOf<DelegatedVotes>({
-    delegates: { ...count, description: 'How many delegates carried votes.' },
-    carried: { ...count, description: 'How many votes they carried besides their own.' },
-    largest: { ...count, description: 'The most that one of them carried.' },
+    delegates: count('How many delegates carried votes.'),
+    carried: count('How many votes they carried besides their own.'),
+    largest: count('The most that one of them carried.'),
     hash: { type: 'string', description: 'SHA-256 of one line, `delegate number`, for each delegate, sorted by id.' },
   }),
   description: 'Delegated votes, which are included in the counts.',
 };
 export const paper = {
   ...objectOf<PaperVotes>({
-    stations: { ...count, description: 'The number of polling stations.' },
-    marked: { ...count, description: 'How many people were marked as having voted on paper.' },
-    papers: { ...count, description: 'Papers that count.' },
-    invalid: { ...count, description: 'The number of invalid papers.' },
+    stations: count('The number of polling stations.'),
+    marked: count('How many people were marked as having voted on paper.'),
+    papers: count('Papers that count.'),
+    invalid: count('The number of invalid papers.'),
     differences: {
       type: 'array',
       items: objectOf<PaperDifference>({
         station: { type: 'string' },
-        marked: { ...count, description: 'How many people were marked as having voted on paper.' },
-        papers: { ...count, description: 'The number of papers at the station.' },
-        drawn: {
-          ...count,
-          description:
-            'How many papers were removed at random, unread, because there were more papers than marked voters.',
-        },
+        marked: count('How many people were marked as having voted on paper.'),
+        papers: count('The number of papers at the station.'),
+        drawn: count(
+          'How many papers were removed at random, unread, because there were more papers than marked voters.',
+        ),
       }),
       description: 'Polling stations where the numbers of papers and marked voters differ.',
     },
@@ -139,36 +135,35 @@ export const paper = {
 export const hands = {
   ...objectOf<ShowOfHands>({
     session: { type: 'string', format: 'uuid', description: 'The session at which hands were counted.' },
-    present: { ...count, description: 'How many people on the roll both tellers confirmed as present.' },
+    present: count('How many people on the roll both tellers confirmed as present.'),
     tellers: { type: 'array', items: { type: 'string', format: 'uuid' }, description: 'Ids of the two tellers.' },
   }),
   description: 'Present if the vote was a show of hands.',
 };
 export const provisional = {
   ...objectOf<ProvisionalVotes>({
-    claimed: { ...count, description: 'How many people claimed a place on the roll.' },
-    upheld: { ...count, description: 'How many claims two stewards upheld.' },
-    rejected: { ...count, description: 'How many claims were rejected.' },
+    claimed: count('How many people claimed a place on the roll.'),
+    upheld: count('How many claims two stewards upheld.'),
+    rejected: count('How many claims were rejected.'),
   }),
   description: 'Provisional ballots. Upheld ones are included in the counts and the roll.',
 };
-export const spoiled = {
-  ...count,
-  description: 'How many sealed ballots could not be opened or held no valid choice. They are not counted.',
-};
+export const spoiled = count(
+  'How many sealed ballots could not be opened or held no valid choice. They are not counted.',
+);
 const certified = objectOf<
   Certified,
   'extended' | 'closedEarly' | 'override' | 'delegation' | 'canvassedAt' | 'paper' | 'hands' | 'provisional' | 'spoiled'
 >(
   {
-    roll: { ...count, description: 'The number of people on the roll, including upheld claims.' },
+    roll: count('The number of people on the roll, including upheld claims.'),
     rollRoot: root,
     rule: { ...rule, description: 'The decision rule applied.' },
-    frozenAt: { ...position, description: 'Position at which the roll was fixed.' },
-    pollsClosedAt: { ...position, description: 'Position up to which ballots count.' },
+    frozenAt: logPosition('Position at which the roll was fixed.'),
+    pollsClosedAt: logPosition('Position up to which ballots count.'),
     stampedLater: {
       type: 'array',
-      items: position,
+      items: logPosition(),
       description: 'Log positions of ballots that count even though their timestamp is at or after the closing time.',
     },
     outcome: { ...outcome, description: 'The outcome under that rule.' },
@@ -179,7 +174,7 @@ const certified = objectOf<
     paper,
     hands,
     provisional,
-    canvassedAt: { ...position, description: 'Position up to which papers count.' },
+    canvassedAt: logPosition('Position up to which papers count.'),
     extended,
     closedEarly: {
       type: 'boolean',

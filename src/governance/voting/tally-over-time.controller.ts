@@ -8,7 +8,9 @@ import {
   Answers,
   Describes,
   Inquiries,
+  instant,
   Listing,
+  logPosition,
   LogReader,
   NOBODY,
   notFound,
@@ -26,7 +28,7 @@ import { protocolStatusView } from '../proposals/protocol-status.view.ts';
 import { assertCountsVisible, assertMembersOnly, findVisibleProposal } from '../proposals/queries.ts';
 import { ballotRejections } from './ballot.ts';
 import { talliesAtPositionsInquiry } from './counting.ts';
-import { election, markedCounts, plainCounts, position } from './result.schemas.ts';
+import { election, markedCounts, plainCounts } from './result.schemas.ts';
 import { tallyOverTime, type TallyOverTime, type TallyPoint } from './tally-over-time.ts';
 
 class PointsAsked {
@@ -39,17 +41,16 @@ class PointsAsked {
   readonly points?: number;
 }
 
-const instant = { type: 'string', format: 'date-time' };
 const overTime = objectOf<TallyOverTime>({
   proposal: { type: 'string', format: 'uuid' },
   round: { type: 'integer', minimum: 1, description: 'Which vote on the proposal this is about, counting from 1.' },
-  closesAt: { ...instant, description: 'When the vote closes, unless it is extended.' },
+  closesAt: instant('When the vote closes, unless it is extended.'),
   points: {
     type: 'array',
     items: objectOf<TallyPoint, 'election'>(
       {
-        at: { ...instant, description: 'The time of this tally.' },
-        position: { ...position, description: 'The counts are as of this position.' },
+        at: instant('The time of this tally.'),
+        position: logPosition('The counts are as of this position.'),
         counts: {
           oneOf: [plainCounts, markedCounts],
           description: 'The counts at that time. In a yes/no vote they include delegated votes.',

@@ -1,11 +1,9 @@
 // Response schemas for cases.
 import { BENCHES, FINDINGS } from '#governance';
-import { objectOf, rowOf, withProperties } from '#http';
+import { objectOf, rowOf, uuids, withProperties } from '#http';
 import { SUBJECT_KINDS } from './case.events.ts';
 import { CASE_STATES } from './case.ts';
 import { casesView, type CaseOpinion } from './cases.view.ts';
-
-const ids = (description: string) => ({ type: 'array', items: { type: 'string', format: 'uuid' }, description });
 
 const opinion = objectOf<CaseOpinion>({
   judge: { type: 'string', format: 'uuid', description: 'Id of the judge.' },
@@ -19,17 +17,17 @@ export const caseRow = rowOf(casesView.tables.case, {
   about: { enum: SUBJECT_KINDS, description: 'What kind of thing the case is about.' },
   subject: 'Id of the transfer, the lot, or the refused request or denied offer.',
   lot: 'Id of the lot; null if a request for an amount of a material was refused.',
-  parties: ids('Ids of the parties to the case.'),
+  parties: uuids('Ids of the parties to the case.'),
   party: 'Id of the party that complains.',
   by: 'Id of the person who opened the case.',
-  acted: ids('Ids of the people who acted in the handover; empty for a lot or a refusal.'),
-  heard: ids('Ids of the parties that have given a statement.'),
+  acted: uuids('Ids of the people who acted in the handover; empty for a lot or a refusal.'),
+  heard: uuids('Ids of the parties that have given a statement.'),
   state: { enum: CASE_STATES, description: 'The status of the case. It lapses if there is no ruling in time.' },
   openedAt: 'When it was opened.',
   until: 'The deadline for a ruling.',
   closedAt: 'When it was ruled on, was withdrawn or lapsed; null while it is open.',
   office: { enum: [...BENCHES, null], description: 'The office that the judges hold; null before the draw.' },
-  judges: ids('Ids of the judges: null before the draw, and empty if everybody is barred.'),
+  judges: uuids('Ids of the judges: null before the draw, and empty if everybody is barred.'),
   opinions: { type: 'array', items: opinion, description: 'Each judge’s latest opinion.' },
 });
 

@@ -15,11 +15,12 @@ import {
   objectOf,
   PathId,
   Public,
-  waitForLogPosition,
   Reading,
   Rejects,
+  text,
   timedAnswer,
   Viewing,
+  waitForLogPosition,
 } from '#http';
 import { EventCatalogue, maySee, type Viewer } from '#kernel';
 import { toRecordedEvent } from '#runtime';
@@ -28,7 +29,6 @@ import { formatPublicKey } from './note.ts';
 import { Proofs } from './proofs.service.ts';
 
 const PLAIN = 'text/plain; charset=utf-8';
-const text = { type: 'string' };
 
 class Sizes {
   @Doc('The number of entries in the earlier checkpoint.')
@@ -47,13 +47,13 @@ class Sizes {
 }
 
 const publicKey = objectOf<{ key: string }>({
-  key: { ...text, description: 'The Ed25519 key as a C2SP verifier key: `biolithic/<community>+<id>+<key>`.' },
+  key: text('The Ed25519 key as a C2SP verifier key: `biolithic/<community>+<id>+<key>`.'),
 });
 
 const consistency = objectOf<Sizes & { hashes: string[] }>({
   from: { type: 'integer', minimum: 1, description: 'The number of entries in the earlier checkpoint.' },
   to: { type: 'integer', minimum: 1, description: 'The number of entries in the later checkpoint.' },
-  hashes: { type: 'array', items: text, description: 'The RFC 6962 consistency proof, in base64.' },
+  hashes: { type: 'array', items: text(), description: 'The RFC 6962 consistency proof, in base64.' },
 });
 
 @Controller('record')
@@ -83,7 +83,7 @@ export class ProofsController {
     'A signed checkpoint of the log',
     'A C2SP checkpoint: the number of entries and the Merkle root over them. Keep it to detect a later change to the history.',
   )
-  @Answers(text, 'one', { mediaType: 'text/plain' })
+  @Answers(text(), 'one', { mediaType: 'text/plain' })
   @Rejects('CommunityNotFounded')
   async checkpoint(@Reading() at: Reading) {
     const size = await this.sizeAt(at);
@@ -113,7 +113,7 @@ export class ProofsController {
     'Proof of an entry that you may see',
     'A C2SP tlog-proof that shows the entry and ties it to a signed checkpoint. An entry that holds a secret key is proven without its contents.',
   )
-  @Answers(text, 'one', { mediaType: 'text/plain' })
+  @Answers(text(), 'one', { mediaType: 'text/plain' })
   @Rejects('CommunityNotFounded')
   async proof(
     @PathId('position', 'The entry’s position in the log.') asked: string,

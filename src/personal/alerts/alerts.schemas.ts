@@ -1,15 +1,13 @@
 // Response schemas of the alert routes.
-import { objectOf } from '#http';
+import { instant, objectOf } from '#http';
 import { FAILURES } from './alert.ts';
 import type { Reach, Undelivered } from './alerts.queries.ts';
 import { ALERT_KINDS } from './webhook-option/index.ts';
 
-const instant = { type: 'string', format: 'date-time' };
-
 const subscription = objectOf({
   subscription: { type: 'string', format: 'uuid', description: 'Id of the subscription.' },
   signIn: { type: ['string', 'null'], description: 'Id of the browser’s sign-in that it ends with, if any.' },
-  at: { ...instant, description: 'When it was switched on.' },
+  at: instant('When it was switched on.'),
 });
 
 export const myPush = objectOf({
@@ -39,5 +37,5 @@ export const undeliveredAlert = objectOf<Undelivered>({
       'address is private. `Refused`: for good. `Unavailable`: it is tried again until it is stale. `Expired`: it was stale before the first try.',
   },
   status: { type: ['integer', 'null'], description: 'The HTTP status that the receiver answered with, if any.' },
-  at: { ...instant, description: 'When the failure was recorded.' },
+  at: instant('When the failure was recorded.'),
 });

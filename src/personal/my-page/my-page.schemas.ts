@@ -38,76 +38,70 @@ import {
   type LostDelegation,
   type OwnFreeze,
 } from '#governance';
-import { rowOf, objectOf } from '#http';
+import { count, instant, listOf, objectOf, rowOf, text, textOrNull } from '#http';
 import { ROLES } from '#kernel';
 import { CONTACT_PROPERTIES, type ContactShown } from '../notices/index.ts';
 import type { MyPage, MyParty, ReportToCorroborate, TitledProposal, Waiting } from './my-page.ts';
 import { URGENCIES, type Task } from './tasks.ts';
 
-const text = { type: 'string' };
-const count = { type: 'integer', minimum: 0 };
-const instant = { type: 'string', format: 'date-time' };
-const textOrNull = { type: ['string', 'null'] };
-const list = (items: object) => ({ type: 'array', items });
-
-const titled = objectOf<TitledProposal>({ proposal: text, title: { ...text, description: 'The proposal’s title.' } });
+const titled = objectOf<TitledProposal>({ proposal: text(), title: text('The proposal’s title.') });
 const offer = rowOf(materialCustodyView.tables.transfer, TRANSFER_COLUMNS);
 const request = rowOf(materialCustodyView.tables.request, REQUEST_COLUMNS);
 const lot = rowOf(materialCustodyView.tables.lot, LOT_COLUMNS);
 export const act = objectOf<ActShown>({
   position: { type: 'integer', minimum: 1, description: 'The act’s position in the log.' },
-  what: { ...text, description: 'The kind of act.' },
-  stream: { ...text, description: 'The stream the event belongs to.' },
-  at: { ...instant, description: 'When it happened.' },
-  by: { ...text, description: 'Who acted: a person’s id, or the service or its operator.' },
-  onBehalfOf: { ...textOrNull, description: 'Id of the party they acted for, if any.' },
+  what: text('The kind of act.'),
+  stream: text('The stream the event belongs to.'),
+  at: instant('When it happened.'),
+  by: text('Who acted: a person’s id, or the service or its operator.'),
+  onBehalfOf: textOrNull('Id of the party they acted for, if any.'),
 });
 export const acts = {
   type: 'object',
   properties: {
-    rows: { ...list(act), description: 'The entries on this page.' },
-    next: { ...text, description: 'Cursor of the next page of `/my-page/acts`.' },
+    rows: { ...listOf(act), description: 'The entries on this page.' },
+    next: text('Cursor of the next page of `/my-page/acts`.'),
   },
   required: ['rows'],
 };
 const task = objectOf<Task, 'deadline'>(
   {
-    kind: { ...text, description: 'What sort of task it is, such as `ballots` or `counts`. More kinds may be added.' },
+    kind: text('What sort of task it is, such as `ballots` or `counts`. More kinds may be added.'),
     urgency: { enum: URGENCIES, description: 'How pressing it is.' },
-    title: { ...text, description: 'What needs doing, in your language.' },
-    action: { ...text, description: 'A label for its button.' },
-    href: { ...text, description: 'The page where you can do it.' },
+    title: text('What needs doing, in your language.'),
+    action: text('A label for its button.'),
+    href: text('The page where you can do it.'),
   },
-  { deadline: { ...instant, description: 'When it is too late. For a session, when it begins.' } },
+  { deadline: instant('When it is too late. For a session, when it begins.') },
 );
 
 export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly tasks: readonly Task[] }>({
   tasks: {
-    ...list(task),
+    ...listOf(task),
     description: 'Your tasks as Today lists them, by urgency and then by deadline.',
   },
   contact: { ...objectOf<ContactShown>(CONTACT_PROPERTIES), description: 'Your email address and its status.' },
-  person: { ...text, description: 'Your id.' },
-  name: { ...textOrNull, description: 'Your name; null if it was erased.' },
+  person: text('Your id.'),
+  name: textOrNull('Your name; null if it was erased.'),
   status: { enum: ['none', ...MEMBERSHIP_STATES], description: 'Your membership status.' },
-  roles: { ...list({ enum: ROLES }), description: 'Your roles.' },
+  roles: { ...listOf({ enum: ROLES }), description: 'Your roles.' },
   terms: {
-    ...list(
+    ...listOf(
       objectOf<Term>({
         role: { enum: OFFICES, description: 'The role held.' },
-        until: { ...instant, description: 'When the term ends.' },
+        until: instant('When the term ends.'),
       }),
     ),
     description: 'Roles held for a fixed term, the earliest to end first.',
   },
   parties: {
-    ...list(
+    ...listOf(
       objectOf<MyParty>({
-        party: text,
-        name: { ...text, description: 'The party’s name.' },
-        scope: { ...list({ enum: SCOPES }), description: 'What you may do for the party.' },
+        party: text(),
+        name: text('The party’s name.'),
+        scope: { ...listOf({ enum: SCOPES }), description: 'What you may do for the party.' },
         until: {
-          ...instant,
+          ...instant(),
           type: ['string', 'null'],
           description: 'When your appointment ends, if it has an end date.',
         },
@@ -119,9 +113,9 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
     ...objectOf<OwnSuspension>({
       state: { enum: SUSPENSION_STATES, description: 'The stage the suspension has reached.' },
       ground: { enum: MISCONDUCT, description: 'The kind of misconduct alleged.' },
-      until: { ...instant, description: 'When the suspension ends.' },
+      until: instant('When the suspension ends.'),
       nextUntil: {
-        ...instant,
+        ...instant(),
         type: ['string', 'null'],
         description: 'The deadline for the next step: confirmation, appeal or ruling.',
       },
@@ -131,13 +125,13 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
   },
   relinking: {
     ...responseSchemaFromRow(rowOf(communityView.tables.relinking, RELINKING_COLUMNS), ['letterHash', 'letter'], {
-      person: text,
+      person: text(),
     }),
     type: ['object', 'null'],
     description: 'A pending move of your account to a new identity, if any. You can stop it until `effectiveAt`.',
   },
   endsAt: {
-    ...instant,
+    ...instant(),
     type: ['string', 'null'],
     description: 'When your membership ends, if two stewards have reported you gone. You can stop it until then.',
   },
@@ -145,191 +139,198 @@ export const page = objectOf<MyPage & { readonly contact: ContactShown; readonly
     ...objectOf<Waiting>({
       charter: {
         ...objectOf<NonNullable<Waiting['charter']>>({
-          name: { ...text, description: 'The community’s name.' },
-          charterText: { ...text, description: 'The text of the charter.' },
+          name: text('The community’s name.'),
+          charterText: text('The text of the charter.'),
         }),
         type: ['object', 'null'],
         description: 'For founders: the charter, if you have yet to accept it.',
       },
       ballots: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedBallot>({
-            proposal: text,
-            title: { ...text, description: 'The proposal’s title.' },
-            closesAt: { ...instant, description: 'When the vote closes, unless it is extended.' },
+            proposal: text(),
+            title: text('The proposal’s title.'),
+            closesAt: instant('When the vote closes, unless it is extended.'),
           }),
         ),
         description: 'Open votes awaiting your ballot.',
       },
       sessions: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedSession>({
-            session: text,
+            session: text(),
             kind: { enum: SESSION_KINDS, description: 'Whether it is an ordinary or an emergency session.' },
-            title: { ...text, description: 'The session’s title.' },
-            place: { ...text, description: 'Where people meet: a venue or a web address.' },
-            beginsAt: { ...instant, description: 'When it is scheduled to begin.' },
+            title: text('The session’s title.'),
+            place: text('Where people meet: a venue or a web address.'),
+            beginsAt: instant('When it is scheduled to begin.'),
           }),
         ),
         description: 'For members: upcoming sessions, and open ones you have not checked in to.',
       },
       keys: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedKey>({
-            proposal: text,
-            title: { ...text, description: 'The proposal’s title.' },
-            until: { ...instant, description: 'The deadline for releasing your key.' },
+            proposal: text(),
+            title: text('The proposal’s title.'),
+            until: instant('The deadline for releasing your key.'),
           }),
         ),
         description: 'Sealed votes awaiting your key as a trustee.',
       },
       disputes: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedDispute>({
-            proposal: text,
-            dispute: text,
-            title: { ...text, description: 'The proposal’s title.' },
-            until: { ...instant, description: 'The deadline for your opinion.' },
+            proposal: text(),
+            dispute: text(),
+            title: text('The proposal’s title.'),
+            until: instant('The deadline for your opinion.'),
           }),
         ),
         description: 'Disputes awaiting your opinion as an arbiter.',
       },
-      offers: { ...list(offer), description: 'Offers awaiting your answer.' },
-      requests: { ...list(request), description: 'Requests awaiting your answer.' },
+      offers: { ...listOf(offer), description: 'Offers awaiting your answer.' },
+      requests: { ...listOf(request), description: 'Requests awaiting your answer.' },
       overdue: {
-        ...list(lot),
+        ...listOf(lot),
         description: 'Lots that have stayed too long. Keepers see them all, and others see their own.',
       },
       reports: {
-        ...list(rowOf(accountsView.tables.duty, DUTY_COLUMNS)),
+        ...listOf(rowOf(accountsView.tables.duty, DUTY_COLUMNS)),
         description: 'Reports due from you or the parties you act for.',
       },
       sabotage: {
-        ...list(
+        ...listOf(
           objectOf<ReportToCorroborate>({
-            sabotage: text,
-            facility: text,
-            reportedAt: { ...instant, description: 'When the report was filed.' },
-            corroborations: { ...count, description: 'How many members have corroborated it.' },
-            needed: { ...count, description: 'How many corroborations it takes to confirm the report.' },
+            sabotage: text(),
+            facility: text(),
+            reportedAt: instant('When the report was filed.'),
+            corroborations: count('How many members have corroborated it.'),
+            needed: count('How many corroborations it takes to confirm the report.'),
           }),
         ),
         description: 'Sabotage reports you can corroborate.',
       },
-      applications: { ...list(text), description: 'For stewards: ids of the applicants for membership.' },
+      applications: { ...listOf(text()), description: 'For stewards: ids of the applicants for membership.' },
       proposals: {
-        ...list(titled),
+        ...listOf(titled),
         description:
           'For stewards: other people’s proposals awaiting admission, newest first, with each proposer’s latest three ' +
           'ahead of the rest. `GET /proposals?state=submitted` lists them all.',
       },
       appeals: {
-        ...list(objectOf<AwaitedAppeal>({ proposal: text, comment: text })),
+        ...listOf(objectOf<AwaitedAppeal>({ proposal: text(), comment: text() })),
         description: 'For stewards: appeals against the hiding of a comment.',
       },
-      freezes: { ...list(titled), description: 'For stewards: admitted proposals waiting to be frozen.' },
+      freezes: { ...listOf(titled), description: 'For stewards: admitted proposals waiting to be frozen.' },
       ownFreezes: {
-        ...list(
+        ...listOf(
           objectOf<OwnFreeze>({
-            proposal: text,
-            title: { ...text, description: 'The proposal’s title.' },
-            from: { ...instant, description: 'When you may freeze it yourself.' },
+            proposal: text(),
+            title: text('The proposal’s title.'),
+            from: instant('When you may freeze it yourself.'),
           }),
         ),
         description: 'Your proposals that are waiting for a steward to freeze them.',
       },
       amendments: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedAmendment>({
-            proposal: text,
-            amendment: text,
-            title: { ...text, description: 'The proposal’s title as amended.' },
+            proposal: text(),
+            amendment: text(),
+            title: text('The proposal’s title as amended.'),
           }),
         ),
         description: 'Amendments to your proposals, for you to accept or reject.',
       },
       suspensions: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedSuspension>({
-            person: text,
+            person: text(),
             state: { enum: SUSPENSION_STATES, description: 'The stage the suspension has reached.' },
-            until: { ...instant, description: 'The deadline for confirming or judging it.' },
-            motion: { ...count, type: ['integer', 'null'], description: 'The motion to confirm; null for an appeal.' },
+            until: instant('The deadline for confirming or judging it.'),
+            motion: {
+              ...count(),
+              type: ['integer', 'null'],
+              description: 'The motion to confirm; null for an appeal.',
+            },
           }),
         ),
         description: 'Suspensions for you to confirm as a steward, or to judge on appeal.',
       },
       sunsets: {
-        ...list(
+        ...listOf(
           objectOf<EndingProtocol>({
-            protocol: text,
-            title: { ...text, description: 'The protocol’s title.' },
-            until: { ...instant, description: 'When the protocol expires.' },
+            protocol: text(),
+            title: text('The protocol’s title.'),
+            until: instant('When the protocol expires.'),
           }),
         ),
         description: 'For members: protocols that end soon, unless they are renewed by a vote.',
       },
-      relinkings: { ...list(text), description: 'For stewards: ids of people whose new identity needs confirming.' },
-      strikings: { ...list(text), description: 'For stewards: ids of members whose striking off needs confirming.' },
+      relinkings: {
+        ...listOf(text()),
+        description: 'For stewards: ids of people whose new identity needs confirming.',
+      },
+      strikings: {
+        ...listOf(text()),
+        description: 'For stewards: ids of members whose striking off needs confirming.',
+      },
       imports: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedImport>({
-            import: text,
-            persons: { ...count, description: 'How many people would become members.' },
+            import: text(),
+            persons: count('How many people would become members.'),
           }),
         ),
         description: 'For stewards: register imports to confirm or reject.',
       },
       claims: {
-        ...list(objectOf<AwaitedClaim>({ proposal: text, voter: text })),
+        ...listOf(objectOf<AwaitedClaim>({ proposal: text(), voter: text() })),
         description: 'For stewards: claims to a place on a roll that need a finding.',
       },
       objections: {
-        ...list(objectOf<AwaitedObjection>({ proposal: text, objection: text })),
+        ...listOf(objectOf<AwaitedObjection>({ proposal: text(), objection: text() })),
         description: 'For stewards: objections to a roll that need a finding.',
       },
       delegations: {
-        ...list(
+        ...listOf(
           objectOf<LostDelegation>({
-            scope: { ...text, description: 'What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.' },
-            to: { ...text, description: 'The delegate’s id.' },
-            endedOn: { ...instant, description: 'When the delegation ended.' },
+            scope: text('What the delegation covers: `all`, `topic.<code>` or `proposal.<id>`.'),
+            to: text('The delegate’s id.'),
+            endedOn: instant('When the delegation ended.'),
           }),
         ),
         description: 'Your delegations that ended in the last 30 days because the delegate is no longer a member.',
       },
       stations: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedStation>({
-            proposal: text,
-            station: text,
-            name: { ...text, description: 'The polling station’s name.' },
-            officers: { ...list(text), description: 'The polling officers’ ids.' },
+            proposal: text(),
+            station: text(),
+            name: text('The polling station’s name.'),
+            officers: { ...listOf(text()), description: 'The polling officers’ ids.' },
           }),
         ),
         description: 'For stewards: polling stations proposed by another steward. To agree, submit the same details.',
       },
       batches: {
-        ...list(
+        ...listOf(
           objectOf<AwaitedBatch>({
-            proposal: text,
-            station: text,
-            batch: text,
-            entered: {
-              ...count,
-              description: 'How many officers have entered a count. More than one means their figures differ.',
-            },
+            proposal: text(),
+            station: text(),
+            batch: text(),
+            entered: count('How many officers have entered a count. More than one means their figures differ.'),
             corrects: { type: 'boolean', description: 'Whether this corrects a batch that was already agreed.' },
           }),
         ),
         description: 'For polling officers: batches that need another count.',
       },
       orphans: {
-        ...list(titled),
+        ...listOf(titled),
         description: 'For members: admitted proposals you can take over because the proposer is no longer a member.',
       },
       rebases: {
-        ...list(titled),
+        ...listOf(titled),
         description: 'Your proposals that need rewriting because they could not be enacted or the charter has changed.',
       },
     }),

@@ -11,6 +11,7 @@ import {
   objectOf,
   PathId,
   Reading,
+  text,
   Viewing,
   Views,
 } from '#http';
@@ -18,25 +19,18 @@ import type { Receipt, Statement } from '#history/proofs';
 import { Proofs } from '#history/proofs/proofs.service.ts';
 import { buildReceiptStatement } from './receipt.ts';
 
-const text = { type: 'string' };
 const statement = objectOf<Statement>({
   format: { const: 'biolithic-receipt-1', description: 'The receipt’s format and version.' },
-  community: { ...text, description: 'Id of the community.' },
+  community: text('Id of the community.'),
   position: { type: 'integer', minimum: 1, description: 'The entry’s position in the log.' },
-  hash: { ...text, description: 'The log’s chain hash at that position, covering this entry and all earlier ones.' },
-  time: { ...text, format: 'date-time', description: 'When the event was recorded.' },
+  hash: text('The log’s chain hash at that position, covering this entry and all earlier ones.'),
+  time: { ...text(), format: 'date-time', description: 'When the event was recorded.' },
 });
 const receipt = objectOf<Receipt>({
   statement: { ...statement, description: 'The statement that the service signed.' },
-  key: { ...text, description: 'Ed25519 public key, base64url.' },
-  signature: {
-    ...text,
-    description: 'Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url.',
-  },
-  proof: {
-    ...text,
-    description: 'A C2SP tlog-proof of the entry, with the signed checkpoint of the log that ends with it.',
-  },
+  key: text('Ed25519 public key, base64url.'),
+  signature: text('Ed25519 signature over the canonical JSON (RFC 8785) of the statement, base64url.'),
+  proof: text('A C2SP tlog-proof of the entry, with the signed checkpoint of the log that ends with it.'),
 });
 
 @Controller('receipts')

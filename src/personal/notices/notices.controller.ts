@@ -15,6 +15,7 @@ import {
   ForOperator,
   ForRoles,
   Listing,
+  listOf,
   LogReader,
   notFound,
   objectOf,
@@ -39,7 +40,6 @@ import {
 } from './notices.queries.ts';
 import { noticesView, SERVICE_STATES } from './notices.view.ts';
 
-const list = (items: object) => ({ type: 'array', items });
 const KINDS = [...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'];
 
 const service = rowOf(noticesView.tables.service, {
@@ -60,13 +60,13 @@ const mine = objectOf<MyNotices>({
     enum: [...NOTICE_LANGUAGES, null],
     description: 'The language you chose for notices; null for the default.',
   },
-  off: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you have turned off.' },
-  optional: { ...list({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you can turn off.' },
+  off: { ...listOf({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you have turned off.' },
+  optional: { ...listOf({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you can turn off.' },
   binding: {
-    ...list({ type: 'string', enum: BINDING_NOTICES }),
+    ...listOf({ type: 'string', enum: BINDING_NOTICES }),
     description: 'The notices you cannot turn off, because a decision’s validity depends on them.',
   },
-  onRecord: { ...list(service), description: 'Your latest individually recorded notices.' },
+  onRecord: { ...listOf(service), description: 'Your latest individually recorded notices.' },
 });
 
 class NoticeFilter extends Paging {

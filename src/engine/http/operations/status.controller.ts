@@ -1,24 +1,16 @@
 // Health for whoever runs the service, metrics for Prometheus, and the document that describes it all.
 import { Controller, Get, Header, HttpCode, Res } from '@nestjs/common';
 import type { FastifyReply } from 'fastify';
+import { count } from '../openapi/properties.ts';
 import { Public } from '../auth/access.ts';
-import { AlsoAnswers, Answers, Describes } from '../openapi/describe.ts';
+import { AlsoAnswers, Answers, Describes, objectOf } from '../openapi/describe.ts';
 import { Metrics } from './metrics.ts';
 import { ApiDocument } from '../openapi/api-document.ts';
 import { Readiness, type ReadinessReport } from './readiness.ts';
 import { VIEW_STATUS_SCHEMA } from './views.controller.ts';
 
-const count = { type: 'integer', minimum: 0 };
-const objectSchema = (
-  properties: Readonly<Record<string, object>>,
-  optional: Readonly<Record<string, object>> = {},
-) => ({
-  type: 'object',
-  properties: { ...properties, ...optional },
-  required: Object.keys(properties),
-});
 const checkSchema = (facts: Readonly<Record<string, object>> = {}, optional: Readonly<Record<string, object>> = {}) =>
-  objectSchema(
+  objectOf(
     {
       ok: { type: 'boolean', description: 'Whether the check passed.' },
       ...facts,
@@ -36,7 +28,7 @@ const CHECKS: Checks = {
         description: 'The state of this replica’s copy of the log.',
       },
       lag: { type: 'number', minimum: 0, description: 'How far this replica lags behind the log, in milliseconds.' },
-      position: { ...count, description: 'The latest position in the log.' },
+      position: count('The latest position in the log.'),
     }),
     description: 'Whether the event log is available.',
   },
@@ -46,9 +38,9 @@ const CHECKS: Checks = {
   },
   obligations: {
     ...checkSchema({
-      open: { ...count, description: 'How many tasks are pending.' },
-      overdue: { ...count, description: 'How many tasks are overdue.' },
-      refused: { ...count, description: 'How many tasks were refused.' },
+      open: count('How many tasks are pending.'),
+      overdue: count('How many tasks are overdue.'),
+      refused: count('How many tasks were refused.'),
     }),
     description: 'Whether the service is keeping up with its own tasks, such as closing votes.',
   },
@@ -59,9 +51,9 @@ const CHECKS: Checks = {
   accepting: { ...checkSchema(), description: 'Whether the service is accepting commands.' },
 };
 
-const REPORT = objectSchema({
+const REPORT = objectOf({
   ready: { type: 'boolean', description: 'Whether the service is ready for requests.' },
-  checks: { ...objectSchema(CHECKS), description: 'The individual checks.' },
+  checks: { ...objectOf(CHECKS), description: 'The individual checks.' },
 });
 
 @Controller()

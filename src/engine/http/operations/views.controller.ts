@@ -2,6 +2,7 @@
 import { Controller, Get, Header, HttpCode, Post } from '@nestjs/common';
 import { ArrayNotEmpty, ArrayUnique, IsArray, IsString } from 'class-validator';
 import type { BuildProgress } from '#runtime';
+import { count } from '../openapi/properties.ts';
 import { LogReader } from '../ports.ts';
 import { ForOperator } from '../auth/access.ts';
 import { Command } from '../commands/command.ts';
@@ -38,12 +39,10 @@ class RebuildViews {
   readonly views?: readonly string[];
 }
 
-const count = { type: 'integer', minimum: 0 };
-
 const PROGRESS: Readonly<Record<keyof BuildProgress, object>> = {
   views: { type: 'array', items: { type: 'string' }, description: 'Views that are built in the same pass.' },
-  position: { ...count, description: 'The log position the build has reached.' },
-  head: { ...count, description: 'The latest position in the log.' },
+  position: count('The log position the build has reached.'),
+  head: count('The latest position in the log.'),
   eventsPerSecond: { type: 'number', minimum: 0, description: 'The speed of the build.' },
   secondsLeft: {
     type: 'number',
@@ -60,8 +59,8 @@ export const VIEW_STATUS_SCHEMA = {
     version: { type: 'integer', description: 'The version of the view’s definition.' },
     state: { enum: ['live', 'building', 'failed'], description: 'The view’s status.' },
     reason: { type: 'string', description: 'Why it failed.' },
-    position: { ...count, description: 'The log position the view has reached.' },
-    lag: { ...count, description: 'How many events the view is behind the log.' },
+    position: count('The log position the view has reached.'),
+    lag: count('How many events the view is behind the log.'),
     progress: {
       type: 'object',
       properties: PROGRESS,
@@ -85,7 +84,7 @@ const REBUILD = {
 const KEPT = {
   type: 'object',
   properties: {
-    position: { ...count, description: 'The latest position in the log.' },
+    position: count('The latest position in the log.'),
     views: { type: 'array', items: VIEW_STATUS_SCHEMA, description: 'The status of each view.' },
     rebuild: { ...REBUILD, description: 'The latest rebuild since the service started.' },
   },
