@@ -90,7 +90,8 @@ export {
 export { BrowserPages, Html, SeeOther } from './responses/pages.ts';
 export { Shared } from './responses/response-cache.ts';
 export type { SheetFile, SheetFormat, WholeList } from './responses/sheets.ts';
-export { createValidationPipe } from './requests/validation.ts';
+export { CONSTRAINT, limitConstraint } from './requests/constraints.ts';
+export { createValidationPipe, type PropertyProblem } from './requests/validation.ts';
 export { rejectionOf } from './problems/problem.ts';
 export { parseBody } from './requests/body.ts';
 export { formToBody, OPENED_OVER, takeForm, submittedFieldsOf } from './requests/form-body.ts';

@@ -26,9 +26,11 @@ const combineDecorators =
 /** The property may be omitted, but may not be null. */
 export const Optional = (): PropertyDecorator => ValidateIf((_, value) => value !== undefined);
 
+export const NOT_BLANK = /\S/;
+
 /** Free text that must not be empty or blank. */
 export const IsText = (most: number): PropertyDecorator =>
-  combineDecorators(IsString(), Length(1, most), Matches(/\S/, { message: '$property must not be blank' }));
+  combineDecorators(IsString(), Length(1, most), Matches(NOT_BLANK, { message: '$property must not be blank' }));
 
 /** Strips whitespace and invisible characters from a pasted or typed code. */
 export const WithoutSpaces = (): PropertyDecorator =>

@@ -1,17 +1,12 @@
 // Form components. They work without scripts, are safe to submit twice, and keep the user's input when rejected.
 import { randomUUID } from 'node:crypto';
 import type { ComponentChildren, FormHTMLAttributes, InputHTMLAttributes } from 'preact';
+import { CONSTRAINT, type PropertyProblem } from '#http';
 import { refusalText } from '../frame/refused.tsx';
 import type { Visit } from '../visit.ts';
 
-interface Problem {
-  readonly property: string;
-  readonly problem: string;
-  readonly code?: string;
-}
-
-const problemsOf = ({ refused }: Visit): readonly Problem[] =>
-  (refused?.rejection.details['problems'] as readonly Problem[] | undefined) ?? [];
+const problemsOf = ({ refused }: Visit): readonly PropertyProblem[] =>
+  (refused?.rejection.details['problems'] as readonly PropertyProblem[] | undefined) ?? [];
 
 /** Turns a field name into an element id: `quantity.amount` → `quantity-amount`. */
 const elementIdOf = (name: string): string => name.replace(/[^A-Za-z0-9]+/g, '-').replace(/-$/, '');
@@ -25,16 +20,16 @@ function describeTooLong({ words: { form }, say, refused }: Visit, property: str
   return over > 0 ? `${rule} ${form.shorten(say.number(over))}` : rule;
 }
 
-function describeProblem(visit: Visit, { code = 'other', problem, property }: Problem): string {
+function describeProblem(
+  visit: Visit,
+  { code = 'other', property, [CONSTRAINT]: constraint }: PropertyProblem,
+): string {
   const { words, say } = visit;
   const { faults, form } = words;
-  if (problem.endsWith('must not be blank')) return faults['missing'] as string;
-  const longest = /(?:shorter than or equal to|^maxLength) (\d+)/.exec(problem)?.[1];
-  if (longest !== undefined) return describeTooLong(visit, property, Number(longest));
-  // class-validator's message ends with the limit.
-  const limit = /-?\d+$/.exec(problem)?.[0];
-  if (limit !== undefined && (code === 'min' || code === 'max')) return form[code](say.decimal(limit));
-  return faults[code] ?? (faults['other'] as string);
+  if (!constraint) return faults[code] ?? (faults['other'] as string);
+  if (constraint.kind === 'notBlank') return faults['missing'] as string;
+  if (constraint.kind === 'maxLength') return describeTooLong(visit, property, constraint.limit);
+  return form[constraint.kind](say.decimal(constraint.limit));
 }
 
 /** The validation message for a property, if any. For inputs that do not use the kit's field components. */

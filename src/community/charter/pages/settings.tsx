@@ -13,7 +13,7 @@ import {
   type Rules,
   type RulesChange,
 } from '#community';
-import { edgeRejections } from '#http';
+import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { Visit } from '#web/visit.ts';
 import type { Words } from '#web/words';
 import * as input from './inputs.tsx';
@@ -174,14 +174,19 @@ export function readSettings(
   language: string,
   before: Rules = form.rules,
 ): RulesChange {
-  const problems: { property: string; problem: string; code: string }[] = [];
+  const problems: PropertyProblem[] = [];
   let change: unknown = Object.fromEntries(form.settings.map(ruleOf).map((rule) => [rule, form.rules[rule]]));
   for (const setting of form.settings) {
     const property = fieldName(form, setting);
     const text = (part?: string) => typed.get(input.partName(property, part));
     const value = (SETTINGS[setting] as input.Input<unknown>).read(text, language, valueAt(form.rules, setting));
     if (value instanceof input.InputError)
-      problems.push({ property, problem: `${value.code} ${value.limit ?? ''}`, code: value.code });
+      problems.push({
+        property,
+        problem: `${value.code} ${value.limit ?? ''}`,
+        code: value.code,
+        [CONSTRAINT]: limitConstraint(value.code, value.limit),
+      });
     else change = withValue(change, setting.split('.'), value);
   }
   const clash = problems.length === 0 && findRuleClash(applyRulesChange(before, change as RulesChange), before);

@@ -6,7 +6,7 @@ import { splitAnswer } from '../matching.ts';
 import { TICKET_UPLOAD } from '../rejections.ts';
 import { TicketFileOptions } from '../ticket-file.commands.ts';
 import type { Upload } from '../ticket-uploads.service.ts';
-import { edgeRejections, type FileContent } from '#http';
+import { CONSTRAINT, edgeRejections, limitConstraint, type FileContent } from '#http';
 import type { Rejection } from '#kernel';
 import { Optional } from '#validation';
 import { readSubmittedFile } from '#web/kit/kept-file.ts';
@@ -64,6 +64,7 @@ export function checkSourceNames({ named }: FilledUpload): Rejection | undefined
     property: sourceField(splitAnswer(answer)[0]),
     problem: `a source must be shorter than or equal to ${LONGEST_SOURCE} characters`,
     code: 'maxLength',
+    [CONSTRAINT]: limitConstraint('maxLength', LONGEST_SOURCE),
   }));
   return problems.length > 0 ? edgeRejections.MalformedRequest({ problems }) : undefined;
 }

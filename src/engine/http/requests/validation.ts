@@ -4,6 +4,7 @@ import { ValidationPipe } from '@nestjs/common';
 import { getMetadataStorage, useContainer, type ValidationError } from 'class-validator';
 import type { Rejection } from '#kernel';
 import { edgeRejections } from '../problems/rejections.ts';
+import { CONSTRAINT, findConstraint, type Constraint } from './constraints.ts';
 
 export interface PropertyProblem {
   /** Path of the property: `quantity.amount`; '' for the whole body. */
@@ -11,6 +12,7 @@ export interface PropertyProblem {
   readonly problem: string;
   /** The name of the failed check, so that pages can use their own wording. `missing` if the property is absent. */
   readonly code?: string;
+  readonly [CONSTRAINT]?: Constraint | undefined;
 }
 
 const MOST_PROBLEMS = 50;
@@ -34,7 +36,7 @@ function* listPropertyProblems(errors: readonly ValidationError[], under = ''): 
     const path = under === '' ? error.property : `${under}.${error.property}`;
     const fault = findMissingOrWrongType(error);
     for (const [code, problem] of fault === undefined ? Object.entries(error.constraints ?? {}) : [fault])
-      yield { property: path, problem, code };
+      yield { property: path, problem, code, [CONSTRAINT]: findConstraint(error, code) };
     if (fault === undefined && error.children) yield* listPropertyProblems(error.children, path);
   }
 }
@@ -88,5 +90,6 @@ export const createValidationPipe = (expectedType: new () => object): Validation
     forbidUnknownValues: false,
     exceptionFactory: toMalformedRequest,
     // Keep values in the errors. Otherwise an object with a nested error would look as if it were missing.
-    validationError: { value: true },
+    // `findConstraint` needs the target to find its class.
+    validationError: { value: true, target: true },
   });

@@ -1,6 +1,6 @@
 // Reads an officer's count from the form. In a vote between options, a pile is a set of papers that are marked alike.
 import { canonicalChoice, type ChooseOne, type PaperCount } from '#governance';
-import { edgeRejections } from '#http';
+import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { TypedValues } from '#web/command-form/fields.tsx';
 import { encodeChoice } from '#governance/voting/pages/choice.ts';
 import { parseAmount } from '#web/kit/typed-amount.ts';
@@ -39,14 +39,20 @@ function choiceOfPile(typed: TypedValues, election: ChooseOne, pile: number): st
  * @throws Rejection MalformedRequest, naming every invalid field
  */
 export function parsePaperCount({ say }: Visit, typed: TypedValues, election: ChooseOne | undefined) {
-  const problems: { property: string; problem: string; code: string }[] = [];
-  const note = (property: string, code: string, problem = code) => problems.push({ property, problem, code });
+  const problems: PropertyProblem[] = [];
+  const note = (property: string, code: string, limit?: number) =>
+    problems.push({
+      property,
+      problem: limit === undefined ? code : `at most ${limit}`,
+      code,
+      [CONSTRAINT]: limitConstraint(code, limit),
+    });
 
   function numberIn(field: string): number {
     const text = typed.get(field)?.trim() || '0';
     const number = Number(parseAmount(text, say.language));
     if (!Number.isInteger(number) || number < 0) note(field, 'isInt');
-    else if (number > MAX_PAPERS) note(field, 'max', `at most ${MAX_PAPERS}`);
+    else if (number > MAX_PAPERS) note(field, 'max', MAX_PAPERS);
     else return number;
     return 0;
   }

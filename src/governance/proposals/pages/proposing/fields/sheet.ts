@@ -1,7 +1,7 @@
 // A sheet is the state of a proposal's form during one request: the typed values, the available choices and the
 // validation errors.
 import type { ComponentChildren } from 'preact';
-import { edgeRejections } from '#http';
+import { CONSTRAINT, edgeRejections, limitConstraint, type PropertyProblem } from '#http';
 import type { Visit } from '#web/visit.ts';
 import type { Choices } from './choices.ts';
 
@@ -18,11 +18,7 @@ export interface Input<T> {
   show(at: string, before?: T): ComponentChildren;
 }
 
-export interface Problem {
-  readonly property: string;
-  readonly problem: string;
-  /** The key of the error message in `words.faults`. */
-  readonly code?: string;
+export interface Problem extends PropertyProblem {
   readonly label?: string;
 }
 
@@ -105,7 +101,8 @@ export class Sheet {
 
   /** Records a validation error for a field. `limit` goes with the codes `min`, `max` and `maxLength`. */
   addError(property: string, label: string, code: string, limit?: number): undefined {
-    this.problems.push({ property, label, code, problem: `${code} ${limit ?? ''}`.trim() });
+    const problem = `${code} ${limit ?? ''}`.trim();
+    this.problems.push({ property, label, code, problem, [CONSTRAINT]: limitConstraint(code, limit) });
     return undefined;
   }
 
