@@ -143,7 +143,7 @@ async function assemble(
   const post = createMailRunner({ ...sending, written: (outcome) => metrics.written(outcome) });
   const outbound = new Outbound({ permitted: config.privateNeighbours ?? [], isExample: example !== undefined });
   const alerts = createAlertRunner(sending);
-  const shredder = new ErasureRunner(sending);
+  const erasureRunner = new ErasureRunner(sending);
   const issuer =
     config.issuer === undefined ? new SigningIssuer(secrets, config.namespace, config.audience) : undefined;
   const feed = new Feed(log, catalogue, (error) => logger.error({ err: error }, 'the feed lost its subscription'));
@@ -213,7 +213,7 @@ async function assemble(
   const stop = async (): Promise<void> => {
     readiness.closing = true;
     outbound.close();
-    shredder.stop();
+    erasureRunner.stop();
     // Let mail and alerts record their progress while the rest shuts down.
     const posted = Promise.all([post.stop(), alerts.stop()]);
     readers.close();
@@ -240,7 +240,7 @@ async function assemble(
     throw error;
   }
   outages.start();
-  shredder.start();
+  erasureRunner.start();
   // Alerts start at once, whereas mail waits until the overdue obligations have run.
   const ready = Promise.all([obligations.start(), alerts.start()])
     .then(() => obligations.ready)

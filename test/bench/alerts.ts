@@ -1,4 +1,4 @@
-// How long the first alert takes to leave, from the request that raises the alarm, while the post office is busy.
+// How long the first alert takes to leave, from the request that raises the alarm, while the mail runner is busy.
 import { randomBytes, randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:http';

@@ -1,4 +1,3 @@
-// The Nest module for adoption.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AdoptionController } from './adoption.controller.ts';

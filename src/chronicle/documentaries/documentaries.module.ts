@@ -1,4 +1,3 @@
-// The Nest module for documentaries.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DocumentariesController } from './documentaries.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for live pages.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { liveRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for media.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { mediaRegistry } from './index.ts';

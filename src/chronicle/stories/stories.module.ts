@@ -1,4 +1,3 @@
-// The Nest module for stories.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { storiesRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the charter.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { FoundingController } from './founding.controller.ts';

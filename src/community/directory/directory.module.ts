@@ -1,4 +1,3 @@
-// The Nest module for the directory of members and parties.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { directoryRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for evidence.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import * as handlers from './evidence.handlers.ts';

@@ -1,4 +1,3 @@
-// The Nest module for membership.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { membershipRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for parties.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { PartyCorrectionController } from './correcting.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for people.
 import { Global, Module } from '@nestjs/common';
 import { CallerStanding, featureModule, LogDisclosures, Renewals } from '#http';
 import { provideTasks } from '#web/tasks.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the register.
 import { Global, Module } from '@nestjs/common';
 import { featureModule, Inquiries, Secrets } from '#http';
 import { SYSTEM_ACTOR } from '#kernel';

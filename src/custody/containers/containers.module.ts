@@ -1,4 +1,3 @@
-// The Nest module for containers.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ContainerController } from './container.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for corrections.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { CorrectionsController } from './corrections.controller.ts';

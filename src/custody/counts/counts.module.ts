@@ -1,4 +1,3 @@
-// The Nest module for stock counts.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { StockCountController } from './count.controller.ts';

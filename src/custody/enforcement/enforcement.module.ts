@@ -1,4 +1,3 @@
-// The Nest module for enforcement.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { GrandfatheredController } from './grandfathered.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for handovers.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DifferenceController } from './difference.controller.ts';

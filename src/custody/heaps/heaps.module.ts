@@ -1,4 +1,3 @@
-// The Nest module for heaps.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { HeapsController } from './heaps.controller.ts';

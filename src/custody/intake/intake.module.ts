@@ -1,4 +1,3 @@
-// The Nest module for intake.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { intakeRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the ledger.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ledgerRegistry } from './index.ts';

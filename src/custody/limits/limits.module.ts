@@ -1,4 +1,3 @@
-// The Nest module for limits.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { limitsRegistry } from './index.ts';

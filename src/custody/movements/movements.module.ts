@@ -1,4 +1,3 @@
-// The Nest module for movements.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { movementsRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for renaming materials and places.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { namesRegistry } from './index.ts';

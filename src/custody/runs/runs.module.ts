@@ -1,4 +1,3 @@
-// The Nest module for runs.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { FacilityController } from './facilities/facility.controller.ts';

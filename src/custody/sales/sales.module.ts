@@ -1,4 +1,3 @@
-// The Nest module for sales.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { SaleController } from './sale.controller.ts';

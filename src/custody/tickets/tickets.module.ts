@@ -1,4 +1,3 @@
-// The Nest module for ticket files.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ticketsRegistry } from './index.ts';

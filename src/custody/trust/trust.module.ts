@@ -1,4 +1,3 @@
-// The Nest module for lots held in trust.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { trustRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for gatherings.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import * as handlers from './gathering.handlers.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the network of places.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import * as handlers from './gate.handlers.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the response to an incident.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { provideTasks } from '#web/tasks.ts';

@@ -1,4 +1,3 @@
-// The Nest module for sabotage.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { sabotageRegistry } from './index.ts';

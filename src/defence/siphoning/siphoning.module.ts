@@ -1,4 +1,3 @@
-// The Nest module for siphoning.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { siphoningRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for delegation.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { CarriedController, DelegateController, DelegationController } from './delegation.controller.ts';

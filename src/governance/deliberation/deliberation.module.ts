@@ -1,4 +1,3 @@
-// The Nest module for deliberation.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AdmissionController } from './admission.controller.ts';

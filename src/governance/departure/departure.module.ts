@@ -1,4 +1,3 @@
-// The Nest module for what happens when a member leaves.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { departureRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for enactment.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AftermathController } from './enactment.controller.ts';

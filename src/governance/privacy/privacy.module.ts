@@ -1,4 +1,3 @@
-// The Nest module for secret and sealed votes.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { privacyRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for shows of hands.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { showOfHandsRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for suspended clauses.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { suspensionsRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for voting.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { BallotController } from './ballot.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for case files.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { caseFilesRegistry } from './index.ts';

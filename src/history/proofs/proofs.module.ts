@@ -1,4 +1,3 @@
-// The Nest module for proofs.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { ProofsController } from './proofs.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for the record.
 import { Global, Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { recordRegistry } from './index.ts';

@@ -1,4 +1,3 @@
-// The Nest module for alerts.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { AlertsController } from './alerts.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for My page.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { DeadlineController } from './deadline.controller.ts';

@@ -1,4 +1,3 @@
-// The Nest module for notices.
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
 import { noticesRegistry } from './index.ts';
