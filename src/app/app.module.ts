@@ -60,7 +60,10 @@ import { MyPageModule } from '#personal/my-page/my-page.module.ts';
 import { NoticesModule } from '#personal/notices/notices.module.ts';
 import { PagesModule } from '#web/pages.module.ts';
 
-/** Tasks that are equally urgent are shown in this order. Worker threads cannot load Nest, so registry.ts has its own list. */
+/**
+ * Tasks that are equally urgent are shown in the order of their modules.
+ * Worker threads cannot load Nest, so registry.ts has a list of its own.
+ */
 export const FEATURE_MODULES: readonly Type[] = [
   DefenceLogModule,
   SabotageModule,
@@ -71,10 +74,10 @@ export const FEATURE_MODULES: readonly Type[] = [
   EnactmentModule,
   SuspensionsModule,
   DepartureModule,
-  SessionsModule,
-  ShowOfHandsModule,
   PollingModule,
   PrivacyModule,
+  SessionsModule,
+  ShowOfHandsModule,
   LotsModule,
   MovementsModule,
   EnforcementModule,

@@ -1,11 +1,8 @@
-// Routes for sabotage reports, refused requests and denied offers.
-import { Controller, Get, Post } from '@nestjs/common';
+// Routes for refused requests, denied offers and the defence log as a whole.
+import { Controller, Get } from '@nestjs/common';
 import {
-  Acting,
   answer,
   Answers,
-  Command,
-  Commands,
   Describes,
   ForLinkedPersons,
   Listing,
@@ -13,7 +10,6 @@ import {
   Paging,
   PathId,
   Reading,
-  Rejects,
   Secrets,
   Viewing,
   Views,
@@ -26,7 +22,6 @@ import {
   findRefusedRequest,
   countRefusedRequests,
   listRefusedRequests,
-  findSabotageReport,
   listSabotageReports,
 } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
@@ -37,90 +32,8 @@ import {
   namedRefusal,
   pageSchema,
   refusedRow,
-  reportPage,
-  reportRow,
-  SabotageListing,
 } from './defence-log.schemas.ts';
-import { AddSabotageEvidence, CorroborateSabotage, ReportSabotage } from '../sabotage/sabotage.commands.ts';
-
-@Controller('sabotage')
-export class SabotageController {
-  constructor(
-    private readonly commands: Commands,
-    private readonly views: Views,
-    private readonly secrets: Secrets,
-  ) {}
-
-  @Post()
-  @ForLinkedPersons()
-  @Describes(
-    'Report sabotage of a facility',
-    'Members only. File any evidence first. The statement is stored encrypted. It also opens or joins an incident, but the answer lists only the report.',
-  )
-  @Rejects('MayNotReport', 'NotAFacility', 'EvidenceNotFiled', 'NotYetHappened')
-  async report(@Command(ReportSabotage) command: ReportSabotage, @Acting() acting: Acting) {
-    const done = await this.commands.run(command, acting);
-    // Leave out the incident's events, because existing API clients expect the report to be the only event.
-    return Object.assign(done, { events: done.events.slice(0, 1) });
-  }
-
-  @Post(':sabotage/evidence')
-  @ForLinkedPersons()
-  @Describes('Add evidence to a report', 'For the reporter and those who corroborated it. File the evidence first.')
-  @Rejects(
-    'MayNotReport',
-    'NoSuchReport',
-    'NotAWitness',
-    'EvidenceNotFiled',
-    'EvidenceAttachedAlready',
-    'TooMuchEvidence',
-  )
-  addEvidence(@Command(AddSabotageEvidence) command: AddSabotageEvidence, @Acting() acting: Acting) {
-    return this.commands.run(command, acting);
-  }
-
-  @Post(':sabotage/corroborations')
-  @ForLinkedPersons()
-  @Describes(
-    'Corroborate a report',
-    'Any member but the reporter can do this once. Enough corroborations confirm the report.',
-  )
-  @Rejects('MayNotReport', 'NoSuchReport', 'OwnReport', 'CorroboratedAlready', 'SabotageConfirmedAlready')
-  corroborate(@Command(CorroborateSabotage) command: CorroborateSabotage, @Acting() acting: Acting) {
-    return this.commands.run(command, acting);
-  }
-
-  @Get()
-  @ForLinkedPersons()
-  @Describes('Reports of sabotage, newest first', 'For members and the facility’s representatives.')
-  @Answers(reportRow, 'page')
-  async list(
-    @Reading() at: Reading,
-    @Listing(SabotageListing) { cursor, ...filter }: SabotageListing,
-    @Viewing() viewer: Viewer,
-  ) {
-    const { position, tables } = await this.views.read(defenceLogView, at);
-    return answer(position, listSabotageReports(tables, viewer, this.secrets, { ...filter, after: cursor }));
-  }
-
-  @Get(':sabotage')
-  @ForLinkedPersons()
-  @Describes('One sabotage report, with its corroborations')
-  @Answers(reportPage)
-  async one(
-    @PathId('sabotage') sabotage: string,
-    @Reading() at: Reading,
-    @Listing(Paging) { cursor, limit }: Paging,
-    @Viewing() viewer: Viewer,
-  ) {
-    const { position, tables } = await this.views.read(defenceLogView, at);
-    return answer(
-      position,
-      findSabotageReport(tables, viewer, this.secrets, sabotage, { after: cursor, limit }) ??
-        notFound('sabotage', sabotage),
-    );
-  }
-}
+import { reportRow } from '../sabotage/sabotage.schemas.ts';
 
 @Controller('refused-requests')
 export class RefusedRequestController {

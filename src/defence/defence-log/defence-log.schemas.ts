@@ -1,12 +1,11 @@
-// The filters and response schemas of the defence routes.
-import { IsIn, IsUUID } from 'class-validator';
+// The filters and response schemas for refused requests and denied offers.
+import { IsUUID } from 'class-validator';
 import { listOf, Paging, rowOf, text, withProperties } from '#http';
 import { namesSchema } from '#community/directory/names.service.ts';
 import { UNITS } from '#kernel';
 import type { DecidingBarrier, DecidingClause } from '#custody';
 import { ATTEMPT_LABEL } from './defence-log.queries.ts';
 import { defenceLogView } from './defence-log.view.ts';
-import { SABOTAGE_STATES, type SabotageState } from '../sabotage/sabotage.ts';
 import { Doc, Optional } from '#validation';
 
 type Schema = Record<string, unknown>;
@@ -43,23 +42,6 @@ const REFUSAL_FIELDS = {
     description: 'Every barrier that stood in its way.',
   },
 };
-const REPORT_FIELDS = {
-  key: { ...id, description: 'The report’s id.' },
-  state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
-  evidence: { ...listOf(text()), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
-  reporter: 'Id of the person who filed the report.',
-  occurredAt: 'When the sabotage happened, if known.',
-  needed: 'How many corroborations it takes to confirm the report.',
-  corroborations: 'How many members have corroborated it.',
-  reportedAt: 'When the report was filed.',
-  confirmedAt: 'When the report was confirmed; null until then.',
-};
-const DECRYPTED_STATEMENT = {
-  statement: {
-    type: ['string', 'null'],
-    description: 'The person’s statement; null if there is none or it was erased.',
-  },
-};
 export const refusedRow = rowOf(
   shapes.attempt,
   {
@@ -88,25 +70,6 @@ export const deniedRow = rowOf(shapes.deniedOffer, {
   actor: 'Id of the person who made the offer.',
   at: 'When it was refused.',
 });
-export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, DECRYPTED_STATEMENT);
-export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
-  ...DECRYPTED_STATEMENT,
-  corroborators: {
-    ...pageSchema(
-      rowOf(
-        shapes.corroboration,
-        {
-          by: 'Id of the member who corroborated it.',
-          at: 'When they corroborated it.',
-          key: '`<report id>/<person id>`.',
-        },
-        DECRYPTED_STATEMENT,
-      ),
-    ),
-    description: 'A page of the report’s corroborations.',
-  },
-});
-
 export class AttemptListing extends Paging {
   @Doc('Only requests from the party with this id.')
   @Optional()
@@ -117,16 +80,4 @@ export class AttemptListing extends Paging {
   @Optional()
   @IsUUID()
   readonly lot?: string;
-}
-
-export class SabotageListing extends Paging {
-  @Doc('Only reports about the facility with this id.')
-  @Optional()
-  @IsUUID()
-  readonly facility?: string;
-
-  @Doc('Only reports in this state.')
-  @Optional()
-  @IsIn(SABOTAGE_STATES)
-  readonly state?: SabotageState;
 }

@@ -1,14 +1,19 @@
 import { Module } from '@nestjs/common';
 import { featureModule } from '#http';
+import { provideTasks } from '#web/tasks.ts';
 import { sabotageRegistry } from './index.ts';
+import { SabotageController } from './sabotage.controller.ts';
 import * as handlers from './sabotage.handlers.ts';
-import { TellingPages } from './pages/report-sabotage.controller.ts';
+import { ReportSabotagePages } from './pages/report-sabotage.controller.ts';
+import { sabotageTasks } from './pages/tasks.ts';
 
 @Module(
   featureModule({
     registry: sabotageRegistry,
     handlers: [handlers],
-    pages: [TellingPages],
+    controllers: [SabotageController],
+    pages: [ReportSabotagePages],
+    providers: [provideTasks(sabotageTasks)],
   }),
 )
 export class SabotageModule {}

@@ -28,7 +28,7 @@ class FilledReport {
 }
 
 @Controller('sabotage')
-export class TellingPages {
+export class ReportSabotagePages {
   constructor(
     private readonly forms: Forms,
     private readonly pages: Pages,

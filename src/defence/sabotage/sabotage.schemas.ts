@@ -1,0 +1,56 @@
+// The filters and response schemas for sabotage reports.
+import { IsIn, IsUUID } from 'class-validator';
+import { listOf, Paging, rowOf, text } from '#http';
+import { defenceLogView } from '../defence-log/defence-log.view.ts';
+import { SABOTAGE_STATES, type SabotageState } from './sabotage.ts';
+import { Doc, Optional } from '#validation';
+import { pageSchema } from '../defence-log/defence-log.schemas.ts';
+
+const { tables: shapes } = defenceLogView;
+const REPORT_FIELDS = {
+  key: { format: 'uuid', description: 'The report’s id.' },
+  state: { enum: SABOTAGE_STATES, description: 'The status of the report.' },
+  evidence: { ...listOf(text()), description: 'SHA-256 hashes of files uploaded with `POST /evidence`.' },
+  reporter: 'Id of the person who filed the report.',
+  occurredAt: 'When the sabotage happened, if known.',
+  needed: 'How many corroborations it takes to confirm the report.',
+  corroborations: 'How many members have corroborated it.',
+  reportedAt: 'When the report was filed.',
+  confirmedAt: 'When the report was confirmed; null until then.',
+};
+const DECRYPTED_STATEMENT = {
+  statement: {
+    type: ['string', 'null'],
+    description: 'The person’s statement; null if there is none or it was erased.',
+  },
+};
+export const reportRow = rowOf(shapes.sabotage, REPORT_FIELDS, DECRYPTED_STATEMENT);
+export const reportPage = rowOf(shapes.sabotage, REPORT_FIELDS, {
+  ...DECRYPTED_STATEMENT,
+  corroborators: {
+    ...pageSchema(
+      rowOf(
+        shapes.corroboration,
+        {
+          by: 'Id of the member who corroborated it.',
+          at: 'When they corroborated it.',
+          key: '`<report id>/<person id>`.',
+        },
+        DECRYPTED_STATEMENT,
+      ),
+    ),
+    description: 'A page of the report’s corroborations.',
+  },
+});
+
+export class SabotageListing extends Paging {
+  @Doc('Only reports about the facility with this id.')
+  @Optional()
+  @IsUUID()
+  readonly facility?: string;
+
+  @Doc('Only reports in this state.')
+  @Optional()
+  @IsIn(SABOTAGE_STATES)
+  readonly state?: SabotageState;
+}
