@@ -46,12 +46,12 @@ const inside = imports.filter(isFile);
 const outside = imports.filter((one) => !isFile(one));
 const describeAll = (broken: readonly Import[]) => broken.map(({ from, to }) => `${from} imports ${to}`);
 
-const ENGINE = ['kernel', 'validation', 'outbound', 'event-log', 'runtime', 'http'];
+const ENGINE = ['kernel', 'messages', 'validation', 'outbound', 'event-log', 'runtime', 'http'];
 const AREAS = ['community', 'governance', 'custody', 'defence', 'history', 'chronicle', 'personal'];
 /** A layer imports only the layers before it. The files directly in src belong to the last. */
 const LAYERS = [...ENGINE, ...AREAS, 'web', 'app'];
 
-const isPage = (file: string) => /\/pages\/|[./]texts\.ts$|^(web|locales)\//.test(file);
+const isPage = (file: string) => /\/pages\/|[./]texts\.ts$|^web\//.test(file);
 
 /** Pages and texts show parts of each other, so they rank with the web frame. So do the modules that list them. */
 function layerOf(file: string): string {
@@ -84,9 +84,12 @@ describe('the layers', () => {
 
   test('reach each other through an index.ts, except for decorated classes, which an index cannot hold', () => {
     const folderOf = (file: string) => file.split('/', file.startsWith('engine/') ? 2 : 1).join('/');
+    // The index of messages reads catalogues from disk, which a browser cannot do.
+    const isForBrowser = (from: string, to: string) => from.startsWith('web/browser/') && layerOf(to) === 'messages';
     const broken = inside.filter(
       ({ from, to }) =>
         folderOf(from) !== folderOf(to) &&
+        !isForBrowser(from, to) &&
         rankOf(to) < LAYERS.indexOf('web') &&
         !/(\/index|\.(commands|service|controller|schemas|module))\.ts$/.test(to),
     );
@@ -138,6 +141,10 @@ describe('third-party imports', () => {
 
   test('only the runtime imports the mail client', () => {
     expect(only(/^nodemailer/, (file) => layerOf(file) === 'runtime')).toEqual([]);
+  });
+
+  test('only the messages import the ICU library', () => {
+    expect(only(/^intl-messageformat$/, (file) => layerOf(file) === 'messages')).toEqual([]);
   });
 
   test('only the edge imports Fastify and Nest', () => {

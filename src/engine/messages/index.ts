@@ -1,0 +1,8 @@
+// Texts in the reader's language. English is declared beside the code, and translations are ICU catalogues.
+export { readCatalogue, type Catalogue } from './catalogue.ts';
+export { parsePattern, type ParsedPattern } from './format.ts';
+export { LANGUAGES, LOCALES, type Language } from './languages.ts';
+export { message, pair, sentence } from './message.ts';
+export { packTexts } from './pack.ts';
+export { toPlainText, type Link, type Marked, type Part, type Sentence } from './sentence.ts';
+export { declaredTexts, translatable } from './translate.ts';
