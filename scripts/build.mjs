@@ -18,6 +18,8 @@ import { fileURLToPath } from 'node:url';
 import { brotliCompressSync } from 'node:zlib';
 import { transformFile } from '@swc/core';
 import { build } from 'esbuild';
+import { intake } from '#custody/intake/texts.ts';
+import { LANGUAGES, LOCALES, packTexts } from '#messages';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const src = join(root, 'src');
@@ -29,7 +31,7 @@ const filesIn = (directory) =>
 
 /** What processes and threads start from, and what the health check and the benchmarks import. */
 const ENTRIES = [
-  '{cli,main,registry,app/config}.ts',
+  '{cli,main,registry,app/config,app/english-catalogue}.ts',
   '**/*-worker.ts',
   'engine/{kernel,runtime,http,http/*}/index.ts',
   'custody/lots/lot.commands.ts',
@@ -37,7 +39,17 @@ const ENTRIES = [
 ];
 
 /** Libraries of many small files that every thread or command loads. Bundled, the registry loads with a third less CPU time. */
-const BUNDLED = ['@hpke/common', '@hpke/core', 'diff', 'jose', 'uuid'];
+const BUNDLED = [
+  '@hpke/common',
+  '@hpke/core',
+  '@formatjs/fast-memoize',
+  '@formatjs/icu-messageformat-parser',
+  '@formatjs/icu-skeleton-parser',
+  'diff',
+  'intl-messageformat',
+  'jose',
+  'uuid',
+];
 
 const DIST_URL = "import.meta.url.slice(0, import.meta.url.lastIndexOf('/dist/')) + '/dist/'";
 
@@ -94,26 +106,52 @@ function copyLicences(out) {
   );
 }
 
+function copyCatalogues(out) {
+  mkdirSync(join(out, 'locales'));
+  for (const language of LANGUAGES.filter((one) => one !== 'en'))
+    copyFileSync(join(src, `locales/${language}.json`), join(out, `locales/${language}.json`));
+}
+
+const FOR_BROWSERS = {
+  bundle: true,
+  minify: true,
+  format: 'esm',
+  target: ['es2022', 'safari16'],
+  external: ['*.woff2'],
+  jsx: 'automatic',
+  jsxImportSource: 'preact',
+  logLevel: 'warning',
+};
+
+const YARD = 'yard.island.ts';
+
+/** The yard works offline, so its script carries its texts. They are parsed here, which saves the phone the parser. */
+function bundleYard(out, language) {
+  const texts = packTexts('custody.intake', intake, language);
+  return build({
+    ...FOR_BROWSERS,
+    entryPoints: [join(src, 'web/browser', YARD)],
+    outfile: join(out, `yard-${language}.island.js`),
+    define: { YARD_TEXTS: JSON.stringify(texts), YARD_LOCALE: JSON.stringify(LOCALES[language]) },
+    alias: { '@formatjs/icu-messageformat-parser': '@formatjs/icu-messageformat-parser/no-parser.js' },
+    absWorkingDir: root,
+  });
+}
+
 async function bundleAssets(out) {
   const scripts = readdirSync(join(src, 'web/browser')).filter((name) => /^[a-z-]+\.(island|worker)\.tsx?$/.test(name));
   const entries = [
     'web/assets/style.css',
     'engine/http/openapi/api-reference.css',
-    ...scripts.map((name) => `web/browser/${name}`),
+    ...scripts.filter((name) => name !== YARD).map((name) => `web/browser/${name}`),
   ];
   await build({
+    ...FOR_BROWSERS,
     entryPoints: entries.map((file) => join(src, file)),
     entryNames: '[name]',
     outdir: out,
-    bundle: true,
-    minify: true,
-    format: 'esm',
-    target: ['es2022', 'safari16'],
-    external: ['*.woff2'],
-    jsx: 'automatic',
-    jsxImportSource: 'preact',
-    logLevel: 'warning',
   });
+  await Promise.all(LANGUAGES.map((language) => bundleYard(out, language)));
 
   const font = dirname(require.resolve('@fontsource-variable/atkinson-hyperlegible-next/package.json'));
   for (const script of ['latin', 'latin-ext']) {
@@ -161,6 +199,7 @@ process.once('exit', cleanUp).once('SIGINT', interrupt).once('SIGTERM', interrup
 await compileService(staging);
 leaveArrowsUnnamed(staging);
 copyLicences(staging);
+copyCatalogues(staging);
 await bundleAssets(join(staging, 'web/assets'));
 swapIn(staging);
 // With `npm run dev`, this process goes on to run the service, which handles signals itself.

@@ -36,7 +36,7 @@ export class PlainPages extends BrowserPages {
       rejection,
     );
     return this.pages.show(visit, {
-      title: visit.words.refused.title(rejection.status),
+      title: visit.words.refused.title({ status: rejection.status, isOurFault: rejection.status >= 500 }),
       main: Refused({ visit, request, rejection }),
       status: rejection.status,
     });

@@ -1,6 +1,6 @@
 // Formats numbers, dates and lists in the reader's language and the community's time zone.
-import type { NoticeLanguage } from '#community';
 import { dayEndedBy, msOf, offsetIfAmbiguous, type Instant } from '#kernel';
+import { LOCALES, message, translatable, type Language } from '#messages';
 
 const DAY = 86_400_000;
 const HOUR = 3_600_000;
@@ -20,8 +20,11 @@ const STYLES = {
   key: { year: 'numeric', month: '2-digit', day: '2-digit' },
 } as const satisfies Readonly<Record<string, Style>>;
 
-/** British English, which puts the day before the month. */
-const LOCALES: Readonly<Record<NoticeLanguage, string>> = { en: 'en-GB', de: 'de-DE', pt: 'pt-PT' };
+/** Dates that a language may write in its own way. `standard` is Intl's form, which for Portugal is `29/09`. */
+const datesIn = translatable('dates', {
+  short: message<{ standard: string; day: string; month: string }>('{standard}'),
+  withYear: message<{ date: string; year: string }>('{date} {year}'),
+});
 
 // Cached because creating a formatter is much slower than using one.
 const dateFormatCache = new Map<string, Intl.DateTimeFormat>();
@@ -62,15 +65,22 @@ export function toTimeLeft(ms: number): TimeLeft {
   };
 }
 
+/** The time remaining in a single unit. Less than two days is counted in hours. */
+export function inOneUnit({ days, hours, minutes }: TimeLeft) {
+  if (days > 1) return { count: days, unit: 'days' } as const;
+  const allHours = days * 24 + hours;
+  return allHours > 0 ? ({ count: allHours, unit: 'hours' } as const) : ({ count: minutes, unit: 'minutes' } as const);
+}
+
 export class Formats {
-  readonly language: NoticeLanguage;
+  readonly language: Language;
   readonly timeZone: string;
   /** The server's time, or the past moment being viewed, in epoch ms. */
   readonly now: number;
-  private readonly locale: string;
+  readonly locale: string;
   private thisYear: string | undefined;
 
-  constructor(language: NoticeLanguage, timeZone: string, now: number) {
+  constructor(language: Language, timeZone: string, now: number) {
     this.language = language;
     this.timeZone = timeZone;
     this.now = now;
@@ -93,10 +103,17 @@ export class Formats {
   /** `Friday 29 September`, with the year unless it is the current one. */
   date = (at: Instant | number): string => this.format(at, this.isThisYear(at) ? 'date' : 'full');
   /** `29 September`. */
-  day = (at: Instant | number): string => this.format(at, 'day') + this.yearOf(at);
-  /** `29 Sep`. Intl's own form for Portugal is `29/09`. */
+  day = (at: Instant | number): string => {
+    const date = this.format(at, 'day');
+    return this.isThisYear(at) ? date : datesIn(this.language).withYear({ date, year: this.year(at) });
+  };
+  /** `29 Sep`. */
   short = (at: Instant | number): string =>
-    this.language === 'pt' ? `${this.dayOfMonth(at)} ${this.month(at)}` : this.format(at, 'short');
+    datesIn(this.language).short({
+      standard: this.format(at, 'short'),
+      day: this.dayOfMonth(at),
+      month: this.month(at),
+    });
   month = (at: Instant | number): string => this.format(at, 'month');
   /** `29`, for places where the month is shown separately. */
   dayOfMonth = (at: Instant | number): string => this.format(at, 'dayOfMonth');
@@ -150,8 +167,6 @@ export class Formats {
 
   private lastDay = (at: Instant | number): Instant | number => dayEndedBy(toEpochMs(at), this.timeZone) ?? at;
   private isThisYear = (at: Instant | number): boolean => this.year(at) === (this.thisYear ??= this.year(this.now));
-  private yearOf = (at: Instant | number): string =>
-    this.isThisYear(at) ? '' : `${this.language === 'pt' ? ' de' : ''} ${this.year(at)}`;
 }
 
 const toEpochMs = (at: Instant | number): number => (typeof at === 'number' ? at : msOf(at));

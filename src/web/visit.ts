@@ -16,7 +16,7 @@ import type { ReaderOf, Tables, View } from '#runtime';
 import { findRuleLink } from './kit/rules.ts';
 import type { NamedPerson, NameIndex, PeopleQuery } from './name-index.ts';
 import { Formats } from './formats.ts';
-import { WORDS, type Words } from './words/index.ts';
+import { wordsIn, type Words } from './words/index.ts';
 
 /** A rejected form, with the input to show again. */
 export interface RefusedForm {
@@ -83,7 +83,7 @@ export class Visit {
       .split(',')
       .map((one) => one.split(';', 1)[0]?.trim() ?? '');
     const spoken = pickNoticeLanguage(language, ...accepted, this.community?.language ?? null);
-    this.words = WORDS[spoken];
+    this.words = wordsIn(spoken);
     this.say = new Formats(spoken, this.community?.timeZone ?? 'UTC', now);
     this.path = request.url.split('?', 1)[0] as string;
     // If a query parameter is repeated, use its first value.
@@ -201,7 +201,7 @@ export class Visit {
   amount({ amount, unit }: Quantity): string {
     const isHeavy = unit === 'KGM' && Number(amount) >= 1000;
     const [shown, as] = isHeavy ? [Number(amount) / 1000, 'TNE' as const] : [Number(amount), unit];
-    return this.words.units[as](this.say.decimal(shown), shown !== 1);
+    return this.words.units[as]({ amount: this.say.decimal(shown), isPlural: shown !== 1 });
   }
 
   /** Formats a time as `tomorrow, 13:00` if it is yesterday, today or tomorrow, and otherwise with its date. */
@@ -212,7 +212,7 @@ export class Visit {
       [1, tomorrow],
       [-1, yesterday],
     ]).get(say.daysFromNow(at));
-    return near ? near(say.time(at)) : say.moment(at);
+    return near ? near({ clock: say.time(at) }) : say.moment(at);
   }
 
   /** Like `when`, but shows midnight as the end of the day: `today, 24:00`. */

@@ -1,6 +1,6 @@
 // A guardian stops a decision from its page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import type { Person } from '../support/person.ts';
 import type { TestTown } from '../support/town.ts';
 import { openTown } from '../support/town-builders.ts';
@@ -28,7 +28,7 @@ inBrowser('a veto', (browser) => {
   test('is offered to guardians only, on the charter’s grounds, and then shown to all', async () => {
     const iva = await signIn(await browser.page(PHONE), town.service, town.iva.id);
     await iva.goto(`${address}/veto`);
-    expect(await iva.locator('main').innerText()).toContain(WORDS.en.refusals('GuardianRequired'));
+    expect(await iva.locator('main').innerText()).toContain(wordsIn('en').refusals('GuardianRequired'));
     expect(await iva.getByLabel('Your reasons').count()).toBe(0);
 
     const page = await signIn(await browser.page(PHONE), town.service, mara.id);

@@ -1,7 +1,7 @@
 // What the first page says is going on: the most pressing first, in at most three sentences.
 import { describe, expect, test } from '@jest/globals';
 import { after } from '#kernel';
-import { toPlainText, type Marked } from '#web/kit/phrase.tsx';
+import { toPlainText, type Marked } from '#messages';
 import {
   situationInWords,
   type Emergency,

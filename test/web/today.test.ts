@@ -5,15 +5,15 @@ import { renderToString } from 'preact-render-to-string';
 import type { Flow, Flows } from '#custody';
 import type { AttemptCounts } from '#defence/defence-log';
 import { after } from '#kernel';
+import { toPlainText } from '#messages';
 import { sortByUrgency, type MyPage } from '#personal/my-page';
 import { excerpt } from '#web/kit/excerpt.ts';
-import { toPlainText } from '#web/kit/phrase.tsx';
 import { gateOf } from '#web/today/gate.ts';
 import { SIZE, streamOf, TOGETHER } from '#web/today/stream.ts';
 import { greeting, TaskList } from '#web/today/tasks.page.tsx';
 import { combineTasks } from '#web/tasks.ts';
 import { FEATURE_MODULES } from '#app/app.module.ts';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import { NOON } from '../support/given.ts';
 import { reader } from './reader.ts';
 
@@ -116,7 +116,7 @@ describe('the stock’s flow diagram', () => {
 
 describe('the task list', () => {
   const nothing = Object.fromEntries(
-    [...Object.keys(WORDS.en.today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
+    [...Object.keys(wordsIn('en').today.waits), 'batches'].map((kind) => [kind, kind === 'charter' ? null : []]),
   ) as unknown as MyPage['waiting'];
   const ballot = (title: string, days: number) => ({ proposal: title, title, closesAt: after(NOON, { days }) });
   const waits = (waiting: Partial<MyPage['waiting']>) =>
@@ -157,7 +157,7 @@ describe('the task list', () => {
     });
     const html = renderToString(h(TaskList, { visit: reader(), tasks: many }));
     expect(html.match(/href="\/proposals\//g)).toHaveLength(7);
-    expect(html).toContain(WORDS.en.today.more(94));
+    expect(html).toContain(wordsIn('en').today.more({ count: 94 }));
   });
 
   test('is summarised in the greeting on a phone', async () => {

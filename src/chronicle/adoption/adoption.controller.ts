@@ -2,7 +2,7 @@
 import { Controller, Get, HttpCode, Post, Res } from '@nestjs/common';
 import { IsIn } from 'class-validator';
 import type { FastifyReply } from 'fastify';
-import { communityView, NOTICE_LANGUAGES, type NoticeLanguage } from '#community';
+import { communityView } from '#community';
 import { materialCustodyView } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import { protocolStatusView, textsView } from '#governance';
@@ -21,6 +21,7 @@ import {
   Rejects,
   Views,
 } from '#http';
+import { LANGUAGES, type Language } from '#messages';
 import { Doc, Optional } from '#validation';
 import { MatchProtocol, StatedProtocolFile } from './adoption.commands.ts';
 import { matchedAnswer, sharedProtocolAnswer } from './adoption.schemas.ts';
@@ -31,8 +32,8 @@ import { buildProtocolFile } from './protocol-file.ts';
 class ModelListing {
   @Doc('The language of the titles and reasons. Default: `en`.')
   @Optional()
-  @IsIn(NOTICE_LANGUAGES)
-  readonly language?: NoticeLanguage;
+  @IsIn(LANGUAGES)
+  readonly language?: Language;
 }
 
 @Controller()

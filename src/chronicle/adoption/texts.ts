@@ -1,33 +1,38 @@
 // Texts for giving protocols to other communities, and for adopting theirs.
+import { message } from '#messages';
+
 export const adoption = {
   title: 'Adopt a protocol',
   unnamed: {
-    facility: (n: number) => `Facility ${n}`,
-    external: (n: number) => `Outside party ${n}`,
-    carrier: (n: number) => `Carrier ${n}`,
+    facility: message<{ number: number }>('Facility {number}'),
+    external: message<{ number: number }>('Outside party {number}'),
+    carrier: message<{ number: number }>('Carrier {number}'),
   },
   origin: {
-    from: (community: string) => `Based on a protocol from ${community}.`,
+    from: message<{ community: string }>('Based on a protocol from {community}.'),
     model: 'Based on one of Biolithic’s model protocols.',
-    see: (site: string) => `Read the original at ${site}`,
+    see: message<{ site: string }>('Read the original at {site}'),
   },
   share: {
     link: 'Share with other towns',
-    of: (community: string) => `A protocol of ${community}`,
-    wasInForce: (from: string, to: string) => `Was in force from ${from} to ${to}`,
+    of: message<{ community: string }>('A protocol of {community}'),
+    wasInForce: message<{ start: string; end: string }>('Was in force from {start} to {end}'),
     numbered: 'Some parties are numbered instead of named. Whoever adopts the protocol chooses their own.',
     seeVote: 'See the debate and the vote',
     effect: 'What it has done',
     noRefusals: 'It has not had to refuse any outside attempt to get material.',
-    deniedOffers: (n: number, shown: string) =>
-      `It has stopped ${shown} ${n === 1 ? 'sale or offer' : 'sales or offers'}.`,
-    refused: (n: number, attempts: string, m: number, parties: string) =>
-      `It has refused ${attempts} ${n === 1 ? 'attempt' : 'attempts'} to get material, by ${parties} ${m === 1 ? 'party' : 'parties'}.`,
+    deniedOffers: message<{ count: number; formatted: string }>(
+      'It has stopped {formatted} {count, plural, =1 {sale or offer} other {sales or offers}}.',
+    ),
+    refused: message<{ count: number; attempts: string; partyCount: number; parties: string }>(
+      'It has refused {attempts} {count, plural, =1 {attempt} other {attempts}} to get material, by {parties} {partyCount, plural, =1 {party} other {parties}}.',
+    ),
     totalsPrivate: 'This community does not publish totals, so the protocol’s effect is not shown.',
     makePublic: 'Propose changing that in the charter',
     adopt: 'Adopt it in your town',
-    how: (page: string, link: string) =>
-      `In your own community’s Biolithic, open “${page}” and choose “${link}”. Give it this address or the file. You then match the materials to yours, see whom it would have refused, and vote.`,
+    how: message<{ page: string; link: string }>(
+      'In your own community’s Biolithic, open “{page}” and choose “{link}”. Give it this address or the file. You then match the materials to yours, see whom it would have refused, and vote.',
+    ),
     address: 'Address of this protocol',
     download: 'Download the file',
   },
@@ -50,8 +55,8 @@ export const adoption = {
   },
   matching: {
     materials: 'Which of our materials are these?',
-    wasteCode: (code: string) => `Waste code ${code}`,
-    add: (material: string) => `Add “${material}” to our catalogue`,
+    wasteCode: message<{ code: string }>('Waste code {code}'),
+    add: message<{ material: string }>('Add “{material}” to our catalogue'),
     leaveOut: 'Leave it out',
     parties: 'Who takes their place here?',
     partiesHint: 'The protocol names these parties of the other town.',
@@ -69,9 +74,9 @@ export const adoption = {
   leftOut: {
     title: 'Not carried over',
     whole: 'This whole clause is left out, because nothing remains for it to apply to.',
-    without: (names: string) => `Our version leaves out ${names}.`,
-    mandate: (protocol: string) => `the exemption that depends on their protocol “${protocol}”`,
+    without: message<{ names: string }>('Our version leaves out {names}.'),
+    mandate: message<{ protocol: string }>('the exemption that depends on their protocol “{protocol}”'),
     expiry: 'The original has an expiry date. Ours has none unless you enter a last day below.',
-    there: (clause: string) => `The original says: ${clause}`,
+    there: message<{ clause: string }>('The original says: {clause}'),
   },
 };

@@ -1,14 +1,14 @@
 // Texts for documentaries and annual reports, both on the site and in downloads.
-import { count } from '#web/words/en/grammar.ts';
+import { message } from '#messages';
 
 export const documentaries = {
   title: 'Documentaries and reports',
   purpose: 'Stories in order, with the decisions and tonnage of a period. Anybody can download one and check it.',
   none: 'There is no documentary yet.',
-  chapterCount: (n: number) => count(n, '1 chapter', `${n} chapters`),
-  period: (from: string, to: string) => `${from} to ${to}`,
-  published: (day: string) => `Published on ${day}.`,
-  changed: (day: string) => `Last changed on ${day}.`,
+  chapterCount: message<{ count: number }>('{count, plural, =1 {1 chapter} other {{count} chapters}}'),
+  period: message<{ start: string; end: string }>('{start} to {end}'),
+  published: message<{ day: string }>('Published on {day}.'),
+  changed: message<{ day: string }>('Last changed on {day}.'),
   download: {
     title: 'Take it with you',
     how: 'Unpack the zip and open index.html. It needs no internet, and works from a USB stick or any web server.',
@@ -19,7 +19,7 @@ export const documentaries = {
   },
   report: {
     title: 'Decisions and tonnage',
-    soFar: (day: string) => `The period is not over. This is how things stood on ${day}.`,
+    soFar: message<{ day: string }>('The period is not over. This is how things stood on {day}.'),
     tonnage: 'Tonnage',
     material: 'Material',
     byWeight: 'Stock is as of the end of the period. Material that was not weighed is left out.',
@@ -27,16 +27,16 @@ export const documentaries = {
     withheld: 'The community has not made its totals public.',
     decisions: 'Decisions',
     noVotes: 'No vote was decided in this period.',
-    counts: (counts: string, roll: string) => `${counts}, with ${roll} on the roll.`,
+    counts: message<{ counts: string; roll: string }>('{counts}, with {roll} on the roll.'),
     override: 'Vote on overriding a veto:',
     votedAgain: 'There was another vote on it later.',
-    status: (status: string) => `Status: ${status}.`,
+    status: message<{ status: string }>('Status: {status}.'),
   },
   copy: {
     navigation: 'This documentary',
     contents: 'Contents',
     start: 'Start reading',
-    next: (title: string) => `Next: ${title}`,
+    next: message<{ title: string }>('Next: {title}'),
     online: 'See the current version online',
     check: 'How to check this copy',
     run: 'Then run this command on the zip, or on the folder that you unpacked:',
@@ -64,7 +64,7 @@ export const documentaries = {
     },
     to: { label: 'Last day of the report' },
   },
-  placeOf: (story: string) => `Place of “${story}”`,
+  placeOf: message<{ story: string }>('Place of “{story}”'),
   publish: {
     title: 'Make a documentary',
     consequence: 'Anybody can then read and download it. You can change it later, but copies cannot be recalled.',

@@ -1,5 +1,5 @@
 // Texts for live pages.
-const minutes = (n: number) => (n === 1 ? '1 minute' : `${n} minutes`);
+import { message } from '#messages';
 
 export const live = {
   title: 'Live',
@@ -8,7 +8,7 @@ export const live = {
   about: 'Tell the public what is happening, line by line, with photos and with a delay if you need one.',
   read: 'Read the live page',
   states: { starting: 'This page is about to start.', on: 'Live now', ended: 'This live page has ended.' },
-  behind: (n: number) => `You see everything ${minutes(n)} late.`,
+  behind: message<{ count: number }>('You see everything {count, plural, =1 {1 minute} other {{count} minutes}} late.'),
   list: {
     none: 'Nothing is live at the moment.',
     earlier: 'Earlier live pages',
@@ -16,11 +16,17 @@ export const live = {
     how: 'A live page is opened from the page of a gathering or an incident.',
   },
   figures: {
-    refusals: (n: number): string => (n === 1 ? 'request for material refused' : 'requests for material refused'),
-    deniedOffers: (n: number): string => (n === 1 ? 'sale or offer refused' : 'sales or offers refused'),
+    refusals: message<{ count: number }>(
+      '{count, plural, =1 {request for material refused} other {requests for material refused}}',
+    ),
+    deniedOffers: message<{ count: number }>(
+      '{count, plural, =1 {sale or offer refused} other {sales or offers refused}}',
+    ),
     takenIn: 'taken in',
-    helpers: (n: number): string => (n === 1 ? 'person came to help' : 'people came to help'),
-    since: (when: string) => `Counted from our record since ${when}. Material is counted for the whole community.`,
+    helpers: message<{ count: number }>('{count, plural, =1 {person came to help} other {people came to help}}'),
+    since: message<{ when: string }>(
+      'Counted from our record since {when}. Material is counted for the whole community.',
+    ),
   },
   lines: 'What is happening',
   noLines: 'Nothing has been posted yet.',
@@ -34,9 +40,10 @@ export const live = {
     hint: 'Never say or show where material is stored.',
     post: 'Post it',
     atOnce: 'It is public at once.',
-    later: (n: number) =>
-      `It becomes public after ${minutes(n)}. If you take it down before then, the public never sees it.`,
-    waits: (time: string) => `Public at ${time}`,
+    later: message<{ count: number }>(
+      'It becomes public after {count, plural, =1 {1 minute} other {{count} minutes}}. If you take it down before then, the public never sees it.',
+    ),
+    waits: message<{ time: string }>('Public at {time}'),
     takeDown: 'Take it down',
     share: 'Share the page',
     code: 'QR code of the link to this live page',

@@ -1,11 +1,15 @@
 // Texts for published pictures, sound and film.
+import { message } from '#messages';
+
 export const media = {
   kinds: { picture: 'Picture', sound: 'Sound recording', film: 'Film' },
   withdrawn: 'A picture or recording was here. It has been withdrawn.',
   withheld: 'A picture or recording was here. It is not public.',
   download: 'Download',
   manage: { agreed: 'Give people their withdrawal link', nobody: 'Change or withdraw' },
-  whoWrites: (names: string) => `Chroniclers write here, or stewards while there is no chronicler. Ask ${names}.`,
+  whoWrites: message<{ names: string }>(
+    'Chroniclers write here, or stewards while there is no chronicler. Ask {names}.',
+  ),
   notAllowed: 'The charter does not allow publishing pictures, sound or film.',
   seeRule: 'See the rule',
   file: 'Picture, sound or film',
@@ -36,14 +40,15 @@ export const media = {
   },
   withdraw: {
     title: 'Keep this link, in case you change your mind',
-    intro: (community: string) =>
-      `${community} may publish this picture or recording. You can withdraw it here at any time, without giving a reason.`,
-    notPublic: (description: string) => `It is not public at the moment. Its description is: “${description}”`,
+    intro: message<{ community: string }>(
+      '{community} may publish this picture or recording. You can withdraw it here at any time, without giving a reason.',
+    ),
+    notPublic: message<{ description: string }>('It is not public at the moment. Its description is: “{description}”'),
     consequence: 'Withdrawing deletes it from every page of this site, for good.',
     copies: 'Copies that others have already made cannot be recalled.',
     submit: 'Withdraw it',
     done: 'It is withdrawn',
-    deleted: (community: string) => `The file is deleted. ${community} no longer shows it, even on past pages.`,
+    deleted: message<{ community: string }>('The file is deleted. {community} no longer shows it, even on past pages.'),
   },
   recordSentences: {
     MediumAdded: '{actor} added a picture or recording for publishing.',

@@ -1,4 +1,6 @@
 // Texts for neighbouring communities.
+import { message } from '#messages';
+
 export const neighbours = {
   title: 'Neighbours',
   about: 'The communities we follow in the Biolithic Network. We are a witness to their records.',
@@ -14,32 +16,36 @@ export const neighbours = {
   standing: {
     intact: 'We have found no changes to its past records.',
     unchecked: 'We have not checked its record yet.',
-    changed: (day: string) => `On ${day} we found that its past records had changed.`,
+    changed: message<{ day: string }>('On {day} we found that its past records had changed.'),
   },
   troubles: {
-    silent: (since: string) => `It has not answered since ${since}. Its news may be out of date.`,
-    nonsense: (since: string) =>
-      `We have not been able to read its answers since ${since}. Its news may be out of date.`,
-    'other-key': (since: string) =>
-      `Since ${since} this address has used a different key, so we cannot check its record. Ask them what happened.`,
+    silent: message<{ since: string }>('It has not answered since {since}. Its news may be out of date.'),
+    nonsense: message<{ since: string }>(
+      'We have not been able to read its answers since {since}. Its news may be out of date.',
+    ),
+    'other-key': message<{ since: string }>(
+      'Since {since} this address has used a different key, so we cannot check its record. Ask them what happened.',
+    ),
   },
   breaches: {
     rewritten: {
-      title: (name: string) => `${name} has rewritten its history`,
-      text: (day: string, entries: string) =>
-        `It had signed a record of ${entries} entries. On ${day} it showed us one that does not match. This can also happen after restoring an old backup. Ask them what happened.`,
+      title: message<{ name: string }>('{name} has rewritten its history'),
+      text: message<{ day: string; entries: string }>(
+        'It had signed a record of {entries} entries. On {day} it showed us one that does not match. This can also happen after restoring an old backup. Ask them what happened.',
+      ),
     },
     shortened: {
-      title: (name: string) => `${name} has lost part of its history`,
-      text: (day: string, entries: string) =>
-        `It had signed a record of ${entries} entries. On ${day} some of them were gone, as happens after restoring an old backup. Ask them what happened.`,
+      title: message<{ name: string }>('{name} has lost part of its history'),
+      text: message<{ day: string; entries: string }>(
+        'It had signed a record of {entries} entries. On {day} some of them were gone, as happens after restoring an old backup. Ask them what happened.',
+      ),
     },
   },
   look: 'See the evidence',
   witness: {
     title: 'How we check its record',
     how: 'Every hour we ask it to prove that it has only added to its record. We keep one of its signed checkpoints each day, unless nothing was added.',
-    kept: (day: string, entries: string) => `Checkpoint kept on ${day}: ${entries} entries`,
+    kept: message<{ day: string; entries: string }>('Checkpoint kept on {day}: {entries} entries'),
     before: 'The checkpoint it signed before',
     after: 'The checkpoint it signed afterwards',
     key: 'Its public key',

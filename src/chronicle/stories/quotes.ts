@@ -1,7 +1,7 @@
 // Resolves a quote to the facts it shows. These are always limited to public information, so authors see exactly what
 // they will publish.
 import { casesView } from '#history/cases';
-import { communityView, PUBLIC, type Clause, type NoticeLanguage, type Outcome, type Publicity } from '#community';
+import { communityView, PUBLIC, type Clause, type Outcome, type Publicity } from '#community';
 import { materialCustodyView, type DecidingBarrier, type DecidingClause } from '#custody';
 import { defenceLogView } from '#defence/defence-log';
 import {
@@ -14,6 +14,7 @@ import {
   type Measure,
 } from '#governance';
 import { quantityOf, type Instant, type Quantity } from '#kernel';
+import type { Language } from '#messages';
 import type { Reference } from './story.events.ts';
 import { pickFigure, isOutsideParty, TOTALS, computeTotals, type ReadView, type Total, type Totals } from './totals.ts';
 
@@ -74,11 +75,7 @@ export type Quoted = QuotedVote | QuotedProtocol | QuotedTotal | QuotedRefusal;
 export const isQuotePublic = ({ kind }: Pick<Reference, 'kind'>, { totals }: Publicity): boolean =>
   totals || kind === 'vote' || kind === 'protocol';
 
-async function quoteVote(
-  { subject }: Reference,
-  read: ReadView,
-  language?: NoticeLanguage,
-): Promise<QuotedVote | undefined> {
+async function quoteVote({ subject }: Reference, read: ReadView, language?: Language): Promise<QuotedVote | undefined> {
   const nameless = withNamesInTitles(await read(protocolStatusView), () => undefined, language);
   const row = findVisibleProposal(nameless, PUBLIC, subject);
   const certificate = row?.certificate as Certificate | null | undefined;
@@ -160,7 +157,7 @@ export async function resolveQuote(
   reference: Reference,
   read: ReadView,
   publicity: Publicity,
-  language?: NoticeLanguage,
+  language?: Language,
 ): Promise<Quoted | undefined> {
   if (!isQuotePublic(reference, publicity)) return undefined;
   switch (reference.kind) {

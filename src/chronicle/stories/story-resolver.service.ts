@@ -1,8 +1,9 @@
 // Resolves a story's quotes and media. The current charter decides what is public, even when reading a past position.
 import { Injectable } from '@nestjs/common';
-import { readCommunity, communityView, PUBLIC, publicityOf, type NoticeLanguage, type Publicity } from '#community';
+import { readCommunity, communityView, PUBLIC, publicityOf, type Publicity } from '#community';
 import { LogReader, timeOfPosition, Views } from '#http';
 import { instantOf, maySee, type Instant, type Viewer } from '#kernel';
+import type { Language } from '#messages';
 import type { ShownMedium } from '../media/index.ts';
 import { MediaLibrary } from '../media/library.service.ts';
 import { PRESENT } from '#runtime';
@@ -56,7 +57,7 @@ export class StoryResolver {
   async resolve<S extends Items>(
     story: S,
     position: number,
-    language?: NoticeLanguage,
+    language?: Language,
     viewer = PUBLIC,
   ): Promise<Resolved<S>> {
     const publicity = await this.publicity();

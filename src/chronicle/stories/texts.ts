@@ -1,8 +1,10 @@
 // Texts for stories, their quotes, and totals.
+import { message } from '#messages';
+
 export const stories = {
   title: 'Stories',
-  by: (name: string, day: string) => `By ${name}, ${day}`,
-  corrected: (day: string) => `Corrected on ${day}:`,
+  by: message<{ name: string; day: string }>('By {name}, {day}'),
+  corrected: message<{ day: string }>('Corrected on {day}:'),
   before: 'Read the earlier version',
   share: 'Share this story',
   copied: 'Link copied',
@@ -12,26 +14,32 @@ export const stories = {
     drafts: 'Drafts',
     published: 'Published',
     none: 'No story has been published yet.',
-    saved: (when: string) => `Saved ${when}`,
+    saved: message<{ when: string }>('Saved {when}'),
     corrected: 'Corrected',
     feed: 'Atom feed',
   },
-  claim: { claims: (by: string) => `${by} says`, shows: 'The record shows' },
+  claim: { claims: message<{ name: string }>('{name} says'), shows: 'The record shows' },
   quote: {
     kinds: { vote: 'A vote', protocol: 'A protocol', total: 'A total', refusal: 'A refusal' },
-    asOf: (moment: string, entry: string) => `As of ${moment}, entry\u00a0${entry}`,
-    yesAndNo: (yes: string, no: string) => `${yes} for, ${no} against`,
-    ballots: (ballots: string) => `${ballots} voted`,
-    turnout: (ballots: string, roll: string) => `${ballots} of ${roll} voted.`,
-    chosen: (title: string) => `“${title}” was chosen`,
-    inForceSince: (day: string) => `In force since ${day}.`,
-    refusals: (n: number, shown: string) => (n === 1 ? '1 refused request' : `${shown} refused requests`),
-    deniedOffers: (n: number, shown: string) =>
-      n === 1 ? '1 refused sale or offer' : `${shown} refused sales or offers`,
-    asked: (party: string | null, day: string) => `${party ?? 'Somebody'} asked for this on ${day}.`,
-    offered: (party: string | null, day: string) =>
-      `This was to be sold or handed over to ${party ?? 'somebody'} on ${day}.`,
-    refusedUnder: (rules: string) => `It was refused under ${rules}.`,
+    asOf: message<{ moment: string; entry: string }>('As of {moment}, entry\u00a0{entry}'),
+    yesAndNo: message<{ yes: string; no: string }>('{yes} for, {no} against'),
+    ballots: message<{ ballots: string }>('{ballots} voted'),
+    turnout: message<{ ballots: string; roll: string }>('{ballots} of {roll} voted.'),
+    chosen: message<{ title: string }>('“{title}” was chosen'),
+    inForceSince: message<{ day: string }>('In force since {day}.'),
+    refusals: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {1 refused request} other {{formatted} refused requests}}',
+    ),
+    deniedOffers: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {1 refused sale or offer} other {{formatted} refused sales or offers}}',
+    ),
+    asked: message<{ party: string | null; day: string }>(
+      '{hasParty, select, true {{party}} other {Somebody}} asked for this on {day}.',
+    ),
+    offered: message<{ party: string | null; day: string }>(
+      'This was to be sold or handed over to {hasParty, select, true {{party}} other {somebody}} on {day}.',
+    ),
+    refusedUnder: message<{ rules: string }>('It was refused under {rules}.'),
     findings: {
       upheld: 'A complaint about this refusal was upheld.',
       rejected: 'A complaint about this refusal was rejected.',
@@ -47,12 +55,13 @@ export const stories = {
   since: {
     title: 'Since then:',
     nothing: 'This has not changed since.',
-    figure: (figure: string) => `It now stands at ${figure}.`,
+    figure: message<{ figure: string }>('It now stands at {figure}.'),
     votingAgain: 'This result no longer stands.',
     gone: 'It is no longer in force.',
-    replaced: (day: string) => `A new text replaced it on ${day}.`,
-    suspended: (n: number): string =>
-      n === 0 ? 'No clause is suspended any more.' : `${n === 1 ? '1 clause is' : `${n} clauses are`} suspended.`,
+    replaced: message<{ day: string }>('A new text replaced it on {day}.'),
+    suspended: message<{ count: number }>(
+      '{count, plural, =0 {No clause is suspended any more.} =1 {1 clause is suspended.} other {{count} clauses are suspended.}}',
+    ),
   },
   totals: {
     title: 'Totals',
@@ -74,7 +83,7 @@ export const stories = {
     into: 'Which story is it for?',
     other: 'A new story',
     newTitle: 'Title of the new story',
-    published: (title: string) => `${title} (as a correction)`,
+    published: message<{ title: string }>('{title} (as a correction)'),
     submit: 'Add it to the draft',
   },
   editing: {
@@ -90,7 +99,7 @@ export const stories = {
     markdown: 'Leave an empty line between paragraphs. You can use **bold**, # headings and - lists.',
     quoteLater: 'Once you have saved it, you can add pictures, and quotes from the record.',
     markers: 'Put a number in the text where its figure or picture belongs. Those you leave out are shown too.',
-    insert: (marker: string) => `Insert ${marker}`,
+    insert: message<{ marker: string }>('Insert {marker}'),
     claim: 'Answer an outside claim',
     claimHint: 'The claim appears at the top, beside what you quote from the record.',
     sourceHint: 'For example, a newspaper and its date, or a link.',
@@ -101,7 +110,7 @@ export const stories = {
     dropRestored: 'Drop these changes',
   },
   draft: {
-    saved: (when: string) => `Draft, saved ${when}.`,
+    saved: message<{ when: string }>('Draft, saved {when}.'),
     notPublic: 'It is not public. Readers will see it like this.',
     ofCorrection: 'Readers see the published version until you publish a correction.',
     edit: 'Edit the text',

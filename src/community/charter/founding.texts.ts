@@ -1,9 +1,9 @@
 // Texts for founding a community.
-import { count, first, nth, spelled } from '#web/words/en/grammar.ts';
+import { message, pair } from '#messages';
 import type { Steps } from '../people/texts.ts';
 
 export const founding = {
-  few: spelled,
+  few: message<{ count: number }>('<spelled>{count}</spelled>'),
   nothing: 'There is no community here yet',
   whoBegins: 'Whoever started this service has a link to set one up. It is in the terminal where the service runs.',
   another: 'This command prints another link:',
@@ -15,10 +15,7 @@ export const founding = {
   charter: 'What you all agree on',
   charterText: 'What we reclaim is ours to decide on.',
   /** The time zone's city is inserted between the two parts. */
-  rest: (founders: string, language: string): readonly [string, string] => [
-    `${first(founders)} founders, ${language}, `,
-    ' time',
-  ],
+  rest: pair<{ founders: string; language: string }>('<capital>{founders}</capital> founders, {language}, ', ' time'),
   founders: 'Founders, counting you',
   foundersHint: 'At least three.',
   language: 'Language',
@@ -52,25 +49,36 @@ export const founding = {
     ['All founders agree to the text above', 'With that, the community begins.'],
     ['You invite everybody else', 'From then on, only votes change the rules.'],
   ] as Steps,
-  needs: (name: string, missing: number): readonly [string, string] => [
-    `${name} needs`,
-    `${spelled(missing)} more ${count(missing, 'founder', 'founders')}.`,
-  ],
-  invite: (i: number) => `Invite the ${nth(i)}`,
-  subject: (name: string) => `Found ${name} with us`,
-  oneEach: (day: string) => `It lets one person in, once, until ${day}.`,
+  needs: pair<{ name: string; missing: number }>(
+    '{name} needs',
+    '<spelled>{missing}</spelled> more {missing, plural, =1 {founder} other {founders}}.',
+  ),
+  invite: message<{ number: number }>(
+    'Invite the {number, plural, =1 {first} =2 {second} =3 {third} =4 {fourth} =5 {fifth} =6 {sixth} other {{number}th}}',
+  ),
+  subject: message<{ name: string }>('Found {name} with us'),
+  oneEach: message<{ day: string }>('It lets one person in, once, until {day}.'),
   isOver: 'This invitation expired before anybody used it.',
   offerAnew: 'Make a new link',
   replace: 'Went to the wrong person? Make a new link',
-  begins: (founders: string) => `The community begins when all ${founders} of you have agreed.`,
+  begins: message<{ founders: string }>('The community begins when all {founders} of you have agreed.'),
   tryIt: 'To try it yourself as a second person, open the link in a private window. You stay signed in here.',
   youToo: 'You have not agreed yet',
   agree: 'I agree',
-  begun: (founders: string, name: string): readonly [string, string] => [
-    `All ${founders} founders are in.`,
-    `${name} has begun.`,
-  ],
+  begun: pair<{ founders: string; name: string }>('All {founders} founders are in.', '{name} has begun.'),
   inviteAll: 'Invite everybody else',
-  wait: (founders: string) => `You have agreed. The community begins when all ${founders} founders have.`,
+  wait: message<{ founders: string }>('You have agreed. The community begins when all {founders} founders have.'),
   visitor: 'Its founders are agreeing on these words. Come back when it has begun.',
+  acts: {
+    CharterAccepted: 'Agreed to the charter',
+    CommunityFounded: 'Founded the community',
+    FounderInvitationReplaced: 'Replaced an invitation',
+  },
+  recordSentences: {
+    CommunityFounded: '{actor} founded {name}.',
+    CharterAccepted: '{person} agreed to the charter.',
+  },
+  recordLabels: {
+    CommunityInForce: 'The charter came into force',
+  },
 };

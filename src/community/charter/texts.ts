@@ -1,14 +1,9 @@
 // Texts for the charter's rules.
-import type { Publicity } from '../index.ts';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
-
-type Maybe = string | undefined;
-type EmergencyPhrases = Record<'conveners' | 'presence' | 'voting' | 'needs' | 'effect', string> &
-  Record<'notice' | 'every', Maybe>;
+import { message } from '#messages';
 
 export const charter = {
   title: 'The charter',
-  of: (name: string) => `The charter of ${name}`,
+  of: message<{ name: string }>('The charter of {name}'),
   howToChange: 'These rules change only by a vote. Any member can propose one.',
   propose: 'Propose a change',
   groups: {
@@ -23,7 +18,7 @@ export const charter = {
     now: 'Now:',
     instead: 'Your proposal',
     title: 'Title',
-    titled: (rule: string) => `Rule change: ${rule}`,
+    titled: message<{ rule: string }>('Rule change: {rule}'),
     why: 'Why?',
     consequence: 'You will see the old and the new rule side by side before you hand it in.',
     submit: 'Write the draft',
@@ -36,110 +31,109 @@ export const charter = {
   shareHint: 'Such as 1/3 or 40%.',
   topicsHint: 'Separated by commas, or empty.',
   comparison: 'It takes',
-  moreThan: (share: string) => `more than ${share}`,
-  atLeast: (share: string) => `at least ${share}`,
+  moreThan: message<{ share: string }>('more than {share}'),
+  atLeast: message<{ share: string }>('at least {share}'),
   privacies: { open: 'open', sealed: 'sealed until the close', secret: 'secret' },
-  needs: (majority: string, quorum: Maybe, turnout: Maybe, floor: Maybe) =>
-    [
-      `${majority} of the yes and no votes`,
-      quorum && `with at least ${quorum} of the voters saying yes or no`,
-      turnout && `with at least ${turnout} of them taking part`,
-      floor && `with at least ${floor} of them saying yes`,
-    ]
-      .filter(Boolean)
-      .join(', '),
+  needs: message<{
+    majority: string;
+    quorum: string | undefined;
+    turnout: string | undefined;
+    floor: string | undefined;
+  }>(
+    '{majority} of the yes and no votes{hasQuorum, select, true {, with at least {quorum} of the voters saying yes or no} other {}}{hasTurnout, select, true {, with at least {turnout} of them taking part} other {}}{hasFloor, select, true {, with at least {floor} of them saying yes} other {}}',
+  ),
   /** A duration or share is undefined if the rule is switched off. */
   says: {
-    sponsors: (n: number) =>
-      `A proposal is admitted by one steward, or by ${spelled(n)} ${count(n, 'member', 'members')} besides its author.`,
-    reading: (time: Maybe) =>
-      time
-        ? `Members have ${time} to read the final text before voting begins.`
-        : 'Voting begins as soon as the vote is called.',
-    voting: (time: string) => `Members have at least ${time} to vote.`,
-    decision: (ordinary: string, charter: string) =>
-      `A proposal needs ${ordinary}. A rule change or an expulsion needs ${charter}.`,
-    earlyClose: (isOn: boolean): string =>
-      isOn
-        ? 'Once everybody has voted, a steward can close the vote early: at once if it is open and unanimous, otherwise when the ballots have stopped changing.'
-        : 'Every vote stays open until its closing date.',
-    showOfHands: (isOn: boolean): string =>
-      isOn
-        ? 'A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.'
-        : 'Ordinary meetings discuss, but do not decide.',
-    canvass: (time: Maybe) =>
-      time
-        ? `Members can vote on paper. After the close, officers have ${time} to count the papers.`
-        : 'There are no paper votes.',
-    privacy: (usual: string, persons: string, allowed: string) =>
-      `Ballots are usually ${usual}. Ballots about people are ${persons}.${allowed && ` A proposal may ask for them to be ${allowed}.`}`,
-    trustees: (n: number, time: string) => `It takes ${spelled(n)} trustees to open sealed ballots, within ${time}.`,
-    delegation: (topics: string, cap: number | undefined) =>
-      `Members can let somebody else vote for them.${topics && ` They can choose by topic: ${topics}.`}${cap ? ` Nobody carries more than ${spelled(cap)} other ${count(cap, 'vote', 'votes')}.` : ''}`,
+    sponsors: message<{ count: number }>(
+      'A proposal is admitted by one steward, or by <spelled>{count}</spelled> {count, plural, =1 {member} other {members}} besides its author.',
+    ),
+    reading: message<{ time: string | undefined }>(
+      '{hasTime, select, true {Members have {time} to read the final text before voting begins.} other {Voting begins as soon as the vote is called.}}',
+    ),
+    voting: message<{ time: string }>('Members have at least {time} to vote.'),
+    decision: message<{ ordinary: string; charter: string }>(
+      'A proposal needs {ordinary}. A rule change or an expulsion needs {charter}.',
+    ),
+    earlyClose: message<{ isOn: boolean }>(
+      '{isOn, select, true {Once everybody has voted, a steward can close the vote early: at once if it is open and unanimous, otherwise when the ballots have stopped changing.} other {Every vote stays open until its closing date.}}',
+    ),
+    showOfHands: message<{ isOn: boolean }>(
+      '{isOn, select, true {A meeting can decide an ordinary proposal by a show of hands, if it was announced three days ahead.} other {Ordinary meetings discuss, but do not decide.}}',
+    ),
+    canvass: message<{ time: string | undefined }>(
+      '{hasTime, select, true {Members can vote on paper. After the close, officers have {time} to count the papers.} other {There are no paper votes.}}',
+    ),
+    privacy: message<{ usual: string; persons: string; allowed: string }>(
+      'Ballots are usually {usual}. Ballots about people are {persons}.{hasAllowed, select, true { A proposal may ask for them to be {allowed}.} other {}}',
+    ),
+    trustees: message<{ count: number; time: string }>(
+      'It takes <spelled>{count}</spelled> trustees to open sealed ballots, within {time}.',
+    ),
+    delegation: message<{ topics: string; cap: number }>(
+      'Members can let somebody else vote for them.{hasTopics, select, true { They can choose by topic: {topics}.} other {}}{cap, plural, =0 {} =1 { Nobody carries more than one other vote.} other { Nobody carries more than <spelled>{cap}</spelled> other votes.}}',
+    ),
     noDelegation: 'Nobody can vote for somebody else.',
-    lateSwing: (share: Maybe) =>
-      share
-        ? `If the outcome flips in the last ${share} of the voting time, the vote is extended once by as much.`
-        : 'A vote is not extended when its outcome flips late.',
-    outage: (time: Maybe) =>
-      time
-        ? `If the service is down for more than ${time}, open votes are extended once.`
-        : 'An outage does not extend a vote.',
-    objections: (time: Maybe) =>
-      time
-        ? `Members have ${time} to object to a list of voters or an imported register.`
-        : 'There is no period for objecting to a list of voters.',
-    contest: (close: Maybe, ordinary: Maybe, charter: Maybe) =>
-      [
-        close && `A close result waits ${close}, so that it can be disputed.`,
-        ordinary && `Every ordinary result can be disputed for ${ordinary}.`,
-        charter && `A rule change or an expulsion can be disputed for ${charter}.`,
-      ]
-        .filter(Boolean)
-        .join(' ') || 'No result waits for disputes.',
-    disputes: (n: number, time: string) =>
-      `A dispute is heard by ${spelled(n)} ${count(n, 'arbiter', 'arbiters')}, drawn by lot, with ${time} to rule.`,
+    lateSwing: message<{ share: string | undefined }>(
+      '{hasShare, select, true {If the outcome flips in the last {share} of the voting time, the vote is extended once by as much.} other {A vote is not extended when its outcome flips late.}}',
+    ),
+    outage: message<{ time: string | undefined }>(
+      '{hasTime, select, true {If the service is down for more than {time}, open votes are extended once.} other {An outage does not extend a vote.}}',
+    ),
+    objections: message<{ time: string | undefined }>(
+      '{hasTime, select, true {Members have {time} to object to a list of voters or an imported register.} other {There is no period for objecting to a list of voters.}}',
+    ),
+    contest: {
+      close: message<{ time: string }>('A close result waits {time}, so that it can be disputed.'),
+      ordinary: message<{ time: string }>('Every ordinary result can be disputed for {time}.'),
+      charter: message<{ time: string }>('A rule change or an expulsion can be disputed for {time}.'),
+      none: 'No result waits for disputes.',
+    },
+    disputes: message<{ count: number; time: string }>(
+      'A dispute is heard by <spelled>{count}</spelled> {count, plural, =1 {arbiter} other {arbiters}}, drawn by lot, with {time} to rule.',
+    ),
     noDisputes: 'Votes cannot be disputed.',
-    timelock: (ordinary: Maybe, charter: Maybe) =>
-      [
-        ordinary && `An ordinary decision waits ${ordinary} before it takes effect.`,
-        charter && `A rule change or an expulsion waits ${charter} before it takes effect.`,
-      ]
-        .filter(Boolean)
-        .join(' ') || 'A decision takes effect as soon as it is final.',
-    veto: (n: number, time: string, grounds: string, needs: string) =>
-      `${first(spelled(n))} ${count(n, 'guardian', 'guardians')} can stop a decision within ${time}, on these grounds: ${grounds}. Overriding a veto needs ${needs}.`,
+    timelock: {
+      ordinary: message<{ time: string }>('An ordinary decision waits {time} before it takes effect.'),
+      charter: message<{ time: string }>('A rule change or an expulsion waits {time} before it takes effect.'),
+      none: 'A decision takes effect as soon as it is final.',
+    },
+    veto: message<{ count: number; time: string; grounds: string; needs: string }>(
+      '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {guardian} other {guardians}} can stop a decision within {time}, on these grounds: {grounds}. Overriding a veto needs {needs}.',
+    ),
     noVeto: 'Guardians have no veto.',
-    emergency: ({ conveners, notice, every, presence, voting, needs, effect }: EmergencyPhrases) =>
-      `Any ${conveners} can call an emergency session${notice ? ` with ${notice} of notice` : ''}${every ? `, at least ${every} after the last one` : ''}. At least ${presence} of the voters must attend. Those present have ${voting} to vote, and a proposal needs ${needs}. It lasts ${effect}, unless an ordinary vote ratifies it.`,
+    emergency: message<{
+      conveners: string;
+      presence: string;
+      voting: string;
+      needs: string;
+      effect: string;
+      notice?: string | undefined;
+      every?: string | undefined;
+    }>(
+      'Any {conveners} can call an emergency session{hasNotice, select, true { with {notice} of notice} other {}}{hasEvery, select, true {, at least {every} after the last one} other {}}. At least {presence} of the voters must attend. Those present have {voting} to vote, and a proposal needs {needs}. It lasts {effect}, unless an ordinary vote ratifies it.',
+    ),
     noEmergency: 'There are no emergency sessions.',
-    admission: (n: number) => `It takes ${spelled(n)} ${count(n, 'steward', 'stewards')} to admit a new member.`,
-    membershipBeforeFreeze: (time: Maybe) =>
-      time
-        ? `New members wait ${time} before they can vote.`
-        : 'New members take part in every vote that is called after they join.',
-    roleMinimum: (roles: string) => `These roles always keep a minimum of holders: ${roles}.`,
-    invitation: (time: string) => `An invitation is valid for ${time}.`,
-    token: (time: string) => `A device that is not used stays signed in for up to ${time}.`,
-    publicity: ({ totals, names, pictures }: Publicity) =>
-      [
-        totals ? 'Totals of material may be published.' : 'Totals of material are not published.',
-        names
-          ? 'Outside parties may be named.'
-          : 'Outside parties are not named in stories, but the public record lists them.',
-        pictures
-          ? 'Pictures, sound and film may be published, if the people in them agree.'
-          : 'Pictures, sound and film are not published.',
-        'Where material is stored is never published.',
-      ].join(' '),
-    holds: (isOn: boolean): string =>
-      isOn
-        ? 'During an incident, a keeper or guardian can put the lots at its place on hold for up to 72 hours. Any steward can lift the hold. Repeating it within 30 days needs a vote.'
-        : 'Nobody can put lots on hold during an incident.',
-    corroborations: (n: number) =>
-      `It takes ${spelled(n)} ${count(n, 'witness', 'witnesses')} besides the reporter to confirm sabotage.`,
-    largeDifference: (amount: string) =>
-      `A correction or count of more than ${amount} kilograms, litres or pieces needs a second person.`,
+    admission: message<{ count: number }>(
+      'It takes <spelled>{count}</spelled> {count, plural, =1 {steward} other {stewards}} to admit a new member.',
+    ),
+    membershipBeforeFreeze: message<{ time: string | undefined }>(
+      '{hasTime, select, true {New members wait {time} before they can vote.} other {New members take part in every vote that is called after they join.}}',
+    ),
+    roleMinimum: message<{ roles: string }>('These roles always keep a minimum of holders: {roles}.'),
+    invitation: message<{ time: string }>('An invitation is valid for {time}.'),
+    token: message<{ time: string }>('A device that is not used stays signed in for up to {time}.'),
+    publicity: message<{ totals: boolean; names: boolean; pictures: boolean }>(
+      '{totals, select, true {Totals of material may be published.} other {Totals of material are not published.}} {names, select, true {Outside parties may be named.} other {Outside parties are not named in stories, but the public record lists them.}} {pictures, select, true {Pictures, sound and film may be published, if the people in them agree.} other {Pictures, sound and film are not published.}} Where material is stored is never published.',
+    ),
+    holds: message<{ isOn: boolean }>(
+      '{isOn, select, true {During an incident, a keeper or guardian can put the lots at its place on hold for up to 72 hours. Any steward can lift the hold. Repeating it within 30 days needs a vote.} other {Nobody can put lots on hold during an incident.}}',
+    ),
+    corroborations: message<{ count: number }>(
+      'It takes <spelled>{count}</spelled> {count, plural, =1 {witness} other {witnesses}} besides the reporter to confirm sabotage.',
+    ),
+    largeDifference: message<{ amount: string }>(
+      'A correction or count of more than {amount} kilograms, litres or pieces needs a second person.',
+    ),
   },
   rules: {
     decision: 'What a vote needs',
@@ -215,5 +209,17 @@ export const charter = {
     'roleMinimum.guardian': 'Guardians',
     'roleMinimum.arbiter': 'Arbiters',
     'roleMinimum.auditor': 'Auditors',
+  },
+  recordSentences: {
+    ProtocolEnacted: 'The protocol {protocol} came into force through {proposal}.',
+    ProtocolRepealed: 'The protocol {protocol} was repealed by {proposal}.',
+  },
+  recordLabels: {
+    EnactmentRefused: 'A decision no longer fitted the rules in force',
+    MeasureOrdered: 'A decision was passed on to be carried out',
+    ProtocolEnded: 'A protocol ran out',
+    ResolutionAdopted: 'A resolution was adopted',
+    RulesChanged: 'The charter’s rules changed',
+    SunsetAnnounced: 'The end of a protocol was announced',
   },
 };

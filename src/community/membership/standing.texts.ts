@@ -1,11 +1,11 @@
 // Texts for a member's page: their status and roles, and the actions that others can take.
+import { message, pair } from '#messages';
 import type { AppealFinding, DepartureReason, MembershipState, Misconduct } from '../index.ts';
 import type { ClaimState } from '#governance';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const standing = {
   member: {
-    is: (roles: string) => `is ${roles}.`,
+    is: message<{ roles: string; isOnlyMember: boolean }>('is {roles}.'),
     state: {
       applied: 'wants to join.',
       refused: 'was not let in.',
@@ -19,16 +19,16 @@ export const standing = {
     does: 'Roles here',
     plain: 'They vote and propose things, as every member does.',
     byVote: 'Given by vote',
-    since: (day: string) => `since ${day}`,
-    until: (day: string) => `until ${day}`,
+    since: message<{ day: string }>('since {day}'),
+    until: message<{ day: string }>('until {day}'),
     resting: 'It is on hold while they are suspended.',
     layDown: 'Step down',
-    layDownOf: (role: string) => `Step down: ${role}`,
+    layDownOf: message<{ role: string }>('Step down: {role}'),
     actsFor: 'Acts for',
     story: 'Since when',
     asked: 'Asked to join',
     founded: 'Founded the community, with others',
-    letInBy: (name: string) => `Let in by ${name}`,
+    letInBy: message<{ name: string }>('Let in by {name}'),
     registered: 'Became a member through the register',
     left: { left: 'Left', expelled: 'Expelled by vote' },
 
@@ -36,7 +36,7 @@ export const standing = {
     vote: 'Grant or remove a role',
     voteHow: 'Everybody votes on it. Explain why, then submit your proposal.',
     grant: 'Propose a role',
-    recall: (role: string) => `Propose that they stop being ${role}`,
+    recall: message<{ role: string }>('Propose that they stop being {role}'),
     expel: 'Propose to expel them',
     misspelt: 'Their name is wrong',
     misspeltHow: 'They came by a register and have no account, so a steward corrects it for them.',
@@ -57,43 +57,50 @@ export const standing = {
   },
 
   striking: {
-    title: (name: string) => `Is ${name} gone?`,
-    moved: (by: string, name: string, because: DepartureReason) =>
-      `${by} says that ${name} has ${because === 'died' ? 'died' : 'moved away'}.`,
+    title: message<{ name: string }>('Is {name} gone?'),
+    moved: {
+      died: message<{ steward: string; name: string }>('{steward} says that {name} has died.'),
+      'moved-away': message<{ steward: string; name: string }>('{steward} says that {name} has moved away.'),
+    },
     next: 'If another steward confirms it, the membership ends after two weeks. Until then they, or any steward, can stop that.',
-    confirm: (name: string) => `Yes, ${name} is gone`,
-    stop: (name: string) => `No, ${name} is still here`,
-    ends: (name: string, when: string) => `${name}’s membership ends ${when}`,
-    confirmed: (because: DepartureReason) =>
-      `Two stewards say that they have ${because === 'died' ? 'died' : 'moved away'}. They, or any steward, can stop it until then.`,
+    confirm: message<{ name: string }>('Yes, {name} is gone'),
+    stop: message<{ name: string }>('No, {name} is still here'),
+    ends: message<{ name: string; when: string }>('{name}’s membership ends {when}'),
+    confirmed: {
+      died: message('Two stewards say that they have died. They, or any steward, can stop it until then.'),
+      'moved-away': message(
+        'Two stewards say that they have moved away. They, or any steward, can stop it until then.',
+      ),
+    },
   },
 
   /** Restoring access for a member who has lost all their devices. */
   relinking: {
     title: 'Lost devices',
-    headline: (n: number): readonly [string, string] =>
-      n === 0
-        ? ['Nobody is waiting', 'to be let back in.']
-        : [`${first(spelled(n))} ${count(n, 'member', 'members')}`, `${count(n, 'has', 'have')} lost every device.`],
+    headline: pair<{ count: number }>(
+      '{count, plural, =0 {Nobody is waiting} =1 {One member} other {<capital><spelled>{count}</spelled></capital> members}}',
+      '{count, plural, =0 {to be let back in.} =1 {has lost every device.} other {have lost every device.}}',
+    ),
     how: 'When somebody has lost every device, open their page among the members. There you can let them back in.',
-    moved: (by: string, name: string) => `${by} has a link for ${name} to sign in again.`,
-    unclaimed: (name: string, day: string) => `${name} has not opened it yet. It works until ${day}.`,
-    recognise: (name: string) => `Have you met ${name}, or spoken to them?`,
+    moved: message<{ steward: string; name: string }>('{steward} has a link for {name} to sign in again.'),
+    unclaimed: message<{ name: string; day: string }>('{name} has not opened it yet. It works until {day}.'),
+    recognise: message<{ name: string }>('Have you met {name}, or spoken to them?'),
     compare: 'Ask them to read out the number that their new device shows. Confirm only if it is this one:',
     compareSeveral:
       'Several devices have opened the link. Ask them to read out the number that theirs shows, and confirm only that one:',
-    confirm: (number: string) => `I recognise them: ${number}`,
+    confirm: message<{ number: string }>('I recognise them: {number}'),
     own: 'Another steward has to recognise them, too.',
-    confirmed: (names: string, name: string, when: string) =>
-      `${names} have recognised ${name}, who can use the new device ${when}. Until then ${name}, or any steward, can stop it.`,
+    confirmed: message<{ names: string; name: string; when: string }>(
+      '{names} have recognised {name}, who can use the new device {when}. Until then {name}, or any steward, can stop it.',
+    ),
     stop: 'Stop it',
-    stopFor: (name: string) => `Stop it for ${name}`,
+    stopFor: message<{ name: string }>('Stop it for {name}'),
     showLink: 'Show the link again',
 
     /** The page that shows the steward the recovery link. */
     link: {
-      title: (name: string): readonly [string, string] => ['Let', `${name} back in.`],
-      subject: (name: string) => `Come back to ${name}`,
+      title: pair<{ name: string }>('Let', '{name} back in.'),
+      subject: message<{ name: string }>('Come back to {name}'),
       how: 'Make sure that it is them. Let them scan this with their new device, or send the link.',
       next: 'What happens next',
       steps: [
@@ -105,7 +112,7 @@ export const standing = {
 
     /** What the person sees on the new device. */
     back: {
-      title: (name: string): readonly [string, string] => ['Come back', `to ${name}.`],
+      title: pair<{ name: string }>('Come back', 'to {name}.'),
       how: 'A steward has given you this link because you have lost your devices. Use it on the device you will use from now on.',
       again: 'Did you open the link here before, and has a week passed? Then leave this empty.',
       accountFirst: 'Sign in first, with the account that you use from now on.',
@@ -113,10 +120,7 @@ export const standing = {
       waits: ['Now another steward', 'has to recognise you.'] as readonly [string, string],
       tell: 'Meet or call one, and tell them this number:',
       later: 'A week after that you are back. Open this page again then.',
-      recognised: (when: string): readonly [string, string] => [
-        'Two stewards have recognised you.',
-        `You are back ${when}.`,
-      ],
+      recognised: pair<{ when: string }>('Two stewards have recognised you.', 'You are back {when}.'),
       come: 'Open this page again then, on this device.',
       over: ['This was stopped,', 'or it took too long.'] as readonly [string, string],
       ask: 'Ask a steward for a new link.',
@@ -126,11 +130,11 @@ export const standing = {
 
   suspension: {
     title: 'Suspension',
-    back: (name: string) => `Back to ${name}`,
-    should: (name: string): readonly [string, string] => [`Should ${name}`, 'be suspended?'],
-    is: (name: string, day: string): readonly [string, string] => [`${name} is suspended`, `until ${day}.`],
-    appeals: (name: string): readonly [string, string] => [name, 'appeals against a suspension.'],
-    suspend: (name: string): readonly [string, string] => ['Suspend', `${name}.`],
+    back: message<{ name: string }>('Back to {name}'),
+    should: pair<{ name: string }>('Should {name}', 'be suspended?'),
+    is: pair<{ name: string; day: string }>('{name} is suspended', 'until {day}.'),
+    appeals: pair<{ name: string }>('{name}', 'appeals against a suspension.'),
+    suspend: pair<{ name: string }>('Suspend', '{name}.'),
     grounds: {
       'threat-or-violence': 'threatened or hurt somebody',
       harassment: 'harassed somebody',
@@ -146,24 +150,31 @@ export const standing = {
       impersonation: 'Impersonated somebody else',
       disruption: 'Kept others from their work',
     } as Readonly<Record<Misconduct, string>>,
-    says: (who: string, many: number, name: string, what: string) =>
-      `${who} ${count(many, 'says', 'say')} that ${name} ${what}.`,
+    says: message<{ who: string; count: number; name: string; what: string }>(
+      '{who} {count, plural, =1 {says} other {say}} that {name} {what}.',
+    ),
     inConfidence: 'The person, officers and judges can read the reasons.',
-    confirmUntil: (when: string) =>
-      `Another steward can confirm it until ${when}. If nobody does, nothing comes of it.`,
-    confirm: (day: string) => `Suspend until ${day}`,
-    see: (name: string) => `About the suspension of ${name}`,
+    confirmUntil: message<{ when: string }>(
+      'Another steward can confirm it until {when}. If nobody does, nothing comes of it.',
+    ),
+    confirm: message<{ day: string }>('Suspend until {day}'),
+    see: message<{ name: string }>('About the suspension of {name}'),
     what: 'What it means',
     meaning:
       'A suspended member has the same access as a visitor. Their roles are on hold, and their material is kept for them. They can still take part in votes that are already open.',
-    canAppeal: (name: string, when: string) => `${name} can appeal until ${when}. Judges drawn by lot then decide.`,
+    canAppeal: message<{ name: string; when: string }>(
+      '{name} can appeal until {when}. Judges drawn by lot then decide.',
+    ),
     appeal: 'Appeal on your page',
     stands: 'It stands: there was no appeal in time, or the judges have upheld it.',
-    answer: (name: string) => `${name}’s response`,
+    answer: message<{ name: string }>('{name}’s response'),
     judges: 'The judges',
-    drawn: (names: string, when: string) =>
-      `${names}, drawn by lot, must decide by ${when}. If they do not, the suspension ends.`,
-    found: (name: string, finding: AppealFinding) => `${name}: ${finding === 'upheld' ? 'it is right' : 'it is wrong'}`,
+    drawn: message<{ names: string; when: string }>(
+      '{names}, drawn by lot, must decide by {when}. If they do not, the suspension ends.',
+    ),
+    found: message<{ name: string; finding: AppealFinding }>(
+      '{name}: {finding, select, upheld {it is right} other {it is wrong}}',
+    ),
     judge: 'You are one of the judges',
     findings: { upheld: 'The suspension is right', overturned: 'It is wrong, and ends' } as Readonly<
       Record<AppealFinding, string>
@@ -176,28 +187,31 @@ export const standing = {
     happened: 'What happened?',
     happenedHint: 'Only they, officers and judges can read this.',
     howLong: 'For how long?',
-    days: (n: number, day: string) =>
-      `${first(n === 7 ? 'a week' : n === 14 ? 'two weeks' : `${spelled(n)} days`)}, until ${day}`,
+    days: message<{ count: number; day: string }>(
+      '{count, plural, =7 {A week} =14 {Two weeks} other {<capital><spelled>{count}</spelled></capital> days}}, until {day}',
+    ),
     longest: 'As long as possible: 30 days within a year',
     move: 'Ask another steward to confirm it',
-    byVote: (name: string, roles: string) =>
-      `${name} is ${roles}. Only a vote takes that away, so stewards cannot suspend them.`,
-    none: (name: string) => `${name} is not suspended.`,
+    byVote: message<{ name: string; roles: string; isOnlyMember: boolean }>(
+      '{name} is {roles}. Only a vote takes that away, so stewards cannot suspend them.',
+    ),
+    none: message<{ name: string }>('{name} is not suspended.'),
   },
 
   /** For people who claim that they were wrongly left off a vote's roll. */
   claims: {
     title: 'Claims to a vote',
-    headline: (n: number): readonly [string, string] =>
-      n === 0
-        ? ['Nobody claims', 'a vote here.']
-        : [`${first(spelled(n))} ${count(n, 'person', 'people')}`, `${count(n, 'claims', 'claim')} a vote.`],
+    headline: pair<{ count: number }>(
+      '{count, plural, =0 {Nobody claims} =1 {One person} other {<capital><spelled>{count}</spelled></capital> people}}',
+      '{count, plural, =0 {a vote here.} =1 {claims a vote.} other {claim a vote.}}',
+    ),
     how: 'They are not on the roll, and have voted all the same. Such a ballot is kept apart, unread. It counts if two stewards find that they belong on the roll.',
-    until: (when: string) => `Deadline: ${when}. Ballots still undecided then do not count.`,
-    voted: (when: string) => `Voted ${when}`,
+    until: message<{ when: string }>('Deadline: {when}. Ballots still undecided then do not count.'),
+    voted: message<{ when: string }>('Voted {when}'),
     lost: 'What they wrote was erased.',
-    found: (name: string, isUpheld: boolean, reason: string) =>
-      `${name}: ${isUpheld ? 'it should count' : 'it should not count'}. ${reason}`,
+    found: message<{ name: string; isUpheld: boolean; reason: string }>(
+      '{name}: {isUpheld, select, true {it should count} other {it should not count}}. {reason}',
+    ),
     why: 'Why?',
     whyHint: 'Stewards and the person can read this.',
     uphold: 'Their vote should count',
@@ -208,5 +222,34 @@ export const standing = {
       rejected: 'The vote does not count.',
       undecided: 'Nobody decided in time, so the vote does not count.',
     } as Readonly<Record<ClaimState, string>>,
+  },
+  acts: {
+    MemberLeft: 'Left the community',
+    RefusalAppealed: 'Appealed',
+    SuspensionAppealed: 'Appealed',
+    SuspensionMoved: 'Proposed a suspension',
+  },
+  recordSentences: {
+    RoleGranted: '{person} was given the role of {role}.',
+    OfficeEntered: '{person} took office as {role}.',
+  },
+  recordLabels: {
+    IdentityReplaced: 'An account was recovered',
+    JudgesDrawn: 'Judges were drawn for an appeal',
+    MemberExpelled: 'A member was expelled',
+    MemberReinstated: 'A member was reinstated',
+    MemberSuspended: 'A member was suspended',
+    OfficeVacated: 'An office fell vacant',
+    PersonClaimed: 'Somebody asked to recover an account',
+    RelinkingConfirmed: 'The recovery of an account was confirmed',
+    RelinkingMoved: 'The recovery of an account began',
+    RelinkingStopped: 'The recovery of an account was stopped',
+    RoleEnded: 'A term of office ended',
+    RoleRecalled: 'Somebody was recalled from a role',
+    StrikingConfirmed: 'A removal from the register was confirmed',
+    StrikingMoved: 'A removal from the register was proposed',
+    StrikingStopped: 'A removal from the register was stopped',
+    SuspensionConfirmed: 'A member’s suspension was confirmed',
+    SuspensionJudged: 'An appeal against a suspension was judged',
   },
 };

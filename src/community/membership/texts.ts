@@ -1,4 +1,6 @@
 // Texts for your own membership, name and calendar, and the records about you.
+import { message } from '#messages';
+
 export const membership = {
   resign: {
     title: 'Leave the community',
@@ -41,7 +43,7 @@ export const membership = {
     title: 'Notices that did not arrive',
     how: 'These people did not get a personal notice. Please tell them another way.',
     none: 'No personal notice has failed to arrive.',
-    about: (kind: string, when: string) => `“${kind}”, ${when}`,
+    about: message<{ kind: string; when: string }>('“{kind}”, {when}'),
     causes: {
       noAddress: 'They have no confirmed email address.',
       bounced: 'Their mail server refused it.',
@@ -77,5 +79,18 @@ export const membership = {
       log: 'Restricted parts of the log',
       disclosures: 'This record of who has read what',
     },
+  },
+  acts: {
+    CalendarAddressGiven: 'Created a calendar link',
+    CalendarAddressRevoked: 'Revoked a calendar link',
+    MembershipApplied: 'Applied again',
+    NameCorrected: 'Corrected a name',
+    RoleLaidDown: 'Stepped down from a role',
+  },
+  recordSentences: {
+    MembershipApplied: '{person} applied to join.',
+  },
+  recordLabels: {
+    MatterDisclosed: 'An officer read confidential information',
   },
 };

@@ -1,14 +1,14 @@
 // Texts for parties: the community's facilities, and the outsiders that it deals with.
+import { message, pair } from '#messages';
 import type { PartyKind, PartyStanding, Scope } from '../index.ts';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const parties = {
   title: 'Outside parties and facilities',
   back: 'All outside parties and facilities',
-  headline: (n: number): readonly [string, string] =>
-    n === 0
-      ? ['Nobody from outside', 'deals with us yet.']
-      : [`${first(spelled(n))} outside ${count(n, 'party', 'parties')}`, `${count(n, 'deals', 'deal')} with us.`],
+  headline: pair<{ count: number }>(
+    '{count, plural, =0 {Nobody from outside} =1 {One outside party} other {<capital><spelled>{count}</spelled></capital> outside parties}}',
+    '{count, plural, =0 {deals with us yet.} =1 {deals with us.} other {deal with us.}}',
+  ),
   none: 'Buyers, carriers and our own facilities can hold material, too. A steward enters them here. Keepers can add buyers.',
   search: 'Find by name',
   outside: 'From outside',
@@ -16,7 +16,7 @@ export const parties = {
   carrier: 'Carries material',
   expelled: 'Expelled by vote',
   nobodyActs: 'Nobody acts for it',
-  act: (names: string, n: number) => `${names} ${count(n, 'acts', 'act')} for it`,
+  act: message<{ names: string; count: number }>('{names} {count, plural, =1 {acts} other {act}} for it'),
 
   add: 'Add one',
   addWhy: 'Its name will be public. A buyer needs no account: a keeper can record a sale to it.',
@@ -38,19 +38,19 @@ export const parties = {
   is: { external: 'is from outside.', carrier: 'carries material.', facility: 'is one of our facilities.' } as Readonly<
     Record<PartyKind, string>
   >,
-  since: (day: string) => `On our books since ${day}.`,
+  since: message<{ day: string }>('On our books since {day}.'),
   standing: {
     retired: 'It was entered by mistake, and has been retired.',
     allied: 'We have voted to make it an ally.',
     expelled: 'We have voted to expel it: it gets nothing more, and may only hand over what it has.',
   } as Readonly<Record<Exclude<PartyStanding, 'registered'>, string>>,
-  formerly: (names: string) => `Formerly called ${names}`,
+  formerly: message<{ names: string }>('Formerly called {names}'),
   retired: 'Entered by mistake',
   affiliates: 'Affiliates',
   together: 'Where a rule limits what it may take, these count towards the same limit.',
   noAffiliates: 'None. If another company belongs with it, the two can be made to share its quotas.',
   remove: 'Remove',
-  removeOf: (name: string) => `Remove ${name} as an affiliate`,
+  removeOf: message<{ name: string }>('Remove {name} as an affiliate'),
   declare: {
     title: 'Add an affiliate',
     fields: { affiliate: { label: 'Who belongs with it?' } },
@@ -71,8 +71,10 @@ export const parties = {
     submit: 'Save the name',
   },
   proposed: {
-    title: (from: string, to: string) => `Should ${from} be called ${to}?`,
-    why: (by: string) => `${by} has proposed this. A protocol names the party, so a second steward has to confirm it.`,
+    title: message<{ oldName: string; newName: string }>('Should {oldName} be called {newName}?'),
+    why: message<{ steward: string }>(
+      '{steward} has proposed this. A protocol names the party, so a second steward has to confirm it.',
+    ),
     act: 'Decide',
     confirm: 'Confirm the new name',
     keep: 'Keep the old name',
@@ -87,27 +89,28 @@ export const parties = {
 
   whoActs: 'Who acts for it',
   /** Says what a representative may do, and until which day. */
-  mayDo: (scope: readonly Scope[], day: string) =>
-    `May ${scope.length > 1 ? 'ask for material, take it over and hand it over' : scope.includes('requests') ? 'ask for material' : 'take over and hand over material'}, until ${day}`,
+  mayDo: message<{ scope: Scope | 'both'; day: string }>(
+    'May {scope, select, both {ask for material, take it over and hand it over} requests {ask for material} other {take over and hand over material}}, until {day}',
+  ),
   nobodyAsks: 'Nobody does, so it cannot ask for material. A keeper can still record a sale or gift to it.',
   nobodyRuns: 'Nobody in particular. Our keepers work there.',
-  may: (name: string) => `Invite somebody. What may they do for ${name}?`,
+  may: message<{ name: string }>('Invite somebody. What may they do for {name}?'),
   scopes: { requests: 'Ask for material', transfers: 'Take over and hand over material' } as Readonly<
     Record<Scope, string>
   >,
   howLong: 'For how long?',
   terms: [
-    (day: string) => `Three months, until ${day}`,
-    (day: string) => `A year, until ${day}`,
-    (day: string) => `Three years, until ${day}`,
+    message<{ day: string }>('Three months, until {day}'),
+    message<{ day: string }>('A year, until {day}'),
+    message<{ day: string }>('Three years, until {day}'),
   ],
   invite: 'Make the invitation',
   another: 'Invite somebody else',
   invited: 'Open invitations',
   showAgain: 'Show the link again',
-  invitedBy: (name: string) => `Made by ${name}`,
+  invitedBy: message<{ name: string }>('Made by {name}'),
   end: 'End this',
-  endOf: (name: string) => `${name} should no longer represent it`,
+  endOf: message<{ name: string }>('{name} should no longer represent it'),
 
   holds: 'What it holds',
   holdsNothing: 'Nothing.',
@@ -119,9 +122,27 @@ export const parties = {
 
   /** The page that shows the invitation link for a party's representative. */
   link: {
-    title: (party: string): readonly [string, string] => ['Invite somebody', `to act for ${party}.`],
-    subject: (party: string, name: string) => `Act for ${party} at ${name}`,
-    oneUse: (day: string) => `It lets one person in, once, until ${day}. They can act at once.`,
-    back: (party: string) => `Back to ${party}`,
+    title: pair<{ party: string }>('Invite somebody', 'to act for {party}.'),
+    subject: message<{ party: string; name: string }>('Act for {party} at {name}'),
+    oneUse: message<{ day: string }>('It lets one person in, once, until {day}. They can act at once.'),
+    back: message<{ party: string }>('Back to {party}'),
+  },
+  acts: {
+    AffiliateDeclared: 'Added an affiliate',
+    AffiliateStruckOff: 'Removed an affiliate',
+    PartyNameKept: 'Kept a party’s name',
+    PartyNameProposed: 'Proposed a new name for a party',
+    PartyRegistered: 'Registered a party',
+    PartyRenamed: 'Corrected a party’s name',
+    PartyRetired: 'Retired a party',
+  },
+  recordSentences: {
+    PartyRegistered: '{actor} registered {name} as a party.',
+    RepresentativeAppointed: '{person} began to act for {party}.',
+  },
+  recordLabels: {
+    PartyAllied: 'A party became an ally',
+    PartyExpelled: 'A party was expelled',
+    RepresentativeRemoved: 'Somebody stopped acting for a party',
   },
 };

@@ -1,8 +1,9 @@
 // Commands on a person's own email address and notice settings.
 import { ArrayUnique, IsArray, IsEmail, IsIn, Matches, MaxLength } from 'class-validator';
+import { LANGUAGES, type Language } from '#messages';
 import { Personal } from '#runtime';
 import { Doc, Optional, WithoutSpaces } from '#validation';
-import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from './contact.ts';
+import { OPTIONAL_NOTICES, type OptionalNotice } from './contact.ts';
 
 export class EnterContact {
   @Doc('Your email address. It is stored encrypted, and a confirmation code is sent to it.')
@@ -32,6 +33,6 @@ export class ChooseNotices {
 
   @Doc('The language of your notices. Default: the community’s if available, otherwise English.')
   @Optional()
-  @IsIn(NOTICE_LANGUAGES)
-  readonly language?: NoticeLanguage;
+  @IsIn(LANGUAGES)
+  readonly language?: Language;
 }

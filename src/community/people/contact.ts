@@ -15,6 +15,7 @@ import {
   type Instant,
   type Recorded,
 } from '#kernel';
+import { LANGUAGES, type Language } from '#messages';
 import type { Encrypted } from '#runtime';
 import type { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from './contact.commands.ts';
 import type { PersonId } from './person.ts';
@@ -61,14 +62,9 @@ export const OPTIONAL_NOTICES = [
 ] as const;
 export type OptionalNotice = (typeof OPTIONAL_NOTICES)[number];
 
-/** The languages of notices and printed papers. The first is the fallback. */
-export const NOTICE_LANGUAGES = ['en', 'de', 'pt'] as const;
-export type NoticeLanguage = (typeof NOTICE_LANGUAGES)[number];
-
 /** Picks the first supported language from the given BCP 47 tags, or English if none is supported. */
-export const pickNoticeLanguage = (...wanted: readonly (string | null)[]): NoticeLanguage =>
-  wanted.flatMap((one) => NOTICE_LANGUAGES.find((known) => known === one?.split('-', 1)[0]?.toLowerCase()) ?? [])[0] ??
-  NOTICE_LANGUAGES[0];
+export const pickNoticeLanguage = (...wanted: readonly (string | null)[]): Language =>
+  wanted.flatMap((one) => LANGUAGES.find((known) => known === one?.split('-', 1)[0]?.toLowerCase()) ?? [])[0] ?? 'en';
 
 /** The locale for dates in a notice. It keeps the region, as in `pt-BR`, if the language is supported. */
 export function noticeLocaleOf(language: string): string {
@@ -87,7 +83,7 @@ export type ContactEvent =
   /** `off` lists the unwanted notices. `language` defaults to the community's. */
   | Event<
       'NoticesChosen',
-      { readonly person: PersonId; readonly off: readonly OptionalNotice[]; readonly language?: NoticeLanguage }
+      { readonly person: PersonId; readonly off: readonly OptionalNotice[]; readonly language?: Language }
     >;
 
 const visibleToOwner = ({ person }: { readonly person: PersonId }) => [{ person }];

@@ -1,8 +1,7 @@
 // Texts for joining, signing in and My page.
+import { message, pair, sentence } from '#messages';
 import type { MembershipState, Misconduct, Office, OptionalNotice, Scope } from '../index.ts';
 import type { Role } from '#kernel';
-import { acts } from '#web/words/en/acts.ts';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
 
 export const signIn = {
   title: 'Sign in',
@@ -29,9 +28,10 @@ export const signIn = {
   codeHint: 'It is at the end of the link, after the # sign.',
   /** Signing in with an external account. `issuer` is the provider's name or host. */
   account: {
-    with: (issuer: string) => `Sign in with ${issuer}`,
-    how: (issuer: string) =>
-      `Use the account you already have. From ${issuer} we learn that it is you, and nothing else.`,
+    with: message<{ issuer: string }>('Sign in with {issuer}'),
+    how: message<{ issuer: string }>(
+      'Use the account you already have. From {issuer} we learn that it is you, and nothing else.',
+    ),
     beforeFounding: 'Sign in first. Then you can start the community.',
     beforeJoining: 'Sign in first. Then you can join.',
     orByMail: 'Or get a link by email',
@@ -39,17 +39,22 @@ export const signIn = {
       'Are you signed in on another device? Open your page there: it shows a code to scan with this one.',
       'Not a member yet? Then you need an invitation.',
     ] as readonly string[],
-    notHere: (community: string): readonly [string, string] => ['You are not in', `${community} yet.`],
-    withInvitation: (issuer: string) => `Open the invitation, and sign in with ${issuer} there.`,
+    notHere: pair<{ community: string }>('You are not in', '{community} yet.'),
+    withInvitation: message<{ issuer: string }>('Open the invitation, and sign in with {issuer} there.'),
     isIn: 'Are you a member already?',
     askSteward:
       'Then you joined with another account: use that one. Or ask a steward to give this one access to your membership.',
     another: 'Use another account',
     out: 'You are signed out here',
-    stillThere: (issuer: string) =>
-      `That does not sign you out of ${issuer}. On a device that others use, sign out there, too, or they could sign in here as you.`,
-    outThere: (issuer: string) => `Sign out of ${issuer}`,
+    stillThere: message<{ issuer: string }>(
+      'That does not sign you out of {issuer}. On a device that others use, sign out there, too, or they could sign in here as you.',
+    ),
+    outThere: message<{ issuer: string }>('Sign out of {issuer}'),
     inAgain: 'Sign in again',
+  },
+  acts: {
+    SignedIn: 'Signed in',
+    SignedOut: 'Signed out',
   },
 };
 
@@ -68,40 +73,42 @@ export const joining = {
     hereAlone: 'No phone can open this yet',
     hereAloneWhy:
       'The service is only available on this computer, so the link works in a private window or another browser here, and nowhere else.',
-    online: (file: string) => `Whoever runs the service can bring it online: the file ${file} explains how.`,
+    online: message<{ file: string }>('Whoever runs the service can bring it online: the file {file} explains how.'),
   },
   join: {
     title: 'Invitation',
-    invited: (name: string): readonly [string, string, string] => ['You are', 'invited', `to ${name}.`],
+    invited: sentence<{ community: string }>('You are <b>invited</b> to {community}.'),
     /** The parts of the sentence that follows the inviter's name. */
-    invitedBy: (name: string): readonly [string, string, string] => ['', 'invites you', `to ${name}.`],
-    actFor: (party: string) => `You will represent ${party} there.`,
+    invitedBy: sentence<{ community: string }>('<b>invites you</b> to {community}.'),
+    actFor: message<{ party: string }>('You will represent {party} there.'),
     name: 'Your name',
     address: 'Your email address',
     why: 'If you change or lose this device, we send you a link that lets you back in. Members cannot see the address. You can leave it out.',
     whyLater:
       'This service cannot send email yet. Once it can, we will ask you to confirm the address. Then a link can let you back in if you change or lose this device. Members cannot see the address. You can leave it out.',
-    as: (name: string) => `You accept as ${name}.`,
+    as: message<{ name: string }>('You accept as {name}.'),
     join: 'Join',
     agree: 'Agree and join',
-    people: (n: string): readonly [string, string] => [`${n} people`, 'decide together'],
-    decisions: (n: string, count_: number): readonly [string, string] => [
-      `${n} ${count(count_, 'decision', 'decisions')}`,
+    people: pair<{ count: string }>('{count} people', 'decide together'),
+    decisions: pair<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {decision} other {decisions}}',
       'by vote',
-    ],
+    ),
     next: 'What happens next',
     now: 'Now',
-    admission: (stewards: string, n: number) =>
-      `${count(n, 'A steward lets', `${first(stewards)} stewards let`)} you in. Members see your name, nobody else does.`,
-    from: (day: string) => `From ${day} on`,
+    admission: message<{ stewards: string; count: number }>(
+      '{count, plural, =1 {A steward lets} other {<capital>{stewards}</capital> stewards let}} you in. Members see your name, nobody else does.',
+    ),
+    from: message<{ day: string }>('From {day} on'),
     onceIn: 'As soon as you are in',
     vote: 'You can vote on all new proposals.',
     foundingSteps: [
       ['You agree to the text above', 'So does every founder.'],
       ['The community begins', 'You are one of its members, and one of its stewards, who let others in.'],
     ] as Steps,
-    notYours: (day: string) =>
-      `Not for you? Close this page. Nothing is on record yet. The invitation is valid until ${day}.`,
+    notYours: message<{ day: string }>(
+      'Not for you? Close this page. Nothing is on record yet. The invitation is valid until {day}.',
+    ),
     closed: 'This invitation is not open any more',
     askAnew: 'Somebody has used it, or it was replaced or has expired. Ask whoever sent it to you for a new one.',
     isIn: 'Was it you who used it?',
@@ -114,24 +121,26 @@ export const joining = {
     rules: 'Read the rules',
   },
   members: {
-    few: spelled,
+    few: message<{ count: number }>('<spelled>{count}</spelled>'),
     hidden: ['Only members see', 'who belongs here.'],
     howToJoin: 'To join, you need an invitation. Any of our stewards can give you one, as a link or as a code to scan.',
-    total: (n: string, total: number): readonly [string, string] => [
-      `${n} ${count(total, 'person', 'people')}`,
-      `${count(total, 'decides', 'decide together')}.`,
-    ],
-    waiting: (n: string, many: number) => `${first(n)} more ${count(many, 'wants', 'want')} to join.`,
+    total: pair<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {person} other {people}}',
+      '{count, plural, =1 {decides} other {decide together}}.',
+    ),
+    waiting: message<{ formatted: string; count: number }>(
+      '<capital>{formatted}</capital> more {count, plural, =1 {wants} other {want}} to join.',
+    ),
     letIn: 'Will you let them in?',
-    since: (when: string) => `Asked to join ${when}`,
+    since: message<{ when: string }>('Asked to join {when}'),
     several: {
       title: 'Let several in at once',
       how: 'Those who are ticked become members. To make somebody a keeper too, let them in separately below.',
       admit: 'Let the ticked people in',
     },
     asKeeper: 'As a keeper, too: takes in and hands over material',
-    admit: (name: string) => `Let ${name} in`,
-    another: (name: string) => `This is not the same ${name} who is already a member`,
+    admit: message<{ name: string }>('Let {name} in'),
+    another: message<{ name: string }>('This is not the same {name} who is already a member'),
     refuse: 'Refuse',
     reasons: 'Why not?',
     reasonsHint:
@@ -139,7 +148,11 @@ export const joining = {
     applied: 'They want to join',
     aSteward: 'A steward decides.',
     search: 'Find a person',
-    standing: { applied: 'Wants to join', suspended: 'Suspended for now', left: (day: string) => `Left on ${day}` },
+    standing: {
+      applied: 'Wants to join',
+      suspended: 'Suspended for now',
+      left: message<{ day: string }>('Left on {day}'),
+    },
     everybody: 'Everybody',
     more: 'More',
     suspended: 'Suspended for now',
@@ -154,13 +167,12 @@ export const joining = {
     open: 'Open invitations',
     poster: 'A poster',
     oneLink: 'For one person',
-    until: (day: string) => `until ${day}`,
+    until: message<{ day: string }>('until {day}'),
     expired: 'expired',
     whoDoes: 'Who does what',
-    parties: (n: number): string =>
-      n === 0
-        ? 'Does somebody from outside want our material? Add them here. A buyer needs no account.'
-        : 'Buyers, carriers and our own facilities, and their representatives.',
+    parties: message<{ count: number }>(
+      '{count, plural, =0 {Does somebody from outside want our material? Add them here. A buyer needs no account.} other {Buyers, carriers and our own facilities, and their representatives.}}',
+    ),
     seeParties: 'See them',
     resting: 'suspended',
     roles: {
@@ -174,19 +186,20 @@ export const joining = {
   },
   invitation: {
     one: ['Invite', 'one person.'] as readonly [string, string],
-    subject: (name: string) => `Join ${name}`,
-    oneUse: (day: string) => `It lets one person apply, once, until ${day}. Then a steward lets them in.`,
+    subject: message<{ name: string }>('Join {name}'),
+    oneUse: message<{ day: string }>('It lets one person apply, once, until {day}. Then a steward lets them in.'),
     revoke: 'Take this invitation back',
-    join: (name: string): readonly [string, string] => ['Join', `${name}.`],
+    join: pair<{ name: string }>('Join', '{name}.'),
     scan: 'Scan the code with your phone.',
     hangUp: 'Hang it up',
     print: 'Print this page: only the poster will be printed.',
-    anybody: (day: string) =>
-      `Whoever scans it can apply, until ${day} or until you take it back. A steward looks at each application.`,
+    anybody: message<{ day: string }>(
+      'Whoever scans it can apply, until {day} or until you take it back. A steward looks at each application.',
+    ),
   },
   mine: {
     back: 'Back to your page',
-    member: (roles: string) => `you are ${roles}.`,
+    member: message<{ roles: string; isOnlyMember: boolean }>('you are {roles}.'),
     roles: {
       member: 'a member',
       steward: 'a steward',
@@ -203,9 +216,10 @@ export const joining = {
       left: 'you have left.',
       expelled: 'you are no longer a member.',
     } as Readonly<Record<Exclude<MembershipState, 'member'>, string>>,
-    actsFor: (parties: string) =>
-      parties === '' ? 'you do not represent anybody at the moment.' : `you act for ${parties}.`,
-    suspended: (day: string) => `You are suspended until ${day}`,
+    actsFor: message<{ parties: string }>(
+      '{hasParties, select, true {you act for {parties}.} other {you do not represent anybody at the moment.}}',
+    ),
+    suspended: message<{ day: string }>('You are suspended until {day}'),
     grounds: {
       'threat-or-violence': 'Two stewards say that you threatened or hurt somebody.',
       harassment: 'Two stewards say that you harassed somebody.',
@@ -217,45 +231,48 @@ export const joining = {
     appeal: 'Appeal',
     statement: 'What is your response?',
     relinked: 'Somebody claims to be you',
-    relinkedFrom: (when: string) =>
-      `Two stewards have recognised you on another device. From ${when}, only that device will work, and this one will be signed out.`,
+    relinkedFrom: message<{ when: string }>(
+      'Two stewards have recognised you on another device. From {when}, only that device will work, and this one will be signed out.',
+    ),
     notMe: 'That was not me. Stop it',
     gone: 'Are you still there?',
-    goneFrom: (when: string) => `Two stewards believe that you have died or moved away. Your membership ends ${when}.`,
+    goneFrom: message<{ when: string }>(
+      'Two stewards believe that you have died or moved away. Your membership ends {when}.',
+    ),
     stillHere: 'I am still here',
     letters: 'Letters to you',
     goTo: 'They go to',
-    cameBack: (address: string) =>
-      `A letter to ${address} bounced, so we have stopped writing there. Enter it again, or use another address.`,
+    cameBack: message<{ address: string }>(
+      'A letter to {address} bounced, so we have stopped writing there. Enter it again, or use another address.',
+    ),
     noAddress: 'Add an email address to hear about votes, and to sign in again if you lose this device.',
     chooseLetters: 'Choose which letters you get',
     devices: 'Signed in on',
     browser: 'A browser',
     thisOne: 'This one',
-    since: (when: string) => `Since ${when}`,
+    since: message<{ when: string }>('Since {when}'),
     signOut: 'Sign out',
     end: 'End',
-    endOf: (device: string) => `End the session on ${device}`,
+    endOf: message<{ device: string }>('End the session on {device}'),
     endOthers: 'End all others',
     leaveDevice: 'Leaving this device?',
     onlyWayIn:
       'This is your only way in. If you sign out, two stewards or whoever runs the service will have to let you back in. Sign in on another device first. To try things as a second person, use a private window.',
     nextDevice: 'Sign in on another device',
     scan: ['Scan this', 'with your other device.'],
-    scanHow: (time: string) => `It signs that device in as you, once, until ${time}.`,
+    scanHow: message<{ time: string }>('It signs that device in as you, once, until {time}.'),
     onlyYou: 'Do not show it to anybody: whoever scans it can act and vote as you.',
     parties: 'You act for',
     scopes: { requests: 'ask for material', transfers: 'accept or hand over lots' } as Readonly<Record<Scope, string>>,
-    until: (day: string) => `until ${day}`,
+    until: message<{ day: string }>('until {day}'),
     delegations: 'Who votes for you',
-    givenOn: (day: string) => `Since ${day}`,
+    givenOn: message<{ day: string }>('Since {day}'),
     ownVote: 'If you vote yourself, your own vote counts.',
     change: 'Change that',
     lastActs: 'Your recent activity',
-    inNameOf: (party: string) => `for ${party}`,
+    inNameOf: message<{ party: string }>('for {party}'),
     byOperator: 'by whoever runs the service',
     allActs: 'Everything that was done in your name',
-    acts,
   },
   post: {
     nowhere: 'Emails are not being sent',
@@ -263,16 +280,17 @@ export const joining = {
     operator: 'Whoever runs the service can set up a mail server with the --mail option.',
     try: 'Send a test letter',
     test: 'Do letters arrive?',
-    testHow: (address: string) => `Send yourself a test letter at ${address}.`,
+    testHow: message<{ address: string }>('Send yourself a test letter at {address}.'),
     sendTest: 'Send a test letter',
     addressFirst: 'Add your email address first. Then you can send yourself a test letter.',
-    sent: (address: string) =>
-      `The mail server has accepted a letter to ${address}. Check your inbox and your spam folder.`,
+    sent: message<{ address: string }>(
+      'The mail server has accepted a letter to {address}. Check your inbox and your spam folder.',
+    ),
     filed: 'The letter was not sent. It was saved as a file in the service’s “mail” directory.',
     said: 'It said:',
   },
   letters: {
-    to: (address: string): readonly [string, string] => ['We write to', `${address}.`],
+    to: pair<{ address: string }>('We write to', '{address}.'),
     toNowhere: ['We cannot write to you', 'yet.'],
     which: 'What you are told',
     where: 'Where letters go',
@@ -313,19 +331,41 @@ export const joining = {
     save: 'Save',
     another: 'To use another address, give it here. Until you confirm it, letters still go to the current one.',
     sendCode: 'Send me a code',
-    confirm: (address: string) => `We sent a code to ${address}`,
+    confirm: message<{ address: string }>('We sent a code to {address}'),
     code: 'Code from the letter',
-    unconfirmed: (address: string) => `${address} is not confirmed yet`,
+    unconfirmed: message<{ address: string }>('{address} is not confirmed yet'),
     /** Shown if the address was given before email worked, or if its confirmation code has expired. */
-    notConfirmed: (address: string) => `Please confirm ${address}`,
+    notConfirmed: message<{ address: string }>('Please confirm {address}'),
     newCode: 'You do not have a valid code. We will send you one to enter here.',
     confirmFirst:
       'Until you do, you will not hear about votes, and we cannot send you a sign-in link if you lose this device.',
     codeInFile:
       'This service cannot send email yet: the code is in a file. Whoever runs the service can tell it to you.',
-    codeHint: (day: string) => `It is valid until ${day}.`,
+    codeHint: message<{ day: string }>('It is valid until {day}.'),
     confirmIt: 'Confirm',
     other: 'Wrong address, or nothing came?',
     withdraw: 'Stop writing to me and delete my address',
+  },
+  acts: {
+    AdmissionSupported: 'Agreed to an admission',
+    ApplicationRefused: 'Refused an application',
+    ContactConfirmed: 'Confirmed an address',
+    ContactEntered: 'Gave an address',
+    ContactWithdrawn: 'Withdrew the address',
+    InvitationAccepted: 'Accepted an invitation',
+    InvitationIssued: 'Invited somebody',
+    InvitationRevoked: 'Took back an invitation',
+    MemberAdmitted: 'Let somebody in',
+    NoticesChosen: 'Changed email settings',
+    TokenMinted: 'Made a token',
+  },
+  recordSentences: {
+    InvitationIssued: '{actor} created an invitation.',
+    InvitationAccepted: '{person} accepted an invitation.',
+    PersonLinked: '{person} got an account.',
+    MemberAdmitted: '{person} became a member.',
+  },
+  recordLabels: {
+    PostHeld: 'Outgoing mail was held back',
   },
 };

@@ -1,9 +1,7 @@
 // Texts for importing and confirming a town's register, and for the letters to the people on it.
+import { message, pair } from '#messages';
 import type { RowFaultKind } from '../index.ts';
 import { columns } from '../sheets/texts.ts';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
-
-const people = (n: string, many: number): string => `${n} ${count(many, 'person', 'people')}`;
 
 /** The faults that are shown as errors. Unclear sheets and columns lead to a question instead. */
 export type ToldFault = Exclude<RowFaultKind, 'unclear-sheet' | 'no-such-column' | 'unclear-column'>;
@@ -42,78 +40,89 @@ export const register = {
     ] as readonly (readonly string[])[],
   },
 
-  mend: (n: string, many: number) => `${n} ${count(many, 'line has', 'lines have')} to be corrected`,
+  mend: message<{ formatted: string; count: number }>(
+    '{formatted} {count, plural, =1 {line has} other {lines have}} to be corrected',
+  ),
   mendHow: 'Nothing was taken from the file. Correct these lines in it, then choose it again.',
-  moreFaults: (n: string) => `There are ${n} more. They are listed once these are corrected.`,
-  line: (n: string) => `Line ${n}`,
+  moreFaults: message<{ count: string }>('There are {count} more. They are listed once these are corrected.'),
+  line: message<{ line: string }>('Line {line}'),
   faults: {
-    'no-number': () => 'The number is missing. Add it, or delete the line if it is not about a person.',
-    'no-name': () => 'The name is missing. Add it, or delete the line if it is not about a person.',
-    'too-long': () => 'The number or the name has more than 100 characters. Shorten it.',
-    duplicate: ({ sameAs }) =>
-      `This number appears on line ${sameAs}, too, perhaps written in another way. Each person must appear only once.`,
-    'spoiled-number': ({ text }) =>
-      `The spreadsheet has changed the number to “${text}”. Format the column as text, then enter the number again.`,
-    'not-utf-8': () => 'Some letters of the name are garbled. Save the file again as “CSV UTF-8”.',
-    malformed: () =>
+    'no-number': message('The number is missing. Add it, or delete the line if it is not about a person.'),
+    'no-name': message('The name is missing. Add it, or delete the line if it is not about a person.'),
+    'too-long': message('The number or the name has more than 100 characters. Shorten it.'),
+    duplicate: message<{ sameAs: string }>(
+      'This number appears on line {sameAs}, too, perhaps written in another way. Each person must appear only once.',
+    ),
+    'spoiled-number': message<{ text: string }>(
+      'The spreadsheet has changed the number to “{text}”. Format the column as text, then enter the number again.',
+    ),
+    'not-utf-8': message('Some letters of the name are garbled. Save the file again as “CSV UTF-8”.'),
+    malformed: message(
       'The line has more columns than the header, or a quotation mark that is never closed. If a name has a comma in it, put the name in quotation marks.',
-    'not-csv': () =>
+    ),
+    'not-csv': message(
       'Only CSV and .xlsx files can be read. If this is an .ods or .xls file, open it, choose “Save as”, then “Excel (.xlsx)”, without a password.',
-    'too-large': () =>
+    ),
+    'too-large': message(
       'The table has over 500 columns, or the workbook unpacks to over 64 MiB or five million cells. Copy the columns you need into a new file.',
-    namesake: () => 'Somebody with this name is a member already.',
-    'no-such-member': () => 'The column “member” names somebody who is not a member. Leave it empty.',
+    ),
+    namesake: message('Somebody with this name is a member already.'),
+    'no-such-member': message('The column “member” names somebody who is not a member. Leave it empty.'),
   } satisfies FaultTexts as FaultTexts,
   empty: 'The file has nobody in it. Below the header there must be a line for each person.',
 
   whoIsWho: ['Are these', 'the same people?'] as readonly [string, string],
   whoHow: 'They have the name of somebody who is a member already. Nobody should have two votes.',
-  onRegister: (name: string, line: string) => `${name}, on line ${line}`,
-  same: (name: string) => `This is ${name}, who is a member already`,
+  onRegister: message<{ name: string; line: string }>('{name}, on line {line}'),
+  same: message<{ name: string }>('This is {name}, who is a member already'),
   another: 'This is somebody else',
   goOn: 'Continue',
 
   nobodyNew: ['This register', 'changes nothing.'] as readonly [string, string],
   nobodyNewWhy: 'Everybody in the file is a member already, under the same name.',
-  says: (n: string, many: number): readonly [string, string] =>
-    many === 0
-      ? ['Nobody new', 'is on this register.']
-      : [people(n, many), `${count(many, 'becomes a member', 'become members')}.`],
-  known: (n: string, many: number) =>
-    `${people(n, many)} in the file ${count(many, 'is a member', 'are members')} already.`,
-  new: (n: string) => `New: ${n}`,
-  renamed: (n: string) => `Under another name: ${n}`,
-  becomes: (from: string, to: string): readonly [string, string] => [`${from} becomes`, to],
-  missing: (n: string) => `Not on the register any more: ${n}`,
+  says: pair<{ formatted: string; count: number }>(
+    '{count, plural, =0 {Nobody new} =1 {{formatted} person} other {{formatted} people}}',
+    '{count, plural, =0 {is on this register.} =1 {becomes a member.} other {become members.}}',
+  ),
+  known: message<{ formatted: string; count: number }>(
+    '{formatted} {count, plural, =1 {person in the file is a member} other {people in the file are members}} already.',
+  ),
+  new: message<{ count: string }>('New: {count}'),
+  renamed: message<{ count: string }>('Under another name: {count}'),
+  becomes: pair<{ oldName: string; newName: string }>('{oldName} becomes', '{newName}'),
+  missing: message<{ count: string }>('Not on the register any more: {count}'),
   missingHow:
     'They are struck off two weeks after this takes effect. Until then each of them, or a steward, can stop it.',
-  former: (n: string) => `Former members: ${n}`,
+  former: message<{ count: string }>('Former members: {count}'),
   formerHow: 'They are in the file, but their membership has ended. Importing the register does not restore it.',
-  numbers: (n: string) => `Members who are found by their number from now on: ${n}`,
-  moreNames: (n: string) => `and ${n} more`,
+  numbers: message<{ count: string }>('Members who are found by their number from now on: {count}'),
+  moreNames: message<{ count: string }>('and {count} more'),
   next: 'More names',
   votes: 'What votes need',
   now: 'Now',
   afterwards: 'Afterwards',
   members: 'Members',
   quorum: 'Have to say yes or no',
-  tooFewOnline: (n: string, many: number) =>
-    `Only ${people(n, many)} can vote online so far. Votes will fail until enough others have their letters, or vote on paper. So send the letters at once.`,
+  tooFewOnline: message<{ formatted: string; count: number }>(
+    'Only {formatted} {count, plural, =1 {person} other {people}} can vote online so far. Votes will fail until enough others have their letters, or vote on paper. So send the letters at once.',
+  ),
   ask: 'Ask the other stewards to confirm it',
   saved: 'The register is saved',
   savedHow: 'The pages need a moment to catch up with it. You need not send anything again.',
   toSaved: 'See where it stands',
-  skipped: (n: string, many: number) =>
-    `${n} ${count(many, 'line of the file was', 'lines of the file were')} skipped because of a column such as a status or a leaving date.`,
+  skipped: message<{ formatted: string; count: number }>(
+    '{formatted} {count, plural, =1 {line of the file was} other {lines of the file were}} skipped because of a column such as a status or a leaving date.',
+  ),
   askHow: 'Nothing changes until they have confirmed it.',
   otherFile: 'Choose another file',
 
   waits: ['This register', 'is waiting to be confirmed.'] as readonly [string, string],
-  bringer: (name: string, more: number) =>
-    `${name} uploaded it. ${first(spelled(more))} more ${count(more, 'steward has', 'stewards have')} to confirm it.`,
+  bringer: message<{ name: string; count: number }>(
+    '{name} uploaded it. <capital><spelled>{count}</spelled></capital> more {count, plural, =1 {steward has} other {stewards have}} to confirm it.',
+  ),
   tooFewStewards: 'It takes three stewards, and there are fewer. Elect another one first: propose it as a decision.',
   confirmed: ['This register', 'is confirmed.'] as readonly [string, string],
-  entersAt: (when: string) => `It takes effect ${when}. Until then any steward can reject it.`,
+  entersAt: message<{ when: string }>('It takes effect {when}. Until then any steward can reject it.'),
   confirm: 'Confirm this register',
   done: 'You have confirmed it.',
   reject: 'Reject it',
@@ -128,23 +137,31 @@ export const register = {
 
   letters: {
     title: 'Letters',
-    waiting: (n: string, many: number): readonly [string, string] =>
-      many === 0 ? ['Everybody', 'can vote online.'] : [people(n, many), 'cannot vote online yet.'],
+    waiting: pair<{ formatted: string; count: number }>(
+      '{count, plural, =0 {Everybody} =1 {{formatted} person} other {{formatted} people}}',
+      '{count, plural, =0 {can vote online.} other {cannot vote online yet.}}',
+    ),
     how: 'Each of them gets a letter with a code. It lets them in on their own phone, once another steward has confirmed who they are. On paper they can vote already.',
     contact: 'Who can people ask?',
     contactHint: 'This appears in each letter: a name, and a telephone number or a counter.',
-    make: (n: string, many: number) => `Make ${n} ${count(many, 'letter', 'letters')}`,
-    made: (n: string, many: number) =>
-      `${n} ${count(many, 'of your letters has', 'of your letters have')} not been answered yet`,
+    make: message<{ formatted: string; count: number }>(
+      'Make {formatted} {count, plural, =1 {letter} other {letters}}',
+    ),
+    made: message<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {of your letters has} other {of your letters have}} not been answered yet',
+    ),
     again: 'Print them again',
-    byOthers: (n: string, many: number) =>
-      `${n} ${count(many, 'letter', 'letters')} from other stewards ${count(many, 'has', 'have')} not been answered yet.`,
-    claimed: (n: string, many: number) => `${people(n, many)} ${count(many, 'has', 'have')} used the code`,
+    byOthers: message<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {letter from other stewards has} other {letters from other stewards have}} not been answered yet.',
+    ),
+    claimed: message<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {person has} other {people have}} used the code',
+    ),
     confirmThem: 'See who has to be confirmed',
-    ready: (n: string, many: number): readonly [string, string] => [
-      `${n} ${count(many, 'letter is', 'letters are')}`,
+    ready: pair<{ formatted: string; count: number }>(
+      '{formatted} {count, plural, =1 {letter is} other {letters are}}',
       'ready to print.',
-    ],
+    ),
     print: 'Print this page: each letter has a sheet of its own, and this text is left out.',
     hereAlone:
       'People cannot reach this service yet: its address works on this computer only. Whoever runs it can give it a public one, with the option --public-url.',
@@ -152,31 +169,32 @@ export const register = {
     back: 'Back to the letters',
   },
   letter: {
-    subject: (community: string): readonly [string, string] => ['Your vote in', community],
-    why: (community: string) =>
-      `You are on the town’s register, and so you are a member of ${community}. With this letter you can vote on your phone or computer.`,
+    subject: pair<{ community: string }>('Your vote in', '{community}'),
+    why: message<{ community: string }>(
+      'You are on the town’s register, and so you are a member of {community}. With this letter you can vote on your phone or computer.',
+    ),
     scan: 'Scan this with your phone’s camera.',
     orOpen: 'Or open this address',
     andType: 'and type this code:',
     afterwards: 'You will then see a short number. Give it to the people named below, so that they know it is you.',
-    until: (day: string) => `The code is for you alone. It can be used until ${day}.`,
+    until: message<{ day: string }>('The code is for you alone. It can be used until {day}.'),
     paper: 'If you would rather vote on paper, you do not need to do anything now.',
     questions: 'Questions?',
     qr: 'The address with your code, as a QR code',
   },
   claim: {
     title: 'Your letter',
-    headline: (community: string): readonly [string, string] => ['Vote in', `${community}.`],
+    headline: pair<{ community: string }>('Vote in', '{community}.'),
     how: 'You have a letter with a code. Type it here.',
     accountFirst: 'Sign in first. Then you can enter the code.',
     code: 'Code from the letter',
     codeHint: 'Sixteen letters and digits, like K7QF-2MXR-9TPA-H3WD',
     act: 'Continue',
-    almost: (name: string): readonly [string, string] => [`${name},`, 'there is one more step.'],
+    almost: pair<{ name: string }>('{name},', 'there is one more step.'),
     tell: 'Give this number to the people named in your letter:',
     why: 'They confirm that it is you. After that you are signed in here, on this device.',
     look: 'Am I in?',
-    isIn: (name: string): readonly [string, string] => ['You are signed in here as', `${name}.`],
+    isIn: pair<{ name: string }>('You are signed in here as', '{name}.'),
     canVote: 'You can now take part on this device. Add an email address, so that you can get back in if you lose it.',
     addAddress: 'Add an email address',
     notYours: 'Is the letter for somebody else?',
@@ -187,16 +205,26 @@ export const register = {
   },
   recognise: {
     title: 'Who is it?',
-    headline: (n: number): readonly [string, string] =>
-      n === 0
-        ? ['Nobody is waiting', 'for you to recognise them.']
-        : [`${first(spelled(n))} ${count(n, 'person is waiting', 'people are waiting')}`, 'to be recognised.'],
+    headline: pair<{ count: number }>(
+      '{count, plural, =0 {Nobody is waiting} =1 {One person is waiting} other {<capital><spelled>{count}</spelled></capital> people are waiting}}',
+      '{count, plural, =0 {for you to recognise them.} other {to be recognised.}}',
+    ),
     how: 'They have used the code from a letter or from a steward. Ask them for the short number on their screen, in person or by telephone. If it is the one here, confirm it.',
     number: 'Their number',
-    confirm: (name: string) => `Yes, this is ${name}`,
-    done: (name: string) => `You have confirmed ${name}, who can now take part on their own device.`,
+    confirm: message<{ name: string }>('Yes, this is {name}'),
+    done: message<{ name: string }>('You have confirmed {name}, who can now take part on their own device.'),
     own: 'You made the code for them, so another steward has to confirm it.',
     wrong: 'It is somebody else. Stop it',
-    lost: (n: number) => `${first(spelled(n))} ${count(n, 'member has', 'members have')} lost every device`,
+    lost: message<{ count: number }>(
+      '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {member has} other {members have}} lost every device',
+    ),
+  },
+  recordLabels: {
+    ImportBegun: 'The import of a register began',
+    ImportConfirmed: 'The import of a register was confirmed',
+    ImportProposed: 'The import of a register was proposed',
+    ImportRejected: 'The import of a register was rejected',
+    ImportSupported: 'The import of a register was supported',
+    MembersEntered: 'Members were entered from a register',
   },
 };

@@ -1,4 +1,5 @@
 // Texts for mapping the columns of an uploaded table. Tickets and registers add their own column meanings.
+import { message } from '#messages';
 
 export const columns = {
   sheets: 'This workbook has several sheets',
@@ -6,20 +7,22 @@ export const columns = {
   title: 'What is in each column?',
   how: 'Nothing is recorded yet. Once it is, your answers are remembered for files with the same headings.',
   toCheck: 'Please check',
-  missing: (meanings: readonly string[]) => `Choose a column for “${meanings.join('” and one for “')}”.`,
+  missing: message<{ meanings: string }>('Choose a column for {meanings}.'),
+  firstMissing: message<{ meaning: string }>('“{meaning}”'),
+  nextMissing: message<{ meanings: string; meaning: string }>('{meanings} and one for “{meaning}”'),
   addColumn:
     'If the file has no such column, add it in a spreadsheet, fill it in on every line and upload the file again.',
   twice: 'Only one column can have this meaning.',
   read: 'Columns that are read',
   leftOut: 'Columns that are left out',
-  unnamed: (column: number) => `Column ${column}`,
+  unnamed: message<{ column: number }>('Column {column}'),
   /** Labels for the extra columns that the file parser generates. */
-  added: new Map<string, string>() as ReadonlyMap<string, string>,
+  added: {} as Readonly<Record<string, string>>,
   choose: 'Choose',
   filter: 'Decides which lines count',
   unused: 'Left out',
   whichLines: 'Which lines count?',
-  lines: (count: string, n: number) => `${count} ${n === 1 ? 'line' : 'lines'}`,
+  lines: message<{ formatted: string; count: number }>('{formatted} {count, plural, =1 {line} other {lines}}'),
   empty: '(empty)',
   otherValues: 'Any other entry',
   pastDates: 'A date up to today',

@@ -1,5 +1,5 @@
 // Texts for packing lots into containers.
-import { strong, type Link, type Sentence } from '#web/kit/phrase.tsx';
+import { message, sentence, type Link } from '#messages';
 
 export const containers = {
   acts: {
@@ -10,23 +10,22 @@ export const containers = {
     LotPacked: 'Packed or unpacked a lot',
   },
   title: 'Containers',
-  heading: ['Lots in a container ', strong('move as one.')] as Sentence,
+  heading: sentence('Lots in a container <b>move as one.</b>'),
   none: 'There are no containers yet.',
   older: 'Older containers',
-  holds: (link: Link, name: string, n: number): Sentence => [
-    link(name, 'strong'),
-    [' is empty.', ' holds 1 lot.'][n] ?? ` holds ${n} lots.`,
-  ],
-  stands: (place: string, holder: string) => `At ${place}, held by ${holder}.`,
-  packedIn: (link: Link, name: string): Sentence => [
-    'It is packed in ',
-    link(name, 'strong'),
-    ' and moves only with that container.',
-  ],
-  offeredIn: (name: string) => `It is offered together with everything else in ${name}.`,
+  holds: sentence<{ link: Link; name: string; count: number }>(
+    '<link><b>{name}</b></link>{count, plural, =0 { is empty.} =1 { holds 1 lot.} other { holds {count} lots.}}',
+  ),
+  stands: message<{ place: string; holder: string }>('At {place}, held by {holder}.'),
+  packedIn: sentence<{ link: Link; name: string }>(
+    'It is packed in <link><b>{name}</b></link> and moves only with that container.',
+  ),
+  offeredIn: message<{ name: string }>('It is offered together with everything else in {name}.'),
   pack: {
     title: 'Pack a new container',
-    heading: (name: string | undefined): Sentence => ['What goes into ', strong(name ?? 'the new container'), '?'],
+    heading: sentence<{ name: string | undefined }>(
+      'What goes into <b>{hasName, select, true {{name}} other {the new container}}</b>?',
+    ),
     search: 'Number, material or place',
     lots: 'Lots to pack',
     none: 'No lots found that you can pack. Try another search.',

@@ -1,4 +1,6 @@
 // Texts for correcting entries.
+import { message } from '#messages';
+
 export const corrections = {
   acts: {
     CorrectionProposed: 'Proposed a correction',
@@ -25,8 +27,8 @@ export const corrections = {
     'handed-over': 'Handover',
     passed: 'Change of hands',
   },
-  entryOf: (kind: string, material: string) => `${kind} of ${material}`,
-  insteadOf: (right: string, wrong: string) => `${right} instead of ${wrong}`,
+  entryOf: message<{ kind: string; material: string }>('{kind} of {material}'),
+  insteadOf: message<{ right: string; wrong: string }>('{right} instead of {wrong}'),
   nothing: 'nothing',
   struck: 'struck out',
   amount: 'The right amount',
@@ -52,8 +54,8 @@ export const corrections = {
     'relied-on': 'Later acts rest on this entry, so it needs a second person.',
     'not-the-author': 'Correcting what somebody else signed needs a second person.',
   },
-  whoCan: (names: string) => `Who can confirm: ${names}.`,
-  asks: (name: string) => `${name} asks you to confirm a correction.`,
+  whoCan: message<{ names: string }>('Who can confirm: {names}.'),
+  asks: message<{ name: string }>('{name} asks you to confirm a correction.'),
   check: 'Check',
   isItRight: 'Is this correction right?',
   confirm: 'Confirm',
@@ -63,10 +65,19 @@ export const corrections = {
   read: 'Read',
   yourRecords: 'You own or have held this material. Check your own records.',
   acknowledge: 'Mark as read',
-  enteredBy: (name: string) => `Entered by ${name}`,
-  confirmedBy: (name: string) => `Confirmed by ${name}`,
-  declinedBy: (name: string) => `Declined by ${name}`,
-  withdrawnBy: (name: string) => `Withdrawn by ${name}`,
-  told: (names: string) => `Notified: ${names}`,
+  enteredBy: message<{ name: string }>('Entered by {name}'),
+  confirmedBy: message<{ name: string }>('Confirmed by {name}'),
+  declinedBy: message<{ name: string }>('Declined by {name}'),
+  withdrawnBy: message<{ name: string }>('Withdrawn by {name}'),
+  told: message<{ names: string }>('Notified: {names}'),
   asItWas: 'See the lot before this correction',
+  recordSentences: {
+    CorrectionProposed:
+      '{proposedBy} proposed a [correction](/corrections/{correction}) in lot {lot}, from {was} to {quantity}.',
+    CorrectionMade:
+      '{proposedBy} [corrected](/corrections/{correction}) an entry of lot {lot} from {was} to {quantity}.',
+  },
+  recordLabels: {
+    CorrectionAcknowledged: 'A correction was acknowledged',
+  },
 };

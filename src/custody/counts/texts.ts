@@ -1,14 +1,14 @@
 // Texts for counting stock.
-import { strong, type Sentence } from '#web/kit/phrase.tsx';
+import { message, sentence } from '#messages';
 
 export const counts = {
   acts: { PlaceCounted: 'Counted stock', CountedLotReviewed: 'Checked a stock count' },
   title: 'Stock counts',
-  heading: ['Count ', strong('what is really there.')] as Sentence,
+  heading: sentence('Count <b>what is really there.</b>'),
   all: 'All counts',
   none: 'Nothing has been counted yet.',
   older: 'Older counts',
-  by: (who: string, when: string) => `Counted by ${who} on ${when}`,
+  by: message<{ who: string; when: string }>('Counted by {who} on {when}'),
   start: {
     title: 'Count a place',
     noPlace: 'Add a place first',
@@ -18,38 +18,38 @@ export const counts = {
     act: 'Open the count sheet',
   },
   sheet: {
-    heading: (place: string): Sentence => [strong(`${place}:`), ' how much is there?'],
-    how: (when: string) =>
-      `Enter what was there on ${when}, or 0 if a lot was gone. Lots you leave blank stay as they are.`,
+    heading: sentence<{ place: string }>('<b>{place}:</b> how much is there?'),
+    how: message<{ when: string }>(
+      'Enter what was there on {when}, or 0 if a lot was gone. Lots you leave blank stay as they are.',
+    ),
     heap: 'Heap of several loads',
     empty: 'You look after no lots at this place.',
     act: 'Record the count',
-    next: (sheet: number) => `Record and go on to sheet ${sheet}`,
-    number: (sheet: number, sheets: number) => `Sheet ${sheet} of ${sheets}.`,
-    soFar: (counted: number, all: number) => `Recorded so far: ${counted} of ${all} lots.`,
+    next: message<{ sheet: number }>('Record and go on to sheet {sheet}'),
+    number: message<{ sheet: number; sheets: number }>('Sheet {sheet} of {sheets}.'),
+    soFar: message<{ counted: number; total: number }>('Recorded so far: {counted} of {total} lots.'),
     unlisted: 'Take in something that is not listed',
   },
   late: {
-    loads: (n: number, when: string, amount: string) =>
-      `This heap was counted on ${when} as ${amount}. ${n === 1 ? 'The load is' : `${n} loads are`} dated before that.`,
-    question: (n: number): string => `${n === 1 ? 'Was the load' : 'Were they'} in the heap when it was counted?`,
+    loads: message<{ count: number; when: string; amount: string }>(
+      'This heap was counted on {when} as {amount}. {count, plural, =1 {The load is} other {{count} loads are}} dated before that.',
+    ),
+    question: message<{ count: number }>(
+      '{count, plural, =1 {Was the load} other {Were they}} in the heap when it was counted?',
+    ),
     yes: 'Yes, keep the counted amount',
     no: 'No, add to the counted amount',
   },
-  refusedFor: (lot: string) => `${lot} is the reason.`,
-  result: (place: string, differing: number): Sentence =>
-    differing === 0
-      ? [`${place}: `, strong('the count matches the books.')]
-      : [`${place}: `, strong(differing === 1 ? '1 lot differs' : `${differing} lots differ`), ' from the books.'],
-  partlyMatches: (place: string, counted: number): Sentence => [
-    `${place}: `,
-    strong(counted === 1 ? 'the one lot that was counted matches' : `the ${counted} lots that were counted match`),
-    ' the books.',
-  ],
-  coverage: (counted: number, left: number): string =>
-    left === 0
-      ? 'Every lot at this place was counted.'
-      : `${counted} of ${counted + left} lots counted. ${left === 1 ? '1 was' : `${left} were`} not counted.`,
+  refusedFor: message<{ lot: string }>('{lot} is the reason.'),
+  result: sentence<{ place: string; differing: number }>(
+    '{differing, plural, =0 {{place}: <b>the count matches the books.</b>} other {{place}: <b>{differing, plural, =1 {1 lot differs} other {{differing} lots differ}}</b> from the books.}}',
+  ),
+  partlyMatches: sentence<{ place: string; counted: number }>(
+    '{place}: <b>{counted, plural, =1 {the one lot that was counted matches} other {the {counted} lots that were counted match}}</b> the books.',
+  ),
+  coverage: message<{ counted: number; uncounted: number; total: number }>(
+    '{uncounted, plural, =0 {Every lot at this place was counted.} =1 {{counted} of {total} lots counted. 1 was not counted.} other {{counted} of {total} lots counted. {uncounted} were not counted.}}',
+  ),
   counted: 'Counted',
   book: 'In the books',
   missing: 'Missing',
@@ -58,15 +58,17 @@ export const counts = {
   found: 'Booked as found.',
   revised: {
     nothing: 'Entries made since explain this difference. Nothing stays booked as lost or found.',
-    lost: (amount: string) => `Entries made since have changed the loss to ${amount}.`,
-    found: (amount: string) => `Entries made since have changed the find to ${amount}.`,
+    lost: message<{ amount: string }>('Entries made since have changed the loss to {amount}.'),
+    found: message<{ amount: string }>('Entries made since have changed the find to {amount}.'),
   },
   confirming: {
     nothing: 'The books have changed since this count. If you confirm it now, nothing is booked as lost or found.',
-    lost: (amount: string) =>
-      `The books have changed since this count. If you confirm it now, ${amount} will be booked as lost.`,
-    found: (amount: string) =>
-      `The books have changed since this count. If you confirm it now, ${amount} will be booked as found.`,
+    lost: message<{ amount: string }>(
+      'The books have changed since this count. If you confirm it now, {amount} will be booked as lost.',
+    ),
+    found: message<{ amount: string }>(
+      'The books have changed since this count. If you confirm it now, {amount} will be booked as found.',
+    ),
   },
   outcomes: {
     agrees: 'No difference',
@@ -80,9 +82,17 @@ export const counts = {
   check: 'This is a large difference. Look at the lot yourself before it is booked.',
   confirm: 'Confirm the count',
   dismiss: 'Dismiss',
-  reviewed: (who: string) => `Checked by ${who}.`,
-  waits: (who: string, place: string, n: number) =>
-    `${who} counted ${place} and found ${n === 1 ? 'a large difference' : `${n} large differences`}.`,
+  reviewed: message<{ who: string }>('Checked by {who}.'),
+  waits: message<{ who: string; place: string; count: number }>(
+    '{who} counted {place} and found {count, plural, =1 {a large difference} other {{count} large differences}}.',
+  ),
   review: 'Check the count',
-  inDoubt: (amount: string) => `A count of ${amount} is waiting to be confirmed.`,
+  inDoubt: message<{ amount: string }>('A count of {amount} is waiting to be confirmed.'),
+  recordSentences: {
+    LotCounted: 'Lot {lot} was [counted](/counts/{count}): {counted}, against {book} in the books.',
+  },
+  recordLabels: {
+    CountedLotReviewed: 'A difference in a count was reviewed',
+    PlaceCounted: 'The stock at a place was counted',
+  },
 };

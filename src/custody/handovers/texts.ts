@@ -1,4 +1,6 @@
 // Texts for handing over loads.
+import { message } from '#messages';
+
 export const handovers = {
   back: 'Back to the lot',
   acts: {
@@ -6,10 +8,11 @@ export const handovers = {
     DifferenceExplained: 'Answered for a difference',
   },
   offer: {
-    another: (amount: string, to: string) =>
-      `You have already offered ${amount} to ${to}. Is this another load? Then send the form again.`,
+    another: message<{ amount: string; receiver: string }>(
+      'You have already offered {amount} to {receiver}. Is this another load? Then send the form again.',
+    ),
     amount: 'Amount to hand over',
-    amountHint: (all: string) => `Leave empty for all ${all}. A part gets its own label.`,
+    amountHint: message<{ amount: string }>('Leave empty for all {amount}. A part gets its own label.'),
     part: 'Offer a part',
     staysOpen: 'If you send less, the request stays open.',
     afterwards: 'Is this the last load for the request?',
@@ -19,19 +22,19 @@ export const handovers = {
     when: 'When did it leave?',
   },
   load: {
-    offered: (giver: string, what: string) => `${giver} offered ${what}.`,
-    short: (amount: string) => `It is ${amount} short.`,
-    over: (amount: string) => `It is ${amount} over.`,
+    offered: message<{ giver: string; what: string }>('{giver} offered {what}.'),
+    short: message<{ amount: string }>('It is {amount} short.'),
+    over: message<{ amount: string }>('It is {amount} over.'),
     accepted: 'Accepted',
     refused: 'Refused',
     missing: 'Missing',
     extra: 'Extra',
-    open: (giver: string) => `${giver} has to answer for the difference.`,
-    tolerated: (percent: number) => `The difference is within ${percent}%, so it needs no answer.`,
+    open: message<{ giver: string }>('{giver} has to answer for the difference.'),
+    tolerated: message<{ percent: number }>('The difference is within {percent}%, so it needs no answer.'),
   },
   arrival: {
     open: 'Check and accept',
-    title: (giver: string) => `Load from ${giver}`,
+    title: message<{ giver: string }>('Load from {giver}'),
     amount: { mass: 'The scale shows', volume: 'You measured', count: 'You counted' },
     notANumber: 'Enter the amounts as numbers.',
     refuse: 'Refuse a part, or report a problem',
@@ -40,17 +43,17 @@ export const handovers = {
     reasons: ['Wet', 'Dirty', 'Wrong material'],
     other: 'Other',
     note: 'Other reason, or details',
-    show: (giver: string) => `Show ${giver} what is wrong`,
+    show: message<{ giver: string }>('Show {giver} what is wrong'),
     photo: 'Take a photo',
     earlier: 'It arrived earlier',
     earlierOrElsewhere: 'It arrived earlier, or somewhere else',
     when: 'When did it arrive?',
     elsewhere: 'A place that is not listed below',
-    goesBack: (giver: string) => `The refused part goes back to ${giver}.`,
+    goesBack: message<{ giver: string }>('The refused part goes back to {giver}.'),
   },
   record: {
     photo: { open: 'Add a photo', label: 'A photo of the load', act: 'Add to the handover' },
-    received: (receiver: string, material: string) => `${receiver} received ${material}.`,
+    received: message<{ receiver: string; material: string }>('{receiver} received {material}.'),
     answer: 'Answer for the difference',
     booksStay:
       'Your answer goes on record. Either way, the books keep the amount that arrived. If that amount is wrong, a keeper can correct it.',
@@ -60,24 +63,24 @@ export const handovers = {
     wrong: 'What was wrong',
     refusedLot: 'See the refused part',
     lot: 'See the lot',
-    sent: (giver: string, receiver: string) => `${giver} offered it to ${receiver}.`,
-    accepted: (receiver: string, amount: string) => `${receiver} accepted ${amount}.`,
-    agreed: (giver: string, quote: string) => `${giver} agreed with the amount: ${quote}`,
-    disputed: (giver: string, quote: string) => `${giver} disputed the amount: ${quote}`,
+    sent: message<{ giver: string; receiver: string }>('{giver} offered it to {receiver}.'),
+    accepted: message<{ receiver: string; amount: string }>('{receiver} accepted {amount}.'),
+    agreed: message<{ giver: string; quote: string }>('{giver} agreed with the amount: {quote}'),
+    disputed: message<{ giver: string; quote: string }>('{giver} disputed the amount: {quote}'),
   },
   ended: {
     title: 'Earlier offers',
-    declined: (to: string) => `${to} declined an offer.`,
-    withdrawn: (to: string) => `An offer to ${to} was taken back.`,
-    lapsed: (to: string) => `An offer to ${to} lapsed.`,
+    declined: message<{ receiver: string }>('{receiver} declined an offer.'),
+    withdrawn: message<{ receiver: string }>('An offer to {receiver} was taken back.'),
+    lapsed: message<{ receiver: string }>('An offer to {receiver} lapsed.'),
   },
   loads: {
     title: 'Loads so far',
-    offered: (amount: string) => `${amount} on the way`,
-    accepted: (amount: string) => `${amount} accepted`,
+    offered: message<{ amount: string }>('{amount} on the way'),
+    accepted: message<{ amount: string }>('{amount} accepted'),
     end: 'Send no more',
     ended: 'No more will be sent',
-    wanted: (amount: string) => `Still to send: ${amount}`,
+    wanted: message<{ amount: string }>('Still to send: {amount}'),
   },
   asking: {
     title: 'Ask for material',
@@ -85,5 +88,11 @@ export const handovers = {
     representativesOnly: 'Requests are made by representatives of registered parties. A steward can appoint you.',
     choose: 'Choose a lot. You can then offer all of it or a part.',
     noLot: 'You have no free lot of this material. The request can wait until some comes in.',
+  },
+  recordSentences: {
+    'DifferenceExplained agrees=true':
+      '{actor} accepted the [difference in weight](/transfers/{transfer}) of lot {lot}.',
+    'DifferenceExplained agrees=false':
+      '{actor} disputed the [difference in weight](/transfers/{transfer}) of lot {lot}.',
   },
 };

@@ -1,4 +1,6 @@
 // Texts for splitting, merging and writing off lots.
+import { message } from '#messages';
+
 export const heaps = {
   acts: {
     LotSplit: 'Split a lot',
@@ -85,8 +87,8 @@ export const heaps = {
     title: 'Taken without right',
     none: 'Nothing has been reported as taken.',
     thisWeek: 'Material was taken this week.',
-    takenOn: (day: string) => `Taken without right on ${day}.`,
-    missing: (amount: string, owner: string) => `Missing: ${amount}, still owned by ${owner}.`,
+    takenOn: message<{ day: string }>('Taken without right on {day}.'),
+    missing: message<{ amount: string; owner: string }>('Missing: {amount}, still owned by {owner}.'),
     recovered: 'All of it was recovered.',
   },
   places: {
@@ -131,5 +133,17 @@ export const heaps = {
     D13: 'Mixing before disposal',
     D14: 'Repackaging before disposal',
     D15: 'Storage before disposal',
+  },
+  recordSentences: {
+    PlaceRegistered: '{actor} added the place {name}.',
+    LotSplit: '{what} from lot {lot} became lot {part}.',
+    LotMerged: 'Lot {lot} ({what}) was merged into lot {into}.',
+    LotMoved: 'Lot {lot} was moved to {location}.',
+    QuantityBooked: 'The amount in lot {lot} changed by {change}, to {left}.',
+    'QuantityBooked corrects': 'A correction changed lot {lot} by {change}, to {left}.',
+    'QuantityBooked cause=used': 'Used from lot {lot}: {what}, leaving {left}.',
+    'QuantityBooked cause=lost': 'Lost from lot {lot}: {what}, leaving {left}.',
+    'QuantityBooked cause=taken': 'Taken from lot {lot} without permission: {what}, leaving {left}.',
+    'QuantityBooked cause=disposed': 'Disposed of from lot {lot}: {what}, leaving {left}.',
   },
 };

@@ -1,8 +1,12 @@
 // Texts for lots on hold.
+import { message } from '#messages';
+
 export const holds = {
   onHold: 'On hold.',
-  orderedBy: (name: string, place: string, until: string) => `${name} put the lots at ${place} on hold until ${until}.`,
-  voted: (place: string, until: string) => `A vote put the lots at ${place} on hold until ${until}.`,
+  orderedBy: message<{ name: string; place: string; until: string }>(
+    '{name} put the lots at {place} on hold until {until}.',
+  ),
+  voted: message<{ place: string; until: string }>('A vote put the lots at {place} on hold until {until}.'),
   onlyMoved: 'They can only be moved to safety or counted, and stay on hold when moved.',
   forbidden: 'Everything but moving and counting it, while it is on hold.',
   askSteward: 'Any steward can lift the hold.',
@@ -10,17 +14,18 @@ export const holds = {
   seeIncident: 'See the incident',
   move: 'Move it to safety',
   count: 'Count the lots here',
-  lotsOnHold: (n: number) =>
-    n === 0 ? 'This place is on hold' : n === 1 ? '1 lot is on hold' : `${n} lots are on hold`,
+  lotsOnHold: message<{ count: number }>(
+    '{count, plural, =0 {This place is on hold} =1 {1 lot is on hold} other {{count} lots are on hold}}',
+  ),
   moved: 'Moved to safety',
-  more: (n: number) => `and ${n} more`,
+  more: message<{ count: number }>('and {count} more'),
   seePlace: 'See all lots at this place',
   ended: 'The hold has ended',
-  liftedBy: (name: string) => `${name} lifted it early.`,
-  needsVote: (day: string) => `Until ${day}, repeating the hold needs a vote.`,
+  liftedBy: message<{ name: string }>('{name} lifted it early.'),
+  needsVote: message<{ day: string }>('Until {day}, repeating the hold needs a vote.'),
   propose: 'Propose repeating it',
   repeats: 'The hold is repeated for 72 hours. Its lots can only be moved to safety or counted.',
-  covers: (place: string) => `It covers the lots at ${place}. Only members are shown the place.`,
+  covers: message<{ place: string }>('It covers the lots at {place}. Only members are shown the place.'),
   protect: 'Protect the lots',
   whatFor: 'A hold stops the lots here from being sold, handed over, used or changed for up to 72 hours.',
   needsPlace: 'This incident names no place. To put lots on hold, raise the alarm at the place where they are.',

@@ -1,11 +1,11 @@
 // Texts for the ledger: traces, accounts, movements and labels.
-import { strong, type Sentence } from '#web/kit/phrase.tsx';
+import { message, sentence } from '#messages';
 
 export const ledger = {
   acts: {},
   next: 'Next page',
-  heldBy: (name: string) => `Held by ${name}`,
-  ownedBy: (name: string) => `Owned by ${name}`,
+  heldBy: message<{ name: string }>('Held by {name}'),
+  ownedBy: message<{ name: string }>('Owned by {name}'),
   kinds: {
     intake: 'Taken in',
     found: 'Found',
@@ -29,21 +29,21 @@ export const ledger = {
   },
   steps: {
     up: {
-      split: (lot: string) => `Split from lot ${lot}`,
-      merged: (lot: string) => `Added from lot ${lot}`,
-      used: (lot: string) => `From lot ${lot}`,
-      made: () => 'Made in a run',
+      split: message<{ lot: string }>('Split from lot {lot}'),
+      merged: message<{ lot: string }>('Added from lot {lot}'),
+      used: message<{ lot: string }>('From lot {lot}'),
+      made: message('Made in a run'),
     },
     down: {
-      split: (lot: string) => `Split off as lot ${lot}`,
-      merged: (lot: string) => `Merged into lot ${lot}`,
-      used: () => 'Used in a run',
-      made: (lot: string) => `Made into lot ${lot}`,
+      split: message<{ lot: string }>('Split off as lot {lot}'),
+      merged: message<{ lot: string }>('Merged into lot {lot}'),
+      used: message('Used in a run'),
+      made: message<{ lot: string }>('Made into lot {lot}'),
     },
   },
   trace: {
     title: 'Where it came from and went',
-    heading: (stuff: string): Sentence => ['Where this ', strong(`lot of ${stuff}`), ' came from, and where it went'],
+    heading: sentence<{ material: string }>('Where this <b>lot of {material}</b> came from, and where it went'),
     how:
       'This covers everything that was ever in the lot, including corrections. What leaves a heap comes from all the loads in it at ' +
       'that moment, in proportion. Runs are shared out by weight. So these shares are calculated, not weighed.',
@@ -53,18 +53,18 @@ export const ledger = {
     nothing: 'There is nothing to trace: the entry was struck out.',
     stepByStep: 'Step by step',
     run: 'Run',
-    firstLoad: (source: string) => `First load: ${source}`,
-    received: (name: string) => `Received from ${name}`,
-    given: (name: string) => `Passed on to ${name}`,
-    outOf: (amount: string) => `out of ${amount}`,
-    more: (n: string, sums: string) => `${n} more: ${sums}`,
+    firstLoad: message<{ source: string }>('First load: {source}'),
+    received: message<{ name: string }>('Received from {name}'),
+    given: message<{ name: string }>('Passed on to {name}'),
+    outOf: message<{ amount: string }>('out of {amount}'),
+    more: message<{ count: string; sums: string }>('{count} more: {sums}'),
     back: 'Back to the overview',
   },
   books: {
     title: 'Does it add up?',
-    yes: (): Sentence => [strong('Yes.'), ' Everything that came in is accounted for.'],
-    no: (): Sentence => [strong('No.'), ' The entries and the stock disagree. Tell whoever runs this service.'],
-    none: (): Sentence => [strong('There is nothing to add up yet.')],
+    yes: sentence('<b>Yes.</b> Everything that came in is accounted for.'),
+    no: sentence('<b>No.</b> The entries and the stock disagree. Tell whoever runs this service.'),
+    none: sentence('<b>There is nothing to add up yet.</b>'),
     how:
       'For each material and owner, what came in must equal what is in stock plus what went out, including corrections. ' +
       'This checks the books. Only a count shows what is really in the yard.',
@@ -72,7 +72,7 @@ export const ledger = {
     incoming: 'Came in',
     accounted: 'Accounted for',
     out: 'This does not add up.',
-    owners: (n: string) => `${n} owners`,
+    owners: message<{ count: string }>('{count} owners'),
   },
   movements: {
     title: 'Movements',
@@ -80,11 +80,11 @@ export const ledger = {
     order: 'The latest entry comes first.',
     none: 'There are no entries here.',
     party: 'Owned or held by',
-    corrected: (kind: string) => `${kind} (correction)`,
+    corrected: message<{ kind: string }>('{kind} (correction)'),
     reweighed: 'Amount on arrival corrected',
     counted: { found: 'Found in a count', lost: 'Missing in a count' },
-    offeredTo: (name: string) => `Offered to ${name}`,
-    balance: (amount: string) => `${amount} in lot`,
+    offeredTo: message<{ name: string }>('Offered to {name}'),
+    balance: message<{ amount: string }>('{amount} in lot'),
     all: 'All entries and downloads',
     download: 'Downloads',
     epcis: 'Download the whole history for other software (EPCIS 2.0)',

@@ -1,17 +1,28 @@
 // Texts for the reports that reporting clauses require.
+import { message } from '#messages';
+
 export const reports = {
-  acts: {},
+  acts: {
+    ReportFiled: 'Filed a report',
+  },
+  recordLabels: {
+    ReportFellDue: 'A report fell due',
+    ReportMissed: 'A report was not filed in time',
+    ReportOwed: 'A protocol asked for a report',
+  },
   title: 'Reports',
   lead: 'Some rules ask whoever holds a material to report on it regularly.',
   dueTitle: 'Reports due',
   filedTitle: 'Reports filed',
   noneDue: 'No report is due.',
   noneFiled: 'No report has been filed yet.',
-  owes: (party: string, rule: string) => `${party} owes a report under “${rule}”.`,
-  due: (when: string) => `Due: ${when}`,
-  overdue: (when: string) => `Overdue. It was due: ${when}`,
+  owes: message<{ party: string; rule: string }>('{party} owes a report under “{rule}”.'),
+  due: message<{ when: string }>('Due: {when}'),
+  overdue: message<{ when: string }>('Overdue. It was due: {when}'),
   whoFiles: 'The holder or their representative files it. If they have no account, a keeper does.',
-  filedBy: (who: string, when: string, isLate: boolean) => `Filed ${isLate ? 'late ' : ''}by ${who} on ${when}`,
+  filedBy: message<{ who: string; when: string; isLate: boolean }>(
+    'Filed {isLate, select, true {late } other {}}by {who} on {when}',
+  ),
   read: 'Read the reports filed',
   form: {
     title: 'File the report',

@@ -1,42 +1,40 @@
 // Texts for lots, offers and requests.
-import { strong, type Link, type Sentence } from '#web/kit/phrase.tsx';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
-import type { Who } from '#web/words/who.ts';
+import { message, sentence, type Link } from '#messages';
 
 export const materials = {
   title: 'Materials',
   /** A party as the object of `by`, `to` or `for`. */
-  whom: ({ is, name }: Who) => ({ us: 'all of us', you: 'you', other: name })[is],
+  whom: message<{ is: 'us' | 'you' | 'other'; name: string }>('{is, select, us {all of us} you {you} other {{name}}}'),
   /** A party as the subject of a sentence. */
-  who: ({ is, name }: Who) => ({ us: 'All of us', you: 'You', other: name })[is],
-  quoted: (text: string) => `“${text}”`,
+  who: message<{ is: 'us' | 'you' | 'other'; name: string }>('{is, select, us {All of us} you {You} other {{name}}}'),
+  quoted: message<{ text: string }>('“{text}”'),
   /** A material's name within a sentence. */
-  stuff: (name: string) => (/^\p{Lu}\p{Ll}/u.test(name) ? name.charAt(0).toLowerCase() + name.slice(1) : name),
-  of: (amount: string, stuff: string) => `${amount} of ${stuff}`,
-  number: (number: string) => `Lot ${number}`,
-  lots: (n: number, shown: string) => `${shown} ${count(n, 'lot', 'lots')}`,
+  stuff: message<{ name: string; lowerCaseName: string }>('{lowerCaseName}'),
+  of: message<{ amount: string; material: string }>('{amount} of {material}'),
+  number: message<{ number: string }>('Lot {number}'),
+  lots: message<{ count: number; formatted: string }>('{formatted} {count, plural, =1 {lot} other {lots}}'),
   severalLoads: 'several loads',
 
   stock: {
-    has: { us: () => 'We have ', you: () => 'Yours, or on offer to you: ' },
-    noneLeft: ['We have ', strong('none left.')] as Sentence,
+    has: { us: message('We have '), you: message('Yours, or on offer to you: ') },
+    noneLeft: sentence('We have <b>none left.</b>'),
     booked: 'On the books: ',
-    heldOutside: (amount: string) => `Outside parties hold ${amount} of it.`,
-    ownedOutside: (amount: string) => `Not included: ${amount} that outside parties own.`,
-    ownedBy: (name: string) => `owned by ${name}`,
-    holds: { us: () => 'All of us hold ', you: () => 'You hold ', other: (name: string) => `${name} holds ` },
-    owns: { us: () => 'All of us own ', you: () => 'You own ', other: (name: string) => `${name} owns ` },
-    weighed: (who: string, sum: string, lots: string, others: string | undefined): Sentence => [
-      who,
-      strong(sum),
-      ` in ${lots}${others === undefined ? '' : `, and ${others} with no recorded weight`}.`,
-    ],
-    unweighed: (who: string, lots: string, stuff: string | undefined): Sentence => [
-      who,
-      strong(stuff === undefined ? lots : `${lots} of ${stuff}`),
-      '.',
-    ],
-    found: (search: string) => `Showing matches for “${search}”.`,
+    heldOutside: message<{ amount: string }>('Outside parties hold {amount} of it.'),
+    ownedOutside: message<{ amount: string }>('Not included: {amount} that outside parties own.'),
+    ownedBy: message<{ name: string }>('owned by {name}'),
+    holds: {
+      us: message('All of us hold '),
+      you: message('You hold '),
+      other: message<{ name: string }>('{name} holds '),
+    },
+    owns: { us: message('All of us own '), you: message('You own '), other: message<{ name: string }>('{name} owns ') },
+    weighed: sentence<{ who: string; sum: string; lots: string; others: string | undefined }>(
+      '{who}<b>{sum}</b> in {lots}{hasOthers, select, true {, and {others} with no recorded weight} other {}}.',
+    ),
+    unweighed: sentence<{ who: string; lots: string; material: string | undefined }>(
+      '{who}<b>{hasMaterial, select, true {{lots} of {material}} other {{lots}}}</b>.',
+    ),
+    found: message<{ search: string }>('Showing matches for “{search}”.'),
     none: 'Nothing matches.',
     all: 'Show everything',
     empty: 'There is nothing here yet.',
@@ -66,50 +64,57 @@ export const materials = {
     /** On a phone, a table row reads as a sentence: `Held by … since …, from …`. */
     rowSince: 'since',
     rowFrom: ', from',
-    offered: (to: string) => `on offer to ${to}`,
+    offered: message<{ receiver: string }>('on offer to {receiver}'),
     next: 'Older lots',
   },
 
   waits: {
-    offer: (what: string, to: string) => `An offer to ${to}: ${what}`,
-    request: (party: string, what: string) => `${party} is asking for ${what}`,
-    second: (what: string) => `A second keeper has to confirm: ${what}`,
+    offer: message<{ goods: string; receiver: string }>('An offer to {receiver}: {goods}'),
+    request: message<{ party: string; goods: string }>('{party} is asking for {goods}'),
+    second: message<{ goods: string }>('A second keeper has to confirm: {goods}'),
     answer: 'Answer',
     confirm: 'Look at it',
   },
 
   /** A lot's page: what the lot is, who owns it and where it has been. */
   lot: {
-    title: (what: string, holder: string, owner: string, isCarried: boolean): Sentence =>
-      holder === owner
-        ? [`${what}, `, strong(`held and owned by ${holder}`)]
-        : [`${what}, `, strong(`${isCarried ? 'on its way with' : 'held by'} ${holder}`), ` and owned by ${owner}`],
-    from: (source: string) => `From ${source}.`,
-    found: (
-      method: 'weighed' | 'counted' | 'estimated',
-      day: string,
-      model: 'identity-preserved' | 'segregated' | 'controlled-blending' | 'mass-balance',
-    ) =>
-      `${{ weighed: 'Weighed', counted: 'Counted', estimated: 'Estimated' }[method]} on ${day}, and ${
-        {
-          'identity-preserved': 'kept as it came',
-          segregated: 'kept apart from other materials',
-          'controlled-blending': 'mixed with others in known proportions',
-          'mass-balance': 'mixed with others',
-        }[model]
-      }.`,
-    place: (place: string) => `Place: ${place}.`,
-    leaveBy: (day: string) => `It has to leave by ${day}.`,
-    overdue: (day: string) => `It should have left on ${day}.`,
-    empty: (stuff: string): Sentence => [strong('Nothing is left'), ` in this lot of ${stuff}`],
-    merged: (stuff: string, number: string): Sentence => [
-      `This lot of ${stuff} was `,
-      strong(`merged into lot ${number}`),
-    ],
+    title: sentence<{
+      goods: string;
+      holder: string;
+      owner: string;
+      isCarried: boolean;
+      isOwner: boolean;
+      holderIsYou: boolean;
+      ownerIsYou: boolean;
+    }>(
+      '{isOwner, select, true {{goods}, <b>held and owned by {holder}</b>} other {{goods}, <b>{isCarried, select, true {on its way with} other {held by}} {holder}</b> and owned by {owner}}}',
+    ),
+    from: message<{ source: string }>('From {source}.'),
+    found: {
+      'identity-preserved': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
+        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept as it came.',
+      ),
+      segregated: message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
+        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and kept apart from other materials.',
+      ),
+      'controlled-blending': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
+        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and mixed with others in known proportions.',
+      ),
+      'mass-balance': message<{ method: 'weighed' | 'counted' | 'estimated'; day: string }>(
+        '{method, select, weighed {Weighed} counted {Counted} other {Estimated}} on {day}, and mixed with others.',
+      ),
+    },
+    place: message<{ place: string }>('Place: {place}.'),
+    leaveBy: message<{ day: string }>('It has to leave by {day}.'),
+    overdue: message<{ day: string }>('It should have left on {day}.'),
+    empty: sentence<{ material: string }>('<b>Nothing is left</b> in this lot of {material}'),
+    merged: sentence<{ material: string; number: string }>(
+      'This lot of {material} was <b>merged into lot {number}</b>',
+    ),
     began: {
-      'split-off': (day: string) => `Split off from another lot on ${day}.`,
-      made: (day: string) => `Made on ${day}.`,
-      found: (day: string) => `Found on ${day}.`,
+      'split-off': message<{ day: string }>('Split off from another lot on {day}.'),
+      made: message<{ day: string }>('Made on {day}.'),
+      found: message<{ day: string }>('Found on {day}.'),
     },
     notYet: 'This lot was not here yet.',
     first: 'Go to when it came in',
@@ -117,47 +122,61 @@ export const materials = {
 
   hands: {
     title: 'In whose hands',
-    untilNow: (length: string) => `${length}, until now`,
-    untilThen: (length: string) => `${length}, until then`,
+    untilNow: message<{ length: string }>('{length}, until now'),
+    untilThen: message<{ length: string }>('{length}, until then'),
     just: 'from this moment on',
-    short: (length: string) => `for ${length}`,
-    owned: (owners: readonly (readonly [who: string, since: string | undefined])[]) =>
-      `Owned by ${owners.map(([who, since], i) => (since === undefined ? (owners.length === 1 ? `${who}, from the first day` : who) : `${i === owners.length - 1 ? 'and ' : ''}since ${since} by ${who}`)).join(', ')}`,
+    short: message<{ length: string }>('for {length}'),
+    owned: {
+      always: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner}, from the first day'),
+      first: message<{ owner: string; ownerIsYou: boolean }>('Owned by {owner}'),
+      next: message<{ earlier: string; owner: string; ownerIsYou: boolean; since: string; isLast: boolean }>(
+        '{earlier}, {isLast, select, true {and } other {}}since {since} by {owner}',
+      ),
+    },
     under: 'Under',
-    since: (day: string) => `since ${day}`,
+    since: message<{ day: string }>('since {day}'),
   },
 
   rules: {
     title: 'What is forbidden',
     none: 'Nothing.',
-    free: (stuff: string) => `No rule in force says anything about ${stuff}.`,
-    saysSo: (rule: Link, title: string, since: string, until?: string): Sentence => [
-      rule(title),
-      ` says so, since ${since}${until === undefined ? '' : ` and until ${until}`}.`,
-    ],
-    barrier: (title: string, until: string) => `“${title}”: until ${until} a barrier keeps it in our hands.`,
-    suspended: (rule: Link, title: string): Sentence => [
-      'Guardians have suspended a part of ',
-      rule(title),
-      ' about it.',
-    ],
-    vote: (title: string) => `Waiting for your vote: ${title}`,
+    free: message<{ material: string }>('No rule in force says anything about {material}.'),
+    saysSo: sentence<{ link: Link; title: string; since: string; until?: string | undefined }>(
+      '<link>{title}</link> says so, since {since}{hasUntil, select, true { and until {until}} other {}}.',
+    ),
+    barrier: message<{ title: string; until: string }>('“{title}”: until {until} a barrier keeps it in our hands.'),
+    suspended: sentence<{ link: Link; title: string }>(
+      'Guardians have suspended a part of <link>{title}</link> about it.',
+    ),
+    vote: message<{ title: string }>('Waiting for your vote: {title}'),
   },
 
   signed: {
-    takenIn: (who: string, method: 'weighed' | 'counted' | 'estimated', party?: string) =>
-      `${first(who)} ${{ weighed: 'weighed it in', counted: 'counted it in', estimated: 'took it in' }[method]}${party === undefined ? '' : `, for ${party}`}.`,
-    began: (how: 'split-off' | 'made' | 'found', who: string, party?: string) =>
-      `${first(who)} ${{ 'split-off': 'split it off', made: 'recorded it as made', found: 'found it' }[how]}${party === undefined ? '' : `, for ${party}`}.`,
-    handedOver: (from: string, to: string, party?: string) =>
-      `${first(from)} handed it to ${to}${party === undefined ? '' : `, for ${party}`}.`,
-    tookOver: (to: string, party?: string) =>
-      `${first(to)} took it over${party === undefined ? '' : `, for ${party}`}.`,
-    confirmed: (who: string) => `${first(who)} confirmed it.`,
-    owned: (who: string) => `Ownership passed to ${who}.`,
-    entrusted: (who: string) => `${first(who)} left or was suspended. We took it into safekeeping.`,
-    returned: (who: string) => `${first(who)} is back, and has it again.`,
-    givenUp: (who: string) => `${first(who)} gave it up. Ownership passed to all of us.`,
+    takenIn: message<{ who: string; method: 'weighed' | 'counted' | 'estimated'; party?: string | undefined }>(
+      '<capital>{who}</capital> {method, select, weighed {weighed it in} counted {counted it in} other {took it in}}{hasParty, select, true {, for {party}} other {}}.',
+    ),
+    began: {
+      'split-off': message<{ who: string; party?: string | undefined }>(
+        '<capital>{who}</capital> split it off{hasParty, select, true {, for {party}} other {}}.',
+      ),
+      made: message<{ who: string; party?: string | undefined }>(
+        '<capital>{who}</capital> recorded it as made{hasParty, select, true {, for {party}} other {}}.',
+      ),
+      found: message<{ who: string; party?: string | undefined }>(
+        '<capital>{who}</capital> found it{hasParty, select, true {, for {party}} other {}}.',
+      ),
+    },
+    handedOver: message<{ giver: string; receiver: string; party?: string | undefined }>(
+      '<capital>{giver}</capital> handed it to {receiver}{hasParty, select, true {, for {party}} other {}}.',
+    ),
+    tookOver: message<{ receiver: string; party?: string | undefined }>(
+      '<capital>{receiver}</capital> took it over{hasParty, select, true {, for {party}} other {}}.',
+    ),
+    confirmed: message<{ who: string }>('<capital>{who}</capital> confirmed it.'),
+    owned: message<{ who: string; isYou: boolean }>('Ownership passed to {who}.'),
+    entrusted: message<{ who: string }>('<capital>{who}</capital> left or was suspended. We took it into safekeeping.'),
+    returned: message<{ who: string }>('<capital>{who}</capital> is back, and has it again.'),
+    givenUp: message<{ who: string }>('<capital>{who}</capital> gave it up. Ownership passed to all of us.'),
     cameIn: 'Came in',
   },
 
@@ -170,68 +189,67 @@ export const materials = {
   changed: {
     title: 'What has changed since',
     nothing: 'Nothing. It is still where it was.',
-    passed: (who: string, isStill: boolean) => `It went to ${who}${isStill ? ', and is still there' : ''}.`,
-    merged: (number: string) => `It was merged into lot ${number}.`,
-    amount: (amount: string) => `It now contains ${amount}.`,
-    place: (place: string) => `Its place now: ${place}.`,
-    binds: (title: string) => `“${title}” came into force.`,
-    binding: (title: string) => `“${title}” no longer applies to it.`,
+    passed: message<{ who: string; isStill: boolean; isYou: boolean }>(
+      'It went to {who}{isStill, select, true {, and is still there} other {}}.',
+    ),
+    merged: message<{ number: string }>('It was merged into lot {number}.'),
+    amount: message<{ amount: string }>('It now contains {amount}.'),
+    place: message<{ place: string }>('Its place now: {place}.'),
+    binds: message<{ title: string }>('“{title}” came into force.'),
+    binding: message<{ title: string }>('“{title}” no longer applies to it.'),
   },
 
   /** For somebody who scans a label but may not see the lot's details. */
   told: {
-    title: (owner: string | undefined, community: string): Sentence => [
-      'This belongs to ',
-      strong(owner ?? `a member of ${community}`),
-      '.',
-    ],
-    holder: (holder: string | undefined, community: string) =>
-      holder === undefined || holder === community
-        ? `${community} looks after it. If something is wrong with it, tell any of our members.`
-        : `${holder} looks after it. If something is wrong with it, tell them, or any member of ${community}.`,
+    title: sentence<{ owner: string | undefined; community: string }>(
+      'This belongs to <b>{hasOwner, select, true {{owner}} other {a member of {community}}}</b>.',
+    ),
+    holder: message<{ holder: string | undefined; community: string }>(
+      '{hasHolder, select, true {{holder} looks after it. If something is wrong with it, tell them, or any member of {community}.} other {{community} looks after it. If something is wrong with it, tell any of our members.}}',
+    ),
   },
 
   /** An offer that waits for the reader's answer. */
   answer: {
-    title: ({ is, name }: Who) =>
-      ({ us: 'It is offered to all of us', you: 'It is offered to you', other: `It is offered to ${name}` })[is],
-    terms: (from: string, isGiven: boolean, owner: string) =>
-      isGiven
-        ? `${from} gives it away, to hold and to own.`
-        : `${from} hands it over to hold. It still belongs to ${owner}.`,
-    until: (when: string) => `The offer stands until ${when}.`,
-    second: (role: string) =>
-      `Nobody passes this on alone: another ${role} has to confirm it on this page before it can be accepted.`,
+    title: message<{ is: 'us' | 'you' | 'other'; name: string }>(
+      '{is, select, us {It is offered to all of us} you {It is offered to you} other {It is offered to {name}}}',
+    ),
+    terms: message<{ giver: string; isGiven: boolean; owner: string; ownerIsYou: boolean }>(
+      '{isGiven, select, true {{giver} gives it away, to hold and to own.} other {{giver} hands it over to hold. It still belongs to {owner}.}}',
+    ),
+    until: message<{ when: string }>('The offer stands until {when}.'),
+    second: message<{ role: string }>(
+      'Nobody passes this on alone: another {role} has to confirm it on this page before it can be accepted.',
+    ),
     place: 'Where will it be kept?',
-    placeHint: (place: string) => `Until now: ${place}`,
+    placeHint: message<{ place: string }>('Until now: {place}'),
     accept: 'Accept',
     decline: 'Decline',
   },
 
   confirm: {
     title: 'Can you confirm this?',
-    text: (from: string, to: string) =>
-      `${from} wants to hand it to ${to}. Nobody passes this on alone, so somebody else has to look at it first.`,
+    text: message<{ giver: string; receiver: string }>(
+      '{giver} wants to hand it to {receiver}. Nobody passes this on alone, so somebody else has to look at it first.',
+    ),
     act: 'Confirm',
   },
 
   offered: {
     title: 'On offer',
-    text: (from: string, to: string, since: string) => `${from} offered it to ${to} on ${since}.`,
-    confirmed: (who: string) => `Confirmed by ${who}.`,
+    text: message<{ giver: string; receiver: string; since: string }>('{giver} offered it to {receiver} on {since}.'),
+    confirmed: message<{ who: string }>('Confirmed by {who}.'),
     withdraw: 'Take the offer back',
   },
 
   offer: {
     title: 'Hand it over',
-    as: ({ is, name }: Who) =>
-      ({
-        us: 'All of us hold it, and you are a keeper.',
-        you: 'You hold it.',
-        other: `You act for ${name}, which holds it.`,
-      })[is],
-    inTrust: (who: string) =>
-      `It is being kept for ${who}, whose membership is suspended. Nobody can hand it over until that is decided.`,
+    as: message<{ is: 'us' | 'you' | 'other'; name: string }>(
+      '{is, select, us {All of us hold it, and you are a keeper.} you {You hold it.} other {You act for {name}, which holds it.}}',
+    ),
+    inTrust: message<{ who: string }>(
+      'It is being kept for {who}, whose membership is suspended. Nobody can hand it over until that is decided.',
+    ),
     to: 'To whom?',
     choose: 'Choose',
     ours: 'Ours',
@@ -242,37 +260,37 @@ export const materials = {
     carriers: 'Carriers',
     outside: 'From outside',
     members: 'Members',
-    closed: (title: string) => `“${title}” forbids it`,
+    closed: message<{ title: string }>('“{title}” forbids it'),
     name: 'Name of a member',
     nameHint: 'There are too many to list. Search, then choose above.',
     find: 'Search',
     passes: 'What do they get?',
-    custody: (owner: string) => `They hold it. It still belongs to ${owner}`,
+    custody: message<{ owner: string; ownerIsYou: boolean }>('They hold it. It still belongs to {owner}'),
     ownership: 'They hold it and own it',
     purpose: 'What is it for?',
     custodyOnly: 'Its owner stays the same. Only the owner can sell it or give it away.',
     noPurpose: 'Nothing in particular',
     expires: 'How long do they have to answer?',
     never: 'As long as they like',
-    until: (when: string) => `Until ${when}`,
+    until: message<{ when: string }>('Until {when}'),
     act: 'Offer it',
     note: 'It stays where it is until they accept.',
   },
 
   requested: {
-    title: (party: string) => `${party} is asking for it`,
+    title: message<{ party: string }>('{party} is asking for it'),
     answer: 'Your answer',
     others: 'Who is asking for it',
     taken: 'It is offered to somebody else at the moment.',
-    since: (day: string) => `since ${day}`,
-    offer: (party: string) => `Offer it to ${party}`,
+    since: message<{ day: string }>('since {day}'),
+    offer: message<{ party: string }>('Offer it to {party}'),
     decline: 'Refuse',
   },
 
   ask: {
     title: 'Ask for it',
     as: 'In whose name?',
-    asParty: (name: string) => `You are asking on behalf of ${name}.`,
+    asParty: message<{ name: string }>('You are asking on behalf of {name}.'),
     purpose: 'What do you want it for?',
     act: 'Ask for it',
     note: 'Whoever holds it will answer. Members can see that you asked.',
@@ -298,8 +316,8 @@ export const materials = {
       reporting: 'A report is missing',
     },
     barrier: 'A barrier keeps it here',
-    rule: (title: string) => `The rule: ${title}`,
-    decided: (day: string) => `Decided by vote on ${day}.`,
+    rule: message<{ title: string }>('The rule: {title}'),
+    decided: message<{ day: string }>('Decided by vote on {day}.'),
     vote: 'See the vote',
     check: 'Check the count',
     now: 'What you can do now',
@@ -322,25 +340,20 @@ export const materials = {
 
   requests: {
     title: 'Requests',
-    waiting: (n: number): Sentence => [
-      strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`),
-      ` ${count(n, 'is waiting', 'are waiting')} for your answer.`,
-    ],
-    open: (n: number, who: string | undefined): Sentence =>
-      n === 0
-        ? [who === undefined ? 'Nobody is waiting for an answer.' : `${who} has no open requests.`]
-        : [
-            strong(`${first(spelled(n))} ${count(n, 'request', 'requests')}`),
-            ` ${who === undefined ? '' : `from ${who} `}${count(n, 'is waiting', 'are waiting')} for an answer.`,
-          ],
+    waiting: sentence<{ count: number }>(
+      '<b><capital><spelled>{count}</spelled></capital> {count, plural, =1 {request} other {requests}}</b> {count, plural, =1 {is waiting} other {are waiting}} for your answer.',
+    ),
+    open: sentence<{ count: number; who: string | undefined }>(
+      '{count, plural, =0 {{hasWho, select, true {{who} has no open requests.} other {Nobody is waiting for an answer.}}} =1 {<b>One request</b> {hasWho, select, true {from {who} } other {}}is waiting for an answer.} other {<b><capital><spelled>{count}</spelled></capital> requests</b> {hasWho, select, true {from {who} } other {}}are waiting for an answer.}}',
+    ),
     closed: 'Only members and the people who made a request can see it.',
     none: 'Nobody has asked for anything yet.',
     ownNone: 'You have not asked for anything yet.',
     asked: 'What was asked for',
     barred: 'Refused by a rule',
     barredWhy: 'These never got to anybody: a rule in force forbids them.',
-    row: (party: string, what: string) => `${party}: ${what}`,
-    by: (rules: string) => `by ${rules}`,
+    row: message<{ party: string; goods: string }>('{party}: {goods}'),
+    by: message<{ rules: string }>('by {rules}'),
     more: 'Older ones',
     all: 'All requests',
   },
@@ -360,14 +373,13 @@ export const materials = {
   },
   catalogue: {
     title: 'Materials',
-    heading: (n: number): Sentence =>
-      n === 0
-        ? ['Nothing is in the catalogue yet.']
-        : ['We reclaim ', strong(`${spelled(n)} ${count(n, 'material', 'materials')}`), '.'],
+    heading: sentence<{ count: number }>(
+      '{count, plural, =0 {Nothing is in the catalogue yet.} other {We reclaim <b><spelled>{count}</spelled> {count, plural, =1 {material} other {materials}}</b>.}}',
+    ),
     empty: 'A keeper or a steward enters the first material. Then lots of it can be taken in.',
-    waste: (code: string) => `Waste code ${code}`,
+    waste: message<{ code: string }>('Waste code {code}'),
     none: 'None here',
-    sum: (amounts: string, lots: string) => `${amounts} in ${lots}`,
+    sum: message<{ amounts: string; lots: string }>('{amounts} in {lots}'),
     see: 'See the lots',
     free: 'No rule says anything about it.',
     next: 'More materials',
@@ -376,26 +388,66 @@ export const materials = {
   /** A request's page and its outcomes. */
   request: {
     /** The party that must answer, as the object of `from` or `by`. */
-    holder: ({ is, name }: Who) => ({ us: 'our keepers', you: 'you', other: name })[is],
-    title: (party: string, what: string, isOpen: boolean): Sentence => [
-      `${party} ${isOpen ? 'is asking' : 'asked'} for `,
-      strong(what),
-      '.',
-    ],
+    holder: message<{ is: 'us' | 'you' | 'other'; name: string }>(
+      '{is, select, us {our keepers} you {you} other {{name}}}',
+    ),
+    title: sentence<{ party: string; goods: string; isOpen: boolean }>(
+      '{party} {isOpen, select, true {is asking} other {asked}} for <b>{goods}</b>.',
+    ),
     state: {
-      open: (holder: string) => `Waiting for an answer from ${holder}`,
-      offered: (holder: string) => `Offered by ${holder}`,
-      met: () => 'Handed over',
-      declined: (holder: string) => `Refused by ${holder}`,
-      withdrawn: () => 'Taken back',
-      lapsed: (_: string, rule?: string) => (rule === undefined ? 'Lapsed' : `Lapsed when “${rule}” came into force`),
+      open: message<{ holder: string; holderIsYou: boolean }>('Waiting for an answer from {holder}'),
+      offered: message<{ holder: string }>('Offered by {holder}'),
+      met: message('Handed over'),
+      declined: message<{ holder: string }>('Refused by {holder}'),
+      withdrawn: message('Taken back'),
+      lapsed: message<{ rule?: string | undefined }>(
+        '{hasRule, select, true {Lapsed when “{rule}” came into force} other {Lapsed}}',
+      ),
     },
-    asked: (who: string) => `${who} asked for it.`,
+    asked: message<{ who: string }>('{who} asked for it.'),
     story: 'What has become of it',
     mark: 'The request',
     lot: 'See the lot',
     withdraw: 'Take the request back',
     withdrawNote: 'Nothing happens to the lot.',
     answerOffer: 'Answer the offer',
+  },
+  acts: {
+    CustodyOffered: 'Offered material',
+    LotRegistered: 'Took in material',
+    MaterialRegistered: 'Added a material',
+    MaterialRequested: 'Asked for material',
+    OfferAccepted: 'Accepted material',
+    OfferDeclined: 'Turned down an offer',
+    OfferWithdrawn: 'Took back an offer',
+    RequestDeclined: 'Declined a request',
+    RequestWithdrawn: 'Took back a request',
+    TransferConfirmed: 'Confirmed a handover',
+  },
+  recordSentences: {
+    MaterialRegistered: '{actor} added {material} to the materials.',
+    LotRegistered: '{custodian} took in {what} as lot {lot}.',
+    'LotRegistered cause=made': '{custodian} made {what} as lot {lot}.',
+    CustodyOffered: '{from} offered {what} (lot {lot}) to {to}.',
+    TransferConfirmed: '{by} confirmed the [handover](/transfers/{transfer}) of lot {lot} to {to}.',
+    OfferAccepted: '{to} [accepted](/transfers/{transfer}) {what} (lot {lot}) from {from}.',
+    'OfferAccepted entered':
+      '{actor} recorded a [handover](/transfers/{transfer}) of {what} (lot {lot}) from {from} to {to}, without confirmation from {entered_for}.',
+    'OfferAccepted arrival':
+      '{to} [accepted](/transfers/{transfer}) lot {lot} from {from}: {what} sent, {arrival_arrived} arrived.',
+    OfferDeclined: '{to} turned down {what} (lot {lot}) from {from}.',
+    OfferWithdrawn: '{from} took back the offer of lot {lot} to {to}.',
+    OfferLapsed: 'The offer of lot {lot} to {to} lapsed.',
+    MaterialRequested: '{party} [asked](/requests/{request}) {holder} for {what}.',
+  },
+  recordLabels: {
+    CustodyEntrusted: 'The community took a lot in trust',
+    CustodyReturned: 'A lot held in trust was returned',
+    Grandfathered: 'Existing lots and offers were checked against a new protocol',
+    OwnershipGivenUp: 'A lot was given to the community',
+    RequestAnswered: 'A request was answered with an offer',
+    RequestLapsed: 'A request lapsed',
+    StayJudged: 'A lot’s time limit was checked',
+    TrustSettled: 'A lot was no longer held in trust',
   },
 };

@@ -1,4 +1,6 @@
 // Texts for correcting names and sources.
+import { message } from '#messages';
+
 export const names = {
   acts: {
     MaterialRenamed: 'Renamed a material',
@@ -26,9 +28,10 @@ export const names = {
     consequence: 'Totals, traces and parts of this load will show the new source. The past stays readable.',
     submit: 'Save the source',
   },
-  formerly: (former: string) => `Formerly ${former}`,
-  proposed: (who: string, from: string, to: string) =>
-    `${who} wants to rename “${from}” to “${to}”. A second steward has to agree.`,
+  formerly: message<{ former: string }>('Formerly {former}'),
+  proposed: message<{ who: string; oldName: string; newName: string }>(
+    '{who} wants to rename “{oldName}” to “{newName}”. A second steward has to agree.',
+  ),
   confirm: 'Agree to the new name',
   keep: 'Keep the old name',
 };

@@ -1,4 +1,6 @@
 // Texts for the sales, gifts and returns that a keeper records.
+import { message } from '#messages';
+
 export const sales = {
   acts: {},
   privateBuyers: 'Private buyers',
@@ -12,7 +14,7 @@ export const sales = {
     holderOnly: 'While somebody else holds this lot, only they can buy it.',
     other: 'A new buyer…',
     name: 'Name of the business or organisation',
-    withAccount: (name: string) => `${name} (has to accept)`,
+    withAccount: message<{ name: string }>('{name} (has to accept)'),
     note: 'The buyer becomes its owner at once, and the record says that you entered it. A buyer with an account gets an offer to accept instead.',
     act: 'Record the sale or gift',
   },
@@ -21,20 +23,23 @@ export const sales = {
     place: 'Where is it now?',
     whose: 'Who owns it now?',
     ours: 'It is ours',
-    theirs: (owner: string) => `We only hold it. It still belongs to ${owner}`,
-    note: (holder: string) => `The record will say that you entered this, and that ${holder} did not confirm it.`,
+    theirs: message<{ owner: string }>('We only hold it. It still belongs to {owner}'),
+    note: message<{ holder: string }>(
+      'The record will say that you entered this, and that {holder} did not confirm it.',
+    ),
     act: 'Record the return',
   },
   collected: {
-    title: (buyer: string) => `Has ${buyer} taken it?`,
+    title: message<{ buyer: string }>('Has {buyer} taken it?'),
     text: 'They have no account, so they cannot accept the offer. You can record it for them.',
-    askKeeper: (buyer: string) => `${buyer} has no account. Ask a keeper to record it when they take the lot.`,
+    askKeeper: message<{ buyer: string }>('{buyer} has no account. Ask a keeper to record it when they take the lot.'),
     act: 'Record that they took it',
   },
-  wentTo: (receiver: string) => `It went to ${receiver}.`,
-  entered: (keeper: string | undefined, absent: string) =>
-    `Entered by ${keeper ?? 'a keeper'}, not confirmed by ${absent}.`,
-  waits: (receiver: string) => `The handover to ${receiver} takes effect once a second person confirms it.`,
+  wentTo: message<{ receiver: string }>('It went to {receiver}.'),
+  entered: message<{ keeper: string | undefined; absent: string }>(
+    'Entered by {hasKeeper, select, true {{keeper}} other {a keeper}}, not confirmed by {absent}.',
+  ),
+  waits: message<{ receiver: string }>('The handover to {receiver} takes effect once a second person confirms it.'),
   completes: 'The other side has no account, so nobody else will check it.',
   keepersOnly: 'Only a keeper can sell this lot or give it away.',
 };

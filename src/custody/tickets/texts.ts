@@ -1,4 +1,5 @@
 // Texts for importing files of weighbridge tickets.
+import { message } from '#messages';
 import { FAULTS, type FaultKind } from './reading/findings.ts';
 import { SUBHEADINGS } from './index.ts';
 import type { TicketMeaning } from './reading/guesses.ts';
@@ -16,7 +17,7 @@ export const tickets = {
   fileHint: 'CSV or Excel (.xlsx), with a date and an amount for each load.',
   columns: {
     ...columns,
-    added: new Map([[SUBHEADINGS, 'Subheadings in the file']]),
+    added: { [SUBHEADINGS]: 'Subheadings in the file' },
     meanings: {
       date: 'Date',
       time: 'Time',
@@ -35,18 +36,19 @@ export const tickets = {
   checkAgain: 'Check again',
   otherFile: 'Choose another file',
   latest: 'Latest files',
-  refusedAt: (line: number, material: string) =>
-    `Nothing was recorded. The first load refused is on line ${line}: ${material}.`,
-  loads: (count: string, n: number) => `${count} ${n === 1 ? 'load' : 'loads'}`,
-  lines: (numbers: string, n: number) => `${n === 1 ? 'Line' : 'Lines'} ${numbers}`,
-  more: (count: string) => `And ${count} more.`,
-  ticket: (number: string) => `ticket ${number}`,
+  refusedAt: message<{ line: number; material: string }>(
+    'Nothing was recorded. The first load refused is on line {line}: {material}.',
+  ),
+  loads: message<{ formatted: string; count: number }>('{formatted} {count, plural, =1 {load} other {loads}}'),
+  lines: message<{ numbers: string; count: number }>('{count, plural, =1 {Line} other {Lines}} {numbers}'),
+  more: message<{ count: string }>('And {count} more.'),
+  ticket: message<{ number: string }>('ticket {number}'),
   estimated: 'estimated',
   faulty: 'The file needs correcting',
   faultyHow: 'Nothing was recorded. Correct these lines and upload it again.',
-  unclear: (n: number) => `${n === 1 ? 'A question' : 'Some questions'} about this file`,
+  unclear: message<{ count: number }>('{count, plural, =1 {A question} other {Some questions}} about this file'),
   unclearHow: 'Each answer applies to the whole file.',
-  lineSays: (line: number, text: string) => `Line ${line} says “${text}”.`,
+  lineSays: message<{ line: number; text: string }>('Line {line} says “{text}”.'),
   questions: {
     decimal: 'How much is that?',
     dates: 'Which day is that?',
@@ -72,18 +74,18 @@ export const tickets = {
     same: 'The same loads: skip them',
     separate: 'Different loads: record them too',
     onRecord: 'On record',
-    except: (line: number) => `The other answer applies to line ${line}`,
+    except: message<{ line: number }>('The other answer applies to line {line}'),
   },
   weights: {
     net: 'The load alone',
     vehicle: 'The whole vehicle, on its way in and out',
   },
-  decimals: (amount: string) => `${amount} (decimals)`,
-  thousands: (amount: string) => `${amount} (thousands)`,
-  whichMaterial: (name: string) => `Which material is “${name}”?`,
+  decimals: message<{ amount: string }>('{amount} (decimals)'),
+  thousands: message<{ amount: string }>('{amount} (thousands)'),
+  whichMaterial: message<{ name: string }>('Which material is “{name}”?'),
   noMaterial: 'Material for lines that name none',
   noSource: 'Source for lines that name none',
-  sourceAs: (name: string) => `Record the source “${name}” as`,
+  sourceAs: message<{ name: string }>('Record the source “{name}” as'),
   addMaterial: 'Add it to the catalogue',
   leaveOut: 'Leave these lines out',
   matches: 'Change materials and sources',
@@ -92,31 +94,34 @@ export const tickets = {
   improbableHow: 'They are over 40 tonnes, or over a hundred times the usual load. If one is wrong, correct the file.',
   confirm: 'Yes, these amounts are right',
   goOn: 'Continue',
-  ready: (n: number) => `${n === 1 ? 'is' : 'are'} ready to record`,
+  ready: message<{ count: number }>('{count, plural, =1 {is} other {are}} ready to record'),
   wrongSums: 'A sum in the file does not match its lines',
-  wrongSum: (line: number, stated: string, added: string) =>
-    `Line ${line} says ${stated}, but the lines add up to ${added}.`,
+  wrongSum: message<{ line: number; stated: string; added: string }>(
+    'Line {line} says {stated}, but the lines add up to {added}.',
+  ),
   wrongSumsHow: 'Lines may be missing or mistyped. Only the lines are recorded, not the sum.',
   totals: 'Totals',
   loadsTitle: 'Loads',
-  destination: (place: string, holder: string, owner: string) =>
-    `The loads go to ${place}, held by ${holder} and owned by ${owner}.`,
-  whichHeap: (material: string) => `${material}: which heap?`,
+  destination: message<{ place: string; holder: string; owner: string }>(
+    'The loads go to {place}, held by {holder} and owned by {owner}.',
+  ),
+  whichHeap: message<{ material: string }>('{material}: which heap?'),
   newHeap: 'A new heap',
   noHeap: 'None: a lot for each load',
   heapsHow: 'A load in a heap can still be traced and corrected, but cannot be separated again.',
-  keptApart: (loads: string) =>
-    `Recorded separately: ${loads}. The heap was on offer, packed, gone or measured in another kind of unit.`,
-  record: (loads: string) => `Record ${loads}`,
+  keptApart: message<{ loads: string }>(
+    'Recorded separately: {loads}. The heap was on offer, packed, gone or measured in another kind of unit.',
+  ),
+  record: message<{ loads: string }>('Record {loads}'),
   nothingNew: 'This file has no new loads',
   nothingRecorded: 'The stock stays as it is.',
-  recorded: (n: number) => `${n === 1 ? 'is' : 'are'} on record`,
-  takenInBy: (who: string, when: string, place: string) => `${who} took in this file for ${place} on ${when}.`,
-  underWay: (count: string) => `Recording is still under way (${count} in all). You can leave this page.`,
+  recorded: message<{ count: number }>('{count, plural, =1 {is} other {are}} on record'),
+  takenInBy: message<{ who: string; when: string; place: string }>('{who} took in this file for {place} on {when}.'),
+  underWay: message<{ count: string }>('Recording is still under way ({count} in all). You can leave this page.'),
   recording: {
     title: 'The file is being recorded',
     done: 'The file is recorded',
-    soFar: (recorded: string, all: string) => `${recorded} of ${all} loads are on record.`,
+    soFar: message<{ recorded: string; total: string }>('{recorded} of {total} loads are on record.'),
     leave: 'They will be listed here in a moment. You can leave this page, and need not send the file again.',
   },
   next: 'More loads',

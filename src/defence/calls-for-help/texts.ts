@@ -1,4 +1,6 @@
 // Texts for calls for help and pledges.
+import { message } from '#messages';
+
 export const callsForHelp = {
   title: 'Calls for help',
   list: {
@@ -12,10 +14,10 @@ export const callsForHelp = {
     about: 'Ask everybody for what is needed. You get a link that also works for people without an account.',
     go: 'Help, or pass it on',
   },
-  task: { title: (title: string) => `Help is needed: ${title}`, action: 'See what is missing' },
-  whereAndWhen: (where: string, until: string) => `${where}. Until ${until}.`,
+  task: { title: message<{ title: string }>('Help is needed: {title}'), action: 'See what is missing' },
+  whereAndWhen: message<{ where: string; until: string }>('{where}. Until {until}.'),
   needed: 'What is needed',
-  stillMissing: (needs: string) => `Still missing: ${needs}`,
+  stillMissing: message<{ needs: string }>('Still missing: {needs}'),
   states: {
     enough: 'There is enough, thank you. Please bring only what you have pledged.',
     ended: 'This call has ended. Nothing more is needed.',
@@ -23,7 +25,9 @@ export const callsForHelp = {
   need: {
     missing: 'missing',
     enough: 'Enough',
-    tally: (all: string, here: string, coming: string) => `${all} needed · ${here} here · ${coming} on the way`,
+    tally: message<{ total: string; here: string; coming: string }>(
+      '{total} needed · {here} here · {coming} on the way',
+    ),
   },
   membersPage: 'This is what outsiders see. Go to the members’ page',
   share: {
@@ -42,11 +46,11 @@ export const callsForHelp = {
     submit: 'I’m coming',
   },
   pledgeStates: {
-    'on-its-way': (when: string) => `On the way. Expected ${when}.`,
-    late: (when: string) => `Late: expected ${when}. It counts as missing until it arrives.`,
-    here: (_when: string) => 'Here. Thank you!',
-    withdrawn: (_when: string) => 'Withdrawn.',
-    removed: (_when: string) => 'An organiser removed this pledge.',
+    'on-its-way': message<{ when: string }>('On the way. Expected {when}.'),
+    late: message<{ when: string }>('Late: expected {when}. It counts as missing until it arrives.'),
+    here: message('Here. Thank you!'),
+    withdrawn: message('Withdrawn.'),
+    removed: message('An organiser removed this pledge.'),
   },
   own: {
     title: 'What you pledged',
@@ -60,8 +64,9 @@ export const callsForHelp = {
     came: 'Amount that arrived',
     arrived: 'Has arrived',
     remove: 'Remove',
-    whoCan: (name: string) =>
-      `${name} organises this call, together with the stewards and keepers. They mark arrivals.`,
+    whoCan: message<{ name: string }>(
+      '{name} organises this call, together with the stewards and keepers. They mark arrivals.',
+    ),
   },
   already: 'Somebody has already called for help',
   fields: {

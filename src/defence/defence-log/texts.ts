@@ -1,6 +1,5 @@
 // Texts for recorded refusals and sabotage reports.
-import { strong, type Sentence } from '#web/kit/phrase.tsx';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
+import { message, sentence } from '#messages';
 
 export const defence = {
   telling: {
@@ -20,7 +19,7 @@ export const defence = {
   sabotage: 'Sabotage',
   noSabotage: 'Nobody has reported any. Any member can, with what they saw and a photo of it.',
   refused: 'Refused requests',
-  refusedOf: (party: string) => `Refused requests from ${party}`,
+  refusedOf: message<{ party: string }>('Refused requests from {party}'),
   noneRefused: 'No request has been refused. Requests that a protocol blocks appear here.',
   what: 'What',
   who: 'Who asked',
@@ -28,7 +27,7 @@ export const defence = {
   when: 'When',
   deniedOffers: 'Offers of our own that a protocol stopped',
   noneDenied: 'No offer has been stopped so far.',
-  offeredBy: (name: string, receiver: string, when: string) => `${name} offered it to ${receiver}, ${when}`,
+  offeredBy: message<{ name: string; receiver: string; when: string }>('{name} offered it to {receiver}, {when}'),
   next: {
     title: 'What can be done now',
     ways: 'A barrier keeps material from leaving, and a rally calls everybody to the site. Any member can propose either. A guardian can order a barrier at once.',
@@ -37,60 +36,63 @@ export const defence = {
     noEmergency: 'The charter does not allow emergency sessions, so a proposal takes an ordinary vote.',
     call: 'Call an emergency session',
   },
-  thisWeek: (n: number, times: string, isOwn: boolean): Sentence => [
-    'In the last seven days ',
-    strong(isOwn ? `${times} of your requests` : `${times} ${count(n, 'request', 'requests')}`),
-    ` ${count(n, 'was', 'were')} refused.`,
-  ],
-  ownStopped: (n: number) =>
-    `Protocols stopped ${n === 1 ? 'one' : n} of our own sales or offers in the last seven days.`,
-  noneThisWeek: ['No outsider’s request was refused in the last seven days.'] as Sentence,
-  noneOfYours: ['None of your requests were refused in the last seven days.'] as Sentence,
+  thisWeek: sentence<{ count: number; times: string; isOwn: boolean }>(
+    'In the last seven days <b>{isOwn, select, true {{times} of your requests} other {{times} {count, plural, =1 {request} other {requests}}}}</b> {count, plural, =1 {was} other {were}} refused.',
+  ),
+  ownStopped: message<{ count: number }>(
+    'Protocols stopped {count, plural, =1 {one} other {{count}}} of our own sales or offers in the last seven days.',
+  ),
+  noneThisWeek: 'No outsider’s request was refused in the last seven days.',
+  noneOfYours: 'None of your requests were refused in the last seven days.',
   confirmedState: 'Confirmed',
 
   refusedTitle: 'A refused request',
   asked: 'Asked',
-  staysHere: (stuff: string): Sentence => [strong(`${first(stuff)} stays here`)],
-  youAsked: (what: string, party: string, isTaken: boolean) =>
-    `You ${isTaken ? 'wanted to take over' : 'asked for'} ${what} for ${party}.`,
-  partyAsked: (what: string, party: string, isTaken: boolean) =>
-    `${party} ${isTaken ? 'wanted to take over' : 'asked for'} ${what}.`,
+  staysHere: sentence<{ material: string }>('<b><capital>{material}</capital> stays here</b>'),
+  youAsked: message<{ goods: string; party: string; isTaken: boolean }>(
+    'You {isTaken, select, true {wanted to take over} other {asked for}} {goods} for {party}.',
+  ),
+  partyAsked: message<{ goods: string; party: string; isTaken: boolean }>(
+    '{party} {isTaken, select, true {wanted to take over} other {asked for}} {goods}.',
+  ),
   keptByVote: 'The community has decided to keep it.',
   lot: 'See the lot',
   rule: 'The rule:',
-  decidedOn: (day: string, days: number) =>
-    `Decided on ${day}, ${days === 0 ? 'on the day of the request' : `${days} ${count(days, 'day', 'days')} before the request`}.`,
+  decidedOn: message<{ day: string; days: number }>(
+    'Decided on {day}, {days, plural, =0 {on the day of the request} =1 {1 day before the request} other {{days} days before the request}}.',
+  ),
   checkCount: 'Check the count',
   instead: 'What you can ask for',
   nothingElse: 'Nothing at the moment: what is in force keeps every material here.',
   wrongRule: 'If you think the rule is wrong',
   wrongRuleNext: 'Talk to a member. Any member can propose an exception, and all of them vote on it.',
   seen: 'Members can see that you asked.',
-  allOf: (party: string) => `All refused requests from ${party}`,
+  allOf: message<{ party: string }>('All refused requests from {party}'),
 
-  sabotageAt: (facility: string) => `Sabotage at ${facility}`,
-  isConfirmed: (facility: string): Sentence => ['Sabotage at ', strong(facility), ' is confirmed.'],
-  waitsForWitnesses: (facility: string, missing: number): Sentence => [
-    `Sabotage at ${facility}: `,
-    strong(`${spelled(missing)} more ${count(missing, 'witness', 'witnesses')}`),
-    ` ${count(missing, 'is', 'are')} needed.`,
-  ],
-  happened: (when: string) => `of what happened on ${when}`,
+  sabotageAt: message<{ facility: string }>('Sabotage at {facility}'),
+  isConfirmed: sentence<{ facility: string }>('Sabotage at <b>{facility}</b> is confirmed.'),
+  waitsForWitnesses: sentence<{ facility: string; missing: number }>(
+    'Sabotage at {facility}: <b><spelled>{missing}</spelled> more {missing, plural, =1 {witness} other {witnesses}}</b> {missing, plural, =1 {is} other {are}} needed.',
+  ),
+  happened: message<{ when: string }>('of what happened on {when}'),
   evidence: 'Evidence',
-  picture: (n: number) => `Picture ${n}, filed as evidence`,
-  file: (mediaType: string, kilobytes: string) =>
-    `${{ image: 'Picture', audio: 'Sound', video: 'Video', text: 'Text', application: 'Document' }[mediaType.split('/', 1)[0] as 'text'] ?? 'File'}, ${kilobytes} kB`,
+  picture: message<{ number: number }>('Picture {number}, filed as evidence'),
+  file: message<{ kind: string; kilobytes: string }>(
+    '{kind, select, image {Picture} audio {Sound} video {Video} text {Text} application {Document} other {File}}, {kilobytes} kB',
+  ),
   unchanged: 'The unchanged file. It may reveal where it was made.',
   adding: {
     label: 'Add a photo, video, recording or document',
     act: 'Add to the report',
     who: 'The reporter and those who confirmed the report can add files.',
   },
-  filedBy: (name: string, when: string) => `Filed by ${name}, ${when}`,
+  filedBy: message<{ name: string; when: string }>('Filed by {name}, {when}'),
   witnesses: 'Who confirms it',
-  reported: (when: string) => `Reported it, ${when}`,
+  reported: message<{ when: string }>('Reported it, {when}'),
   confirms: 'Confirms it.',
-  missing: (n: number) => `${first(spelled(n))} more ${count(n, 'witness', 'witnesses')} needed`,
+  missing: message<{ count: number }>(
+    '<capital><spelled>{count}</spelled></capital> more {count, plural, =1 {witness} other {witnesses}} needed',
+  ),
   thenConfirmed: 'Then the report is confirmed.',
   didYouSee: 'Did you see it, too?',
   whatYouKnow: 'What you know about it',
@@ -100,5 +102,20 @@ export const defence = {
     reporter: 'You reported this. Others have to confirm it.',
     witness: 'You have confirmed this.',
     stranger: 'Members confirm what they saw.',
+  },
+  acts: {
+    EvidenceFiled: 'Filed evidence',
+    SabotageCorroborated: 'Confirmed a report of sabotage',
+    SabotageEvidenceAdded: 'Added a file to a report of sabotage',
+    SabotageReported: 'Reported sabotage',
+    SiphonAttempted: 'Was refused',
+  },
+  recordSentences: {
+    SiphonAttempted: '{party} tried to get {what} and was [refused](/refused-requests/{attempt}).',
+    OfferDenied: 'The rules stopped {from} from offering {what} (lot {lot}) to {intendedReceiver}.',
+    SabotageReported: '{reporter} reported [sabotage](/sabotage/{sabotage}) at {facility}.',
+    SabotageCorroborated: '{by} confirmed the [report of sabotage](/sabotage/{sabotage}) at {facility}.',
+    SabotageConfirmed:
+      'The [report of sabotage](/sabotage/{sabotage}) at {facility} had enough witnesses to count as confirmed.',
   },
 };

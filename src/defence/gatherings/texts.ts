@@ -1,4 +1,6 @@
 // Texts for gatherings and their programmes.
+import { message } from '#messages';
+
 export const gatherings = {
   title: 'Gatherings',
   list: {
@@ -16,27 +18,28 @@ export const gatherings = {
   calendar: 'Add to my calendar',
   share: 'Invite others',
   code: 'QR code of the link to this gathering',
-  whoCan: (name: string) =>
-    `${name} organises this gathering, together with the stewards and keepers. They can post announcements and call for help.`,
+  whoCan: message<{ name: string }>(
+    '{name} organises this gathering, together with the stewards and keepers. They can post announcements and call for help.',
+  ),
   announcing: {
     title: 'Tell the visitors',
     label: 'Announcement',
     hint: 'For example: The north gate is blocked. Come in by the dyke.',
     submit: 'Post it',
-    posted: (when: string) => `Posted ${when}`,
+    posted: message<{ when: string }>('Posted {when}'),
     takeDown: 'Take it down',
   },
   material: {
     title: 'Material',
-    at: (site: string) => `What was recorded at ${site} during the gathering. Only members see this.`,
+    at: message<{ site: string }>('What was recorded at {site} during the gathering. Only members see this.'),
     everywhere: 'What was recorded in the whole community during the gathering. Only members see this.',
     cameIn: 'Came in',
     wentOut: 'Went out',
     refused: 'Refused',
     nothing: 'Nothing.',
-    refusals: (n: number) => (n === 1 ? '1 refusal' : `${n} refusals`),
+    refusals: message<{ count: number }>('{count, plural, =1 {1 refusal} other {{count} refusals}}'),
   },
-  place: (name: string) => `${name} (place)`,
+  place: message<{ name: string }>('{name} (place)'),
   fields: {
     title: { label: 'Name' },
     where: { label: 'Where is it?', hint: 'As you would tell a visitor.' },

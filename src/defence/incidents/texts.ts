@@ -1,4 +1,6 @@
 // Texts for alarms and incidents.
+import { message } from '#messages';
+
 const kinds = {
   hurt: 'Somebody is hurt',
   heat: 'Too hot',
@@ -43,10 +45,11 @@ export const incidents = {
   },
   advice: {
     title: 'First thing to do',
-    emergency: (number: string) => `Call ${number} now`,
-    fire: (number: string) => `Smoke or fire? Call ${number}`,
-    usualNumber: (number: string) =>
-      `${number} works from mobile phones in most countries. If you know the local emergency number, call that.`,
+    emergency: message<{ number: string }>('Call {number} now'),
+    fire: message<{ number: string }>('Smoke or fire? Call {number}'),
+    usualNumber: message<{ number: string }>(
+      '{number} works from mobile phones in most countries. If you know the local emergency number, call that.',
+    ),
     steps: {
       hurt: 'Stay with the injured person, if it is safe.',
       heat: 'Keep everybody away. If there is smoke or fire, get out and call the fire brigade.',
@@ -55,15 +58,15 @@ export const incidents = {
       other: 'Get to safety, and keep others away from any danger.',
       sabotage: 'Keep people away, and leave everything as it is.',
     },
-    call: (whom: string) => `Call ${whom}`,
+    call: message<{ whom: string }>('Call {whom}'),
     callAnybody: 'Call or fetch a keeper or a steward.',
   },
   known: {
     title: 'What we know',
-    raised: (name: string, what: string) => `${name} raised the alarm: ${what}`,
-    reported: (name: string) => `${name} reported sabotage`,
-    late: (when: string) => `Sent late: the button was tapped on ${when}.`,
-    forContacts: (names: string) => `For ${names}.`,
+    raised: message<{ name: string; what: string }>('{name} raised the alarm: {what}'),
+    reported: message<{ name: string }>('{name} reported sabotage'),
+    late: message<{ when: string }>('Sent late: the button was tapped on {when}.'),
+    forContacts: message<{ names: string }>('For {names}.'),
     forOfficers: 'For all keepers and stewards.',
     repeats: 'The same alarm had just gone out.',
     erased: 'This text has been erased.',
@@ -97,7 +100,7 @@ export const incidents = {
   },
   outcome: {
     title: 'How it ended',
-    by: (name: string, when: string) => `Closed by ${name} on ${when}.`,
+    by: message<{ name: string; when: string }>('Closed by {name} on {when}.'),
     cause: 'Cause',
     lost: 'Material lost',
     change: 'What should change',
@@ -106,11 +109,13 @@ export const incidents = {
     stock: 'To take the loss off the stock, count the lots or write them off:',
   },
   list: {
-    heading: (n: number) => (n === 0 ? 'No open incidents' : n === 1 ? 'One open incident' : `${n} open incidents`),
+    heading: message<{ count: number }>(
+      '{count, plural, =0 {No open incidents} =1 {One open incident} other {{count} open incidents}}',
+    ),
     open: 'Open',
     closed: 'Closed',
     noneClosed: 'No incident has been closed yet.',
-    raisedBy: (name: string, when: string) => `Raised by ${name} on ${when}.`,
+    raisedBy: message<{ name: string; when: string }>('Raised by {name} on {when}.'),
     older: 'Older incidents',
     all: 'All incidents',
     prepare: 'Be prepared',
@@ -123,8 +128,8 @@ export const incidents = {
     all: 'All labels and plans',
     print: 'Print the labels',
     printOne: 'Print the label',
-    number: (number: string) => `The emergency number is ${number}.`,
-    noNumber: (usual: string) => `No emergency number has been set, so labels and alarms show ${usual}.`,
+    number: message<{ number: string }>('The emergency number is {number}.'),
+    noNumber: message<{ usual: string }>('No emergency number has been set, so labels and alarms show {usual}.'),
     whoCan: 'Keepers and stewards can change the number and the plans.',
     officers: 'All keepers and stewards',
     general: 'General safety advice',
@@ -135,8 +140,8 @@ export const incidents = {
   },
   label: {
     heading: 'Something wrong? Scan to raise the alarm.',
-    code: (name: string) => `QR code that opens the alarm for ${name}`,
-    emergency: (number: string) => `Somebody hurt? Call ${number} first.`,
+    code: message<{ name: string }>('QR code that opens the alarm for {name}'),
+    emergency: message<{ number: string }>('Somebody hurt? Call {number} first.'),
   },
   plan: {
     title: 'Edit the plan',

@@ -1,12 +1,16 @@
 // Texts for the map of places and its gates.
-import { count, first, spelled } from '#web/words/en/grammar.ts';
+import { message } from '#messages';
 
 export const network = {
   title: 'The network',
   onTheMap: 'See the map',
-  moved: (n: number, shown: string) => `${shown} ${count(n, 'load has', 'loads have')} moved between our places.`,
+  moved: message<{ count: number; formatted: string }>(
+    '{formatted} {count, plural, =1 {load has} other {loads have}} moved between our places.',
+  ),
   noLoads: 'No load has moved between our places yet.',
-  barriers: (n: number) => `${first(spelled(n))} ${n > 1 ? 'barriers are' : 'barrier is'} in force.`,
+  barriers: message<{ count: number }>(
+    '<capital><spelled>{count}</spelled></capital> {count, plural, =0 {barrier is} =1 {barrier is} other {barriers are}} in force.',
+  ),
   noPlaces: {
     title: 'There are no places on the map yet',
     how: 'Add the yards, sheds and gates where you keep material. The map then draws a thread for each load that moves between them.',
@@ -14,24 +18,24 @@ export const network = {
   map: {
     label: 'Map of our places. The list below has the same information.',
     skip: 'Skip the map',
-    threads: (n: number, shown: string) =>
-      n === 1
-        ? 'Each thread is one load that went this way.'
-        : `Each thread stands for up to ${shown} loads that went this way.`,
+    threads: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {Each thread is one load that went this way.} other {Each thread stands for up to {formatted} loads that went this way.}}',
+    ),
     noThreads: 'A thread grows here whenever a lot is moved or handed over from one place to another.',
     roads: 'The red branches are the ways out through a gate. They do not stand for loads.',
     rings:
       'A green ring shows where a barrier protects everything, and a broken ring where it protects some of the lots.',
-    busiest: (drawn: string, all: string) =>
-      `The map shows ${drawn} of the ${all} places: gates first, then the busiest. The list has them all.`,
-    choose: (place: string) => `Choose ${place}`,
-    leaveOut: (place: string) => `Leave out ${place}`,
+    busiest: message<{ drawn: string; total: string }>(
+      'The map shows {drawn} of the {total} places: gates first, then the busiest. The list has them all.',
+    ),
+    choose: message<{ place: string }>('Choose {place}'),
+    leaveOut: message<{ place: string }>('Leave out {place}'),
   },
   protect: {
     title: 'Protect with a barrier',
     how: 'Choose places on the map or in the list. The materials stored there are filled in for a barrier, which stops them from going to outsiders.',
-    nothing: (places: string) => `Nothing is stored at ${places}. Choose another place.`,
-    stored: (places: string, materials: string) => `Stored at ${places}: ${materials}.`,
+    nothing: message<{ places: string }>('Nothing is stored at {places}. Choose another place.'),
+    stored: message<{ places: string; materials: string }>('Stored at {places}: {materials}.'),
     everywhere: 'A barrier covers these materials everywhere, not only at the places you chose.',
     clear: 'Clear my choice',
     all: 'All barriers',
@@ -40,10 +44,10 @@ export const network = {
     title: 'Places',
     gate: 'gate',
     covered: { all: 'protected', some: 'partly protected' },
-    stores: (materials: string) => `Stores ${materials}.`,
+    stores: message<{ materials: string }>('Stores {materials}.'),
     empty: 'Nothing is stored here.',
-    routes: (places: string) => `Loads to and from ${places}.`,
-    more: (n: string) => `${n} more`,
+    routes: message<{ places: string }>('Loads to and from {places}.'),
+    more: message<{ count: string }>('{count} more'),
     choose: 'Choose',
     leaveOut: 'Leave out',
     toBarrier: 'Protect the chosen places',
@@ -63,9 +67,10 @@ export const network = {
     answers: { yes: 'Yes', no: 'No', wait: 'Wait' },
     grounds: {
       free: 'Nothing keeps it here. A keeper still has to record the handover before it goes.',
-      offered: (party: string) =>
-        `It is on offer to ${party}, who may take it. The handover still has to be completed.`,
-      handedOver: (party: string) => `It has been handed over to ${party}.`,
+      offered: message<{ party: string }>(
+        'It is on offer to {party}, who may take it. The handover still has to be completed.',
+      ),
+      handedOver: message<{ party: string }>('It has been handed over to {party}.'),
       notForSale: 'It may be carried or stored, but not sold. Ask a keeper to record the offer, then check again.',
       depends: 'A rule or a barrier can keep it from some outsiders. Say who is taking it, and check again.',
     },

@@ -1,19 +1,22 @@
 // Texts for who does what during an incident.
+import { message } from '#messages';
+
 export const response = {
   title: 'Who does what',
   none: 'There are no tasks yet. Add what needs doing, so that somebody can take it.',
   status: {
     open: 'Nobody yet.',
-    taken: (name: string, due: string) => `${name} will report by ${due}.`,
-    yours: (due: string) => `You will report by ${due}.`,
-    overdue: (name: string, due: string) => `${name} did not report by ${due}.`,
-    yoursOverdue: (due: string) => `You did not report by ${due}.`,
-    done: (name: string, when: string) => `Done. ${name}, ${when}.`,
+    taken: message<{ name: string; due: string }>('{name} will report by {due}.'),
+    yours: message<{ due: string }>('You will report by {due}.'),
+    overdue: message<{ name: string; due: string }>('{name} did not report by {due}.'),
+    yoursOverdue: message<{ due: string }>('You did not report by {due}.'),
+    done: message<{ name: string; when: string }>('Done. {name}, {when}.'),
     unfinished: 'Not finished when the incident was closed.',
   },
   erased: 'This report has been erased.',
   whenReport: 'When will you report?',
-  reportIn: (n: number) => `Report in ${n < 60 ? `${n} min` : `${n / 60} h`}`,
+  reportInMinutes: message<{ minutes: number }>('Report in {minutes} min'),
+  reportInHours: message<{ hours: number }>('Report in {hours} h'),
   done: 'It’s done',
   add: {
     title: 'Add a task',
@@ -53,7 +56,7 @@ export const response = {
     ranOut: 'The time ran out',
     closed: 'The incident was closed before the time ran out',
     stopped: 'The countdown was stopped in time',
-    was: (end: string, loss: string) => `It was set for ${end}: ${loss}`,
+    was: message<{ end: string; loss: string }>('It was set for {end}: {loss}'),
     ask: 'Is time running out? Set a countdown',
     change: 'Change the countdown',
     another: 'Set a new countdown',
@@ -74,9 +77,9 @@ export const response = {
     },
   },
   today: {
-    yours: (task: string) => `Your task: ${task}`,
+    yours: message<{ task: string }>('Your task: {task}'),
     report: 'Report or finish',
-    openAgain: (task: string, why: string) => `“${task}” is open again. ${why}`,
+    openAgain: message<{ task: string; why: string }>('“{task}” is open again. {why}'),
     take: 'See the task',
   },
   acts: {

@@ -1,40 +1,34 @@
 // Texts for siphoning patterns: which parties seek which materials. They state what the record shows, never a motive.
-import type { Part, Sentence } from '#web/kit/phrase.tsx';
-import { count } from '#web/words/en/grammar.ts';
-
-interface Observed {
-  /** The party that was refused. */
-  readonly party: string;
-  /** The refused party's affiliate, if it was the affiliate that later requested or received the material. */
-  readonly later: string | undefined;
-  readonly stuff: string;
-  readonly days: number;
-}
+import { message, sentence, type Part } from '#messages';
 
 export const siphoning = {
   title: 'Who is after what',
   ownTitle: 'Your requests so far',
   none: 'No outside party has asked for anything or received anything yet.',
-  others: (n: number) => `${n} more ${count(n, 'party', 'parties')}`,
-  togetherWith: (affiliates: string) => `Together with ${affiliates}`,
+  others: message<{ count: number }>('{count} more {count, plural, =1 {party} other {parties}}'),
+  togetherWith: message<{ affiliates: string }>('Together with {affiliates}'),
   asked: 'Asked for',
   refused: 'Refused',
   received: 'Received',
   nothing: 'nothing',
   never: 'never',
-  andMore: (n: number) => `and ${n} more`,
-  times: (n: number, shown: string) => (n === 1 ? 'once' : n === 2 ? 'twice' : `${shown} times`),
+  andMore: message<{ count: number }>('and {count} more'),
+  times: message<{ count: number; formatted: string }>(
+    '{count, plural, =1 {once} =2 {twice} other {{formatted} times}}',
+  ),
   /** Appended to a list of materials. */
-  byRule: (rule: Part, times: string): Sentence => [', by ', rule, ` (${times})`],
-  timesByRule: (times: string, rule: Part): Sentence => [`${times}, by `, rule],
+  byRule: sentence<{ rule: Part; times: string }>(', by {rule} ({times})'),
+  timesByRule: sentence<{ times: string; rule: Part }>('{times}, by {rule}'),
   trendTitle: 'Trend',
-  trend: (n: number, lately: string, before: string) =>
-    `${lately} ${count(n, 'refusal', 'refusals')} in the last four weeks, ${before} in the four weeks before.`,
+  trend: message<{ count: number; lately: string; before: string }>(
+    '{lately} {count, plural, =1 {refusal} other {refusals}} in the last four weeks, {before} in the four weeks before.',
+  ),
   noTrend: 'No refusals in the last eight weeks.',
 
-  includes: (affiliates: string) => `The figures include ${affiliates}.`,
-  refusedOf: (n: number, refused: string, all: number, asked: string) =>
-    `${refused} of ${asked} ${count(all, 'request', 'requests')} ${count(n, 'was', 'were')} refused.`,
+  includes: message<{ affiliates: string }>('The figures include {affiliates}.'),
+  refusedOf: message<{ refusedCount: number; refused: string; askedCount: number; asked: string }>(
+    '{refused} of {asked} {askedCount, plural, =1 {request} other {requests}} {refusedCount, plural, =1 {was} other {were}} refused.',
+  ),
   toParty: 'Representatives, affiliates and lots',
   fromParty: 'Summary of its requests and refusals',
   byMaterial: 'By material',
@@ -44,18 +38,25 @@ export const siphoning = {
   patterns: {
     title: 'Patterns',
     about: 'This is what the record shows. There may be a good reason for it, so ask before you draw conclusions.',
-    see: (n: number): string => (n === 1 ? 'See the entries' : `See all ${n} patterns and their entries`),
+    see: message<{ count: number }>(
+      '{count, plural, =1 {See the entries} other {See all {count} patterns and their entries}}',
+    ),
+    /** `party` was refused. `later` is its affiliate, if that was who later requested or received the material. */
     told: {
-      'repeated-tries': ({ party, stuff }: Observed) => `${party} asked for ${stuff} again after a refusal.`,
-      'asked-by-affiliate': ({ party, later, stuff }: Observed) =>
-        `${later} asked for ${stuff} after its affiliate ${party} had been refused it.`,
-      'through-a-member': ({ party, later, stuff, days }: Observed) =>
-        `${later ?? party} received ${stuff} from a member within ${days} days of ${later ? `a refusal to ${party}` : 'a refusal'}.`,
+      'repeated-tries': message<{ party: string; material: string }>(
+        '{party} asked for {material} again after a refusal.',
+      ),
+      'asked-by-affiliate': message<{ party: string; later?: string | undefined; material: string }>(
+        '{later} asked for {material} after its affiliate {party} had been refused it.',
+      ),
+      'through-a-member': message<{ party: string; later?: string | undefined; material: string; days: number }>(
+        '{hasLater, select, true {{later} received {material} from a member within {days} days of a refusal to {party}} other {{party} received {material} from a member within {days} days of a refusal}}.',
+      ),
     },
     entry: {
-      request: (party: string, what: string) => `${party} asked for ${what}`,
-      refusal: (party: string, what: string) => `${party} was refused ${what}`,
-      handover: (party: string, what: string, member: string) => `${party} received ${what} from ${member}`,
+      request: message<{ party: string; goods: string }>('{party} asked for {goods}'),
+      refusal: message<{ party: string; goods: string }>('{party} was refused {goods}'),
+      handover: message<{ party: string; goods: string; member: string }>('{party} received {goods} from {member}'),
     },
     more: 'Some older entries are left out. The History has them all.',
   },
@@ -71,10 +72,10 @@ export const siphoning = {
     short: 'Reported',
     about: 'What members say outsiders tried. These reports shut nobody out, and do not count as refusals.',
     none: 'Nobody has recorded an attempt yet.',
-    count: (n: number) => `${n} ${count(n, 'report by a member', 'reports by members')}`,
+    count: message<{ count: number }>('{count} {count, plural, =1 {report by a member} other {reports by members}}'),
     all: 'All reports',
     unknown: 'Unknown or unlisted party',
-    by: (name: string) => `Reported by ${name}`,
+    by: message<{ name: string }>('Reported by {name}'),
   },
   form: {
     title: 'Record an attempt',

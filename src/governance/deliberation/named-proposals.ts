@@ -1,13 +1,10 @@
 // Wraps the governance tables for one reader, so that queries return generated titles with the names filled in.
-import { mapPage, type NoticeLanguage } from '#community';
+import { mapPage } from '#community';
+import type { Language } from '#messages';
 import type { GovernanceTables, ProposalRow } from '../proposals/queries.ts';
 import { regenerateTitles, type NameOf } from './generated-titles.ts';
 
-export function withNamesInTitles(
-  tables: GovernanceTables,
-  nameOf: NameOf,
-  language?: NoticeLanguage,
-): GovernanceTables {
+export function withNamesInTitles(tables: GovernanceTables, nameOf: NameOf, language?: Language): GovernanceTables {
   const { proposal } = tables;
   const named = (row: ProposalRow): ProposalRow => regenerateTitles(row, nameOf, language);
   return {

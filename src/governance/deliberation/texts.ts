@@ -1,17 +1,19 @@
 // Texts for editing, hiding and restoring comments.
+import { message } from '#messages';
+
 const ON_RECORD = 'Everybody who can see the comment can read this.';
 
 export const moderation = {
-  title: (name: string) => `A comment by ${name}`,
+  title: message<{ name: string }>('A comment by {name}'),
   edited: 'edited',
   earlier: 'Earlier versions',
   more: 'More versions',
-  hiddenBy: (name: string, reason: string) => `${name} hid this comment: “${reason}”`,
+  hiddenBy: message<{ name: string; reason: string }>('{name} hid this comment: “{reason}”'),
   confidential: 'Only its author, stewards and auditors can read it.',
   appealed: 'Its author has appealed. A steward who is not involved decides.',
   statement: 'The appeal',
-  upheld: (name: string, reason: string) => `${name} decided that it stays hidden: “${reason}”`,
-  restored: (name: string, reason: string) => `${name} restored it on appeal: “${reason}”`,
+  upheld: message<{ name: string; reason: string }>('{name} decided that it stays hidden: “{reason}”'),
+  restored: message<{ name: string; reason: string }>('{name} restored it on appeal: “{reason}”'),
   links: { edit: 'Edit', withdraw: 'Withdraw', hide: 'Hide', appeal: 'Appeal', decide: 'Decide the appeal' },
   edit: {
     title: 'Edit your comment',
@@ -48,5 +50,19 @@ export const moderation = {
     fields: { reason: { label: 'Your reason', hint: ON_RECORD } },
     consequence: 'It stays hidden for good.',
     submit: 'Keep it hidden',
+  },
+  acts: {
+    CommentEdited: 'Changed a comment',
+    CommentHidden: 'Hid a comment',
+    CommentMade: 'Wrote a comment',
+    CommentWithdrawn: 'Took back a comment',
+  },
+  recordSentences: {
+    CommentMade: '{author} commented on {proposal}.',
+  },
+  recordLabels: {
+    CommentRestored: 'A hidden comment was restored',
+    HidingAppealed: 'An author appealed against the hiding of a comment',
+    HidingUpheld: 'A comment stayed hidden after an appeal',
   },
 };

@@ -1,11 +1,13 @@
 // Texts for disputing a vote.
+import { message } from '#messages';
+
 export const disputes = {
   title: 'Disputes',
   question: 'Did something go wrong in this vote?',
-  about: (title: string) => `Dispute about “${title}”`,
+  about: message<{ title: string }>('Dispute about “{title}”'),
   yours: 'See my dispute',
   whoCan: 'Voters, the proposer and anybody the proposal is about can sign in and dispute the vote.',
-  needsLongVote: (time: string) => `A close result only waits for disputes if voting lasts at least ${time}.`,
+  needsLongVote: message<{ time: string }>('A close result only waits for disputes if voting lasts at least {time}.'),
   closed: {
     noTime: 'This vote cannot be disputed, because the charter gave no time for disputes when it was called.',
     notClose: 'This vote cannot be disputed, because only close results can, and this one was clear.',
@@ -16,17 +18,20 @@ export const disputes = {
   bench: {
     arbiter: 'Arbiters rule on a dispute.',
     steward: 'No arbiter is available, so stewards rule on a dispute.',
-    among: (names: string) =>
-      `They are drawn by lot from: ${names}. Nobody rules on their own dispute, their own proposal or a proposal about them. Calling or closing the vote does not bar anybody.`,
+    among: message<{ names: string }>(
+      'They are drawn by lot from: {names}. Nobody rules on their own dispute, their own proposal or a proposal about them. Calling or closing the vote does not bar anybody.',
+    ),
     nobody: 'Nobody could rule on a dispute of yours: every arbiter and steward is involved.',
     instead:
       'It would close at once, and the result would stand. You can put the matter to a new vote, or elect an arbiter before you dispute it.',
     elect: 'Propose an arbiter',
   },
-  margin: (n: number, shown: string) =>
-    n === 1 ? 'One ballot could have changed the outcome.' : `It would take ${shown} ballots to change the outcome.`,
-  joining: (name: string) =>
-    `You are joining the dispute opened by ${name}. Keep the same ground and request, and the same arbiters will hear you.`,
+  margin: message<{ count: number; formatted: string }>(
+    '{count, plural, =1 {One ballot could have changed the outcome.} other {It would take {formatted} ballots to change the outcome.}}',
+  ),
+  joining: message<{ name: string }>(
+    'You are joining the dispute opened by {name}. Keep the same ground and request, and the same arbiters will hear you.',
+  ),
   open: {
     title: 'Dispute this vote',
     fields: {
@@ -87,30 +92,34 @@ export const disputes = {
     sameOutcome: 'The recount gave other figures but the same outcome, so the result stands.',
     overturned: 'The recount gave another outcome, so the vote is annulled.',
   },
-  deadline: (until: string) => `The arbiters have until ${until}.`,
+  deadline: message<{ until: string }>('The arbiters have until {until}.'),
   waits: 'The decision does not take effect while the dispute is open.',
   again: 'The matter can be put to a new vote.',
   propose: 'Write a new proposal',
   membersOnly: 'Only members can read other people’s complaints and the arbiters’ opinions.',
   complaint: 'The complaint',
   asks: { recount: 'The arbiters are asked to order a recount.', annul: 'The arbiters are asked to annul the vote.' },
-  affected: (n: number, shown: string) =>
-    `Says that at least ${n === 1 ? 'one ballot was' : `${shown} ballots were`} affected.`,
+  affected: message<{ count: number; formatted: string }>(
+    'Says that at least {count, plural, =1 {one ballot was} other {{formatted} ballots were}} affected.',
+  ),
   erased: 'This text has been erased.',
   moreClaims: 'More people who joined',
   join: 'Join this dispute',
   reply: 'Reply in the comments',
   replies: 'Read the comments',
   count: 'The count',
-  earlierVote: (round: number) => `This dispute is about vote ${round} on the proposal. Another vote was called later.`,
+  earlierVote: message<{ round: number }>(
+    'This dispute is about vote {round} on the proposal. Another vote was called later.',
+  ),
   agrees: 'Counted again just now, the ballots match what was announced.',
   differs: 'Counted again just now, the ballots do not match what was announced.',
   arbiters: 'The arbiters',
   drawing: 'They are being drawn by lot.',
   drawn: {
-    arbiter: (n: number, of: number) => `Drawn by lot: ${n} of ${of} eligible.`,
-    steward: (n: number, of: number) =>
-      `No arbiter was available, so stewards stand in. Drawn by lot: ${n} of ${of} eligible.`,
+    arbiter: message<{ count: number; total: number }>('Drawn by lot: {count} of {total} eligible.'),
+    steward: message<{ count: number; total: number }>(
+      'No arbiter was available, so stewards stand in. Drawn by lot: {count} of {total} eligible.',
+    ),
   },
   finds: { upheld: 'upholds the dispute.', rejected: 'rejects the dispute.' },
   noOpinionYet: 'has not given an opinion yet.',
@@ -127,5 +136,26 @@ export const disputes = {
     hint: 'All members can read them.',
     consequence: 'As soon as a majority of the arbiters agrees, the ruling is final and is carried out.',
     submit: 'Give my opinion',
+  },
+  acts: {
+    DisputeJoined: 'Joined a dispute',
+    DisputeOpened: 'Disputed a vote',
+    OpinionGiven: 'Judged a dispute',
+  },
+  recordSentences: {
+    DisputeOpened: '{by} disputed the vote on {proposal}.',
+    DisputeJoined: '{by} joined the dispute about {proposal}.',
+    ArbitersDrawn: 'Drawn to judge the dispute about {proposal}: {arbiters}.',
+    OpinionGiven: '{arbiter} gave an opinion on the dispute about {proposal}.',
+    DisputeRuled: 'The dispute about {proposal} was dismissed.',
+    'DisputeRuled finding=upheld': 'The dispute about {proposal} was upheld.',
+    'VoteRecounted agrees=true': 'A recount of {proposal} gave the same result.',
+    'VoteRecounted agrees=false': 'A recount of {proposal} gave a different result.',
+  },
+  recordLabels: {
+    ArbiterReplaced: 'An arbiter was replaced',
+    DisputeCorrected: 'A complaint about a vote was corrected',
+    DisputeLapsed: 'A dispute lapsed without a ruling',
+    RulingExtended: 'The arbiters were given more time',
   },
 };

@@ -1,8 +1,10 @@
 // Texts for the guardians' powers.
+import { message } from '#messages';
+
 export const guardians = {
   vetoes: 'Guardians’ veto',
-  vetoedBy: (name: string, when: string) => `Vetoed by ${name}, ${when}`,
-  vetoUntil: (deadline: string) => `Deadline for a veto: ${deadline}.`,
+  vetoedBy: message<{ name: string; when: string }>('Vetoed by {name}, {when}'),
+  vetoUntil: message<{ deadline: string }>('Deadline for a veto: {deadline}.'),
   veto: {
     title: 'Veto this decision',
     fields: {
@@ -25,8 +27,8 @@ export const guardians = {
   suspensions: {
     question: 'Is a clause doing harm?',
     who: 'A guardian can suspend a faulty clause for up to 72 hours. Anything longer takes a vote.',
-    until: (until: string) => `Suspended until ${until}`,
-    by: (name: string) => `Suspended by ${name}.`,
+    until: message<{ until: string }>('Suspended until {until}'),
+    by: message<{ name: string }>('Suspended by {name}.'),
     extend: 'Propose extending the suspension',
   },
   suspend: {
@@ -75,7 +77,7 @@ export const guardians = {
     submit: 'Raise the barrier now',
   },
   ways: {
-    ask: (names: string) => `A guardian can order a barrier at once. Ask ${names}.`,
+    ask: message<{ names: string }>('A guardian can order a barrier at once. Ask {names}.'),
     noGuardian: 'The community has no guardian, so a barrier takes a vote.',
     session:
       'The quickest vote is in an emergency session. Propose the barrier first, so that it can go on the agenda.',
@@ -89,26 +91,26 @@ export const guardians = {
     propose: 'Propose a barrier',
     lift: 'Propose lifting it',
     allMaterials: 'It covers all materials.',
-    materials: (names: string) => `It covers ${names}.`,
+    materials: message<{ names: string }>('It covers {names}.'),
     allOutsiders: 'It applies to all outsiders.',
-    parties: (names: string) => `It applies to ${names}.`,
-    except: (names: string) => `Exempt: ${names}.`,
-    stands: (until: string) => `In force until ${until}.`,
-    ended: (when: string) => `Ended: ${when}.`,
+    parties: message<{ names: string }>('It applies to {names}.'),
+    except: message<{ names: string }>('Exempt: {names}.'),
+    stands: message<{ until: string }>('In force until {until}.'),
+    ended: message<{ when: string }>('Ended: {when}.'),
     lifted: 'Lifted by a vote.',
-    liftedUntil: (until: string) => `Lifted until ${until}.`,
-    byVote: (when: string) => `Raised by a vote, ${when}`,
-    byGuardian: (name: string, when: string) => `Ordered by ${name} as guardian, ${when}`,
+    liftedUntil: message<{ until: string }>('Lifted until {until}.'),
+    byVote: message<{ when: string }>('Raised by a vote, {when}'),
+    byGuardian: message<{ name: string; when: string }>('Ordered by {name} as guardian, {when}'),
     liftingVote: 'The vote that lifted it',
-    ifRatified: (until: string) => `If it is ratified in time, it stays in force until ${until}.`,
+    ifRatified: message<{ until: string }>('If it is ratified in time, it stays in force until {until}.'),
   },
   rallies: {
     title: 'Rallies',
     about: 'A rally calls everybody to one place. It takes a vote.',
     none: 'No rally has been called so far.',
     propose: 'Propose a rally',
-    on: (place: string, until: string) => `Come to ${place}, until ${until}.`,
-    over: (place: string, when: string) => `${place}. Ended: ${when}.`,
+    on: message<{ place: string; until: string }>('Come to {place}, until {until}.'),
+    over: message<{ place: string; until: string }>('{place}. Ended: {until}.'),
   },
   emergencies: {
     title: 'Emergency decisions',
@@ -121,9 +123,31 @@ export const guardians = {
       'protocol-adopted': 'The protocol was adopted in an emergency.',
     },
     ratified: 'A vote has ratified this.',
-    expires: (until: string) => `This decision lasts until ${until}.`,
+    expires: message<{ until: string }>('This decision lasts until {until}.'),
     expired: 'This decision has expired.',
     notAgain: 'It cannot be repeated until an ordinary vote ratifies it.',
     ratify: 'Propose ratifying it',
+  },
+  acts: {
+    BarrierRaised: 'Raised a barrier',
+    ClauseSuspended: 'Suspended a clause',
+    VetoCast: 'Cast a veto',
+  },
+  recordSentences: {
+    VetoCast: '{guardian} cast a veto against {proposal}.',
+  },
+  recordLabels: {
+    BarrierEnded: 'A barrier ran out',
+    BarrierLifted: 'A barrier was lifted',
+    BarrierRestored: 'A barrier was restored',
+    EmergencyAnnulled: 'An emergency decision was annulled',
+    EmergencyRatified: 'An emergency decision was ratified',
+    MeasureRefused: 'A decision could not be carried out',
+    OverrideVotingOpened: 'A vote to override the veto opened',
+    ProposalVetoed: 'The guardians’ veto stopped a decision',
+    RallyMandated: 'A rally was called',
+    SuspensionEnded: 'A suspended clause applied again',
+    SuspensionRatified: 'The suspension of a clause was ratified',
+    VetoUpheld: 'The veto stood',
   },
 };

@@ -1,23 +1,24 @@
 // Texts for paper votes, mistakes in the roll, and trustees.
+import { message } from '#messages';
 
 const stations = {
   title: 'Polling stations',
   phase: {
     notCalled: 'The vote has not been called yet.',
-    ahead: (when: string) => `The polls open ${when}.`,
-    voting: (until: string) => `The polls are open until ${until}.`,
-    counting: (until: string) => `The polls have closed. Papers can be counted until ${until}.`,
+    ahead: message<{ when: string }>('The polls open {when}.'),
+    voting: message<{ until: string }>('The polls are open until {until}.'),
+    counting: message<{ until: string }>('The polls have closed. Papers can be counted until {until}.'),
     over: 'Voting and counting are over.',
   },
   none: 'This vote has no polling station.',
   whoAdds: 'Stewards can add one for people who vote on paper.',
-  officers: (names: string) => `Officers: ${names}`,
+  officers: message<{ names: string }>('Officers: {names}'),
   onlyOfficers: 'Only they can mark voters and count papers here.',
-  marked: (n: string) => `Voters marked: ${n}`,
-  counted: (n: string) => `Papers counted: ${n}`,
-  markAt: (station: string) => `Mark voters at ${station}`,
-  countAt: (station: string) => `Count papers at ${station}`,
-  proposed: (steward: string, officers: string) => `${steward} has named ${officers} as its officers.`,
+  marked: message<{ count: string }>('Voters marked: {count}'),
+  counted: message<{ count: string }>('Papers counted: {count}'),
+  markAt: message<{ station: string }>('Mark voters at {station}'),
+  countAt: message<{ station: string }>('Count papers at {station}'),
+  proposed: message<{ steward: string; officers: string }>('{steward} has named {officers} as its officers.'),
   needsSecond: 'A second steward, who is not one of these officers, has to agree.',
   oneWaits: 'A station is waiting for a second steward',
   agree: 'Agree to these officers',
@@ -46,7 +47,7 @@ const stations = {
 
 const search = {
   find: 'Find',
-  nobody: (typed: string) => `Nobody matches “${typed}”. Check the spelling, or try part of the name.`,
+  nobody: message<{ typed: string }>('Nobody matches “{typed}”. Check the spelling, or try part of the name.'),
   tooMany: 'There may be more people than are listed. Type more of the name.',
 };
 
@@ -61,48 +62,54 @@ const desk = {
   confirmHint: 'Confirm only what you saw yourself. Nothing changes until you do.',
   confirm: { marked: 'Confirm the mark', struck: 'Confirm the removal' },
   statedBy: {
-    marked: (officer: string) => `Marked by ${officer}`,
-    struck: (officer: string) => `${officer} says the mark was a mistake`,
+    marked: message<{ officer: string }>('Marked by {officer}'),
+    struck: message<{ officer: string }>('{officer} says the mark was a mistake'),
   },
   statedByYou: {
     marked: 'You marked them. Waiting for a second officer.',
     struck: 'You asked to remove the mark. Waiting for a second officer.',
   },
-  markedAt: (when: string) => `Voted here: ${when}`,
-  elsewhere: (station: string) => `Has already voted at ${station}. Do not hand out a paper.`,
+  markedAt: message<{ when: string }>('Voted here: {when}'),
+  elsewhere: message<{ station: string }>('Has already voted at {station}. Do not hand out a paper.'),
   'not-on-roll': 'Not on the roll for this vote. Do not hand out a paper.',
   officer: 'An officer can be marked only by two other officers, or can vote online instead.',
   latest: 'Latest marks',
 };
 
 const batches = {
-  left: (n: string) => `Papers still to be agreed on: ${n}. Count them together, or in several batches.`,
+  left: message<{ count: string }>(
+    'Papers still to be agreed on: {count}. Count them together, or in several batches.',
+  ),
   first: 'Count a batch',
   another: 'Count another batch',
-  enteredBy: (name: string) => `${name} has counted this batch. Count it yourself, without asking for their figures.`,
-  correctedBy: (name: string) => `${name} has entered a correction. Count the batch yourself.`,
+  enteredBy: message<{ name: string }>(
+    '{name} has counted this batch. Count it yourself, without asking for their figures.',
+  ),
+  correctedBy: message<{ name: string }>('{name} has entered a correction. Count the batch yourself.'),
   enteredByYou: 'You have entered your count. Waiting for a second officer.',
-  differ: (names: string) => `The counts by ${names} do not match. Each of you should count again.`,
+  differ: message<{ names: string }>('The counts by {names} do not match. Each of you should count again.'),
   count: 'Count this batch',
   countAgain: 'Count again',
   correct: 'Correct this batch',
   total: 'Papers in all',
-  agreedBy: (names: string) => `Counted by ${names}.`,
+  agreedBy: message<{ names: string }>('Counted by {names}.'),
   secret: 'The vote is secret, so only the overall result is shown.',
   scan: 'Download the scan',
-  corrected: (when: string) => `Corrected: ${when}.`,
+  corrected: message<{ when: string }>('Corrected: {when}.'),
   complete: 'The papers match the voters marked here.',
   surplus:
     'Surplus papers were removed, so the count stays open until its deadline. The certificate will list the difference.',
 };
 
 const count = {
-  title: (batch: string) => `Batch ${batch}`,
-  correctionTitle: (batch: string) => `Correct batch ${batch}`,
-  how: (batch: string) => `Write “${batch}” on the bundle, and count it on your own. An empty field counts as 0.`,
+  title: message<{ batch: string }>('Batch {batch}'),
+  correctionTitle: message<{ batch: string }>('Correct batch {batch}'),
+  how: message<{ batch: string }>(
+    'Write “{batch}” on the bundle, and count it on your own. An empty field counts as 0.',
+  ),
   correctionHow: 'Count the whole batch again. If it was entered twice, leave all the numbers empty.',
   sort: 'First sort the papers into piles that say exactly the same.',
-  pile: (n: number) => `Pile ${n}`,
+  pile: message<{ number: number }>('Pile {number}'),
   pileHint: {
     approval: 'Which options do these papers tick?',
     ranked: 'How do these papers rank the options? 1 is best.',
@@ -113,8 +120,9 @@ const count = {
   invalid: 'Invalid',
   invalidHint: 'Spoiled or unclear papers.',
   drawn: 'Removed unread',
-  drawnHint: (marked: string) =>
-    `Only if the box held more papers than the voters marked (${marked}). Remove the surplus at random before you count.`,
+  drawnHint: message<{ marked: string }>(
+    'Only if the box held more papers than the voters marked ({marked}). Remove the surplus at random before you count.',
+  ),
   reason: 'What was wrong?',
   scan: 'Photo or scan of the papers',
   scanOpen: 'One file, which members can see. If another officer adds one first, the batch keeps theirs.',
@@ -129,11 +137,15 @@ const roll = {
   title: 'Who can vote',
   stage: {
     unopened: 'Before the vote can be called, a steward has to open the roll so that members can check it.',
-    open: (until: string) =>
-      `Members can check the roll and object to it until ${until}. The vote can be called after that.`,
-    deciding: (until: string) => `Stewards have until ${until} to decide the objections. The vote waits for them.`,
-    checked: (until: string) =>
-      `The roll has been checked. If the vote is not called by ${until}, it has to be opened again.`,
+    open: message<{ until: string }>(
+      'Members can check the roll and object to it until {until}. The vote can be called after that.',
+    ),
+    deciding: message<{ until: string }>(
+      'Stewards have until {until} to decide the objections. The vote waits for them.',
+    ),
+    checked: message<{ until: string }>(
+      'The roll has been checked. If the vote is not called by {until}, it has to be opened again.',
+    ),
     fixed: 'The roll was fixed when the vote was called.',
   },
   open: {
@@ -144,7 +156,7 @@ const roll = {
     submit: 'Open the roll',
   },
   inspect: 'Check the roll',
-  seeObjections: (n: string) => `See the objections (${n})`,
+  seeObjections: message<{ count: string }>('See the objections ({count})'),
   noObjections: 'Nobody has objected.',
   search: 'Look somebody up by name',
   onRoll: 'On the roll',
@@ -159,8 +171,8 @@ const roll = {
     submit: 'Send my objection',
   },
   says: {
-    missing: (name: string) => `${name} should be on the roll`,
-    'not-entitled': (name: string) => `${name} should not be on the roll`,
+    missing: message<{ name: string }>('{name} should be on the roll'),
+    'not-entitled': message<{ name: string }>('{name} should not be on the roll'),
   },
   state: {
     open: 'Waiting for two stewards who are not involved to agree.',
@@ -168,7 +180,10 @@ const roll = {
     rejected: 'Rejected: the roll stays as it is.',
     undecided: 'Not decided in time: the roll stays as it is.',
   },
-  found: { upheld: (name: string) => `${name} upholds it:`, rejected: (name: string) => `${name} rejects it:` },
+  found: {
+    upheld: message<{ name: string }>('{name} upholds it:'),
+    rejected: message<{ name: string }>('{name} rejects it:'),
+  },
   erased: '(erased)',
   findAgain: 'Change my finding',
   find: {
@@ -189,7 +204,7 @@ const provisional = {
     'You cannot cast one here. They are for people missing from the roll, while a vote that takes them is open.',
   link: 'Cast a provisional ballot',
   change: 'Change my provisional ballot',
-  claims: (n: string) => `See who claims a vote (${n})`,
+  claims: message<{ count: string }>('See who claims a vote ({count})'),
   grounds: 'Why should you be on the roll?',
   groundsHint: 'Stewards read this. They cannot see your choice while they decide.',
   submit: 'Cast my provisional ballot',
@@ -205,15 +220,17 @@ const trustees = {
   title: 'Trustees',
   optional:
     'This vote will be sealed. If at least three members become trustees, it can be sealed so that only they can open it together. Otherwise the service opens it at the close.',
-  required: (n: string) =>
-    `This vote will be sealed, and only its trustees can open it together. It needs at least ${n} of them before it can be called.`,
+  required: message<{ count: string }>(
+    'This vote will be sealed, and only its trustees can open it together. It needs at least {count} of them before it can be called.',
+  ),
   noOffers: 'Nobody has offered a key yet.',
-  offered: (names: string) => `Keys offered by ${names}.`,
+  offered: message<{ names: string }>('Keys offered by {names}.'),
   makeAnother: 'Replace my key',
-  threshold: (needed: string, all: string) =>
-    `It takes ${needed} of the ${all} trustees to open the ballots after the close.`,
+  threshold: message<{ needed: string; total: string }>(
+    'It takes {needed} of the {total} trustees to open the ballots after the close.',
+  ),
   keepYours: 'You are one of them, so keep your key file.',
-  until: (deadline: string) => `If too few release their keys by ${deadline}, the vote fails.`,
+  until: message<{ deadline: string }>('If too few release their keys by {deadline}, the vote fails.'),
   released: 'Key released',
   needsScript:
     'Keys are handled in your browser. That takes JavaScript, HTTPS and a recent browser. You can also use the command line: biolithic trustee.',
@@ -232,7 +249,7 @@ const trustees = {
     title: 'Release your key',
     how: 'The vote has closed. Its ballots are counted as soon as enough trustees have released their keys.',
     file: 'Your key file',
-    fileHint: (name: string) => `You saved it as ${name}`,
+    fileHint: message<{ name: string }>('You saved it as {name}'),
     wrong: 'This is not your key for this vote, so nothing was sent. Choose another file.',
     consequence: 'Your key goes on record, so that the count can be checked. It opens no other vote.',
     submit: 'Release my key',
@@ -240,9 +257,42 @@ const trustees = {
 };
 
 const tasks = {
-  station: (station: string, title: string) => `You are an officer at ${station}, for “${title}”`,
+  station: message<{ station: string; title: string }>('You are an officer at {station}, for “{title}”'),
   mark: 'Mark voters',
   count: 'Count the papers',
 };
 
-export const polling = { stations, search, desk, batches, count, roll, provisional, trustees, tasks };
+export const polling = {
+  stations,
+  search,
+  desk,
+  batches,
+  count,
+  roll,
+  provisional,
+  trustees,
+  tasks,
+  acts: {
+    BatchEntered: 'Counted papers',
+    ClaimJudged: 'Decided on a claim to vote',
+    ObjectionMade: 'Objected to a roll',
+    TrusteeKeyBrought: 'Provided a key',
+    TrusteeKeyReleased: 'Released a key',
+  },
+  recordLabels: {
+    BallotsUnsealed: 'The sealed ballots were opened',
+    BatchAgreed: 'Two counts of paper ballots agreed',
+    BatchCorrected: 'A count of paper ballots was corrected',
+    ClaimSettled: 'A claim to vote was settled',
+    CorrectionEntered: 'A corrected count of paper ballots was entered',
+    MarkStated: 'An officer noted a voter at a polling station',
+    ObjectionJudged: 'An objection to a roll was judged',
+    ObjectionSettled: 'An objection to a roll was settled',
+    ProvisionalBallotCast: 'A provisional ballot was cast',
+    RollLaidOpen: 'The roll was opened for inspection',
+    StationOpened: 'A polling station opened',
+    StationProposed: 'A polling station was proposed',
+    VoterMarkStruck: 'The mark for a vote on paper was removed',
+    VoterMarked: 'A voter was marked as having voted on paper',
+  },
+};

@@ -1,6 +1,5 @@
 // Texts for a proposal's state and timeline, bringing it to a vote, its roll, and the resulting protocols.
-import type { Link, Sentence } from '#web/kit/phrase.tsx';
-import { count, first, spelled } from '#web/words/en/grammar.ts';
+import { message, pair, sentence, type Link } from '#messages';
 
 export const proposal = {
   /** What happened to a proposal after it was enacted. */
@@ -13,15 +12,17 @@ export const proposal = {
   },
   /** Explains why a proposal is in its current state. */
   why: {
-    draft: (name: string) => `Nothing happens to this draft until ${name} hands it in.`,
-    declined: (name: string, reason: string) => `${name} declined it: “${reason}”`,
-    opens: (when: string) => `The text is final. The vote opens ${when}.`,
-    hands: (when: string) => `The text is final. A show of hands decides it at the session that begins ${when}.`,
+    draft: message<{ name: string }>('Nothing happens to this draft until {name} hands it in.'),
+    declined: message<{ name: string; reason: string }>('{name} declined it: “{reason}”'),
+    opens: message<{ when: string }>('The text is final. The vote opens {when}.'),
+    hands: message<{ when: string }>(
+      'The text is final. A show of hands decides it at the session that begins {when}.',
+    ),
     close: 'Just a few different ballots could have changed the result, so it has to wait.',
     contest: 'The charter makes it wait, in case somebody disputes the vote.',
-    disputable: (until: string) => `The vote can be disputed until ${until}.`,
+    disputable: message<{ until: string }>('The vote can be disputed until {until}.'),
     disputed: 'The vote is disputed, and arbiters have yet to rule.',
-    timelock: (until: string) => `The charter makes it wait until ${until}.`,
+    timelock: message<{ until: string }>('The charter makes it wait until {until}.'),
     requires: 'It takes effect once the proposals that it depends on have.',
     override: 'It passed, but guardians stopped it. A yes now overrides their veto.',
     upheld: 'It passed, but guardians stopped it, and the vote to override their veto failed.',
@@ -48,13 +49,13 @@ export const proposal = {
   chosen: 'Chosen',
   seeProtocol: 'See the protocol',
   step: {
-    proposed: (name: string) => `${name} proposed it.`,
-    admitted: (name: string) => `${name} admitted it.`,
+    proposed: message<{ name: string }>('{name} proposed it.'),
+    admitted: message<{ name: string }>('{name} admitted it.'),
     sponsored: 'Enough members supported it, so it was admitted.',
-    declined: (name: string) => `${name} declined it.`,
-    takenOver: (name: string) => `${name} took it over.`,
-    called: (name: string) => `${name} called the vote.`,
-    opened: (roll: string) => `The vote opened for ${roll} members.`,
+    declined: message<{ name: string }>('{name} declined it.'),
+    takenOver: message<{ name: string }>('{name} took it over.'),
+    called: message<{ name: string }>('{name} called the vote.'),
+    opened: message<{ roll: string }>('The vote opened for {roll} members.'),
     past: {
       VotingOpened: 'The vote opened.',
       VotingExtended: 'The vote was extended.',
@@ -79,7 +80,7 @@ export const proposal = {
     closes: 'The vote closes.',
     force: 'If it passes, it takes effect as soon as it is counted.',
     forceLater: 'If it has passed, it takes effect then at the earliest.',
-    ifClose: (time: string) => `A close result first waits ${time}, in case somebody disputes it.`,
+    ifClose: message<{ time: string }>('A close result first waits {time}, in case somebody disputes it.'),
     canvass: 'Papers and provisional ballots are counted until then.',
     unsealing: 'Trustees have until then to open the ballots.',
     dispute: 'Until then the vote can be disputed.',
@@ -88,25 +89,27 @@ export const proposal = {
   },
 
   calling: {
-    opensNow: (closes: string) => `The vote opens at once and runs until ${closes}.`,
-    opensLater: (reading: string, opens: string, closes: string) =>
-      `Everybody has ${reading} to read it. The vote then runs from ${opens} until ${closes}.`,
+    opensNow: message<{ closes: string }>('The vote opens at once and runs until {closes}.'),
+    opensLater: message<{ reading: string; opens: string; closes: string }>(
+      'Everybody has {reading} to read it. The vote then runs from {opens} until {closes}.',
+    ),
     final: 'After this, the text cannot be changed.',
     longer: 'Keep the vote open longer',
     lastDay: 'Last day of voting',
-    lastDayHint: (earliest: string) => `${earliest} or later. The vote closes at the end of that day.`,
+    lastDayHint: message<{ earliest: string }>('{earliest} or later. The vote closes at the end of that day.'),
     trustees: 'Who opens the sealed ballots?',
-    trusteesHint: (least: number) =>
-      `Choose at least ${spelled(least)} trustees. Most of them must release their keys.`,
+    trusteesHint: message<{ minimum: number }>(
+      'Choose at least <spelled>{minimum}</spelled> trustees. Most of them must release their keys.',
+    ),
     noKeys: 'Nobody has offered a key yet.',
     serviceOpens: 'If you choose nobody, the service opens the ballots by itself.',
   },
   whoCan: {
-    admit: (names: string) => `${names} can admit it.`,
+    admit: message<{ names: string }>('{names} can admit it.'),
     notOwn: 'Stewards cannot admit their own proposals.',
     nobody: 'Every steward is involved in it, so it needs the support of members instead.',
-    call: (names: string) => `${names} can bring it to a vote.`,
-    yourself: (from: string) => `From ${from} you can do so yourself.`,
+    call: message<{ names: string }>('{names} can bring it to a vote.'),
+    yourself: message<{ from: string }>('From {from} you can do so yourself.'),
     orphaned: 'Its proposer is no longer a member.',
   },
   forms: {
@@ -151,7 +154,9 @@ export const proposal = {
   voters: {
     roll: 'The roll',
     ballots: 'How people voted',
-    size: (n: number, shown: string) => `${shown} ${count(n, 'member is', 'members are')} entitled to vote.`,
+    size: message<{ count: number; formatted: string }>(
+      '{formatted} {count, plural, =1 {member is} other {members are}} entitled to vote.',
+    ),
     fixed: 'The roll was fixed when the vote was called. Only members can see it.',
     named: 'Members can see these ballots. Visitors cannot.',
     others: 'Votes on paper, by a show of hands or through a delegate are not listed here.',
@@ -167,27 +172,30 @@ export const proposal = {
 
   protocols: {
     title: 'What is in force',
-    headline: (n: number) =>
-      n === 0
-        ? ['No protocol', 'is in force.']
-        : [`${first(spelled(n))} ${count(n, 'protocol', 'protocols')}`, count(n, 'is in force.', 'are in force.')],
+    headline: pair<{ count: number }>(
+      '{count, plural, =0 {No protocol} =1 {One protocol} other {<capital><spelled>{count}</spelled></capital> protocols}}',
+      '{count, plural, =0 {is in force.} =1 {is in force.} other {are in force.}}',
+    ),
     none: 'A protocol is a rule that the service enforces on every movement of material. Any member can propose one.',
-    since: (day: string) => `In force since ${day}`,
-    adopted: (day: string) => `Adopted on ${day}`,
-    until: (day: string) => `until ${day}`,
-    suspendedCount: (n: number) => `${first(spelled(n))} ${count(n, 'clause is', 'clauses are')} suspended.`,
-    suspended: (until: string) => `Suspended until ${until}, and not enforced:`,
-    repealed: (day: string) => `Repealed on ${day}`,
-    ended: (day: string) => `Ended on ${day}`,
+    since: message<{ day: string }>('In force since {day}'),
+    adopted: message<{ day: string }>('Adopted on {day}'),
+    until: message<{ day: string }>('until {day}'),
+    suspendedCount: message<{ count: number }>(
+      '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {clause is} other {clauses are}} suspended.',
+    ),
+    suspended: message<{ until: string }>('Suspended until {until}, and not enforced:'),
+    repealed: message<{ day: string }>('Repealed on {day}'),
+    ended: message<{ day: string }>('Ended on {day}'),
     gone: 'This is not in force any more.',
     repeal: 'The vote that repealed it',
     says: 'What it says',
     refusals: 'What it refused lately',
-    noRefusals: (days: number) => `It has refused nothing in the last ${days} days.`,
-    refused: (n: number, isMore: boolean, days: number) =>
-      `It refused ${isMore ? 'at least ' : ''}${spelled(n)} ${count(n, 'handover', 'handovers')} in the last ${days} days.`,
-    latest: (it: Link, what: string): Sentence => ['The latest: ', it(what), '.'],
-    load: (amount: string, material: string, party: string) => `${amount} of ${material} for ${party}`,
+    noRefusals: message<{ days: number }>('It has refused nothing in the last {days} days.'),
+    refused: message<{ count: number; isMore: boolean; days: number }>(
+      'It refused {isMore, select, true {at least } other {}}<spelled>{count}</spelled> {count, plural, =1 {handover} other {handovers}} in the last {days} days.',
+    ),
+    latest: sentence<{ link: Link; what: string }>('The latest: <link>{what}</link>.'),
+    load: message<{ amount: string; material: string; party: string }>('{amount} of {material} for {party}'),
     vote: 'The vote that made it',
     how: 'How the vote went',
     history: 'Earlier texts',

@@ -1,5 +1,5 @@
 // Texts for proposals, votes and protocols.
-import { count, first, spelled } from '#web/words/en/grammar.ts';
+import { message, pair } from '#messages';
 import { moderation } from '../deliberation/texts.ts';
 import { proposal } from './proposal.texts.ts';
 import { writing } from './writing.texts.ts';
@@ -13,33 +13,31 @@ export const roll = {
   abstain: 'Abstain',
   notVoted: 'Not voted',
   voted: 'Voted',
-  quorum: (votes: string) => `quorum, ${votes}`,
-  carried: (n: number, votes: string) => `${votes} of these ${count(n, 'vote is', 'votes are')} carried by a delegate.`,
-  told: (all: string, yes: string, no: string, abstain: string, left: string) =>
-    `Of ${all} on the roll: ${yes} yes, ${no} no, ${abstain} abstained, ${left} have not voted.`,
-  needs: (votes: string) => `It takes ${votes} yes or no votes for the result to count.`,
+  quorum: message<{ votes: string }>('quorum, {votes}'),
+  carried: message<{ count: number; formatted: string }>(
+    '{formatted} of these {count, plural, =1 {vote is} other {votes are}} carried by a delegate.',
+  ),
+  told: message<{ total: string; yes: string; no: string; abstain: string; notVoted: string }>(
+    'Of {total} on the roll: {yes} yes, {no} no, {abstain} abstained, {notVoted} have not voted.',
+  ),
+  needs: message<{ votes: string }>('It takes {votes} yes or no votes for the result to count.'),
   secret: 'The count is shown when the vote closes.',
-  turnout: (voted: string, all: string) => `${voted} of ${all} on the roll have voted.`,
+  turnout: message<{ voted: string; total: string }>('{voted} of {total} on the roll have voted.'),
 };
 
 /** Sentences about what could still change the outcome of an open vote. */
 export const turning = {
   settled: 'It will pass, unless people change their votes.',
-  passes: (n: number, votes: string) =>
-    `As it stands, it passes. ${votes} more ${count(n, 'vote', 'votes')} against would defeat it.`,
-  fails: (n: number, votes: string) =>
-    `As it stands, it fails. ${votes} more ${count(n, 'vote', 'votes')} in favour would carry it.`,
-  tooFew: (n: number, votes: string) =>
-    `Too few have voted for it to count. It passes with ${votes} more ${count(n, 'vote', 'votes')} in favour.`,
+  passes: message<{ count: number; formatted: string }>(
+    'As it stands, it passes. {formatted} more {count, plural, =1 {vote} other {votes}} against would defeat it.',
+  ),
+  fails: message<{ count: number; formatted: string }>(
+    'As it stands, it fails. {formatted} more {count, plural, =1 {vote} other {votes}} in favour would carry it.',
+  ),
+  tooFew: message<{ count: number; formatted: string }>(
+    'Too few have voted for it to count. It passes with {formatted} more {count, plural, =1 {vote} other {votes}} in favour.',
+  ),
   lost: 'It cannot pass any more, however the rest vote. That only changes if people change their votes.',
-};
-
-/** Fractions that are written as words. */
-const SHARES: Readonly<Record<string, string>> = {
-  '1/2': 'half',
-  '2/3': 'two thirds',
-  '3/4': 'three quarters',
-  '3/5': 'three fifths',
 };
 
 export const decisions = {
@@ -47,22 +45,26 @@ export const decisions = {
   ...proposal,
   moderation,
   title: 'Decisions',
-  headline: (open: number, talked: number) =>
-    [
-      `${first(spelled(open))} ${count(open, 'vote is', open === 0 ? 'vote is' : 'votes are')} open.`,
-      talked === 0 ? '' : `${first(spelled(talked))} ${count(talked, 'text is', 'texts are')} being discussed.`,
-    ].filter((one) => one !== ''),
+  headline: {
+    open: message<{ count: number }>(
+      '{count, plural, =0 {No vote is} =1 {One vote is} other {<capital><spelled>{count}</spelled></capital> votes are}} open.',
+    ),
+    discussed: message<{ count: number }>(
+      '{count, plural, =1 {One text is} other {<capital><spelled>{count}</spelled></capital> texts are}} being discussed.',
+    ),
+  },
   propose: 'Make a proposal',
   amendments: {
     title: 'Suggested changes',
-    by: (name: string, day: string) => `${name}, ${day}`,
+    by: message<{ name: string; day: string }>('{name}, {day}'),
     suggest: 'Suggest a change',
-    headline: (name: string) => [`${name} suggests`, 'a change.'],
-    open: (proposer: string) => `${proposer} has not answered yet.`,
-    accepted: (proposer: string, day: string) => `${proposer} accepted it on ${day}.`,
-    rejected: (proposer: string, day: string, reason: string | null) =>
-      `${proposer} declined it on ${day}${reason === null ? '.' : `: “${reason}”`}`,
-    withdrawn: (day: string) => `It was taken back on ${day}.`,
+    headline: pair<{ name: string }>('{name} suggests', 'a change.'),
+    open: message<{ proposer: string }>('{proposer} has not answered yet.'),
+    accepted: message<{ proposer: string; day: string }>('{proposer} accepted it on {day}.'),
+    rejected: message<{ proposer: string; day: string; reason: string | null }>(
+      '{proposer} declined it on {day}{hasReason, select, true {: “{reason}”} other {.}}',
+    ),
+    withdrawn: message<{ day: string }>('It was taken back on {day}.'),
     lapsed: 'It is out of date: the text has changed since, or the discussion has ended.',
     yours: 'Waiting for your answer',
     accept: 'Accept the change',
@@ -91,22 +93,25 @@ export const decisions = {
     to: 'Who?',
     choose: 'Choose a member',
     about: 'On what?',
-    onProposal: (title: string) => `On “${title}” alone`,
+    onProposal: message<{ title: string }>('On “{title}” alone'),
     onAll: 'On everything',
-    onTopic: (topic: string) => `On everything about ${topic}`,
+    onTopic: message<{ topic: string }>('On everything about {topic}'),
     act: 'Let them vote for me',
     note: 'If you vote yourself, your own vote counts. You can take this back at any time.',
     takeBack: 'Take it back',
-    takeBackFrom: (name: string, about: string) => `Take it back: ${name}, ${about}`,
+    takeBackFrom: message<{ name: string; about: string }>('Take it back: {name}, {about}'),
   },
-  sponsors: (names: string) => `Supported by ${names}.`,
+  sponsors: message<{ names: string }>('Supported by {names}.'),
   sponsor: 'Support it',
-  sponsorHint: (needed: number) =>
-    `If ${spelled(needed)} ${count(needed, 'member supports', 'members support')} it, it needs no steward.`,
+  sponsorHint: message<{ needed: number }>(
+    'If <spelled>{needed}</spelled> {needed, plural, =1 {member supports} other {members support}} it, it needs no steward.',
+  ),
   search: 'Find a proposal',
   find: 'Find',
   all: 'All proposals',
-  found: (n: number, words: string) => (n === 0 ? `Nothing found for “${words}”.` : `Found for “${words}”`),
+  found: message<{ count: number; search: string }>(
+    '{count, plural, =0 {Nothing found for “{search}”.} other {Found for “{search}”}}',
+  ),
   open: 'Open votes',
   talked: 'Being discussed',
   called: 'Votes about to open',
@@ -119,8 +124,8 @@ export const decisions = {
   none: 'No proposals yet. Any member can make one.',
   inForce: 'What is in force',
   more: 'Older ones',
-  by: (name: string) => `Proposed by ${name}`,
-  until: (when: string) => `Open until ${when}`,
+  by: message<{ name: string }>('Proposed by {name}'),
+  until: message<{ when: string }>('Open until {when}'),
   yourVoteMissing: 'Waiting for your vote',
   voted: 'You have voted',
   state: {
@@ -158,24 +163,25 @@ export const decisions = {
     Unopened: 'The ballots could not be opened.',
   },
   elected: {
-    ranked: (title: string) => `“${title}” was chosen: more people prefer it to each of the others.`,
-    approval: (title: string) => `“${title}” was chosen: most people can live with it.`,
+    ranked: message<{ title: string }>('“{title}” was chosen: more people prefer it to each of the others.'),
+    approval: message<{ title: string }>('“{title}” was chosen: most people can live with it.'),
   },
-  order: (titles: string) => `From first to last: ${titles}`,
-  approved: (titles: string) => `You said yes to: ${titles}`,
+  order: message<{ titles: string }>('From first to last: {titles}'),
+  approved: message<{ titles: string }>('You said yes to: {titles}'),
   approvedNone: 'You said no to all of them.',
-  marked: (n: string) => `${n} people took part.`,
-  counted: (yes: string, no: string, abstain: string) => `${yes} yes, ${no} no, ${abstain} abstained`,
+  marked: message<{ count: string }>('{count} people took part.'),
+  counted: message<{ yes: string; no: string; abstain: string }>('{yes} yes, {no} no, {abstain} abstained'),
   back: 'Back to all decisions',
 
   yourVote: 'Your vote',
   change: 'Change your vote',
   choice: { yes: 'Yes', no: 'No', abstain: 'Abstain' },
   seen: {
-    open: (until: string) => `Members can see how you voted. You can change it until ${until}.`,
-    secret: (until: string) => `Nobody can see how you voted. You can change it until ${until}.`,
-    sealed: (until: string) =>
-      `Nobody can see how anybody voted before the vote closes. You can change yours until ${until}.`,
+    open: message<{ until: string }>('Members can see how you voted. You can change it until {until}.'),
+    secret: message<{ until: string }>('Nobody can see how you voted. You can change it until {until}.'),
+    sealed: message<{ until: string }>(
+      'Nobody can see how anybody voted before the vote closes. You can change yours until {until}.',
+    ),
   },
   signInToVote: 'Sign in to vote',
   cast: 'Cast my vote',
@@ -200,12 +206,13 @@ export const decisions = {
   },
 
   stands: 'How it stands',
-  sealedSoFar: (n: string) => `${n} have voted. What they said is counted when the vote closes.`,
-  manyDelegate: (n: string) =>
-    `So far ${n} voted themselves. So many let somebody else vote for them that the rest is only counted when the vote closes.`,
-  markedNew: (title: string) => `The marked words are new. The rest is “${title}”, in force already.`,
+  sealedSoFar: message<{ count: string }>('{count} have voted. What they said is counted when the vote closes.'),
+  manyDelegate: message<{ count: string }>(
+    'So far {count} voted themselves. So many let somebody else vote for them that the rest is only counted when the vote closes.',
+  ),
+  markedNew: message<{ title: string }>('The marked words are new. The rest is “{title}”, in force already.'),
   ifPasses: 'If this passes,',
-  nobodyGets: (materials: string) => `nobody from outside gets our ${materials}.`,
+  nobodyGets: message<{ materials: string }>('nobody from outside gets our {materials}.'),
   nothingElse: 'This is only a statement. Nothing will be enforced.',
   next: 'Timeline',
   marks: { proposed: 'Proposed', opened: 'Vote opened', closed: 'Vote closed' },
@@ -229,16 +236,16 @@ export const decisions = {
 
   receipt: {
     title: 'Your vote counts',
-    youSaid: (choice: string) => `You said ${choice}.`,
+    youSaid: message<{ choice: string }>('You said {choice}.'),
     secret: 'Nobody else can see what you said.',
-    ballotOn: (title: string) => `A ballot on “${title}”`,
+    ballotOn: message<{ title: string }>('A ballot on “{title}”'),
     cast: 'Cast',
     entry: 'Entry',
     proof: 'Proof',
-    entryOf: (n: string) => `${n} of the log`,
+    entryOf: message<{ entry: string }>('{entry} of the log'),
     save: 'Save the receipt',
     proves: 'It proves that you voted, without revealing how.',
-    change: (until: string) => `You can change your vote until ${until}.`,
+    change: message<{ until: string }>('You can change your vote until {until}.'),
     changeLink: 'Change your vote',
     next: 'What happens next',
     none: 'You have not voted on this.',
@@ -263,10 +270,12 @@ export const decisions = {
       foreign: 'It was not signed with our key, and our log does not match it.',
       elsewhere: 'It is about another community’s log.',
       log: 'Entry',
-      inLog: (n: string, at: string) =>
-        `Entry ${n}, made on ${at}, is in the log as it was, and so is everything before it.`,
-      notInLog: (n: string) =>
-        `Up to entry ${n}, the log is not what it was when this receipt was made. Tell an auditor, and keep the receipt.`,
+      inLog: message<{ entry: string; when: string }>(
+        'Entry {entry}, made on {when}, is in the log as it was, and so is everything before it.',
+      ),
+      notInLog: message<{ entry: string }>(
+        'Up to entry {entry}, the log is not what it was when this receipt was made. Tell an auditor, and keep the receipt.',
+      ),
       nobody: 'A receipt does not say how anybody voted, and neither does this page.',
     },
   },
@@ -290,50 +299,127 @@ export const decisions = {
     again: 'Now',
     members: 'On the roll',
     marked: 'Chose an option',
-    onRoll: (n: string) => `${n} members were on the roll when the vote was called.`,
-    hands: (present: string, tellers: string) =>
-      `They were counted by a show of hands, with ${present} members present. The tellers were ${tellers}.`,
+    onRoll: message<{ count: string }>('{count} members were on the roll when the vote was called.'),
+    hands: message<{ present: string; tellers: string }>(
+      'They were counted by a show of hands, with {present} members present. The tellers were {tellers}.',
+    ),
     closedEarly: 'A steward closed the vote early, because everybody had voted.',
     extended: {
       LateSwing: 'The vote stayed open longer, because the result changed shortly before the deadline.',
       Outage: 'The vote stayed open longer, because people could not vote for a while.',
       Both: 'The vote stayed open longer twice: people could not vote for a while, and the result changed shortly before the deadline.',
     },
-    votes: (n: number, shown: string) =>
-      n === 0 ? 'Nobody voted.' : `${shown} ${count(n, 'vote counts', 'votes count')}.`,
-    carried: (n: number, shown: string) =>
-      `${shown} of them ${count(n, 'was', 'were')} carried by delegates, for people who did not vote themselves.`,
-    paper: (papers: string, marked: string, invalid: string) =>
-      `${papers} of them are on paper. ${marked} people voted that way; ${invalid} papers were invalid.`,
-    provisional: (claimed: string, upheld: string) =>
-      `${claimed} people said that they were missing from the roll. ${upheld} of them were right, and their votes count.`,
-    spoiled: (n: number, shown: string) =>
-      `${shown} more could not be read, and ${count(n, 'counts', 'count')} for nothing.`,
-    unopened: (n: string) => `${n} sealed ballots were not opened in time, so nobody knows what they say.`,
-    share: (n: number, d: number) => SHARES[`${n}/${d}`] ?? `${n}/${d}`,
-    quorum: (least: string, n: string, isPlain: boolean) =>
-      isPlain
-        ? `At least ${least} had to say yes or no: ${n} did.`
-        : `At least ${least} had to choose between the options: ${n} did.`,
-    turnout: (least: string, n: string) => `At least ${least} had to vote at all: ${n} did.`,
-    threshold: (share: string, isStrict: boolean, yes: string, of: string) =>
-      `${isStrict ? 'More than' : 'At least'} ${share} of them had to say yes: ${yes} of ${of} did.`,
-    each: (share: string, isStrict: boolean) =>
-      `An option can only be chosen if ${isStrict ? 'more than' : 'at least'} ${share} prefer it to leaving everything as it is.`,
-    floor: (least: string, yes: string | undefined) =>
-      yes === undefined
-        ? `At least ${least} members have to be for it.`
-        : `At least ${least} members had to say yes: ${yes} did.`,
+    votes: message<{ count: number; formatted: string }>(
+      '{count, plural, =0 {Nobody voted.} =1 {{formatted} vote counts.} other {{formatted} votes count.}}',
+    ),
+    carried: message<{ count: number; formatted: string }>(
+      '{formatted} of them {count, plural, =1 {was} other {were}} carried by delegates, for people who did not vote themselves.',
+    ),
+    paper: message<{ papers: string; marked: string; invalid: string }>(
+      '{papers} of them are on paper. {marked} people voted that way; {invalid} papers were invalid.',
+    ),
+    provisional: message<{ claimed: string; upheld: string }>(
+      '{claimed} people said that they were missing from the roll. {upheld} of them were right, and their votes count.',
+    ),
+    spoiled: message<{ count: number; formatted: string }>(
+      '{formatted} more could not be read, and {count, plural, =1 {counts} other {count}} for nothing.',
+    ),
+    unopened: message<{ count: string }>(
+      '{count} sealed ballots were not opened in time, so nobody knows what they say.',
+    ),
+    /** Fractions that are written as words. */
+    shares: {
+      '1/2': 'half',
+      '2/3': 'two thirds',
+      '3/4': 'three quarters',
+      '3/5': 'three fifths',
+    },
+    quorum: message<{ minimum: string; actual: string; isPlain: boolean }>(
+      '{isPlain, select, true {At least {minimum} had to say yes or no: {actual} did.} other {At least {minimum} had to choose between the options: {actual} did.}}',
+    ),
+    turnout: message<{ minimum: string; actual: string }>('At least {minimum} had to vote at all: {actual} did.'),
+    threshold: message<{ share: string; isStrict: boolean; yes: string; total: string }>(
+      '{isStrict, select, true {More than} other {At least}} {share} of them had to say yes: {yes} of {total} did.',
+    ),
+    each: message<{ share: string; isStrict: boolean }>(
+      'An option can only be chosen if {isStrict, select, true {more than} other {at least}} {share} prefer it to leaving everything as it is.',
+    ),
+    floor: message<{ minimum: string; yes: string | undefined }>(
+      '{hasYes, select, true {At least {minimum} members had to say yes: {yes} did.} other {At least {minimum} members have to be for it.}}',
+    ),
     pairs: 'Head to head',
     pairsHow: 'How many people ranked one above the other.',
-    firstOnes: (n: string) => `Only the first ${n} are shown.`,
+    firstOnes: message<{ count: string }>('Only the first {count} are shown.'),
     circle:
       'People’s preferences go round in a circle here. Then the preferences that most people share decide (Schulze’s method).',
-    leftOut: (n: number) =>
-      `${n} ${count(n, 'ballot was', 'ballots were')} left out as unreadable, although ${count(n, 'it', 'they')} can be read.`,
+    leftOut: message<{ count: number }>(
+      '{count} {count, plural, =1 {ballot was left out as unreadable, although it} other {ballots were left out as unreadable, although they}} can be read.',
+    ),
     elsewhere: 'Count it yourself',
     elsewhereHow: 'Whoever has a copy of the log can count independently, and will get the same fingerprints:',
     ballots: 'All ballots',
     certificate: 'What was announced',
+  },
+  acts: {
+    AmendmentProposed: 'Proposed an amendment',
+    AmendmentRejected: 'Turned down an amendment',
+    AmendmentWithdrawn: 'Took back an amendment',
+    BallotCast: 'Voted',
+    BallotWithdrawn: 'Took back a vote',
+    DelegationGiven: 'Delegated your vote',
+    DelegationRevoked: 'Ended a delegation',
+    ProposalAdmitted: 'Admitted a proposal',
+    ProposalDrafted: 'Wrote a proposal',
+    ProposalFoundInadmissible: 'Found a proposal inadmissible',
+    ProposalFrozen: 'Called a vote',
+    ProposalRebased: 'Rewrote a proposal',
+    ProposalRevised: 'Changed a proposal',
+    ProposalSponsored: 'Supported a proposal',
+    ProposalSubmitted: 'Submitted a proposal',
+    ProposalWithdrawn: 'Withdrew a proposal',
+  },
+  recordSentences: {
+    DelegationGiven: '{person} delegated their vote to {to}.',
+    ProposalDrafted: '{actor} drafted {proposal}.',
+    ProposalSubmitted: '{actor} submitted {proposal}.',
+    ProposalAdmitted: '{proposal} was admitted for discussion.',
+    ProposalRevised: '{actor} changed the text of {proposal}.',
+    ProposalFrozen: 'The text of {proposal} was fixed and a vote was called.',
+    RollSealed: 'The roll for {proposal} was fixed. Eligible voters: {size}.',
+    VotingOpened: 'Voting opened on {proposal}.',
+    BallotCast: '{voter} cast a ballot on {proposal}.',
+    'BallotCast choice=yes': '{voter} voted yes on {proposal}.',
+    'BallotCast choice=no': '{voter} voted no on {proposal}.',
+    'BallotCast choice=abstain': '{voter} abstained on {proposal}.',
+    VotingExtended: 'Voting on {proposal} was extended until {closesAt}.',
+    PollsClosed: 'The polls closed on {proposal}.',
+    'PollsClosed early': 'The polls closed early on {proposal}.',
+    VotingClosed: 'Counting began for {proposal}.',
+    ProposalCertified: 'The result of {proposal} was certified.',
+    'ProposalCertified outcome=passed': '{proposal} passed: {yes} yes, {no} no, {abstain} abstained.',
+    'ProposalCertified outcome=NotApproved': '{proposal} was rejected: {yes} yes, {no} no, {abstain} abstained.',
+    'ProposalCertified outcome=NoQuorum':
+      '{proposal} failed because too few voted: {yes} yes, {no} no, {abstain} abstained.',
+    ProposalContestable: 'The result of {proposal} could be disputed until {until}.',
+    ProposalDisputable: 'The result of {proposal} could be disputed until {until}.',
+    ProposalTimelocked: '{proposal} had to wait until {until} to take effect.',
+    ProposalEnacted: '{proposal} took effect.',
+    ProposalAnnulled: 'The vote on {proposal} was annulled.',
+  },
+  recordLabels: {
+    CanvassClosed: 'The count of paper ballots ended',
+    CanvassExtended: 'The count of paper ballots was extended',
+    EnactmentFailed: 'A decision could not be carried out',
+    ProposalExpired: 'A proposal expired',
+    ProposalLapsed: 'A proposal lapsed',
+    ProposalNeedsRebase: 'A proposal had to be rewritten because the rules had changed',
+    ProposalReleased: 'The waiting period ended',
+    ProposalReturned: 'A proposal went back to discussion',
+    ProposalSuperseded: 'A proposal was overtaken by another decision',
+    ProposalTakenOver: 'A proposal got a new proposer',
+    RollCorrected: 'The roll was corrected',
+    SponsorsReached: 'A proposal had enough sponsors',
+    SponsorshipWithdrawn: 'Support for a proposal was withdrawn',
+    UnsealingBegan: 'The trustees were asked for their keys',
   },
 };

@@ -1,5 +1,5 @@
 // Texts for writing a proposal and previewing its effects.
-import { count, first } from '#web/words/en/grammar.ts';
+import { message } from '#messages';
 
 /** Pairs an option's label with a sentence that explains it. */
 const told = (name: string, hint: string): readonly [name: string, hint: string] => [name, hint];
@@ -72,7 +72,7 @@ export const writing = {
     search: { label: 'Find a member', hint: 'There are too many to list. Type part of a name to narrow the list.' },
     noMaterials: 'The catalogue is still empty.',
     allMaterials: 'All materials, including future ones',
-    already: (materials: string) => `${first(materials)}: already protected.`,
+    already: message<{ materials: string }>('<capital>{materials}</capital>: already protected.'),
     bound: { label: 'Is it only against certain parties?', hint: 'Tick nobody, and it applies to everybody outside.' },
     adding: {
       material: {
@@ -115,15 +115,15 @@ export const writing = {
       suspension: { label: 'Which rule?', none: 'No rule is suspended.' },
     },
     titles: {
-      'repeal-protocol': (title: string) => `End “${title}”`,
-      'register-party': (party: string) => `Register ${party}`,
-      'ally-party': (party: string) => `Make ${party} our ally`,
-      'expel-party': (party: string) => `Expel ${party}`,
-      'lift-barrier': (title: string) => `Lift the barrier “${title}”`,
-      'ratify-emergency': (title: string) => `Confirm “${title}”`,
+      'repeal-protocol': message<{ title: string }>('End “{title}”'),
+      'register-party': message<{ party: string }>('Register {party}'),
+      'ally-party': message<{ party: string }>('Make {party} our ally'),
+      'expel-party': message<{ party: string }>('Expel {party}'),
+      'lift-barrier': message<{ title: string }>('Lift the barrier “{title}”'),
+      'ratify-emergency': message<{ title: string }>('Confirm “{title}”'),
       /** Titles are public, so this one does not name the place. */
-      'repeat-hold': () => 'Repeat a hold',
-      'ratify-suspension': (title: string) => `Keep a rule of “${title}” suspended`,
+      'repeat-hold': message('Repeat a hold'),
+      'ratify-suspension': message<{ title: string }>('Keep a rule of “{title}” suspended'),
     },
     measures: {
       lastDay: 'Last day',
@@ -147,7 +147,7 @@ export const writing = {
       place: 'Where do people gather?',
     },
     options: {
-      title: (n: number) => `Option ${n}`,
+      title: message<{ number: number }>('Option {number}'),
       details: 'Details (optional)',
       wordsOnly: 'Only words: nothing will be enforced if this option wins.',
       otherKind: 'Make this option do something else',
@@ -266,7 +266,7 @@ export const writing = {
     sameMatter: 'What this is about cannot be changed here. For something else, make another proposal.',
     moved: {
       title: 'A vote has changed what this is about',
-      inForce: (day: string) => `In force since ${day}:`,
+      inForce: message<{ day: string }>('In force since {day}:'),
       replaces: 'The marked words are missing from your text. If yours passes, it replaces this one.',
       gone: 'What it would change is not in force any more.',
       look: 'See whether your text still says what you want.',
@@ -275,14 +275,17 @@ export const writing = {
   },
   tried: {
     title: 'Whom this would have refused',
-    since: (day: string) => `If it had been in force since ${day}`,
+    since: message<{ day: string }>('If it had been in force since {day}'),
     nobody: 'Nobody.',
     membersOnly: 'Only members see this.',
     see: 'See whom it would have refused',
-    times: (n: number, shown: string) => ({ 1: 'once', 2: 'twice' })[n] ?? `${shown} times`,
-    more: (n: number, shown: string) => count(n, 'One more', `${shown} more`),
-    others: (n: number, shown: string) =>
-      `${n === 1 ? 'One other movement' : `${shown} other movements`} would have gone through.`,
+    times: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {once} =2 {twice} other {{formatted} times}}',
+    ),
+    more: message<{ count: number; formatted: string }>('{count, plural, =1 {One more} other {{formatted} more}}'),
+    others: message<{ count: number; formatted: string }>(
+      '{count, plural, =1 {One other movement} other {{formatted} other movements}} would have gone through.',
+    ),
     endsTooSoon: 'This would end before an ordinary vote could put it into effect.',
     nothingMoved: 'No material has changed hands lately, so there is nothing to try this on yet.',
   },

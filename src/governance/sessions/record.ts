@@ -1,14 +1,14 @@
 // Renders a session's agenda and minutes as Markdown.
-import type { NoticeLanguage } from '#community';
+import type { Language } from '#messages';
 import { markdownDocument, escapeMarkdown } from './markdown.ts';
 import type { MinutedEvent, Entry, Minutes } from './minutes.ts';
-import { PAPER_WORDS, type PaperWords } from './record.words.ts';
+import { paperWordsIn, type PaperWords } from './record.words.ts';
 import type { AgendaItem } from './session.events.ts';
 import type { Certificate } from '../voting/certificate.ts';
 
 /** The session details and formatting functions that the agenda and the minutes share. */
 export interface SessionDocument {
-  readonly language: NoticeLanguage;
+  readonly language: Language;
   readonly community: string;
   readonly kind: string;
   readonly title: string;
@@ -50,7 +50,7 @@ export function renderAgenda(
     convenedBy,
   }: { readonly convened: number; readonly begins: number; readonly ends: number; readonly convenedBy: string },
 ): string {
-  const words = PAPER_WORDS[paper.language];
+  const words = paperWordsIn(paper.language);
   const times = [
     `- ${words.begins}: ${paper.when(begins)}`,
     `- ${words.ends}: ${paper.when(ends)}`,
@@ -66,40 +66,53 @@ export function renderAgenda(
 
 function describeCounts(certificate: Certificate, { counts }: PaperWords): string {
   if ('election' in certificate)
-    return counts.election(certificate.ballots, certificate.abstain, certificate.election.elected);
+    return counts.election({
+      ballots: certificate.ballots,
+      abstain: certificate.abstain,
+      elected: certificate.election.elected,
+    });
   if (!('yes' in certificate)) return counts.none;
-  const plain = counts.plain(certificate.yes, certificate.no, certificate.abstain);
-  return certificate.hands ? counts.hands(plain, certificate.hands.present) : plain;
+  const plain = counts.plain({ yes: certificate.yes, no: certificate.no, abstain: certificate.abstain });
+  return certificate.hands ? counts.hands({ counts: plain, present: certificate.hands.present }) : plain;
 }
 
 /** Describes a vote's outcome and counts. */
-export function describeVoteResult(language: NoticeLanguage, certificate: Certificate): string {
-  const words = PAPER_WORDS[language];
+export function describeVoteResult(language: Language, certificate: Certificate): string {
+  const words = paperWordsIn(language);
   return `${words.outcome[certificate.outcome]} (${describeCounts(certificate, words)})`;
 }
 
 /** Describes an event in the minutes. `emphasis` is the markup to put around a vote's outcome. */
 function describeEvent(deed: MinutedEvent, words: PaperWords, emphasis = ''): string {
-  if (deed.type === 'ProposalCertified')
-    return words.done.ProposalCertified(
-      emphasis + words.outcome[deed.data.outcome] + emphasis,
-      describeCounts(deed.data, words),
-      deed.data.roll,
-    );
-  // The cast is safe: each event type's phrase takes that type's data.
-  return (words.done[deed.type] as (data: MinutedEvent['data']) => string)(deed.data);
+  const { done } = words;
+  switch (deed.type) {
+    case 'ProposalCertified': {
+      const outcome = emphasis + words.outcome[deed.data.outcome] + emphasis;
+      return done.ProposalCertified({ outcome, counts: describeCounts(deed.data, words), roll: deed.data.roll });
+    }
+    case 'ProposalFrozen':
+      return done.ProposalFrozen({ isEmergency: Boolean(deed.data.emergency) });
+    case 'ProposalReturned':
+      return done.ProposalReturned(deed.data);
+    case 'VotingExtended':
+      return done.VotingExtended(deed.data);
+    case 'EnactmentFailed':
+      return done.EnactmentFailed(deed.data);
+    default:
+      return done[deed.type]();
+  }
 }
 
 /** Describes an event in the minutes as plain text, without Markdown. */
-export const describeMinutedEvent = (language: NoticeLanguage, deed: MinutedEvent): string =>
-  describeEvent(deed, PAPER_WORDS[language]);
+export const describeMinutedEvent = (language: Language, deed: MinutedEvent): string =>
+  describeEvent(deed, paperWordsIn(language));
 
 /** The tellers, if this event is the result of a show of hands. */
 export const tellersIn = (deed: MinutedEvent): readonly string[] =>
   (deed.type === 'ProposalCertified' && deed.data.hands?.tellers) || [];
 
 export function renderMinutes(paper: SessionDocument, { opened, closed, present, notes, handled }: Minutes): string {
-  const words = PAPER_WORDS[paper.language];
+  const words = paperWordsIn(paper.language);
   const at = (position: number): string => `(${words.position} ${position})`;
   const course = [
     `- ${words.opened}: ${paper.when(opened.time)}${bylineFor(paper, words, opened.by)}. ${at(opened.position)}`,
@@ -116,7 +129,7 @@ export function renderMinutes(paper: SessionDocument, { opened, closed, present,
     .flatMap((person) => paper.nameOf(person) ?? [])
     .map(escapeMarkdown)
     .toSorted();
-  const attendance = [`${words.present(present.length)}${names.length > 0 ? `: ${names.join(', ')}` : ''}.`];
+  const attendance = [`${words.present({ count: present.length })}${names.length > 0 ? `: ${names.join(', ')}` : ''}.`];
   const deeds = handled.flatMap(({ proposal, title, entries }) => [
     [`### ${escapeMarkdown(title)}`],
     [`(${words.proposal} \`${proposal}\`)`],

@@ -1,43 +1,52 @@
 // Texts for sessions: the list, a session's agenda and minutes, and calling one.
-import { count, first, spelled } from '#web/words/en/grammar.ts';
+import { message, pair } from '#messages';
 
 export const sessions = {
   acts: {
     PollsClosed: 'Closed a vote early',
     MarkedPresent: 'Marked somebody as present',
     MarkedAbsent: 'Corrected who was present',
+    AgendaRevised: 'Changed an agenda',
+    CheckedIn: 'Came to a session',
+    CheckedOut: 'Left a session',
+    SessionCalledOff: 'Called off a session',
+    SessionClosed: 'Closed a session',
+    SessionConvened: 'Convened a session',
+    SessionOpened: 'Opened a session',
   },
   title: 'Sessions',
   back: 'All sessions',
   headline: {
     running: ['A session', 'is under way.'],
-    next: (when: string) => ['The next session is', `${when}.`],
+    next: pair<{ when: string }>('The next session is', '{when}.'),
     none: ['No session', 'is scheduled.'],
   },
   ahead: 'Next',
   over: 'Before',
   older: 'Older ones',
   /** `names` lists the stewards. It is empty unless the reader is a member. */
-  callers: (names: string) =>
-    names === ''
-      ? 'Stewards call sessions. Everybody can read the agenda here.'
-      : `${names} can call one. Everybody can read the agenda here.`,
-  nextOne: (title: string, when: string, isOpen: boolean) =>
-    isOpen ? `Under way: ${title}` : `Next session: ${title}, ${when}`,
+  callers: message<{ names: string }>(
+    '{hasNames, select, true {{names} can call one. Everybody can read the agenda here.} other {Stewards call sessions. Everybody can read the agenda here.}}',
+  ),
+  nextOne: message<{ title: string; when: string; isOpen: boolean }>(
+    '{isOpen, select, true {Under way: {title}} other {Next session: {title}, {when}}}',
+  ),
   call: 'Call a session',
   kind: { ordinary: 'Session', emergency: 'Emergency session' },
-  calledBy: (name: string, day: string) => `Called by ${name}, ${day}`,
+  calledBy: message<{ name: string; day: string }>('Called by {name}, {day}'),
   state: {
     waits: 'It is time. A steward still has to open it.',
-    open: (since: string) => `Under way since ${since}`,
-    closed: (when: string) => `It ended ${when}`,
+    open: message<{ since: string }>('Under way since {since}'),
+    closed: message<{ when: string }>('It ended {when}'),
     'called-off': 'Called off',
     'never-opened': 'It was called, but never opened',
   },
-  there: (n: number, shown: string) =>
-    n === 0 ? 'Nobody has checked in.' : `${shown} ${count(n, 'person has', 'people have')} checked in.`,
-  wereThere: (n: number, shown: string) =>
-    n === 0 ? 'Nobody checked in.' : `${shown} ${count(n, 'person was', 'people were')} there.`,
+  there: message<{ count: number; formatted: string }>(
+    '{count, plural, =0 {Nobody has checked in.} =1 {{formatted} person has checked in.} other {{formatted} people have checked in.}}',
+  ),
+  wereThere: message<{ count: number; formatted: string }>(
+    '{count, plural, =0 {Nobody checked in.} =1 {{formatted} person was there.} other {{formatted} people were there.}}',
+  ),
 
   calendar: 'Add it to your calendar',
   agenda: 'Agenda',
@@ -46,7 +55,7 @@ export const sessions = {
   unseen: 'A proposal that is not public yet',
   changed: 'Its text has changed since the call, so this session cannot decide it.',
   print: 'Print',
-  source: (address: string, entry: string) => `${address}, as of entry ${entry} of the log`,
+  source: message<{ address: string; entry: string }>('{address}, as of entry {entry} of the log'),
 
   checkIn: {
     title: 'Are you there?',
@@ -59,8 +68,10 @@ export const sessions = {
   open: { act: 'Open the session', hint: 'Once the session is open, you can write down what comes of each item.' },
   close: {
     act: 'Close the session',
-    undecided: (title: string) => `“${title}” has not been decided. If you close the session now, it stays undecided.`,
-    unnoted: (item: string) => `Nothing has been written down about “${item}”.`,
+    undecided: message<{ title: string }>(
+      '“{title}” has not been decided. If you close the session now, it stays undecided.',
+    ),
+    unnoted: message<{ item: string }>('Nothing has been written down about “{item}”.'),
     nobody: 'Nobody is recorded as present.',
     form: {
       title: 'Close the session?',
@@ -78,7 +89,7 @@ export const sessions = {
   },
   vote: 'Put it to the vote',
   voteHint: 'Only those who have checked in by then can vote.',
-  tooFew: (needed: string) => `Too few have checked in. The vote opens only with at least ${needed}.`,
+  tooFew: message<{ needed: string }>('Too few have checked in. The vote opens only with at least {needed}.'),
   unratified: 'An emergency decision is temporary unless an ordinary vote ratifies it.',
   ratify: 'Propose ratifying it',
   rejected: 'It did not pass at this session. It can still go to an ordinary vote.',
@@ -91,16 +102,16 @@ export const sessions = {
     toOrdinary: 'Call an ordinary session instead',
     notYours: {
       ordinary: 'Stewards call sessions.',
-      emergency: (roles: string) =>
-        roles === ''
-          ? 'The community’s rules have no emergency sessions.'
-          : `Only a ${roles} can call an emergency session.`,
+      emergency: message<{ roles: string }>(
+        '{hasRoles, select, true {Only a {roles} can call an emergency session.} other {The community’s rules have no emergency sessions.}}',
+      ),
     },
     title: 'What is it called?',
     when: 'When does it begin?',
-    whenHint: (place: string) => `${place} time.`,
-    soonest: (place: string, notice: string) =>
-      `${place} time. Leave it empty, and it begins as soon as it may: ${notice} after your call.`,
+    whenHint: message<{ place: string }>('{place} time.'),
+    soonest: message<{ place: string; notice: string }>(
+      '{place} time. Leave it empty, and it begins as soon as it may: {notice} after your call.',
+    ),
     place: 'Where?',
     placeHint: 'A room, or a link to an online meeting.',
     reasons: 'Why can it not wait?',
@@ -119,16 +130,19 @@ export const sessions = {
     ordinary:
       'You can call it for any time within a year, even for right now. Members see it on Today as soon as you call it. You can change the agenda until it closes.',
     emergency: {
-      notice: (time: string) =>
-        `Between your call and the session there ${time === 'no time' ? 'is no waiting period' : `must be ${time}`}.`,
-      voters: (share: string, time: string) =>
-        `Only those who are there vote, and at least ${share} of all members have to be there. Each vote takes ${time}.`,
-      effect: (time: string) =>
-        `What passes takes effect at once, and ends after ${time} unless an ordinary vote ratifies it.`,
+      notice: message<{ time: string; isAtOnce: boolean }>(
+        'Between your call and the session there {isAtOnce, select, true {is no waiting period} other {must be {time}}}.',
+      ),
+      voters: message<{ share: string; time: string }>(
+        'Only those who are there vote, and at least {share} of all members have to be there. Each vote takes {time}.',
+      ),
+      effect: message<{ time: string }>(
+        'What passes takes effect at once, and ends after {time} unless an ordinary vote ratifies it.',
+      ),
       fixed: 'The agenda cannot be changed once you have called it.',
-      every: (time: string) => `There is at most one emergency session in ${time}.`,
+      every: message<{ time: string }>('There is at most one emergency session in {time}.'),
     },
-    until: (when: string) => `After the last one, the next can begin ${when} at the earliest.`,
+    until: message<{ when: string }>('After the last one, the next can begin {when} at the earliest.'),
     another: 'Another emergency session is called or under way. You can call one when that is over.',
     act: { ordinary: 'Call the session', emergency: 'Call the emergency session' },
     revising: ['Change', 'the agenda'],
@@ -142,16 +156,18 @@ export const sessions = {
     of: 'Minutes of',
     soFar: 'The session is still open. These are the minutes so far.',
     none: 'There are no minutes: nobody has opened this session.',
-    lasted: (from: string, to: string) => `${from} to ${to}`,
-    since: (from: string) => `since ${from}`,
-    openedBy: (name: string) => `Opened by ${name}`,
-    closedBy: (name: string) => `closed by ${name}`,
+    lasted: message<{ start: string; end: string }>('{start} to {end}'),
+    since: message<{ from: string }>('since {from}'),
+    openedBy: message<{ name: string }>('Opened by {name}'),
+    closedBy: message<{ name: string }>('closed by {name}'),
     present: 'Who was there',
     nobody: 'Nobody checked in.',
-    counted: (n: number) => `${first(spelled(n))} ${count(n, 'member was', 'members were')} there.`,
+    counted: message<{ count: number }>(
+      '<capital><spelled>{count}</spelled></capital> {count, plural, =1 {member was} other {members were}} there.',
+    ),
     nothing: 'Nothing was on the agenda.',
     besides: 'Also decided during the session',
-    entry: (n: string) => `Entry ${n}`,
+    entry: message<{ entry: string }>('Entry {entry}'),
     chair: 'Chair',
     writer: 'Minutes taken by',
   },
@@ -165,29 +181,33 @@ export const sessions = {
   },
   hands: {
     offer: 'Decide it at a session',
-    canDecide: (session: string, when: string) =>
-      `Instead of an online vote, a show of hands can decide it at “${session}”, ${when}.`,
-    needsSession: (when: string) =>
-      `Instead of an online vote, a show of hands can decide it at a session that begins after ${when}.`,
+    canDecide: message<{ session: string; when: string }>(
+      'Instead of an online vote, a show of hands can decide it at “{session}”, {when}.',
+    ),
+    needsSession: message<{ when: string }>(
+      'Instead of an online vote, a show of hands can decide it at a session that begins after {when}.',
+    ),
     toAgenda: 'Put it on the agenda',
     notCalled: 'For discussion only, unless a steward calls a show of hands at least three days ahead.',
     tooLate: 'For discussion only. It is too late to call a show of hands for this session.',
     title: 'A show of hands will decide',
     noBallots: 'There is no online vote, so come if you want a say.',
-    quorum: (needed: string, roll: string) => `At least ${needed} of the ${roll} members must vote yes or no.`,
-    tellers: (names: string) => `Tellers: ${names}.`,
+    quorum: message<{ needed: string; roll: string }>('At least {needed} of the {roll} members must vote yes or no.'),
+    tellers: message<{ names: string }>('Tellers: {names}.'),
     noTellers: 'It needs two tellers to count the hands.',
-    proposed: (steward: string, names: string) => `${steward} has named ${names}, and a second steward must agree.`,
-    waitsFor: (names: string) => `${names} can do this.`,
+    proposed: message<{ steward: string; names: string }>(
+      '{steward} has named {names}, and a second steward must agree.',
+    ),
+    waitsFor: message<{ names: string }>('{names} can do this.'),
     tooFew: 'Too few members are free to do this, so it will need an online vote after the session.',
     agree: 'Agree to the tellers',
     rename: 'Change the tellers',
     notOpen: 'They can enter their counts once the session is open.',
-    awaited: (names: string) => `Waiting for the count from ${names}.`,
+    awaited: message<{ names: string }>('Waiting for the count from {names}.'),
     differ: 'The tellers’ figures or lists of people differ. Count again, and enter the new count.',
     countAgain: 'Enter a new count',
-    nameTask: (title: string) => `“${title}” needs two tellers`,
-    countTask: (title: string) => `Count the hands on “${title}”`,
+    nameTask: message<{ title: string }>('“{title}” needs two tellers'),
+    countTask: message<{ title: string }>('Count the hands on “{title}”'),
     call: {
       title: 'Decide it by a show of hands',
       fields: { session: { label: 'At which session?' } },
@@ -223,12 +243,15 @@ export const sessions = {
     },
   },
   earlyClose: {
-    missing: (n: number, shown: string) =>
-      `${shown} ${count(n, 'person has', 'people have')} not voted yet. Once everybody has, a steward can close the vote early.`,
-    from: (when: string) => `Everybody has voted. If no ballot changes, a steward can close the vote from ${when}.`,
+    missing: message<{ count: number; formatted: string }>(
+      '{formatted} {count, plural, =1 {person has} other {people have}} not voted yet. Once everybody has, a steward can close the vote early.',
+    ),
+    from: message<{ when: string }>(
+      'Everybody has voted. If no ballot changes, a steward can close the vote from {when}.',
+    ),
     bySteward: 'Everybody has voted. A steward can close the vote now.',
     complete: 'Everybody has voted',
-    task: (title: string) => `Everybody has voted on “${title}”`,
+    task: message<{ title: string }>('Everybody has voted on “{title}”'),
     form: {
       title: 'Close the vote',
       fields: {},
@@ -237,4 +260,11 @@ export const sessions = {
     },
   },
   marks: { called: 'Called', opened: 'Opened', closed: 'Closed' },
+  recordSentences: {
+    CheckedIn: '{person} came to a [session](/sessions/{session}).',
+    SessionConvened: '{actor} called a [session](/sessions/{session}) for {beginsAt}.',
+  },
+  recordLabels: {
+    ItemNoted: 'A note was added to the minutes',
+  },
 };

@@ -1,12 +1,12 @@
 // Texts for cases about a handover, a lot or a refusal.
-const named = (names: string): string => (names === '' ? '' : `: ${names}`);
+import { message } from '#messages';
 
 export const cases = {
   title: 'Cases',
   subjects: {
-    handover: (what: string, to: string) => `Handover of ${what} to ${to}`,
-    lot: (number: string, stuff: string) => `Lot ${number} (${stuff})`,
-    refusal: (what: string) => `Refusal of ${what}`,
+    handover: message<{ goods: string; receiver: string }>('Handover of {goods} to {receiver}'),
+    lot: message<{ number: string; material: string }>('Lot {number} ({material})'),
+    refusal: message<{ goods: string }>('Refusal of {goods}'),
   },
   see: { handover: 'See the handover', lot: 'See the lot', refusal: 'See the refusal' },
   states: {
@@ -16,7 +16,7 @@ export const cases = {
     withdrawn: 'Complaint withdrawn',
     lapsed: 'Closed without a ruling',
   },
-  broughtBy: (party: string, day: string) => `Brought by ${party} on ${day}.`,
+  broughtBy: message<{ party: string; day: string }>('Brought by {party} on {day}.'),
   seeCase: 'See the case',
   openOnLot: 'A case about this lot is waiting for a ruling.',
   dispute: {
@@ -28,21 +28,23 @@ export const cases = {
     whoCan: 'The parties involved can open a case. Keepers and stewards can open one for the community.',
   },
   invite: {
-    absent: (party: string) => `${party} has no account here.`,
+    absent: message<{ party: string }>('{party} has no account here.'),
     gives: 'With an invitation, they can see their handovers, open a case, be heard and ask for material.',
     shared:
       'Private buyers cannot be invited here, because each would see the others’ purchases. A keeper or steward can open a case and pass on what the buyer says.',
     stewardsOnly: 'A steward can invite them from this page, so that they can be heard.',
-    act: (party: string) => `Invite ${party}`,
+    act: message<{ party: string }>('Invite {party}'),
   },
   opening: {
     title: 'Open a case',
     complaint: 'What is wrong, and what do you ask for?',
     judges: {
-      arbiter: (n: number, day: string) =>
-        `${n === 1 ? 'An arbiter' : `${n} arbiters`} will be drawn by lot to rule by ${day}. Nobody who was involved can be drawn.`,
-      steward: (n: number, day: string) =>
-        `No arbiter is available, so ${n === 1 ? 'a steward' : `${n} stewards`} will be drawn by lot to rule by ${day}. Nobody who was involved can be drawn.`,
+      arbiter: message<{ count: number; day: string }>(
+        '{count, plural, =1 {An arbiter} other {{count} arbiters}} will be drawn by lot to rule by {day}. Nobody who was involved can be drawn.',
+      ),
+      steward: message<{ count: number; day: string }>(
+        'No arbiter is available, so {count, plural, =1 {a steward} other {{count} stewards}} will be drawn by lot to rule by {day}. Nobody who was involved can be drawn.',
+      ),
     },
     anyway: 'You can still open it. Both sides can then give statements, and you can take the case file to a mediator.',
     consequence:
@@ -51,9 +53,9 @@ export const cases = {
   },
   statement: {
     title: 'What each side says',
-    speaksFor: (name: string, party: string) => `${name}, for ${party}`,
-    awaited: (party: string) => `${party} has not answered yet.`,
-    none: (party: string) => `${party} gave no statement.`,
+    speaksFor: message<{ name: string; party: string }>('{name}, for {party}'),
+    awaited: message<{ party: string }>('{party} has not answered yet.'),
+    none: message<{ party: string }>('{party} gave no statement.'),
     erased: 'This text has been erased.',
     yours: 'Give your side',
     more: 'Add to your statement',
@@ -68,26 +70,32 @@ export const cases = {
     title: 'Who rules',
     drawing: 'The judges are being drawn. Reload in a moment.',
     drawn: {
-      arbiter: (n: number, names: string) =>
-        `${n === 1 ? 'One arbiter was' : `${n} arbiters were`} drawn by lot${named(names)}.`,
-      steward: (n: number, names: string) =>
-        `No arbiter was available, so ${n === 1 ? 'one steward was' : `${n} stewards were`} drawn by lot${named(names)}.`,
+      arbiter: message<{ count: number; names: string }>(
+        '{count, plural, =1 {One arbiter was} other {{count} arbiters were}} drawn by lot{hasNames, select, true {: {names}} other {}}.',
+      ),
+      steward: message<{ count: number; names: string }>(
+        'No arbiter was available, so {count, plural, =1 {one steward was} other {{count} stewards were}} drawn by lot{hasNames, select, true {: {names}} other {}}.',
+      ),
     },
-    deadline: (deadline: string) =>
-      `Deadline: ${deadline}. Without a ruling by then, the case closes and can be opened again.`,
-    waits: (parties: string, deadline: string) =>
-      `The judges must first wait for an answer from ${parties}. Without one, they can rule after this deadline: ${deadline}.`,
+    deadline: message<{ deadline: string }>(
+      'Deadline: {deadline}. Without a ruling by then, the case closes and can be opened again.',
+    ),
+    waits: message<{ parties: string; deadline: string }>(
+      'The judges must first wait for an answer from {parties}. Without one, they can rule after this deadline: {deadline}.',
+    ),
     nobody: 'Nobody can judge this case: every arbiter and steward is involved.',
-    mediator: (deadline: string) =>
-      `Both sides can give statements and take the case file to a mediator. The case closes: ${deadline}.`,
+    mediator: message<{ deadline: string }>(
+      'Both sides can give statements and take the case file to a mediator. The case closes: {deadline}.',
+    ),
     elect: 'Propose an arbiter first',
     askToElect: 'You can also ask the community to elect an arbiter first.',
   },
   opinion: {
     title: 'You were drawn to judge this case',
     change: 'Change your opinion',
-    unheard: (parties: string, deadline: string) =>
-      `There is no answer from ${parties} yet. You can wait for one. Your deadline: ${deadline}.`,
+    unheard: message<{ parties: string; deadline: string }>(
+      'There is no answer from {parties} yet. You can wait for one. Your deadline: {deadline}.',
+    ),
     finding: 'Is the complaint justified?',
     findings: { upheld: 'Yes, uphold it', rejected: 'No, reject it' },
     reasons: 'Your reasons',
@@ -95,18 +103,18 @@ export const cases = {
     alone: 'You are the only judge, so your opinion is the ruling. It is final.',
     together: 'The ruling is final once a majority of the judges agree. Until then you can change your opinion.',
     submit: 'Give my opinion',
-    unnamed: (n: number) => `Judge ${n}`,
+    unnamed: message<{ number: number }>('Judge {number}'),
     gave: {
-      upheld: (judge: string) => `${judge} upholds the complaint`,
-      rejected: (judge: string) => `${judge} rejects the complaint`,
+      upheld: message<{ judge: string }>('{judge} upholds the complaint'),
+      rejected: message<{ judge: string }>('{judge} rejects the complaint'),
     },
   },
   outcome: {
     title: 'The outcome',
-    upheld: (day: string) => `The complaint was upheld on ${day}.`,
-    rejected: (day: string) => `The complaint was rejected on ${day}. Nothing changes.`,
-    withdrawn: (day: string) => `The complaint was withdrawn on ${day}.`,
-    lapsed: (day: string) => `The case closed on ${day} without a ruling. Either side can open it again.`,
+    upheld: message<{ day: string }>('The complaint was upheld on {day}.'),
+    rejected: message<{ day: string }>('The complaint was rejected on {day}. Nothing changes.'),
+    withdrawn: message<{ day: string }>('The complaint was withdrawn on {day}.'),
+    lapsed: message<{ day: string }>('The case closed on {day} without a ruling. Either side can open it again.'),
   },
   remedy: {
     books:
@@ -115,7 +123,7 @@ export const cases = {
     correct: 'Correct the amount',
     made: 'Corrected:',
     waiting: 'Waiting for a second person:',
-    rule: (title: string) => `Go to “${title}”`,
+    rule: message<{ title: string }>('Go to “{title}”'),
     propose: 'Propose a resolution',
   },
   withdraw: {
@@ -134,12 +142,12 @@ export const cases = {
     handovers: 'Your latest handovers',
   },
   tasks: {
-    drawn: (subject: string) => `You were drawn to judge a case: ${subject}.`,
+    drawn: message<{ subject: string }>('You were drawn to judge a case: {subject}.'),
     judge: 'Judge the case',
-    opened: (party: string, subject: string) => `${party} opened a case: ${subject}.`,
+    opened: message<{ party: string; subject: string }>('{party} opened a case: {subject}.'),
     answer: 'Give your side',
     read: 'Read the outcome',
-    recorded: (subject: string) => `Recorded for you: ${subject}.`,
+    recorded: message<{ subject: string }>('Recorded for you: {subject}.'),
     check: 'Check the handover',
   },
   acts: {

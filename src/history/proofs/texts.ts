@@ -1,11 +1,13 @@
 // Texts for checkpoints and proofs.
+import { message } from '#messages';
+
 export const proofs = {
   link: 'Check that this record has not been rewritten',
   download: 'Download proof',
   title: 'Key and checkpoint',
   headline: ['Keep a checkpoint,', 'and nobody can rewrite the past unnoticed.'],
   why: 'That includes whoever runs this service.',
-  checkpoint: (entries: string) => `Checkpoint at entry ${entries}`,
+  checkpoint: message<{ entries: string }>('Checkpoint at entry {entries}'),
   checkpointIs:
     'This is a signed fingerprint of the whole record up to that entry. It changes if any entry is altered or removed, and it does not reveal what the entries say.',
   save: 'Save checkpoint',
@@ -17,6 +19,7 @@ export const proofs = {
     'Run this command on another computer, in the folder where you saved the checkpoint. It warns you if the past has changed. Ask somebody independent, such as a neighbouring community, to run it every day.',
   limits: 'Restoring an older backup also sets off the warning. A checkpoint cannot show that an entry is true.',
   toRecord: 'Read the record',
-  onPaper: (address: string) =>
-    `Keep this page. If ${address} ever shows another key or checkpoint, the record or its key has changed.`,
+  onPaper: message<{ address: string }>(
+    'Keep this page. If {address} ever shows another key or checkpoint, the record or its key has changed.',
+  ),
 };

@@ -1,8 +1,5 @@
 // Texts for the record, which shows events as sentences.
-import type { Part, Sentence } from '#web/kit/phrase.tsx';
-import { count } from '#web/words/en/grammar.ts';
-import { labels } from '#web/words/en/record-labels.ts';
-import { recordSentences } from '#web/words/en/record-sentences.ts';
+import { message, sentence, type Part } from '#messages';
 
 export const record = {
   history: 'History',
@@ -10,17 +7,16 @@ export const record = {
   nothing: 'There are no entries that you can see.',
   openInRecord: 'Open this history in the record',
   somebody: 'Somebody',
-  confirmedBy: (name: string) => `Confirmed by ${name}.`,
-  enteredBy: (name: string) => `Entered by ${name}.`,
+  confirmedBy: message<{ name: string }>('Confirmed by {name}.'),
+  enteredBy: message<{ name: string }>('Entered by {name}.'),
   ballots: {
-    count: (n: number, isCut: boolean) => `${isCut ? 'More than ' : ''}${n} ${count(n, 'ballot', 'ballots')}`,
-    cast: (ballots: Part, n: number, titles: string): Sentence => [
-      ballots,
-      ` ${count(n, 'was', 'were')} cast on ${titles}.`,
-    ],
+    count: message<{ count: number; isCut: boolean }>(
+      '{isCut, select, true {More than } other {}}{count} {count, plural, =1 {ballot} other {ballots}}',
+    ),
+    cast: sentence<{ ballots: Part; count: number; titles: string }>(
+      '{ballots} {count, plural, =1 {was} other {were}} cast on {titles}.',
+    ),
   },
-  recordSentences,
-  labels,
   title: 'Record',
   intro: 'What has happened in the community, newest first. You see only the entries that you may read.',
   forVisitors: 'What has happened in public, newest first. Members see more after signing in.',
@@ -28,7 +24,7 @@ export const record = {
   whole: 'The whole record',
   itsPage: 'Open its page',
   thisMatter: 'One matter',
-  handover: (lot: string) => `Handover: ${lot}`,
+  handover: message<{ lot: string }>('Handover: {lot}'),
   latest: 'Latest entries',
   asItWas: 'See it as it was',
   previous: 'Step back',
@@ -49,9 +45,10 @@ export const record = {
     to: 'Last day',
     show: 'Show entries',
     remove: 'Remove',
-    which: (search: string) => `Which “${search}” do you mean?`,
-    noMatch: (search: string) =>
-      `Nothing that you can see matches “${search}”. Check the spelling, or try fewer words.`,
+    which: message<{ search: string }>('Which “{search}” do you mean?'),
+    noMatch: message<{ search: string }>(
+      'Nothing that you can see matches “{search}”. Check the spelling, or try fewer words.',
+    ),
   },
   faults: {
     day: 'One of the days is not a date. Pick it again.',
@@ -66,12 +63,12 @@ export const record = {
     changed: 'What changed',
     between: 'What happened in between',
     same: 'Nothing is different between these two moments.',
-    unseen: (moment: string) =>
-      `On ${moment} it did not exist yet, or you may not see it as it was then. Pick another moment.`,
+    unseen: message<{ moment: string }>(
+      'On {moment} it did not exist yet, or you may not see it as it was then. Pick another moment.',
+    ),
     inForce: 'In force',
     notInForce: 'No longer in force',
-    result: ({ yes, no, abstain }: Readonly<Record<'yes' | 'no' | 'abstain', number>>) =>
-      `${yes} yes, ${no} no, ${abstain} abstained`,
+    result: message<{ yes: number; no: number; abstain: number }>('{yes} yes, {no} no, {abstain} abstained'),
     facts: {
       title: 'Title',
       state: 'Status',

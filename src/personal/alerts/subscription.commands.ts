@@ -1,6 +1,6 @@
 // Commands that switch push messages on and off for one device.
 import { IsIn, IsString, IsUUID, MaxLength, Matches, ValidateBy } from 'class-validator';
-import { NOTICE_LANGUAGES, type NoticeLanguage } from '#community';
+import { LANGUAGES, type Language } from '#messages';
 import { Personal } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { isPublicHttps } from '#outbound';
@@ -41,8 +41,8 @@ export class SwitchPushOn {
 
   @Doc('The language of the messages, unless you have chosen one for your notices.')
   @Optional()
-  @IsIn(NOTICE_LANGUAGES)
-  readonly language?: NoticeLanguage;
+  @IsIn(LANGUAGES)
+  readonly language?: Language;
 }
 
 export class SwitchPushOff {

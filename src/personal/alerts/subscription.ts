@@ -1,6 +1,6 @@
 // A person's push subscriptions, one per device. They are encrypted, because anyone who has one can make that phone
 // ring.
-import { signInRejections, type NoticeLanguage, type SignIns } from '#community';
+import { signInRejections, type SignIns } from '#community';
 import {
   accept,
   decider,
@@ -12,6 +12,7 @@ import {
   type Decision,
   type Event,
 } from '#kernel';
+import type { Language } from '#messages';
 import type { Encrypted } from '#runtime';
 import type { DropSubscription, SwitchPushOff, SwitchPushOn } from './subscription.commands.ts';
 
@@ -23,7 +24,7 @@ export interface Subscription {
   readonly p256dh: Encrypted;
   readonly auth: Encrypted;
   readonly signIn?: string;
-  readonly language?: NoticeLanguage;
+  readonly language?: Language;
 }
 
 export type SubscriptionEvent =

@@ -1,4 +1,6 @@
 // Texts for push messages and webhooks.
+import { message } from '#messages';
+
 export const alerts = {
   devices: {
     title: 'Alerts',
@@ -8,7 +10,7 @@ export const alerts = {
     switchOffHere: 'Switch off alerts',
     switchOff: 'Switch off',
     another: 'Another device',
-    since: (day: string) => `Alerts on since ${day}`,
+    since: message<{ day: string }>('Alerts on since {day}'),
     unsupported:
       'This browser cannot get alerts. They need JavaScript and HTTPS. On an iPhone, choose Share and Add to Home Screen, then open this page from there.',
     blocked: 'Your browser blocks notifications from this site. Allow them in its settings, then try again.',
@@ -16,12 +18,14 @@ export const alerts = {
     subscription: 'Your browser’s details for alerts',
   },
   reached: {
-    people: (count: number) =>
-      count === 1 ? 'The alert was sent to 1 person’s phone.' : `The alert was sent to ${count} people’s phones.`,
+    people: message<{ count: number }>(
+      '{count, plural, =1 {The alert was sent to 1 person’s phone.} other {The alert was sent to {count} people’s phones.}}',
+    ),
     nobodyYet: 'The alert has not reached a phone yet. Call people yourself.',
     nobody: 'The alert reached no phone.',
-    webhooks: (count: number) =>
-      `It went to ${count === 1 ? '1 connected service' : `${count} connected services`}, such as a chat or a siren.`,
+    webhooks: message<{ count: number }>(
+      'It went to {count, plural, =1 {1 connected service} other {{count} connected services}}, such as a chat or a siren.',
+    ),
     missed: 'See who was not reached',
   },
   undelivered: {
@@ -30,7 +34,7 @@ export const alerts = {
     none: 'No alert has failed to get through.',
     kinds: { alarm: 'Alarm', 'call-for-help': 'Call for help', 'vote-closes': 'A vote closes soon' },
     device: 'A member’s device',
-    webhook: (number: number) => `Connected service (webhook ${number})`,
+    webhook: message<{ number: number }>('Connected service (webhook {number})'),
     causes: {
       NoDevice: 'Has not switched on alerts',
       Gone: 'The device no longer takes alerts, and was removed',

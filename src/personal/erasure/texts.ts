@@ -1,4 +1,6 @@
 // Texts for downloading your data, and for erasing a person's name and personal texts.
+import { message } from '#messages';
+
 export const erasure = {
   title: 'Erase name and personal texts',
   ownTitle: 'Erase your name and personal texts',
@@ -36,21 +38,23 @@ export const erasure = {
     check:
       'Is a dispute or a case still open? This person’s statements in it would be erased too, so you may need to wait. Phone numbers that they entered in emergency plans go as well.',
     tick: 'I understand that this cannot be undone.',
-    erase: (name: string) => `Erase ${name} for good`,
+    erase: message<{ name: string }>('Erase {name} for good'),
     withdraw: 'Withdraw the request',
     decline: 'Decline the request',
   },
   status: {
-    waiting: (day: string) => `You asked for this on ${day}. The stewards have it on their list of tasks.`,
-    requested: (name: string, day: string) => `${name} asked to be erased on ${day}.`,
-    requestedBy: (steward: string, day: string) => `${steward} asked for this erasure as a steward on ${day}.`,
-    withdrawn: (day: string) => `The request was withdrawn on ${day}.`,
-    declined: (steward: string, day: string) => `${steward} closed the request on ${day}. Nothing was erased.`,
-    erasedBy: (steward: string, day: string) => `${steward} erased this person’s name and personal texts on ${day}.`,
-    erased: (day: string) => `Whoever runs the service erased this person’s name and personal texts on ${day}.`,
+    waiting: message<{ day: string }>('You asked for this on {day}. The stewards have it on their list of tasks.'),
+    requested: message<{ name: string; day: string }>('{name} asked to be erased on {day}.'),
+    requestedBy: message<{ steward: string; day: string }>('{steward} asked for this erasure as a steward on {day}.'),
+    withdrawn: message<{ day: string }>('The request was withdrawn on {day}.'),
+    declined: message<{ steward: string; day: string }>('{steward} closed the request on {day}. Nothing was erased.'),
+    erasedBy: message<{ steward: string; day: string }>(
+      '{steward} erased this person’s name and personal texts on {day}.',
+    ),
+    erased: message<{ day: string }>('Whoever runs the service erased this person’s name and personal texts on {day}.'),
   },
   wasErased: 'This person’s name and personal texts have been erased.',
-  task: (name: string) => `A request to erase ${name} is waiting`,
+  task: message<{ name: string }>('A request to erase {name} is waiting'),
   taskAction: 'Review the request',
   acts: {
     ErasureRequested: 'Asked for an erasure',

@@ -1,7 +1,7 @@
 // Routes for a person's own address and notice settings, and for stewards to see who was not reached.
 import { Controller, Delete, Get, Post, Put } from '@nestjs/common';
 import { IsIn } from 'class-validator';
-import { BINDING_NOTICES, toListOptions, NOTICE_LANGUAGES, OPTIONAL_NOTICES, type Somebody } from '#community';
+import { BINDING_NOTICES, toListOptions, OPTIONAL_NOTICES, type Somebody } from '#community';
 import type { Viewer } from '#kernel';
 import { ChooseNotices, ConfirmContact, EnterContact, WithdrawContact } from '#community/people/contact.commands.ts';
 import {
@@ -28,6 +28,7 @@ import {
   Views,
 } from '#http';
 import { Disclosures } from '#community/people/disclosures.service.ts';
+import { LANGUAGES } from '#messages';
 import { provesNoMailbox } from '#runtime';
 import { Doc, Optional } from '#validation';
 import { RecordReturn, ReturnLetter } from './notice.commands.ts';
@@ -57,7 +58,7 @@ const mine = objectOf<MyNotices>({
   ...CONTACT_PROPERTIES,
   language: {
     type: ['string', 'null'],
-    enum: [...NOTICE_LANGUAGES, null],
+    enum: [...LANGUAGES, null],
     description: 'The language you chose for notices; null for the default.',
   },
   off: { ...listOf({ type: 'string', enum: OPTIONAL_NOTICES }), description: 'The notices you have turned off.' },

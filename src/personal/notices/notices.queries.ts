@@ -1,14 +1,8 @@
 // Queries on notices: a person's own address and settings, and which notices reached whom.
-import {
-  BINDING_NOTICES,
-  contactEvents,
-  contactStream,
-  OPTIONAL_NOTICES,
-  type NoticeLanguage,
-  type OptionalNotice,
-} from '#community';
+import { BINDING_NOTICES, contactEvents, contactStream, OPTIONAL_NOTICES, type OptionalNotice } from '#community';
 import type { LogReader } from '#event-log';
 import type { Viewer, Instant } from '#kernel';
+import type { Language } from '#messages';
 import type { Page, Read, ReaderOf, Secrets } from '#runtime';
 import type { RecordReturn } from './notice.commands.ts';
 import { noticeEvents, noticeStream, parseLetterId, type MailTransport } from './notice.ts';
@@ -53,7 +47,7 @@ export const CONTACT_PROPERTIES: Readonly<Record<keyof ContactShown, object>> = 
 };
 
 export interface MyNotices extends ContactShown {
-  readonly language: NoticeLanguage | null;
+  readonly language: Language | null;
   readonly off: readonly OptionalNotice[];
   /** The notices that can be switched off. */
   readonly optional: readonly OptionalNotice[];
@@ -84,7 +78,7 @@ export function readOwnNotices(tables: NoticesTables, secrets: Pick<Secrets, 'op
   const row = tables.contact.get(person);
   return {
     ...readOwnContact(tables, secrets, person),
-    language: (row?.language ?? null) as NoticeLanguage | null,
+    language: (row?.language ?? null) as Language | null,
     off: (row?.off ?? []) as readonly OptionalNotice[],
     optional: OPTIONAL_NOTICES,
     binding: BINDING_NOTICES,

@@ -1,13 +1,6 @@
 // The routes for unsubscribing from notices without signing in.
 import { Controller, Get, HttpCode, Post } from '@nestjs/common';
-import {
-  readCommunity,
-  communityView,
-  CONTACT_KEY,
-  pickNoticeLanguage,
-  OPTIONAL_NOTICES,
-  type NoticeLanguage,
-} from '#community';
+import { readCommunity, communityView, CONTACT_KEY, pickNoticeLanguage, OPTIONAL_NOTICES } from '#community';
 import { ChooseNotices } from '#community/people/contact.commands.ts';
 import {
   Answers,
@@ -25,6 +18,7 @@ import {
   type Acting,
 } from '#http';
 import { commandIdOfRequest } from '#kernel';
+import type { Language } from '#messages';
 import { noticesView } from './notices.view.ts';
 import { verifyUnsubscribeToken, renderUnsubscribePage } from './unsubscribing.ts';
 
@@ -33,9 +27,9 @@ const PAGE = 'text/html; charset=utf-8';
 
 interface Reader {
   readonly person: string;
-  readonly language: NoticeLanguage;
+  readonly language: Language;
   /** The language that the person chose, or null to use the community's. */
-  readonly chosen: NoticeLanguage | null;
+  readonly chosen: Language | null;
   readonly position: number;
 }
 
@@ -95,7 +89,7 @@ export class UnsubscriptionController {
     return {
       person: row.key,
       language: pickNoticeLanguage(row.language, readCommunity(community.tables)?.language ?? null),
-      chosen: row.language as NoticeLanguage | null,
+      chosen: row.language as Language | null,
       position,
     };
   }

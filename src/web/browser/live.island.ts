@@ -1,5 +1,6 @@
 // Offers a reload button when new events arrive, so that nothing moves while the user taps. The wall display reloads
 // itself.
+import { isLanguage, LOCALES } from '#engine/messages/languages.ts';
 import { deliverAlarm, loadUnsentAlarms } from './alarm/unsent.ts';
 import { forgetCopiesExcept } from './copy.ts';
 import { followLogPosition } from './feed.ts';
@@ -12,7 +13,7 @@ const isWall = root.classList.contains('wall');
 const reloadsItself = isWall || document.querySelector('[data-live="page"]') !== null;
 const isPast = root.classList.contains('then');
 const entry = document.querySelector<HTMLElement>('[data-live="entry"]');
-const number = new Intl.NumberFormat({ de: 'de-DE', pt: 'pt-PT' }[root.lang] ?? 'en-GB');
+const number = new Intl.NumberFormat(LOCALES[isLanguage(root.lang) ? root.lang : 'en']);
 /** Events arrive in bursts, so wait this long for the next one before updating the page. */
 const DEBOUNCE_MS = 400;
 /** The wall display reloads at least this often. */

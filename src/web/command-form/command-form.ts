@@ -18,7 +18,7 @@ import type { Named } from '../kit/members.ts';
 import { Pages } from '../pages.ts';
 import { Form, Page, Visiting } from '../routing.ts';
 import type { Visit } from '../visit.ts';
-import { WORDS, type Words } from '../words/index.ts';
+import { wordsIn, type Words } from '../words/index.ts';
 import {
   deriveFormFields,
   SEARCH_BUTTON,
@@ -103,7 +103,12 @@ export function commandForm<
   H extends Partial<Record<keyof C, unknown>> = object,
 >(command: new () => C, spec: FormSpec<NoInfer<C>, P, S, H>): Type {
   const { pickers = {}, sends = (filled: C): object => filled } = spec;
-  const fields = deriveFormFields(command, Object.keys(spec.text(WORDS.en).fields), Object.keys(pickers), spec.lists);
+  const fields = deriveFormFields(
+    command,
+    Object.keys(spec.text(wordsIn('en')).fields),
+    Object.keys(pickers),
+    spec.lists,
+  );
   const validation = createValidationPipe(command);
 
   @Controller(spec.path)

@@ -58,7 +58,7 @@ function Fields({ visit, text, fields, initial, hidden, picked }: Props) {
         const isOptional = !required && schema.type !== 'boolean';
         return (
           <Input
-            field={{ visit, name, label: isOptional ? visit.words.form.optional(label) : label, hint, required }}
+            field={{ visit, name, label: isOptional ? visit.words.form.optional({ label }) : label, hint, required }}
             schema={schema}
             initial={initial[name]}
             columns={columns}

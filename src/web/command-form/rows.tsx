@@ -64,7 +64,7 @@ function Cells({ visit, prefix, fields, texts, values }: RowProps) {
     const field = {
       visit,
       name: `${prefix}.${name}`,
-      label: required ? label : visit.words.form.optional(label),
+      label: required ? label : visit.words.form.optional({ label }),
       hint,
       required: isChoice(column),
       ...(column === lead && { placeholder: ' ' }),

@@ -126,7 +126,7 @@ function Now({ visit }: { readonly visit: Visit }) {
   ) : (
     <span>
       {frame.now}
-      <small data-live="entry">{frame.live(say.number(position))}</small>
+      <small data-live="entry">{frame.live({ entry: say.number(position) })}</small>
     </span>
   );
   return (
@@ -252,7 +252,7 @@ export function Document({
       class={[isPast && 'then', wall && 'wall', alone && 'alone'].filter(Boolean).join(' ') || undefined}
     >
       <Head visit={visit} shown={shown} asset={asset} />
-      <body data-position={visit.position} data-reader={reader} data-news={frame.news('#')}>
+      <body data-position={visit.position} data-reader={reader} data-news={frame.news({ count: '#' })}>
         <a class="skip" href="#main">
           {frame.skip}
         </a>

@@ -1,5 +1,5 @@
 // The bar above a page of the past: which moment is read, the steps to either side, and the way back.
-import { toPlainText, type Sentence } from '../kit/phrase.tsx';
+import { toPlainText, type Sentence } from '#messages';
 import type { Visit } from '../visit.ts';
 import type { Mark } from './core.tsx';
 
@@ -42,8 +42,8 @@ function Marks({ visit, marks }: { readonly visit: Visit; readonly marks: readon
   const [before, after] = [inOrder.findLast(({ at }) => at < position), inOrder.find(({ at }) => at > position)];
   return (
     <>
-      {before && <a href={`${path}?asOf=${before.at}`}>{words.frame.before(before.title)}</a>}
-      {after && <a href={`${path}?asOf=${after.at}`}>{words.frame.after(after.title)}</a>}
+      {before && <a href={`${path}?asOf=${before.at}`}>{words.frame.before({ title: before.title })}</a>}
+      {after && <a href={`${path}?asOf=${after.at}`}>{words.frame.after({ title: after.title })}</a>}
     </>
   );
 }

@@ -191,7 +191,7 @@ export function Readable({ visit, body }: { readonly visit: Visit; readonly body
         {page && page.rows.length > 0 && <SpreadsheetLink visit={visit} list={path} filters={filters} />}
       </section>
       <p class="soft">
-        {readable.from(say.number(visit.position))} <a href="/docs">{readable.api}</a>
+        {readable.from({ entry: say.number(visit.position) })} <a href="/docs">{readable.api}</a>
       </p>
     </>
   );

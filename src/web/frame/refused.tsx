@@ -89,7 +89,7 @@ export function Refused({
   return (
     <>
       <h1>
-        <b>{refused.title(status)}</b>
+        <b>{refused.title({ status, isOurFault: status >= 500 })}</b>
       </h1>
       <p class="big">{refusalText(visit, rejection)}</p>
       {rejection.recordedAt !== undefined && <p>{refused.onRecord}</p>}
@@ -109,7 +109,7 @@ export function refusalText(visit: Visit, { name, details }: Rejection): string 
   if (name === 'LotOnHold') return describeHoldRefusal(visit, details);
   // With `until`, the end has simply passed, and no vote was being called.
   if (name === 'SunsetTooEarly' && 'earliest' in details && !('until' in details))
-    return `${words.refusals(name)} ${words.refused.earliestLastDay(visit.say.date(details['earliest'] as Instant))}`;
+    return `${words.refusals(name)} ${words.refused.earliestLastDay({ day: visit.say.date(details['earliest'] as Instant) })}`;
   // Someone who mistyped an address has no use for a pointer to the API's routes.
   return name === 'NoSuchRoute' ? words.refused.nothingHere : (words.refusals(name) ?? words.refused.failed);
 }

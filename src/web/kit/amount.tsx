@@ -12,9 +12,10 @@ export const formatExactNumber = ({ say }: Visit, amount: string): string => say
 
 /** Formats a quantity without rounding, such as `10,200.5 kg`. */
 export const formatExactQuantity = (visit: Visit, { amount, unit }: Quantity): string =>
-  visit.words.units[unit](formatExactNumber(visit, amount), amount !== '1');
+  visit.words.units[unit]({ amount: formatExactNumber(visit, amount), isPlural: amount !== '1' });
 
-export const unitName = ({ words }: Visit, unit: Unit): string => words.units[unit]('', true).trim();
+export const unitName = ({ words }: Visit, unit: Unit): string =>
+  words.units[unit]({ amount: '', isPlural: true }).trim();
 
 /** @throws Rejection MalformedRequest, which highlights the field when the form is shown again */
 export function parseTypedQuantity(visit: Visit, property: string, typed: string, unit: Unit): Quantity {

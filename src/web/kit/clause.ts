@@ -11,17 +11,21 @@ export const markAsNew = (text: string): string => NEW_TEXT_MARKERS[0] + text + 
 /** Makes a code readable: `glass-cullet` → `glass cullet`. Codes that contain digits are left unchanged. */
 export const humaniseCode = (code: string): string => (/\d/.test(code) ? code : code.replaceAll('-', ' '));
 
+/** Each language chooses whether a noun keeps its capital. An abbreviation such as `PET` always does. */
+export const nameInSentence = (words: Visit['words'], name: string): string =>
+  words.materials.stuff({ name, lowerCaseName: name.replace(/^\p{Lu}(?=\p{Ll})/u, (first) => first.toLowerCase()) });
+
 /** A material's name in the form used in the middle of a sentence. */
 export const materialInWords = (visit: Visit, code: string): string =>
-  visit.words.materials.stuff(visit.materialName(code) ?? humaniseCode(code));
+  nameInSentence(visit.words, visit.materialName(code) ?? humaniseCode(code));
 
 const protocolInWords = (visit: Visit, code: string): string => visit.protocolTitle(code) ?? humaniseCode(code);
 
 export function formatDuration({ words }: Visit, duration: Duration): string {
   const parts = (['days', 'hours', 'minutes', 'seconds'] as const).flatMap((unit) =>
-    duration[unit] ? [[duration[unit], unit] as const] : [],
+    duration[unit] ? words.time.lasting({ count: duration[unit], unit }) : [],
   );
-  return words.time.lasting(parts);
+  return parts.length === 0 ? words.time.none : parts.reduce((longer, shorter) => words.time.and({ longer, shorter }));
 }
 
 /** A percentage where that is exact, and otherwise the fraction: `12.5%`, `1/3`. */
@@ -49,21 +53,27 @@ const namesOf = (visit: Visit, parties: readonly string[]): string =>
   visit.say.list(parties.map((party) => visit.name(party)));
 
 const describeExemptions = (visit: Visit, parties: readonly string[] = []): string[] =>
-  parties.length === 0 ? [] : [visit.words.clauses.exempt(namesOf(visit, parties))];
+  parties.length === 0 ? [] : [visit.words.clauses.exempt({ parties: namesOf(visit, parties) })];
 
 function describeUntouchableClause(visit: Visit, clause: Untouchable, materials: string): string {
   const { clauses } = visit.words;
   const { parties, exceptions, carriers = [], quotas = [], mandates = [] } = clause;
   return [
     parties === 'all-external'
-      ? clauses.untouchable(materials, namesOf(visit, exceptions))
-      : clauses.untouchableFor(namesOf(visit, parties), materials),
+      ? clauses.untouchable({ materials, except: namesOf(visit, exceptions) })
+      : clauses.untouchableFor({ parties: namesOf(visit, parties), materials }),
     ...(parties === 'all-external' ? [] : describeExemptions(visit, exceptions)),
-    ...(carriers.length > 0 ? [clauses.carriers(namesOf(visit, carriers))] : []),
+    ...(carriers.length > 0 ? [clauses.carriers({ parties: namesOf(visit, carriers) })] : []),
     ...quotas.map(({ party, quantity, window }) =>
-      clauses.quota(visit.name(party), visit.amount(quantity as Quantity), formatDuration(visit, window)),
+      clauses.quota({
+        party: visit.name(party),
+        amount: visit.amount(quantity as Quantity),
+        time: formatDuration(visit, window),
+      }),
     ),
-    ...mandates.map(({ party, protocol }) => clauses.mandate(visit.name(party), protocolInWords(visit, protocol))),
+    ...mandates.map(({ party, protocol }) =>
+      clauses.mandate({ party: visit.name(party), protocol: protocolInWords(visit, protocol) }),
+    ),
   ].join(' ');
 }
 
@@ -89,7 +99,7 @@ export function describeClauseForLot(
     visit,
     clause.kind === 'untouchable' ? { ...clause, materials, quotas: [] } : { ...clause, materials },
   );
-  return `${rule} ${visit.words.clauses.inherited(visit.say.list(materials.map((code) => materialInWords(visit, code))))}`;
+  return `${rule} ${visit.words.clauses.inherited({ inputs: visit.say.list(materials.map((code) => materialInWords(visit, code))) })}`;
 }
 
 function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
@@ -107,41 +117,46 @@ function ruleInWords(visit: Visit, clause: Clause, before?: Clause): string {
     case 'untouchable':
       return describeUntouchableClause(visit, clause, materials);
     case 'certified-keeper':
-      return [clauses.keepers(rolesIn(clause.roles), materials), ...describeExemptions(visit, clause.exceptions)].join(
-        ' ',
-      );
+      return [
+        clauses.keepers({ roles: rolesIn(clause.roles), materials }),
+        ...describeExemptions(visit, clause.exceptions),
+      ].join(' ');
     case 'two-person':
-      return clauses.twoPerson(materials, clauses.roles[clause.second]);
+      return clauses.twoPerson({ materials, role: clauses.roles[clause.second] });
     case 'dwell':
       return [
-        clauses.dwell(materials, formatDuration(visit, clause.longest)),
+        clauses.dwell({ materials, time: formatDuration(visit, clause.longest) }),
         ...describeExemptions(visit, clause.exceptions),
       ].join(' ');
     case 'allocation': {
       const shares = clause.shares.map(({ to, share }) =>
-        clauses.share(isUuid(to) ? visit.name(to) : humaniseCode(to), shareInWords(visit, share)),
+        clauses.share({ recipient: isUuid(to) ? visit.name(to) : humaniseCode(to), share: shareInWords(visit, share) }),
       );
-      return clauses.allocation(materials, formatDuration(visit, { days: clause.days }), say.list(shares));
+      return clauses.allocation({
+        materials,
+        time: formatDuration(visit, { days: clause.days }),
+        shares: say.list(shares),
+      });
     }
     case 'barrier-response': {
       const { closes, hands } = clause;
       return [
         ...(closes
           ? [
-              clauses.closes(
-                say.number(closes.attempts),
-                formatDuration(visit, closes.within),
+              clauses.closes({
+                attempts: say.number(closes.attempts),
+                within: formatDuration(visit, closes.within),
                 materials,
-                formatDuration(visit, closes.lasting),
-              ),
+                lasting: formatDuration(visit, closes.lasting),
+              }),
             ]
           : []),
-        ...(hands ? [clauses.hands(materials, rolesIn(hands))] : []),
+        ...(hands ? [clauses.hands({ materials, roles: rolesIn(hands) })] : []),
       ].join(' ');
     }
     case 'reporting':
       return [
-        clauses.reporting(materials, formatDuration(visit, clause.every), clause.report),
+        clauses.reporting({ materials, time: formatDuration(visit, clause.every), report: clause.report }),
         ...(clause.closes ? [clauses.overdue] : []),
         ...describeExemptions(visit, clause.exceptions),
       ].join(' ');
@@ -174,45 +189,52 @@ export function measureInWords(
             inForce?.clauses.find(({ id, kind }) => id === clause.id && kind === clause.kind),
           ),
         ),
-        ...(measure.until === undefined ? [] : [words.ends(say.end.day(measure.until))]),
+        ...(measure.until === undefined ? [] : [words.ends({ day: say.end.day(measure.until) })]),
       ];
     case 'repeal-protocol':
-      return [words.repeal(protocolInWords(visit, measure.protocol))];
+      return [words.repeal({ title: protocolInWords(visit, measure.protocol) })];
     case 'grant-role':
     case 'recall-role': {
       const until = 'until' in measure ? measure.until : undefined;
       return [
         `${generatedTitle(measure, say.language, visit.nameOf(measure.person))}.`,
-        ...(until === undefined ? [] : [words.term(say.end.day(until))]),
+        ...(until === undefined ? [] : [words.term({ day: say.end.day(until) })]),
       ];
     }
     case 'expel-member':
-      return [words.expelMember(visit.nameFirst(measure.person))];
+      return [words.expelMember({ person: visit.nameFirst(measure.person) })];
     case 'register-party':
-      return [words.register[measure.partyKind](measure.name)];
+      return [words.register[measure.partyKind]({ party: measure.name })];
     case 'ally-party':
-      return [words.ally(visit.name(measure.party))];
+      return [words.ally({ party: visit.name(measure.party) })];
     case 'expel-party':
-      return [words.expelParty(visit.name(measure.party))];
+      return [words.expelParty({ party: visit.name(measure.party) })];
     case 'raise-barrier': {
       const { scope, until, transit } = measure;
       const parties = scope.parties === 'all-external' ? undefined : namesOf(visit, scope.parties);
       return [
-        words.barrier(say.end.dayAndTime(until), describeMaterials(visit, scope), parties),
+        words.barrier({ until: say.end.dayAndTime(until), materials: describeMaterials(visit, scope), parties }),
         ...describeExemptions(visit, scope.exceptions),
         words.transit[transit],
       ];
     }
     case 'lift-barrier':
-      return [words.lift(titleOf(measure.barrier))];
+      return [words.lift({ title: titleOf(measure.barrier) })];
     case 'mandate-rally':
-      return [words.rally(measure.place, say.end.dayAndTime(measure.until), measure.purpose)];
+      return [
+        words.rally({ place: measure.place, until: say.end.dayAndTime(measure.until), purpose: measure.purpose }),
+      ];
     case 'ratify-suspension':
-      return [words.ratifySuspension(protocolInWords(visit, measure.protocol), say.end.day(measure.until))];
+      return [
+        words.ratifySuspension({
+          protocol: protocolInWords(visit, measure.protocol),
+          until: say.end.day(measure.until),
+        }),
+      ];
     case 'repeat-hold':
       return [visit.words.holds.repeats];
     case 'ratify-emergency':
-      return [words.ratifyEmergency(titleOf(measure.decision))];
+      return [words.ratifyEmergency({ title: titleOf(measure.decision) })];
     default:
       return [];
   }

@@ -43,7 +43,15 @@ export function CarriedColumns({ column = [], lines = [] }: ColumnAnswers) {
 }
 
 const nameOf = (words: ColumnWords, { column, heading }: ReadColumn): string =>
-  heading === '' ? words.unnamed(column) : (words.added.get(heading) ?? heading);
+  heading === '' ? words.unnamed({ column }) : (new Map(Object.entries(words.added)).get(heading) ?? heading);
+
+function describeMissing(words: ColumnWords, [first = '', ...others]: readonly string[]): string {
+  const meanings = others.reduce(
+    (earlier, meaning) => words.nextMissing({ meanings: earlier, meaning }),
+    words.firstMissing({ meaning: first }),
+  );
+  return words.missing({ meanings });
+}
 
 function valueName(words: ColumnWords, { value }: ReadValue): string {
   const groups = new Map([
@@ -110,7 +118,8 @@ function ValueChoices({ visit, words, column }: ColumnPageProps & { readonly col
       {column.values?.map((one) => (
         <label>
           <span>
-            {valueName(words, one)} <span class="hint">{words.lines(visit.say.number(one.lines), one.lines)}</span>
+            {valueName(words, one)}{' '}
+            <span class="hint">{words.lines({ formatted: visit.say.number(one.lines), count: one.lines })}</span>
           </span>
           <select class="f" name="lines[]">
             {one.counts === null && <option value="">{words.choose}</option>}
@@ -174,7 +183,7 @@ export function ColumnsPage({ report: { columns, missing }, ...step }: StepProps
           <h2>{words.toCheck}</h2>
           {lacking.length > 0 && (
             <p>
-              {words.missing(lacking)} {words.addColumn}
+              {describeMissing(words, lacking)} {words.addColumn}
             </p>
           )}
           {open.length > 0 && list(open)}

@@ -42,17 +42,19 @@ export function EvidenceList({ visit, files, isCredited, pathOf = defaultEvidenc
         <li>
           {canStripMetadata(file) && (
             <a href={pathOf(file)}>
-              <img src={pathOf(file)} alt={defence.picture(n + 1)} loading="lazy" />
+              <img src={pathOf(file)} alt={defence.picture({ number: n + 1 })} loading="lazy" />
             </a>
           )}
           <EvidenceLink
             visit={visit}
             file={file}
             pathOf={pathOf}
-            text={defence.file(file.mediaType, kilobytes(file))}
+            text={defence.file({ kind: file.mediaType.replace(/\/.*/, ''), kilobytes: kilobytes(file) })}
           />
           {!isCredited && (
-            <span class="soft">{defence.filedBy(visit.name(file.by), say.dayAndTime(file.filedAt))}</span>
+            <span class="soft">
+              {defence.filedBy({ name: visit.name(file.by), when: say.dayAndTime(file.filedAt) })}
+            </span>
           )}
         </li>
       ))}

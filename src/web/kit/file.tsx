@@ -22,9 +22,9 @@ export function FileField({ limit, hint, ...field }: ComponentProps<typeof Field
       <Field
         {...field}
         type="file"
-        hint={hint ? `${hint} ${largest(size)}` : largest(size)}
+        hint={hint ? `${hint} ${largest({ size })}` : largest({ size })}
         data-limit={limit}
-        data-too-large={tooLarge(size)}
+        data-too-large={tooLarge({ size })}
       />
       <script type="module" src={assetPath('file-size.island.js')} />
     </>
@@ -64,7 +64,7 @@ export function Attachment({ visit, label, camera, required, to = '/evidence', .
     limit,
     refusals,
     types: EVIDENCE_TYPE_BY_EXTENSION,
-    words: { sending, waiting, added, failed, without, tooLarge: words.tooLarge(size) },
+    words: { sending, waiting, added, failed, without, tooLarge: words.tooLarge({ size }) },
   };
   return (
     <>
@@ -74,7 +74,7 @@ export function Attachment({ visit, label, camera, required, to = '/evidence', .
       <div class={camera ? 'yours attachment' : 'field attachment'} data-attachment={JSON.stringify(settings)} hidden>
         <label for="evidence">{label}</label>
         <span class="hint" id="evidence-hint">
-          {words.largest(size)} {hint ?? words.sentAtOnce}
+          {words.largest({ size })} {hint ?? words.sentAtOnce}
         </span>
         <input
           id="evidence"

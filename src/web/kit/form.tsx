@@ -16,8 +16,8 @@ const propertyOf = (name: string): string => (name.split(':', 1)[0] as string).r
 function describeTooLong({ words: { form }, say, refused }: Visit, property: string, limit: number): string {
   const typed = refused?.typed.get(property)?.replaceAll('\r\n', '\n') ?? '';
   const over = Array.from(typed).length - limit;
-  const rule = form.longest(say.number(limit));
-  return over > 0 ? `${rule} ${form.shorten(say.number(over))}` : rule;
+  const rule = form.longest({ limit: say.number(limit) });
+  return over > 0 ? `${rule} ${form.shorten({ excess: say.number(over) })}` : rule;
 }
 
 function describeProblem(
@@ -29,7 +29,7 @@ function describeProblem(
   if (!constraint) return faults[code] ?? (faults['other'] as string);
   if (constraint.kind === 'notBlank') return faults['missing'] as string;
   if (constraint.kind === 'maxLength') return describeTooLong(visit, property, constraint.limit);
-  return form[constraint.kind](say.decimal(constraint.limit));
+  return form[constraint.kind]({ limit: say.decimal(constraint.limit) });
 }
 
 /** The validation message for a property, if any. For inputs that do not use the kit's field components. */
@@ -78,7 +78,7 @@ export function ErrorSummary({
         </p>
       ) : (
         <>
-          <h2>{visit.words.refused.mend(problems.length)}</h2>
+          <h2>{visit.words.refused.mend({ count: problems.length })}</h2>
           <ul>
             {problems.map((one) => (
               <li>

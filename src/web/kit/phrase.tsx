@@ -1,16 +1,5 @@
-// Sentences with links and emphasis. Texts are built from these parts, so that each language can place them freely.
-
-export interface Marked {
-  readonly text: string;
-  readonly to?: string | undefined;
-  readonly strong?: boolean;
-}
-
-export type Part = string | Marked;
-export type Sentence = readonly Part[];
-
-/** Turns words into a link. The caller supplies the URL, and the translation supplies the words. */
-export type Link = (text: string, how?: 'strong') => Part;
+// Renders sentences with links and emphasis.
+import type { Link, Part, Sentence } from '#messages';
 
 export const linkTo =
   (to: string | undefined): Link =>
@@ -18,10 +7,6 @@ export const linkTo =
 
 /** Emphasises the most important part of a sentence, usually a figure. */
 export const strong = (text: string): Part => ({ text, strong: true });
-
-/** Strips a sentence's links and emphasis, for labels and tests. */
-export const toPlainText = (sentence: Sentence): string =>
-  sentence.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 
 function SentencePart({ part, links }: { readonly part: Part; readonly links: boolean }) {
   if (typeof part === 'string') return <>{part}</>;

@@ -35,7 +35,7 @@ function QuorumMark({
     <>
       <line x1={x} x2={x} y1="-22" y2="109%" />
       <text x={x} y="-9" {...side}>
-        {visit.words.roll.quorum(visit.say.number(quorum))}
+        {visit.words.roll.quorum({ votes: visit.say.number(quorum) })}
       </text>
     </>
   );
@@ -66,14 +66,14 @@ export function RollBar({ visit, vote }: { readonly visit: Visit; readonly vote:
   const { words, say } = visit;
   const { roll, yes, no, abstain, quorum = 0 } = vote;
   const left = Math.max(0, roll - yes - no - abstain);
-  const [all, ...counts] = [roll, yes, no, abstain, left].map((n) => say.number(n)) as [
-    string,
-    string,
-    string,
-    string,
-    string,
-  ];
-  const told = words.roll.told(all, ...counts) + (quorum > 0 ? ` ${words.roll.needs(say.number(quorum))}` : '');
+  const counts = {
+    total: say.number(roll),
+    yes: say.number(yes),
+    no: say.number(no),
+    abstain: say.number(abstain),
+    notVoted: say.number(left),
+  };
+  const told = words.roll.told(counts) + (quorum > 0 ? ` ${words.roll.needs({ votes: say.number(quorum) })}` : '');
   return (
     <svg class="roll" role="img" aria-label={told}>
       <BarSegments
@@ -114,7 +114,9 @@ export function Roll({ visit, vote }: { readonly visit: Visit; readonly vote: Ro
           <dd>{say.number(Math.max(0, roll - yes - no - abstain))}</dd>
         </div>
       </dl>
-      {carried > 0 && <p class="soft small">{words.roll.carried(carried, say.number(carried))}</p>}
+      {carried > 0 && (
+        <p class="soft small">{words.roll.carried({ count: carried, formatted: say.number(carried) })}</p>
+      )}
     </>
   );
 }
@@ -133,7 +135,7 @@ export function Turnout({
   const [voted, left] = [say.number(cast), say.number(Math.max(0, roll - cast))];
   return (
     <>
-      <svg class="roll" role="img" aria-label={words.roll.turnout(voted, say.number(roll))}>
+      <svg class="roll" role="img" aria-label={words.roll.turnout({ voted, total: say.number(roll) })}>
         <BarSegments roll={roll} parts={[[cast, { class: 'f-soft' }]]} />
       </svg>
       <dl class="key">

@@ -13,6 +13,6 @@ export function scopeInWords(
   titleOf: (proposal: string) => string | undefined,
 ): string {
   const [topic, proposal] = [topicIn(scope), proposalIn(scope)];
-  if (proposal !== undefined) return words.onProposal(titleOf(proposal) ?? '');
-  return topic === undefined ? words.onAll : words.onTopic(humaniseCode(topic));
+  if (proposal !== undefined) return words.onProposal({ title: titleOf(proposal) ?? '' });
+  return topic === undefined ? words.onAll : words.onTopic({ topic: humaniseCode(topic) });
 }

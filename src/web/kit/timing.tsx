@@ -7,6 +7,8 @@ export function BothDates({ visit, timing }: { readonly visit: Visit; readonly t
   const { words, say } = visit;
   const { kind, happenedAt, recordedAt } = timing;
   return (
-    <small class="both-dates">{words.lateEntries[kind](say.dayAndTime(happenedAt), say.dayAndTime(recordedAt))}</small>
+    <small class="both-dates">
+      {words.lateEntries[kind]({ happened: say.dayAndTime(happenedAt), recorded: say.dayAndTime(recordedAt) })}
+    </small>
   );
 }

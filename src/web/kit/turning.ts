@@ -27,8 +27,8 @@ export function describeTurningPoint(
   const { outcome, yesNeeded } = outlook;
   if (outcome === 'passed') {
     const no = noVotesToDefeat(outlook);
-    return no === undefined ? turning.settled : turning.passes(no, say.number(no));
+    return no === undefined ? turning.settled : turning.passes({ count: no, formatted: say.number(no) });
   }
   if (yesNeeded === null) return turning.lost;
-  return turning[outcome === 'NoQuorum' ? 'tooFew' : 'fails'](yesNeeded, say.number(yesNeeded));
+  return turning[outcome === 'NoQuorum' ? 'tooFew' : 'fails']({ count: yesNeeded, formatted: say.number(yesNeeded) });
 }

@@ -7,7 +7,7 @@ export function ConfirmEmailPrompt({ visit, address }: { readonly visit: Visit; 
   return (
     <p class="yours row">
       <span>
-        <b>{letters.notConfirmed(address)}</b> {letters.confirmFirst}
+        <b>{letters.notConfirmed({ address })}</b> {letters.confirmFirst}
       </span>
       <ButtonLink href="/my-page#letters">{letters.confirmIt}</ButtonLink>
     </p>

@@ -1,23 +1,22 @@
 // What each type of event means, for the API reference. Most meanings are the English texts that the record shows.
 import type { EventCatalogue } from '#kernel';
-import { actName } from '#personal/my-page/pages/act-name.ts';
-import { collectTemplates } from '#history/record/pages/sentences.ts';
-import { english } from '../words/en/index.ts';
+import { eventTextsOf } from '../words/event-texts.ts';
+import { wordsIn } from '../words/index.ts';
 import { HANDWRITTEN_MEANINGS } from './written.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
 /** An event type with no text gets no meaning, rather than an invented one. */
 export function eventMeanings(catalogue: EventCatalogue) {
-  const templates = collectTemplates(english);
+  const { recordSentences, recordLabels, acts } = eventTextsOf(wordsIn('en'));
   return catalogue.types().map((name) => ({
     name,
     type: catalogue.describe(name).wire,
     meaning:
       HANDWRITTEN_MEANINGS[name] ??
-      meaningFromTemplate(templates, name) ??
-      meaningFromLabel(name) ??
-      meaningFromActName(name),
+      meaningFromTemplate(recordSentences, name) ??
+      meaningFromLabel(recordLabels[name]) ??
+      meaningFromAct(acts[name]),
   }));
 }
 
@@ -36,12 +35,6 @@ function meaningFromTemplate(templates: Texts, name: string): string | undefined
     .replace(/[{}]/g, '`');
 }
 
-function meaningFromLabel(name: string): string | undefined {
-  const label = (english.record.labels as Texts)[name];
-  return label && `${label}.`;
-}
+const meaningFromLabel = (label: string | undefined) => label && `${label}.`;
 
-function meaningFromActName(name: string): string | undefined {
-  const act = actName(english, name);
-  return act && `Somebody ${act.charAt(0).toLowerCase()}${act.slice(1)}.`;
-}
+const meaningFromAct = (act: string | undefined) => act && `Somebody ${act.charAt(0).toLowerCase()}${act.slice(1)}.`;

@@ -108,7 +108,10 @@ export class Columns {
       const found = value(row);
       return typeof found === 'string' ? { amount: found, unit: row['unit'] } : found;
     };
-    return this.columnsByUnit(withUnit, (unit) => `${heading} (${this.words.units[unit]('', true).trim()})`);
+    return this.columnsByUnit(
+      withUnit,
+      (unit) => `${heading} (${this.words.units[unit]({ amount: '', isPlural: true }).trim()})`,
+    );
   }
 
   /** Litres and pieces get their own columns if any row uses them, so that every column can be summed. */

@@ -20,7 +20,7 @@ function movementKindColumn({ text, visit: { words } }: Columns): Column {
   const labels: Readonly<Record<string, string>> = { ...kinds, ...words.spreadsheets.happened };
   return text('happened', ({ kind, amount, corrects }) => {
     const label = labels[String(kind)] ?? '';
-    if (corrects !== null) return movements.corrected(label);
+    if (corrects !== null) return movements.corrected({ kind: label });
     return kind === 'taken' && Number(amount) > 0 ? words.custody.heaps.forms.recovered.name : label;
   });
 }

@@ -4,7 +4,7 @@ import { protocolStatusView } from '#governance';
 import type { SheetFile, WholeList } from '#http';
 import { withMaterialsNamed } from '#custody/ledger/pages/sheet.ts';
 import type { Visit } from '../visit.ts';
-import { WORDS, type Words } from '../words/index.ts';
+import { wordsIn, type Words } from '../words/index.ts';
 import { Columns, type Row } from './columns.ts';
 import { COMMUNITY_LISTS } from './community.lists.ts';
 import { toCsv } from './csv.ts';
@@ -37,7 +37,7 @@ export async function asWorkbook(visit: Visit, list: WholeList): Promise<SheetFi
 /** CSV headings are always in English. */
 export async function asCsv(visit: Visit, list: WholeList): Promise<SheetFile> {
   const sheet = sheetFor(list.route);
-  const make = await createColumnBuilder(visit, list, WORDS.en);
+  const make = await createColumnBuilder(visit, list, wordsIn('en'));
   const parts = sheet.rowsIn
     ? { plain: [], columns: columnsForPeople(make, sheet) }
     : { plain: withMaterialsNamed(visit, make.lookups, make.rows), columns: nestedColumns(make, sheet) };

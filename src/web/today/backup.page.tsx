@@ -15,12 +15,12 @@ export function LastBackup({ visit, last }: BackupShown & { readonly visit: Visi
   if (last !== undefined && days <= RECENT_DAYS)
     return (
       <section>
-        <p class="soft">{backup.recent(visit.when(last))}</p>
+        <p class="soft">{backup.recent({ when: visit.when(last) })}</p>
       </section>
     );
   return (
     <section class="yours">
-      <h2>{last === undefined ? backup.none : backup.old(days)}</h2>
+      <h2>{last === undefined ? backup.none : backup.old({ days })}</h2>
       <p>{backup.ask}</p>
       <p>
         <code>{backup.command}</code>

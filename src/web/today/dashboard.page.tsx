@@ -83,7 +83,7 @@ export function Clocks({ visit, clocks, isWall }: Of & { readonly clocks: readon
               </b>
               <span>
                 <Phrase
-                  of={today.runsOut[what](linkTo(visit.to(deadlinePathOf(clock))), clock.title)}
+                  of={today.runsOut[what]({ link: linkTo(visit.to(deadlinePathOf(clock))), title: clock.title })}
                   links={!isWall}
                 />
                 <br />
@@ -116,7 +116,7 @@ export function News({
   const isLongAgo = since !== undefined && visit.until(since) < -8 * DAY;
   return (
     <section class="lately">
-      <h2>{since === undefined ? today.lately : today.news(isLongAgo ? say.day(since) : undefined)}</h2>
+      <h2>{since === undefined ? today.lately : today.news({ since: isLongAgo ? say.day(since) : undefined })}</h2>
       {decided.length === 0 && <p class="soft">{today.noNews}</p>}
       <ul class="news">
         {decided.map((one) => (

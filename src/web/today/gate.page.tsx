@@ -61,7 +61,7 @@ export function GateSection({
     <section class="gate">
       <StonePattern />
       <h2>{today.gate}</h2>
-      {!isWall && <p class="soft">{today.gateTold(worth, say.number(worth))}</p>}
+      {!isWall && <p class="soft">{today.gateTold({ count: worth, requests: say.number(worth) })}</p>}
       <table>
         <thead>
           <tr>

@@ -1,6 +1,8 @@
 // What is going on, in at most three sentences: the most pressing first. Pure: the rules know numbers and addresses, the words are the language's.
 import type { Instant } from '#kernel';
-import { linkTo, type Sentence } from '../kit/phrase.tsx';
+import type { Sentence } from '#messages';
+import { inOneUnit } from '../formats.ts';
+import { linkTo } from '../kit/phrase.tsx';
 import type { Visit } from '../visit.ts';
 
 /** What an open vote would come to; `unknown` where nobody can tell before the close. */
@@ -59,18 +61,21 @@ function ofVotes(speaker: Speaker, votes: readonly OpenVote[]): Sentence {
   const [first, ...others] = votes as readonly [OpenVote, ...OpenVote[]];
   if (others.length === 0) {
     const title = first.title.length > LONGEST_TITLE ? undefined : first.title;
-    return situation.oneVote(
-      linkTo(speaker.to(`/proposals/${first.proposal}`)),
+    return situation.oneVote({
+      link: linkTo(speaker.to(`/proposals/${first.proposal}`)),
       title,
-      first.prospect,
-      say.end.date(first.closesAt),
-    );
+      prospect: first.prospect,
+      closes: say.end.date(first.closesAt),
+    });
   }
   const prospects = PROSPECTS.flatMap((prospect) => {
-    const n = votes.filter((vote) => vote.prospect === prospect).length;
-    return n === 0 ? [] : [{ prospect, n }];
+    const count = votes.filter((vote) => vote.prospect === prospect).length;
+    return count === 0 ? [] : situation.prospect({ count, prospect });
   });
-  return situation.votes(linkTo(speaker.to('/proposals')), votes.length, prospects, (items) => say.list(items));
+  const all = { link: linkTo(speaker.to('/proposals')), count: votes.length };
+  return prospects.length === 1
+    ? situation.votesAlike({ ...all, prospect: first.prospect })
+    : situation.votesMixed({ ...all, prospects: say.list(prospects) });
 }
 
 function ofEmergency(
@@ -83,23 +88,31 @@ function ofEmergency(
   { title, to, until }: Emergency,
   hasVote: boolean,
 ): Sentence {
-  return situation[hasVote ? 'endsIfItFails' : 'endsUnlessRatified'](linkTo(to), title, say.left(until));
+  return situation[hasVote ? 'endsIfItFails' : 'endsUnlessRatified']({
+    link: linkTo(to),
+    title,
+    ...inOneUnit(say.left(until)),
+  });
 }
 
 function ofSabotage(speaker: Speaker, reports: readonly Unwitnessed[]): Sentence {
   const { situation } = speaker.words.today;
   const [first, ...others] = reports as readonly [Unwitnessed, ...Unwitnessed[]];
-  if (others.length > 0) return situation.reports(linkTo(speaker.to('/defence')), reports.length);
-  return situation.witnesses(linkTo(speaker.to(`/sabotage/${first.sabotage}`)), first.missing, first.facility);
+  if (others.length > 0) return situation.reports({ link: linkTo(speaker.to('/defence')), count: reports.length });
+  return situation.witnesses({
+    link: linkTo(speaker.to(`/sabotage/${first.sabotage}`)),
+    missing: first.missing,
+    facility: first.facility,
+  });
 }
 
 function ofRefused(speaker: Speaker, refused: number, since: 'emergency' | 'week'): Sentence {
-  return speaker.words.today.situation.refused(
-    linkTo(speaker.to('/defence')),
-    refused,
-    speaker.say.number(refused),
+  return speaker.words.today.situation.refused({
+    link: linkTo(speaker.to('/defence')),
+    count: refused,
+    times: speaker.say.number(refused),
     since,
-  );
+  });
 }
 
 /** What presses: an emergency that nobody votes on, then the votes, and what hangs on them. */
@@ -122,7 +135,10 @@ function pressing(
 export function situationInWords(speaker: Speaker, situation: Situation): readonly Sentence[] {
   const { situation: words } = speaker.words.today;
   const { forming, refused = 0 } = situation;
-  if (forming) return [words.forming(linkTo(speaker.to('/founding')), forming.accepted, forming.founders)];
+  if (forming)
+    return [
+      words.forming({ link: linkTo(speaker.to('/founding')), accepted: forming.accepted, founders: forming.founders }),
+    ];
   const { sentences, told } = pressing(speaker, situation);
   if (sentences.length === 0) sentences.push([words.nothing]);
   // Since an emergency that was just spoken of, or else lately.

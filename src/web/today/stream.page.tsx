@@ -189,8 +189,8 @@ function Stock({ visit, stock, materials }: Shown) {
   const of = { visit, stock, materials };
   return (
     <>
-      <h2>{today.stock(mass(visit, stock.kg))}</h2>
-      <p class="soft">{outside > 0 ? today.outside(mass(visit, outside)) : today.allHere}</p>
+      <h2>{today.stock({ mass: mass(visit, stock.kg), isOne: mass(visit, stock.kg).startsWith('1 ') })}</h2>
+      <p class="soft">{outside > 0 ? today.outside({ mass: mass(visit, outside) }) : today.allHere}</p>
       <Drawn {...of} />
       <Holders {...of} />
       <details class="tabled">
@@ -212,13 +212,13 @@ function Stock({ visit, stock, materials }: Shown) {
       </details>
       {flows.unweighed.length > 0 && (
         <p class="soft small">
-          {today.unweighed(
-            say.list(
+          {today.unweighed({
+            amounts: say.list(
               flows.unweighed.map(
                 ({ material, quantity }) => `${materials.get(material) ?? material} (${visit.amount(quantity)})`,
               ),
             ),
-          )}
+          })}
         </p>
       )}
     </>

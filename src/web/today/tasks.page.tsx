@@ -1,6 +1,7 @@
 // The reader's tasks on Today.
+import type { Sentence } from '#messages';
 import type { Task } from '#personal/my-page';
-import type { Sentence } from '../kit/phrase.tsx';
+import { inOneUnit } from '../formats.ts';
 import { Visit } from '../visit.ts';
 
 /** The rest are only counted, until the reader asks for all. */
@@ -11,13 +12,15 @@ export const isBallot = ({ kind }: Task): boolean => kind === 'ballots';
 /** The greeting on a phone counts the votes, or else all tasks. */
 export function greeting({ words: { today } }: Visit, name: string, tasks: readonly Task[]): Sentence {
   const votes = tasks.filter(isBallot).length;
-  return votes > 0 ? today.greetings.votes(name, votes) : today.greetings.things(name, tasks.length);
+  return votes > 0
+    ? today.greetings.votes({ name, count: votes })
+    : today.greetings.things({ name, count: tasks.length });
 }
 
 function until(visit: Visit, { kind, deadline: at = '' }: Task): string {
   const { today } = visit.words;
-  if (kind !== 'sessions') return today.closes(visit.deadline(at));
-  return at <= visit.now ? today.begun : today.begins(visit.when(at));
+  if (kind !== 'sessions') return today.closes({ when: visit.deadline(at) });
+  return at <= visit.now ? today.begun : today.begins({ when: visit.when(at) });
 }
 
 /** The most pressing task, with its button. */
@@ -29,7 +32,7 @@ export function TaskCard({ visit, task }: { readonly visit: Visit; readonly task
         {task.deadline !== undefined && (
           <p>
             {until(visit, task)}
-            {task.kind !== 'sessions' && `: ${visit.words.time.left(visit.say.left(task.deadline))}`}
+            {task.kind !== 'sessions' && `: ${visit.words.time.left(inOneUnit(visit.say.left(task.deadline)))}`}
           </p>
         )}
       </div>
@@ -54,7 +57,7 @@ export function OtherTasks({ visit, tasks }: { readonly visit: Visit; readonly t
       ))}
       {tasks.length > shown.length && (
         <li class="wait">
-          <a href="/?waits=all">{today.more(tasks.length - shown.length)}</a>
+          <a href="/?waits=all">{today.more({ count: tasks.length - shown.length })}</a>
         </li>
       )}
     </ul>

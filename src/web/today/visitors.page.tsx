@@ -37,8 +37,8 @@ function InForce({
         {inForce.slice(0, isWall ? MOST_ON_WALL : undefined).map(({ protocol, title, prose, enactedAt }) => (
           <li>
             {isWall ? <b>{title}</b> : <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>}
-            <span>{visit.words.people.said(excerpt(prose))}</span>
-            <span class="small">{today.since(say.day(enactedAt))}</span>
+            <span>{visit.words.people.said({ text: excerpt(prose) })}</span>
+            <span class="small">{today.since({ day: say.day(enactedAt) })}</span>
           </li>
         ))}
       </ul>
@@ -98,7 +98,7 @@ function OpenVotes({
         {votes.map(({ proposal, title, closesAt }) => (
           <li>
             {isWall ? <b>{title}</b> : <a href={visit.to(`/proposals/${proposal}`)}>{title}</a>}
-            <span>{today.closes(visit.deadline(closesAt))}</span>
+            <span>{today.closes({ when: visit.deadline(closesAt) })}</span>
           </li>
         ))}
       </ul>
@@ -156,9 +156,11 @@ export function Visitors({
         {say.full(say.now)}, {say.time(say.now)}
       </p>
       <h1>
-        <Phrase of={today.whatItIs(community?.name ?? '')} />
+        <Phrase of={today.whatItIs({ name: community?.name ?? '' })} />
       </h1>
-      <UserText class="big quote">{visit.words.people.said(excerpt(community?.charterText ?? '', 320))}</UserText>
+      <UserText class="big quote">
+        {visit.words.people.said({ text: excerpt(community?.charterText ?? '', 320) })}
+      </UserText>
       <div class="two">
         <div>
           {gatherings}
@@ -206,7 +208,7 @@ export function Outside({
         {tasks.length > 0 ? (
           <Phrase of={greeting(visit, name ?? '', tasks)} />
         ) : (
-          <Phrase of={today.nothingWaits(parties)} />
+          <Phrase of={today.nothingWaits({ parties })} />
         )}
       </h1>
       <TaskList visit={visit} tasks={tasks} />
@@ -223,14 +225,14 @@ export function Outside({
       <div class="two">
         <div>
           <section>
-            <h2>{today.asked(parties)}</h2>
+            <h2>{today.asked({ parties })}</h2>
             {own.asked.length === 0 && <p class="soft">{today.notAsked}</p>}
             <ul class="news">
               {own.asked.map(({ request, material, holder, state, at }) => (
                 <li>
                   <a href={visit.to(`/requests/${request}`)}>{material}</a>
                   <span>
-                    {answers[state](visit.name(holder))} · {say.day(at)}
+                    {answers[state]({ holder: visit.name(holder) })} · {say.day(at)}
                   </span>
                 </li>
               ))}
@@ -245,7 +247,7 @@ export function Outside({
                   <a href={visit.to(`/refused-requests/${attempt}`)}>
                     {material}, {visit.amount(quantity)}
                   </a>
-                  <span>{because && today.refusedBy(because)}</span>
+                  <span>{because && today.refusedBy({ rule: because })}</span>
                   <span class="small">{say.day(at)}</span>
                 </li>
               ))}

@@ -66,12 +66,12 @@ export function Votes({ visit, votes, task, isWall }: Props) {
       ) : (
         <>
           <h2>{titleOf(first)}</h2>
-          <p class="soft">{today.closes(visit.deadline(first.closesAt))}</p>
+          <p class="soft">{today.closes({ when: visit.deadline(first.closesAt) })}</p>
         </>
       )}
       {!isWall && (
         <p class="soft">
-          {people.said(excerpt(first.prose))} {visit.name(first.proposer)}
+          {people.said({ text: excerpt(first.prose) })} {visit.name(first.proposer)}
         </p>
       )}
       <Standing visit={visit} vote={first} />
@@ -83,7 +83,7 @@ export function Votes({ visit, votes, task, isWall }: Props) {
                 {titleOf(vote)}
                 {vote.isMine && <span class="unseen"> {today.notVoted}</span>}
               </span>
-              <span class="soft">{today.closes(visit.deadline(vote.closesAt))}</span>
+              <span class="soft">{today.closes({ when: visit.deadline(vote.closesAt) })}</span>
               {vote.bar && <RollBar visit={visit} vote={{ ...vote.bar, quorum: undefined }} />}
             </li>
           ))}

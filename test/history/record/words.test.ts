@@ -1,22 +1,14 @@
-// The record has words for every event, in every language.
+// The record has a text for every event.
 import { expect, test } from '@jest/globals';
-import { actName } from '#personal/my-page/pages/act-name.ts';
-import { collectTemplates } from '#history/record/pages/sentences.ts';
-import { WORDS } from '#web/words';
 import { isRoutine } from '#history/record';
 import { catalogue } from '#registry.ts';
-
-const told = catalogue.types().filter((type) => !isRoutine(type));
-const english = Object.keys(collectTemplates(WORDS.en));
+import { wordsIn } from '#web/words';
+import { eventTextsOf } from '#web/words/event-texts.ts';
 
 test('every event has a sentence or a label', () => {
-  const worded = new Set([...english.map((key) => key.split(' ')[0]), ...Object.keys(WORDS.en.record.labels)]);
-  expect(told.filter((type) => !worded.has(type) && actName(WORDS.en, type) === undefined)).toEqual([]);
-  expect([...worded].filter((type) => !told.includes(type ?? ''))).toEqual([]);
-});
-
-test.each(['de', 'pt'] as const)('a sentence names the same things in %s as in English', (language) => {
-  const slotsIn = (words: typeof WORDS.en) =>
-    Object.entries(collectTemplates(words)).map(([key, template]) => [key, new Set(template.match(/\{[\w.]+\}/g))]);
-  expect(Object.fromEntries(slotsIn(WORDS[language]))).toEqual(Object.fromEntries(slotsIn(WORDS.en)));
+  const shown = catalogue.types().filter((type) => !isRoutine(type));
+  const { recordSentences, recordLabels, acts } = eventTextsOf(wordsIn('en'));
+  const worded = Object.keys({ ...recordSentences, ...recordLabels }).map((key) => key.replace(/ .*/, ''));
+  expect(shown.filter((type) => !worded.includes(type) && !(type in acts))).toEqual([]);
+  expect(worded.filter((type) => !shown.includes(type))).toEqual([]);
 });

@@ -7,12 +7,12 @@ import {
   BINDING_NOTICES,
   pickNoticeLanguage,
   noticeLocaleOf,
-  NOTICE_LANGUAGES,
   OPTIONAL_NOTICES,
   type ContactEvent,
   type MembershipEvent,
 } from '#community';
 import { after, derivedId, SimulatedClock, type Event } from '#kernel';
+import { LANGUAGES } from '#messages';
 import type { Tables, View } from '#runtime';
 import { casesView } from '#history/cases';
 import { materialCustodyView } from '#custody';
@@ -418,7 +418,7 @@ describe('a letter', () => {
   test.each([...BINDING_NOTICES, ...OPTIONAL_NOTICES, 'confirmation'] as const)(
     'of %s has a one-line subject and a link, and says why it was sent',
     (kind) => {
-      for (const language of NOTICE_LANGUAGES) {
+      for (const language of LANGUAGES) {
         const { subject, text } = composeNoticeEmail(
           kind,
           { title: 'Lamps\r\nBcc: all', at: NOON, path: '/proposals/p' },

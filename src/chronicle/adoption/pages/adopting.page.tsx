@@ -169,9 +169,9 @@ function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly lef
     const names = [
       ...materials.map((code) => materialInWords(theirs, code)),
       ...parties.map((id) => theirs.name(id)),
-      ...protocols.map((code) => words.mandate(humaniseCode(code))),
+      ...protocols.map((code) => words.mandate({ protocol: humaniseCode(code) })),
     ];
-    return whole ? words.whole : words.without(visit.say.list(names));
+    return whole ? words.whole : words.without({ names: visit.say.list(names) });
   };
   return (
     <Section class="left-out" title={words.title}>
@@ -180,7 +180,9 @@ function NotCarriedOver({ visit, file, leftOut }: AdoptionProps & { readonly lef
           <li>
             <b>{lost(one)}</b>
             <span>
-              {words.there(clauseInWords(theirs, file.clauses.find(({ id }) => id === one.clause) as Clause))}
+              {words.there({
+                clause: clauseInWords(theirs, file.clauses.find(({ id }) => id === one.clause) as Clause),
+              })}
             </span>
           </li>
         ))}

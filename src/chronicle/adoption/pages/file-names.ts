@@ -5,7 +5,7 @@ import type { Visit } from '#web/visit.ts';
 /** An unnamed party is numbered within its kind, as in `Facility 2`. */
 export function partyName({ words }: Visit, { parties }: ProtocolFile, party: FileParty): string {
   const unnamed = parties.filter(({ kind, name }) => kind === party.kind && name === undefined);
-  return party.name ?? words.adoption.unnamed[party.kind](unnamed.indexOf(party) + 1);
+  return party.name ?? words.adoption.unnamed[party.kind]({ number: unnamed.indexOf(party) + 1 });
 }
 
 /** A copy of the visit that uses the file's names, for passing to `clauseInWords`. */

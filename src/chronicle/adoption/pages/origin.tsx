@@ -9,10 +9,10 @@ export function Origin({ visit, origin }: { visit: Visit; origin: ProtocolOrigin
   const address = URL.parse(origin.address ?? '');
   return (
     <p class="soft adopted-from">
-      {isModel(origin) ? words.model : words.from(origin.community)}{' '}
+      {isModel(origin) ? words.model : words.from({ community: origin.community })}{' '}
       {address && (
         <a href={address.href} rel="nofollow noreferrer ugc">
-          {words.see(address.host)}
+          {words.see({ site: address.host })}
         </a>
       )}
     </p>

@@ -57,10 +57,10 @@ function materialQuestion(visit: Visit, catalogue: Catalogue, theirs: FileMateri
     field: `material-${index}`,
     theirs: theirs.material,
     label: theirs.name,
-    hint: theirs.wasteCode && words.wasteCode(theirs.wasteCode),
+    hint: theirs.wasteCode && words.wasteCode({ code: theirs.wasteCode }),
     options: [
       ...optionsOf(catalogue),
-      ...(mayAdd ? [[ADD, words.add(theirs.name)] as const] : []),
+      ...(mayAdd ? [[ADD, words.add({ material: theirs.name })] as const] : []),
       [NONE, words.leaveOut],
     ],
     suggested: suggestMaterial(catalogue, theirs)?.id ?? (mayAdd && catalogue.length === 0 ? ADD : ''),

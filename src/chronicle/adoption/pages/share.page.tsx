@@ -22,9 +22,9 @@ interface Props {
 
 function statusOf({ words, say }: Visit, { enactedAt, until, endedAt }: ProtocolRecord): string {
   const { protocols } = words.decisions;
-  if (endedAt !== null) return words.adoption.share.wasInForce(say.day(enactedAt), say.day(endedAt));
-  const since = protocols.since(say.day(enactedAt));
-  return until === null ? since : `${since}, ${protocols.until(say.end.day(until))}`;
+  if (endedAt !== null) return words.adoption.share.wasInForce({ start: say.day(enactedAt), end: say.day(endedAt) });
+  const since = protocols.since({ day: say.day(enactedAt) });
+  return until === null ? since : `${since}, ${protocols.until({ day: say.end.day(until) })}`;
 }
 
 function Effect({ visit, file: { record, clauses } }: Props) {
@@ -43,8 +43,14 @@ function Effect({ visit, file: { record, clauses } }: Props) {
     <Section title={words.effect}>
       <p class="big">
         {refused + deniedOffers === 0 && words.noRefusals}
-        {refused > 0 && words.refused(refused, say.number(refused), parties, say.number(parties))}{' '}
-        {deniedOffers > 0 && words.deniedOffers(deniedOffers, say.number(deniedOffers))}
+        {refused > 0 &&
+          words.refused({
+            count: refused,
+            attempts: say.number(refused),
+            partyCount: parties,
+            parties: say.number(parties),
+          })}{' '}
+        {deniedOffers > 0 && words.deniedOffers({ count: deniedOffers, formatted: say.number(deniedOffers) })}
       </p>
     </Section>
   );
@@ -54,7 +60,7 @@ function HowToAdopt({ visit, file: { source } }: Props) {
   const words = visit.words.adoption.share;
   return (
     <Section title={words.adopt}>
-      <p>{words.how(visit.words.decisions.protocols.title, visit.words.adoption.title)}</p>
+      <p>{words.how({ page: visit.words.decisions.protocols.title, link: visit.words.adoption.title })}</p>
       <Field visit={visit} name="address" label={words.address} value={visit.to(source.address ?? '')} readOnly />
       <div class="acts">
         <ButtonLink href={visit.to(`/protocols/${source.protocol}/file`)} download>
@@ -73,7 +79,7 @@ export function SharePage(props: Props) {
   return (
     <>
       <p class="when">
-        {words.of(file.source.community)} · {statusOf(visit, file.record)}
+        {words.of({ community: file.source.community })} · {statusOf(visit, file.record)}
       </p>
       <h1>
         <b>{file.title}</b>

@@ -93,12 +93,17 @@ export function renderOfflinePage(
           {page.main}
           {next && (
             <p class="acts">
-              <ButtonLink href={next.path}>{isFirst ? copy.start : copy.next(next.title)}</ButtonLink>
+              <ButtonLink href={next.path}>{isFirst ? copy.start : copy.next({ title: next.title })}</ButtonLink>
             </p>
           )}
         </main>
         <footer class="soft small">
-          <p>{words.caseFiles.asOf(`${say.full(visit.now)}, ${say.time(visit.now)}`, say.number(visit.position))}</p>
+          <p>
+            {words.caseFiles.asOf({
+              moment: `${say.full(visit.now)}, ${say.time(visit.now)}`,
+              position: say.number(visit.position),
+            })}
+          </p>
           <p>{copy.recall}</p>
           <p class="foot">
             <a href={CHECK_PAGE}>{copy.check}</a>

@@ -32,7 +32,7 @@ const orderedStoriesField: FieldKind = {
               type="number"
               step="any"
               name={`${PLACE}.${id}`}
-              aria-label={visit.words.documentaries.placeOf(title)}
+              aria-label={visit.words.documentaries.placeOf({ story: title })}
               value={visit.refused?.typed.get(`${PLACE}.${id}`) ?? index + 1}
             />
           </div>

@@ -57,7 +57,8 @@ export function Introduction({ visit, documentary }: Omit<Props, 'chapters'>) {
       </h1>
       {introduction !== null && <UserText class="big introduction">{introduction}</UserText>}
       <p class="soft">
-        {published(dayAndYear(visit.say, publishedAt))} {changedAt && changed(dayAndYear(visit.say, changedAt))}
+        {published({ day: dayAndYear(visit.say, publishedAt) })}{' '}
+        {changedAt && changed({ day: dayAndYear(visit.say, changedAt) })}
       </p>
     </>
   );
@@ -66,7 +67,7 @@ export function Introduction({ visit, documentary }: Omit<Props, 'chapters'>) {
 export function HowToCheck({ visit: { words, community } }: Pick<Props, 'visit'>) {
   return (
     <>
-      <p>{words.caseFiles.file.getKey(community?.name ?? '')}</p>
+      <p>{words.caseFiles.file.getKey({ community: community?.name ?? '' })}</p>
       <p>{words.documentaries.copy.run}</p>
       <Verbatim>biolithic verify documentary PATH --key KEY</Verbatim>
     </>
@@ -122,7 +123,7 @@ export function DocumentaryPage(props: Props) {
 export function ListPage({ visit, page }: { readonly visit: Visit; readonly page: Page<DocumentaryRow> }) {
   const words = visit.words.documentaries;
   const summaryOf = ({ stories, period }: DocumentaryRow): string =>
-    [stories.length > 0 && words.chapterCount(stories.length), period && periodText(visit, period)]
+    [stories.length > 0 && words.chapterCount({ count: stories.length }), period && periodText(visit, period)]
       .filter(Boolean)
       .join(' · ');
   return (

@@ -2,7 +2,7 @@
 // text.
 import type { CheckedBundle } from '../bundle/index.ts';
 import { Formats } from '#web/formats.ts';
-import { WORDS, type Words } from '#web/words';
+import { wordsIn, type Words } from '#web/words';
 import { dayAndYear, resultText } from './report.ts';
 
 type Lists = readonly (readonly [heading: string, lines: readonly string[]])[];
@@ -36,7 +36,7 @@ export function summariseBundle({ record, events }: CheckedBundle): {
   readonly heading: readonly string[];
   readonly lists: Lists;
 } {
-  const [words, say] = [WORDS.en, new Formats('en', record.timeZone, 0)];
+  const [words, say] = [wordsIn('en'), new Formats('en', record.timeZone, 0)];
   const entries = events.map((event) => {
     const { position, time } = event;
     const what =
@@ -49,7 +49,10 @@ export function summariseBundle({ record, events }: CheckedBundle): {
   return {
     heading: [
       `${record.title}, from ${record.community}`,
-      words.caseFiles.asOf(`${say.full(record.at)}, ${say.time(record.at)}`, say.number(record.position)),
+      words.caseFiles.asOf({
+        moment: `${say.full(record.at)}, ${say.time(record.at)}`,
+        position: say.number(record.position),
+      }),
     ],
     lists: [
       ['Proven entries', entries],

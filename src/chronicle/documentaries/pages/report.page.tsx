@@ -71,7 +71,7 @@ export function ReportPage({ visit, report, link }: Props) {
         <b>{words.title}</b>
       </h1>
       <p class="big">{periodText(visit, report.period)}</p>
-      {!report.isOver && <p class="soft">{words.soFar(dayAndYear(visit.say, visit.now))}</p>}
+      {!report.isOver && <p class="soft">{words.soFar({ day: dayAndYear(visit.say, visit.now) })}</p>}
       <Section class="lead" title={words.tonnage}>
         {report.totals ? (
           <Tonnage visit={visit} totals={report.totals} />

@@ -42,7 +42,7 @@ export const dayAndYear = (say: Formats, at: Instant | number): string => say.fu
 
 export function periodText({ say, words }: Visit, { from, to }: Period): string {
   const named = (day: string): string => dayAndYear(say, boundsOfDay(day, say.timeZone).start);
-  return words.documentaries.period(named(from), named(to));
+  return words.documentaries.period({ start: named(from), end: named(to) });
 }
 
 /** @param winner the title of the winning option, if known */
@@ -51,12 +51,12 @@ export function resultText({ say, words }: { say: Formats; words: Words }, of: C
   const n = (count: number): string => say.number(count);
   const counts =
     'unopened' in of
-      ? outcome.unopened(n(of.unopened))
+      ? outcome.unopened({ ballots: n(of.unopened) })
       : 'election' in of
-        ? outcome.options(n(of.ballots), n(of.abstain))
-        : outcome.yesAndNo(n(of.yes), n(of.no), n(of.abstain));
-  const verdict = winner === undefined ? words.decisions.outcome[of.outcome] : outcome.elected(winner);
-  return `${words.documentaries.report.counts(counts, n(of.roll))} ${verdict}`;
+        ? outcome.options({ ballots: n(of.ballots), abstain: n(of.abstain) })
+        : outcome.yesAndNo({ yes: n(of.yes), no: n(of.no), abstain: n(of.abstain) });
+  const verdict = winner === undefined ? words.decisions.outcome[of.outcome] : outcome.elected({ option: winner });
+  return `${words.documentaries.report.counts({ counts, roll: n(of.roll) })} ${verdict}`;
 }
 
 const winnerOf = ({ title, prose, measure, elected }: ProposalRow): string | undefined =>
@@ -82,7 +82,8 @@ async function findDecidedVotes(visit: Visit, { start, end }: Span): Promise<Dec
     const now = tables.proposal.get(proposal) as ProposalRow;
     const certificate = then.certificate as Certificate;
     const isLatest = (now.certificate as Certificate | null)?.pollsClosedAt === certificate.pollsClosedAt;
-    const status = now.state === 'failed' ? undefined : words.status(describeProposalState(visit, now, tables));
+    const status =
+      now.state === 'failed' ? undefined : words.status({ status: describeProposalState(visit, now, tables) });
     const result = resultText(visit, certificate, winnerOf(then));
     votes.push({
       proposal,

@@ -30,7 +30,7 @@ function PostLineForm({ visit, page }: Props) {
         <p class="acts">
           <button class="btn wide">{words.post}</button>
         </p>
-        <p class="soft small">{page.delayMinutes === 0 ? words.atOnce : words.later(page.delayMinutes)}</p>
+        <p class="soft small">{page.delayMinutes === 0 ? words.atOnce : words.later({ count: page.delayMinutes })}</p>
       </PostForm>
     </section>
   );
@@ -41,7 +41,7 @@ function LineActions({ visit, page, line }: Props & { readonly line: LiveLine })
   const publicAt = after(line.at, { minutes: page.delayMinutes });
   return (
     <div class="acts">
-      {publicAt > visit.now && <span class="wait">{words.waits(visit.say.time(publicAt))}</span>}
+      {publicAt > visit.now && <span class="wait">{words.waits({ time: visit.say.time(publicAt) })}</span>}
       {!visit.isPast && (
         <ActionButton action={`${livePath(page.key)}/lines/${line.key}/removal`} variant="secondary">
           {words.takeDown}

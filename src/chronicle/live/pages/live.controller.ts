@@ -1,7 +1,6 @@
 // Live pages: the list, the public page, and the chronicler's desk.
 import { Controller } from '@nestjs/common';
 import type { FastifyRequest } from 'fastify';
-import { NOTICE_LANGUAGES } from '#community';
 import {
   Acting,
   createValidationPipe,
@@ -15,6 +14,7 @@ import {
   type Html,
 } from '#http';
 import { defined } from '#kernel';
+import { LANGUAGES } from '#messages';
 import { PostLiveLine, TakeDownLiveLine } from '../live.commands.ts';
 import { LiveReports } from '../live.service.ts';
 import { Forms } from '#web/forms.ts';
@@ -29,7 +29,7 @@ import { requireUndelayedPage } from './live.forms.ts';
 import { LivePage } from './live.page.tsx';
 import { deskPath, livePath } from './paths.ts';
 
-const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${NOTICE_LANGUAGES.join('|')})\\b`, 'i');
+const OUR_LANGUAGE = new RegExp(`(?:^|,)\\s*(${LANGUAGES.join('|')})\\b`, 'i');
 
 /** Reduces `Accept-Language` to the first language we support. The raw header varies too much to use as a cache key. */
 const requestedLanguage = ({ headers }: FastifyRequest): string =>

@@ -50,22 +50,22 @@ function Figures({ visit, figures }: { readonly visit: Visit; readonly figures: 
         )}
         {helpers > 0 && (
           <li>
-            <b>{say.number(helpers)}</b> {words.helpers(helpers)}
+            <b>{say.number(helpers)}</b> {words.helpers({ count: helpers })}
           </li>
         )}
         {refusals > 0 && (
           <li>
-            <b>{say.number(refusals)}</b> {words.refusals(refusals)}
+            <b>{say.number(refusals)}</b> {words.refusals({ count: refusals })}
           </li>
         )}
         {deniedOffers > 0 && (
           <li>
-            <b>{say.number(deniedOffers)}</b> {words.deniedOffers(deniedOffers)}
+            <b>{say.number(deniedOffers)}</b> {words.deniedOffers({ count: deniedOffers })}
           </li>
         )}
       </ul>
       {stones > 0 && <Wall stones={stones} />}
-      <p class="soft small">{words.since(say.dayAndTime(from))}</p>
+      <p class="soft small">{words.since({ when: say.dayAndTime(from) })}</p>
     </div>
   );
 }
@@ -117,7 +117,7 @@ export function LivePage({ visit, report }: { readonly visit: Visit; readonly re
       </h1>
       <p class="live-state">
         {state === 'on' && <b>{words.states.on}</b>}{' '}
-        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind(delayMinutes)}
+        {state === 'ended' ? words.states.ended : delayMinutes > 0 && words.behind({ count: delayMinutes })}
       </p>
       {mayWrite(visit) && !visit.isPast && (
         <p class="acts no-print">

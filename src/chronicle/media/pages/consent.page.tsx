@@ -64,7 +64,7 @@ export function WithdrawalPage({ visit, shown, description }: WithdrawalProps) {
         <h1>
           <b>{words.done}</b>
         </h1>
-        <p class="big">{words.deleted(community)}</p>
+        <p class="big">{words.deleted({ community })}</p>
         <p class="soft">{words.copies}</p>
       </div>
     );
@@ -74,11 +74,11 @@ export function WithdrawalPage({ visit, shown, description }: WithdrawalProps) {
         <b>{words.title}</b>
       </h1>
       <ErrorSummary visit={visit} />
-      <p class="big">{words.intro(community)}</p>
+      <p class="big">{words.intro({ community })}</p>
       {shown.state === 'available' ? (
         <Medium visit={visit} shown={shown} plain />
       ) : (
-        <p class="medium gone">{words.notPublic(description ?? '')}</p>
+        <p class="medium gone">{words.notPublic({ description: description ?? '' })}</p>
       )}
       <PostForm action={visit.path}>
         <p class="consequence">

@@ -8,5 +8,5 @@ export function WhoWrites({ visit }: { readonly visit: Visit }) {
   if (!visit.viewer.member || visit.isPast || mayWrite(visit)) return null;
   const writers = listWriters(visit.people).slice(0, MOST_NAMED);
   const names = writers.map((person) => visit.name(person));
-  return <p class="soft">{visit.words.media.whoWrites(visit.say.list(names, 'disjunction'))}</p>;
+  return <p class="soft">{visit.words.media.whoWrites({ names: visit.say.list(names, 'disjunction') })}</p>;
 }

@@ -38,7 +38,7 @@ export function NeighbourPage({ visit, neighbour }: NeighbourProps) {
         <p>{witness.how}</p>
         {checkpoint && keptAt && (
           <SignedNote
-            label={witness.kept(visit.say.day(keptAt), visit.say.number(checkpoint.size))}
+            label={witness.kept({ day: visit.say.day(keptAt), entries: visit.say.number(checkpoint.size) })}
             text={checkpoint.note}
           />
         )}

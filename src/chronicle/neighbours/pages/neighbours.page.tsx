@@ -28,7 +28,7 @@ function Rallies({ visit, neighbours }: Props) {
               {title}
             </NeighbourLink>
             <span>
-              {neighbour.name} · {rallies.on(place, visit.deadline(until))}
+              {neighbour.name} · {rallies.on({ place, until: visit.deadline(until) })}
             </span>
           </li>
         ))}

@@ -33,8 +33,8 @@ export function Breach({ visit: { words, say }, neighbour, conflict, children }:
   const { title, text } = words.neighbours.breaches[conflict.breach];
   return (
     <div class="wrong breach">
-      <h2>{title(neighbour.name)}</h2>
-      <p>{text(say.day(conflict.foundAt), say.number(conflict.before.size))}</p>
+      <h2>{title({ name: neighbour.name })}</h2>
+      <p>{text({ day: say.day(conflict.foundAt), entries: say.number(conflict.before.size) })}</p>
       {children}
     </div>
   );
@@ -56,8 +56,10 @@ export function NeighbourStatus({ visit: { words, say }, neighbour }: NeighbourP
   if (!trouble && !conflicts[0]) return <span>{checkpoint ? standing.intact : standing.unchecked}</span>;
   return (
     <>
-      {conflicts[0] && <span class="troubled">{standing.changed(say.day(conflicts[0].foundAt))}</span>}
-      {trouble && troubleSince && <span class="troubled">{troubles[trouble](say.dayAndTime(troubleSince))}</span>}
+      {conflicts[0] && <span class="troubled">{standing.changed({ day: say.day(conflicts[0].foundAt) })}</span>}
+      {trouble && troubleSince && (
+        <span class="troubled">{troubles[trouble]({ since: say.dayAndTime(troubleSince) })}</span>
+      )}
     </>
   );
 }

@@ -10,7 +10,7 @@ export async function neighboursTasks(visit: Visit): Promise<Task[]> {
   return allNeighbours(await visit.read(neighboursView)).flatMap((neighbour) => {
     const conflict = recentConflict(visit, neighbour);
     if (!conflict) return [];
-    const [title, href] = [breaches[conflict.breach].title(neighbour.name), `/neighbours/${neighbour.key}`];
+    const [title, href] = [breaches[conflict.breach].title({ name: neighbour.name }), `/neighbours/${neighbour.key}`];
     return { kind: 'neighbours-histories', urgency: 'normal', title, action: look, href };
   });
 }

@@ -73,7 +73,7 @@ function Markers({ visit, draft }: EditorProps) {
               <b>{markerOf(number)}</b> {label}
             </span>
             <button type="button" class="btn line" data-insert={markerOf(number)} hidden>
-              {editing.insert(markerOf(number))}
+              {editing.insert({ marker: markerOf(number) })}
             </button>
           </li>
         ))}

@@ -32,7 +32,9 @@ export async function renderAtomFeed(
     updated: new Date(stories.map(changedAt).toSorted().at(-1) ?? visit.now),
   });
   for (const story of stories) {
-    const corrections = story.corrections.map(({ at, note }) => `${words.stories.corrected(say.full(at))} ${note}`);
+    const corrections = story.corrections.map(
+      ({ at, note }) => `${words.stories.corrected({ day: say.full(at) })} ${note}`,
+    );
     const author = story.byline === null ? undefined : visit.open(story.byline);
     feed.addItem({
       id: `urn:uuid:${story.key}`,

@@ -85,7 +85,7 @@ export function ListPage({ visit, stories, next, drafts, seesTotals, live }: Pro
               {drafts.map((draft) => (
                 <li>
                   <a href={visit.to(`/stories/${draft.key}/draft`)}>{draft.title}</a>
-                  <span>{list.saved(visit.when(draft.savedAt))}</span>
+                  <span>{list.saved({ when: visit.when(draft.savedAt) })}</span>
                 </li>
               ))}
             </ul>

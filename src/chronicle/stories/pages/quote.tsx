@@ -43,9 +43,10 @@ function Vote({ visit, vote }: { readonly visit: Visit; readonly vote: QuotedVot
           </dl>
         </>
       )}
-      {elected !== null && <p class="figure">{words.stories.quote.chosen(elected)}</p>}
+      {elected !== null && <p class="figure">{words.stories.quote.chosen({ title: elected })}</p>}
       <p>
-        {words.stories.quote.turnout(say.number(ballots), say.number(roll))} {voteState(visit, vote)}.
+        {words.stories.quote.turnout({ ballots: say.number(ballots), roll: say.number(roll) })} {voteState(visit, vote)}
+        .
       </p>
     </>
   );
@@ -59,8 +60,9 @@ function Refusal({ visit, refusal }: { readonly visit: Visit; readonly refusal: 
     <>
       <p class="figure">{describeMaterialAmount(visit, quantity, materialName)}</p>
       <p>
-        {(isOffer ? quote.offered : quote.asked)(partyName, say.day(at))}{' '}
-        {rules.length > 0 && quote.refusedUnder(say.list(rules.map(({ title }) => words.people.said(title))))}{' '}
+        {(isOffer ? quote.offered : quote.asked)({ party: partyName, day: say.day(at) })}{' '}
+        {rules.length > 0 &&
+          quote.refusedUnder({ rules: say.list(rules.map(({ title }) => words.people.said({ text: title }))) })}{' '}
         {finding !== null && quote.findings[finding]}
       </p>
     </>
@@ -74,13 +76,13 @@ function QuoteBody({ visit, quoted }: { readonly visit: Visit; readonly quoted: 
   const { words, say } = visit;
   return (
     <>
-      {quoted.clauses.length === 0 && <p>{words.people.said(excerpt(quoted.prose))}</p>}
+      {quoted.clauses.length === 0 && <p>{words.people.said({ text: excerpt(quoted.prose) })}</p>}
       {quoted.clauses.map((clause) => (
         <p>{clauseInWords(visit, clause)}</p>
       ))}
       <p>
-        {words.stories.quote.inForceSince(say.day(quoted.enactedAt))}{' '}
-        {quoted.clausesSuspended > 0 && words.stories.since.suspended(quoted.clausesSuspended)}
+        {words.stories.quote.inForceSince({ day: say.day(quoted.enactedAt) })}{' '}
+        {quoted.clausesSuspended > 0 && words.stories.since.suspended({ count: quoted.clausesSuspended })}
       </p>
     </>
   );
@@ -109,7 +111,7 @@ export function QuoteCard({ visit, quote, id, link = (path) => path }: Props) {
     <figure class="quoted" id={id}>
       <figcaption>
         <b>{quoteTitle(visit, quote)}</b>
-        <span>{text.asOf(`${say.full(at)}, ${say.time(at)}`, say.number(position))}</span>
+        <span>{text.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, entry: say.number(position) })}</span>
       </figcaption>
       {original ? <QuoteBody visit={visit} quoted={original} /> : <p>{text.withheld}</p>}
       {original && (

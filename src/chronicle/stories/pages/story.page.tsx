@@ -110,7 +110,7 @@ export function DraftPage(props: Props) {
       <ErrorSummary visit={visit} labels={mediumLabels(visit)} />
       <section class="draft-note">
         <p>
-          <b>{words.saved(visit.when(draft.savedAt))}</b> {isPublished ? words.ofCorrection : words.notPublic}
+          <b>{words.saved({ when: visit.when(draft.savedAt) })}</b> {isPublished ? words.ofCorrection : words.notPublic}
         </p>
         {writes ? (
           <p class="acts">

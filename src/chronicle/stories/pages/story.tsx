@@ -47,7 +47,7 @@ export function bylineOf(
   { byline, publishedAt }: Pick<PublishedStory, 'byline' | 'publishedAt'>,
 ): string {
   const [name, day] = [byline === null ? undefined : visit.open(byline), visit.say.full(publishedAt)];
-  return name === undefined ? day : visit.words.stories.by(name, day);
+  return name === undefined ? day : visit.words.stories.by({ name, day });
 }
 
 function Corrections({
@@ -64,7 +64,7 @@ function Corrections({
     <>
       {story.corrections.toReversed().map(({ note, at, position }) => (
         <p class="correction">
-          <b>{corrected(visit.say.day(at))}</b> <UserText as="span">{note}</UserText>{' '}
+          <b>{corrected({ day: visit.say.day(at) })}</b> <UserText as="span">{note}</UserText>{' '}
           <a href={link(`/stories/${story.key}?asOf=${position - 1}`)}>{before}</a>
         </p>
       ))}
@@ -85,9 +85,9 @@ function ClaimAndRecord({
   return (
     <div class="answer">
       <div class="claim">
-        <h2>{claims(claim.by)}</h2>
+        <h2>{claims({ name: claim.by })}</h2>
         <blockquote>
-          <UserText>{visit.words.people.said(claim.text)}</UserText>
+          <UserText>{visit.words.people.said({ text: claim.text })}</UserText>
         </blockquote>
         {claim.source !== undefined && <UserText class="source">{claim.source}</UserText>}
       </div>

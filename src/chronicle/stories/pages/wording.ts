@@ -4,6 +4,7 @@ import type { Quantity } from '#kernel';
 import type { Quoted, QuotedProtocol, QuotedTotal, QuotedVote, Total } from '../index.ts';
 import type { ResolvedQuote } from '../story-resolver.service.ts';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
+import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
 
 /** Never rounds, so that the figure can be compared with the ledger. */
@@ -11,7 +12,10 @@ export const exactFigure = (visit: Visit, figure: Quantity | number): string =>
   typeof figure === 'number' ? visit.say.number(figure) : formatExactQuantity(visit, figure);
 
 export const describeMaterialAmount = (visit: Visit, quantity: Quantity, materialName: string): string =>
-  visit.words.materials.of(formatExactQuantity(visit, quantity), visit.words.materials.stuff(materialName));
+  visit.words.materials.of({
+    amount: formatExactQuantity(visit, quantity),
+    material: nameInSentence(visit.words, materialName),
+  });
 
 export function totalName({ words }: Visit, total: Total, materialName: string | null): string {
   const name = words.stories.totals.names[total];
@@ -20,7 +24,10 @@ export function totalName({ words }: Visit, total: Total, materialName: string |
 
 function describeTotal(visit: Visit, { total, figure, materialName }: QuotedTotal): string {
   if (typeof figure === 'number')
-    return visit.words.stories.quote[total === 'deniedOffers' ? total : 'refusals'](figure, visit.say.number(figure));
+    return visit.words.stories.quote[total === 'deniedOffers' ? total : 'refusals']({
+      count: figure,
+      formatted: visit.say.number(figure),
+    });
   return materialName === null
     ? formatExactQuantity(visit, figure)
     : describeMaterialAmount(visit, figure, materialName);
@@ -32,7 +39,9 @@ export const isCount = (quoted: Quoted | null): boolean =>
 
 function describeVote({ words, say }: Visit, { counts, ballots }: QuotedVote): string {
   const { quote } = words.stories;
-  return counts ? quote.yesAndNo(say.number(counts.yes), say.number(counts.no)) : quote.ballots(say.number(ballots));
+  return counts
+    ? quote.yesAndNo({ yes: say.number(counts.yes), no: say.number(counts.no) })
+    : quote.ballots({ ballots: say.number(ballots) });
 }
 
 /** The short text that replaces a quote's marker within a sentence. */
@@ -41,7 +50,7 @@ export function describeQuote(visit: Visit, quoted: Quoted | null): string {
     case 'vote':
       return describeVote(visit, quoted);
     case 'protocol':
-      return visit.words.people.said(quoted.title);
+      return visit.words.people.said({ text: quoted.title });
     case 'total':
       return describeTotal(visit, quoted);
     case 'refusal':
@@ -69,8 +78,10 @@ function voteChange(visit: Visit, original: QuotedVote, latest: Quoted | null): 
 function protocolChange({ words, say }: Visit, original: QuotedProtocol, latest: Quoted | null): string | undefined {
   const { since } = words.stories;
   if (latest?.kind !== 'protocol') return since.gone;
-  if (latest.proposal !== original.proposal) return since.replaced(say.day(latest.enactedAt));
-  return latest.clausesSuspended === original.clausesSuspended ? undefined : since.suspended(latest.clausesSuspended);
+  if (latest.proposal !== original.proposal) return since.replaced({ day: say.day(latest.enactedAt) });
+  return latest.clausesSuspended === original.clausesSuspended
+    ? undefined
+    : since.suspended({ count: latest.clausesSuspended });
 }
 
 /** Describes how the quoted fact has changed. Returns undefined if it has not. */
@@ -83,5 +94,5 @@ export function describeChange(visit: Visit, original: Quoted, latest: Quoted | 
     return isNew ? visit.words.stories.quote.findings[latest.finding] : undefined;
   }
   const now = describeQuote(visit, latest);
-  return now === describeQuote(visit, original) ? undefined : since.figure(now);
+  return now === describeQuote(visit, original) ? undefined : since.figure({ figure: now });
 }

@@ -149,7 +149,7 @@ export class StoryWritingPages {
     const drafts = storyDrafts(tables, visit.viewer);
     const stories = new Map([
       ...drafts.map((draft) => [draft.key, draft.title] as const),
-      ...publishedStories(tables).rows.map((story) => [story.key, published(story.title)] as const),
+      ...publishedStories(tables).rows.map((story) => [story.key, published({ title: story.title })] as const),
     ]);
     const seen = withPublicNames(visit, publicity.names);
     await seen.read(protocolStatusView);

@@ -22,7 +22,7 @@ function ChangeForm({ visit, community, rule, form }: Props) {
       <Section title={change.instead}>
         <SettingFields visit={visit} form={form} />
       </Section>
-      <Field visit={visit} name="title" label={change.title} value={change.titled(rules[rule])} required />
+      <Field visit={visit} name="title" label={change.title} value={change.titled({ rule: rules[rule] })} required />
       <Field visit={visit} name="prose" label={change.why} rows={3} required />
       <p class="consequence">{change.consequence}</p>
       <div class="acts">

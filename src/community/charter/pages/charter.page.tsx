@@ -20,7 +20,7 @@ export function CharterPage({ visit, community }: { readonly visit: Visit; reado
   return (
     <div class="charter">
       <h1>
-        <b>{charter.of(community.name)}</b>
+        <b>{charter.of({ name: community.name })}</b>
       </h1>
       <UserText class="big">“{community.charterText}”</UserText>
       <p class="soft">{charter.howToChange}</p>

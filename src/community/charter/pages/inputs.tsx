@@ -126,8 +126,8 @@ export const threshold: Input<Threshold> = {
     const { visit, name } = field;
     const { comparison, moreThan, atLeast } = visit.words.charter;
     const options = [
-      ['more', moreThan('…')],
-      ['least', atLeast('…')],
+      ['more', moreThan({ share: '…' })],
+      ['least', atLeast({ share: '…' })],
     ] as const;
     const chosen = value?.strict ? 'more' : 'least';
     return (

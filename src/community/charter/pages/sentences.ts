@@ -22,51 +22,74 @@ function ruleFormatters(visit: Visit) {
   const share = (of?: Fraction) => (of?.n ? shareInWords(visit, of) : undefined);
   const needs = ({ quorum, threshold, turnout, floor }: DecisionRule): string => {
     const isStrict = threshold.strict || threshold.tie === 'status-quo';
-    const majority = charter[isStrict ? 'moreThan' : 'atLeast'](shareInWords(visit, threshold));
-    return charter.needs(majority, share(quorum), share(turnout), share(floor));
+    const majority = charter[isStrict ? 'moreThan' : 'atLeast']({ share: shareInWords(visit, threshold) });
+    return charter.needs({ majority, quorum: share(quorum), turnout: share(turnout), floor: share(floor) });
   };
   return { ...charter.says, time, share, needs, span: (of: Duration) => formatDuration(visit, of) };
+}
+
+/** One sentence for each kind of decision that has to wait. */
+function describeWaits<Kind extends string>(
+  texts: Record<NoInfer<Kind>, (values: { time: string }) => string> & { readonly none: string },
+  waits: Record<Kind, string | undefined>,
+): string {
+  const kinds = Object.keys(waits) as Kind[];
+  return kinds.flatMap((kind) => (waits[kind] ? texts[kind]({ time: waits[kind] }) : [])).join(' ') || texts.none;
 }
 
 type RuleDescriber = (rules: Rules, says: ReturnType<typeof ruleFormatters>, visit: Visit) => string;
 
 const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
-  sponsors: (rules, says) => says.sponsors(requiredSponsors(rules)),
-  reading: ({ reading }, says) => says.reading(says.time(reading)),
-  voting: ({ voting }, says) => says.voting(says.span(voting)),
-  decision: ({ decision }, says) => says.decision(says.needs(decision.ordinary), says.needs(decision.charter)),
-  earlyClose: ({ earlyClose = false }, says) => says.earlyClose(earlyClose),
-  showOfHands: ({ showOfHands = false }, says) => says.showOfHands(showOfHands),
-  canvass: ({ canvass }, says) => says.canvass(says.time(canvass)),
+  sponsors: (rules, says) => says.sponsors({ count: requiredSponsors(rules) }),
+  reading: ({ reading }, says) => says.reading({ time: says.time(reading) }),
+  voting: ({ voting }, says) => says.voting({ time: says.span(voting) }),
+  decision: ({ decision }, says) =>
+    says.decision({ ordinary: says.needs(decision.ordinary), charter: says.needs(decision.charter) }),
+  earlyClose: ({ earlyClose = false }, says) => says.earlyClose({ isOn: earlyClose }),
+  showOfHands: ({ showOfHands = false }, says) => says.showOfHands({ isOn: showOfHands }),
+  canvass: ({ canvass }, says) => says.canvass({ time: says.time(canvass) }),
   privacy({ privacy = USUAL_PRIVACY }, says, { words, say }) {
     const { privacies } = words.charter;
     const allowed = say.list(
       privacy.allowed.map((one) => privacies[one]),
       'disjunction',
     );
-    const trustees = privacy.trustees > 0 ? says.trustees(privacy.trustees, says.span(privacy.release)) : '';
-    return `${says.privacy(privacies[privacy.usual], privacies[privacy.persons], allowed)} ${trustees}`.trim();
+    const trustees =
+      privacy.trustees > 0 ? says.trustees({ count: privacy.trustees, time: says.span(privacy.release) }) : '';
+    return `${says.privacy({ usual: privacies[privacy.usual], persons: privacies[privacy.persons], allowed })} ${trustees}`.trim();
   },
   delegation: ({ delegation }, says, { say }) =>
     delegation?.allowed
-      ? says.delegation(say.list(delegation.topics.map(humaniseCode)), delegation.cap)
+      ? says.delegation({ topics: say.list(delegation.topics.map(humaniseCode)), cap: delegation.cap ?? 0 })
       : says.noDelegation,
-  lateSwing: ({ lateSwing }, says) => says.lateSwing(says.share(lateSwing)),
-  outage: ({ outage }, says) => says.outage(says.time(outage)),
-  objections: ({ objections }, says) => says.objections(says.time(objections)),
+  lateSwing: ({ lateSwing }, says) => says.lateSwing({ share: says.share(lateSwing) }),
+  outage: ({ outage }, says) => says.outage({ time: says.time(outage) }),
+  objections: ({ objections }, says) => says.objections({ time: says.time(objections) }),
   contest(rules, says, { words }) {
     const { close, ordinary, charter } = rules.contest ?? {};
     const [stated, applied] = rules.disputes?.arbiters ? [says.time(close), says.time(closeResultWaitOf(rules))] : [];
-    const told = says.contest(applied, says.time(ordinary), says.time(charter));
-    return stated && !applied ? `${told} ${words.disputes.needsLongVote(stated)}` : told;
+    const told = describeWaits(says.contest, {
+      close: applied,
+      ordinary: says.time(ordinary),
+      charter: says.time(charter),
+    });
+    return stated && !applied ? `${told} ${words.disputes.needsLongVote({ time: stated })}` : told;
   },
   disputes: ({ disputes }, says) =>
-    disputes?.arbiters ? says.disputes(disputes.arbiters, says.span(disputes.ruling)) : says.noDisputes,
-  timelock: ({ timelock = {} }, says) => says.timelock(says.time(timelock.ordinary), says.time(timelock.charter)),
+    disputes?.arbiters
+      ? says.disputes({ count: disputes.arbiters, time: says.span(disputes.ruling) })
+      : says.noDisputes,
+  timelock: ({ timelock = {} }, says) =>
+    describeWaits(says.timelock, { ordinary: says.time(timelock.ordinary), charter: says.time(timelock.charter) }),
   veto({ veto }, says, { words }) {
     if (!veto?.guardians) return says.noVeto;
     const grounds = veto.grounds.map((one) => words.guardians.veto.fields.ground.options[one]).join('; ');
-    return says.veto(veto.guardians, says.span(veto.window), grounds, says.needs(veto.override));
+    return says.veto({
+      count: veto.guardians,
+      time: says.span(veto.window),
+      grounds,
+      needs: says.needs(veto.override),
+    });
   },
   emergency({ emergency }, says, { words, say }) {
     if (!emergency?.conveners.length) return says.noEmergency;
@@ -83,21 +106,22 @@ const RULE_DESCRIBERS: Readonly<Record<keyof Rules, RuleDescriber>> = {
       effect: says.span(emergency.effect),
     });
   },
-  admission: ({ admission = 1 }, says) => says.admission(admission),
-  membershipBeforeFreeze: ({ membershipBeforeFreeze: wait }, says) => says.membershipBeforeFreeze(says.time(wait)),
+  admission: ({ admission = 1 }, says) => says.admission({ count: admission }),
+  membershipBeforeFreeze: ({ membershipBeforeFreeze: wait }, says) =>
+    says.membershipBeforeFreeze({ time: says.time(wait) }),
   roleMinimum(rules, says, { words, say }) {
     const needed = OFFICES.filter((role) => minimumHoldersOf(rules, role) > 0);
-    return says.roleMinimum(
-      say.list(needed.map((role) => `${words.clauses.roles[role]} (${minimumHoldersOf(rules, role)})`)),
-    );
+    return says.roleMinimum({
+      roles: say.list(needed.map((role) => `${words.clauses.roles[role]} (${minimumHoldersOf(rules, role)})`)),
+    });
   },
-  invitation: ({ invitation }, says) => says.invitation(says.span(invitation)),
-  token: ({ token }, says) => says.token(says.span(token)),
-  corroborations: ({ corroborations }, says) => says.corroborations(corroborations),
-  holds: ({ holds = false }, says) => says.holds(holds),
+  invitation: ({ invitation }, says) => says.invitation({ time: says.span(invitation) }),
+  token: ({ token }, says) => says.token({ time: says.span(token) }),
+  corroborations: ({ corroborations }, says) => says.corroborations({ count: corroborations }),
+  holds: ({ holds = false }, says) => says.holds({ isOn: holds }),
   publicity: ({ publicity = NOTHING_PUBLIC }, says) => says.publicity(publicity),
   largeDifference: ({ largeDifference = USUAL_LARGE_DIFFERENCE }, says, { say }) =>
-    says.largeDifference(say.number(largeDifference)),
+    says.largeDifference({ amount: say.number(largeDifference) }),
 };
 
 export const isRule = (name: string): name is keyof Rules => Object.hasOwn(RULE_DESCRIBERS, name);

@@ -16,6 +16,7 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { ErrorSummary, PostForm } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
+import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 
 interface MemberPageProps {
@@ -46,18 +47,18 @@ function StrikingSection({ visit, member: { person }, striking, possible }: Memb
   return (
     <Section
       class={isAsked ? 'yours' : undefined}
-      title={endsAt === null ? words.title(name) : words.ends(name, visit.deadline(endsAt))}
+      title={endsAt === null ? words.title({ name }) : words.ends({ name, when: visit.deadline(endsAt) })}
     >
-      <p>{by === null ? words.confirmed(because) : words.moved(visit.name(by), name, because)}</p>
+      <p>{by === null ? words.confirmed[because]() : words.moved[because]({ steward: visit.name(by), name })}</p>
       {by !== null && <p>{words.next}</p>}
       {!isPast && (
         <div class="acts">
           {isAsked && (
-            <ActionButton action={`/members/${person}/striking/confirmation`}>{words.confirm(name)}</ActionButton>
+            <ActionButton action={`/members/${person}/striking/confirmation`}>{words.confirm({ name })}</ActionButton>
           )}
           {possible.stopStriking && (
             <ActionButton action={`/members/${person}/striking/end`} variant="secondary">
-              {words.stop(name)}
+              {words.stop({ name })}
             </ActionButton>
           )}
         </div>
@@ -85,9 +86,10 @@ function Role({
     viewer,
   } = visit;
   const title = capitalise(mine.roles[role]);
-  const term = [words.since(say.day(grantedAt)), ...(until === null ? [] : [words.until(say.end.day(until))])].join(
-    ', ',
-  );
+  const term = [
+    words.since({ day: say.day(grantedAt) }),
+    ...(until === null ? [] : [words.until({ day: say.end.day(until) })]),
+  ].join(', ');
   return (
     <li>
       <b>{title}</b>
@@ -107,7 +109,11 @@ function Role({
         )}
       </span>
       {person === viewer.person && !isPast && !resting && (
-        <ActionButton action={`/roles/${role}/resignation`} variant="link" aria-label={words.layDownOf(title)}>
+        <ActionButton
+          action={`/roles/${role}/resignation`}
+          variant="link"
+          aria-label={words.layDownOf({ role: title })}
+        >
           {words.layDown}
         </ActionButton>
       )}
@@ -135,7 +141,7 @@ function RolesAndParties({ visit, member, roles, parties }: MemberPageProps) {
         {parties.map(({ party, name, until }) => (
           <li>
             {words.actsFor} <a href={visit.to(`/parties/${party}`)}>{name}</a>
-            <span>{words.until(say.end.day(until))}</span>
+            <span>{words.until({ day: say.end.day(until) })}</span>
           </li>
         ))}
       </ul>
@@ -150,7 +156,11 @@ function MembershipHistory({
 }: MemberPageProps) {
   const { member: words } = visit.words.standing;
   const entered =
-    as === 'founder' ? words.founded : admittedBy === null ? words.registered : words.letInBy(visit.name(admittedBy));
+    as === 'founder'
+      ? words.founded
+      : admittedBy === null
+        ? words.registered
+        : words.letInBy({ name: visit.name(admittedBy) });
   const steps: readonly (readonly [at: Instant | null, text: string])[] = [
     [appliedAt, words.asked],
     [admittedAt, entered],
@@ -180,7 +190,7 @@ function ProposalLinks({ visit, member: { person }, roles }: MemberPageProps) {
       <ul class="news">
         {roles.map(({ role }) => (
           <li>
-            <a href={`${about('recall-role')}&role=${role}`}>{words.recall(joining.mine.roles[role])}</a>
+            <a href={`${about('recall-role')}&role=${role}`}>{words.recall({ role: joining.mine.roles[role] })}</a>
           </li>
         ))}
         <li>
@@ -268,9 +278,8 @@ export function MemberPage(seen: MemberPageProps) {
   const {
     words: {
       standing: { member: words, suspension: suspended },
-      joining: { members, mine },
+      joining: { members },
     },
-    say,
     viewer,
     isPast,
   } = visit;
@@ -283,7 +292,7 @@ export function MemberPage(seen: MemberPageProps) {
       </p>
       <h1>
         {visit.nameFirst(person)}{' '}
-        <b>{status === 'member' ? words.is(say.list(roles.map((role) => mine.roles[role]))) : words.state[status]}</b>
+        <b>{status === 'member' ? words.is(describeRoles(visit, roles)) : words.state[status]}</b>
       </h1>
       {person === viewer.person && (
         <p>
@@ -302,7 +311,7 @@ export function MemberPage(seen: MemberPageProps) {
           {suspension && (
             <section>
               <p>
-                <a href={visit.to(`/members/${person}/suspension`)}>{suspended.see(name)}</a>
+                <a href={visit.to(`/members/${person}/suspension`)}>{suspended.see({ name })}</a>
               </p>
             </section>
           )}

@@ -37,7 +37,7 @@ function describeMemberStatus({ people, say, words }: Visit, person: string): st
   const { standing } = words.joining.members;
   const { status, endedAt } = people.member.get(person) ?? {};
   if (status === 'applied' || status === 'suspended') return standing[status];
-  return status === 'left' && endedAt ? standing.left(say.date(endedAt)) : undefined;
+  return status === 'left' && endedAt ? standing.left({ day: say.date(endedAt) }) : undefined;
 }
 
 const List = ({ visit, page }: Props) => (
@@ -72,7 +72,7 @@ export function PeopleSearchPage({ visit, page }: Props) {
       <Heading visit={visit} title={visit.words.joining.members.search} />
       <FindPerson visit={visit} />
       <section class="lead">
-        {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody(search)}</p>}
+        {page.rows.length === 0 && <p role="status">{visit.words.polling.search.nobody({ typed: search })}</p>}
         <List visit={visit} page={page} />
         <MembersPager visit={visit} page={page} filter={{ search }} />
       </section>

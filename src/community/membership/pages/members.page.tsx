@@ -40,7 +40,7 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
   return (
     <li>
       <h3>{name}</h3>
-      <p class="soft">{members.since(appliedAt === null ? '' : visit.when(appliedAt))}</p>
+      <p class="soft">{members.since({ when: appliedAt === null ? '' : visit.when(appliedAt) })}</p>
       {isRefused && <ErrorSummary visit={visit} labels={{ reasons: members.reasons }} />}
       <PostForm action={`/members/${person}/admission`}>
         <label class="tick-box">
@@ -50,10 +50,10 @@ function Applicant({ visit, person: { person, appliedAt } }: { readonly visit: V
         {hasNamesake && (
           <label class="tick-box">
             <input type="checkbox" name="member" value="new" required />
-            {members.another(name)}
+            {members.another({ name })}
           </label>
         )}
-        <button class="btn">{members.admit(name)}</button>
+        <button class="btn">{members.admit({ name })}</button>
       </PostForm>
       <details open={typed !== undefined}>
         <summary>{members.refuse}</summary>
@@ -113,7 +113,7 @@ function Invitation({
   const { members } = visit.words.joining;
   const isOwn = issuedBy === visit.viewer.person;
   const what = several ? members.poster : members.oneLink;
-  const until = expiresAt <= visit.now ? members.expired : members.until(visit.say.end.day(expiresAt));
+  const until = expiresAt <= visit.now ? members.expired : members.until({ day: visit.say.end.day(expiresAt) });
   return (
     <li>
       {isOwn ? <a href={`/invitations/${invitation}`}>{what}</a> : <b>{what}</b>}
@@ -181,7 +181,7 @@ function Offices({ visit, offices }: { readonly visit: Visit; readonly offices: 
                   ? ` (${members.resting})`
                   : until === null
                     ? ''
-                    : ` ${members.until(visit.say.end.day(until))}`}
+                    : ` ${members.until({ day: visit.say.end.day(until) })}`}
               </li>
             ))}
           </ul>
@@ -213,7 +213,7 @@ function RelatedPageLinks({ visit }: { readonly visit: Visit }) {
   return (
     <>
       <Section title={visit.words.parties.title}>
-        <p>{members.parties(visit.people.party.count())}</p>
+        <p>{members.parties({ count: visit.people.party.count() })}</p>
         <p>
           <a href={visit.to('/parties')}>{members.seeParties}</a>
         </p>
@@ -244,12 +244,13 @@ export function MembersPage({
   const { total, applicants, suspended } = shown;
   const isElsewhere =
     visit.refused !== undefined && !applicants.some(({ person }) => person === visit.params['person']);
-  const [who, decide] = members.total(visit.say.number(total), total);
+  const [who, decide] = members.total({ formatted: visit.say.number(total), count: total });
   return (
     <>
       <h1>
         <b>{who}</b> {decide}
-        {applicants.length > 0 && ` ${members.waiting(members.few(applicants.length), applicants.length)}`}
+        {applicants.length > 0 &&
+          ` ${members.waiting({ formatted: members.few({ count: applicants.length }), count: applicants.length })}`}
       </h1>
       {isElsewhere && <ErrorSummary visit={visit} labels={{ persons: members.several.title }} />}
       <FindPerson visit={visit} />

@@ -13,12 +13,13 @@ import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { UserText } from '#web/kit/written.tsx';
+import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 import { endOfTerm } from './terms.ts';
 
 const BackToMemberLink = ({ visit, person }: { readonly visit: Visit; readonly person: string }) => (
   <p class="when">
-    <a href={visit.to(`/members/${person}`)}>{visit.words.standing.suspension.back(visit.name(person))}</a>
+    <a href={visit.to(`/members/${person}`)}>{visit.words.standing.suspension.back({ name: visit.name(person) })}</a>
   </p>
 );
 
@@ -40,12 +41,17 @@ function Accusation({
   return (
     <>
       <p>
-        {words.says(say.list(by.map((one) => visit.name(one))), by.length, visit.name(person), words.grounds[ground])}
+        {words.says({
+          who: say.list(by.map((one) => visit.name(one))),
+          count: by.length,
+          name: visit.name(person),
+          what: words.grounds[ground],
+        })}
       </p>
       {reasons === null ? (
         <p class="soft">{words.inConfidence}</p>
       ) : (
-        <UserText class="quote">{people.said(reasons)}</UserText>
+        <UserText class="quote">{people.said({ text: reasons })}</UserText>
       )}
     </>
   );
@@ -83,11 +89,11 @@ function Motion({
         <PostForm action={`/members/${shown.person}/suspension/confirmation`}>
           <input type="hidden" name="motion:number" value={motion.motion} />
           <div class="acts">
-            <button class="btn">{words.confirm(say.end.day(motion.until))}</button>
+            <button class="btn">{words.confirm({ day: say.end.day(motion.until) })}</button>
           </div>
         </PostForm>
       )}
-      <p class="soft apart">{words.confirmUntil(visit.deadline(motion.nextUntil))}</p>
+      <p class="soft apart">{words.confirmUntil({ when: visit.deadline(motion.nextUntil) })}</p>
     </section>
   );
 }
@@ -136,18 +142,23 @@ function Appeal({
   return (
     <>
       {statement !== null && (
-        <Section title={words.answer(visit.name(person))}>
-          <UserText class="quote">{people.said(statement)}</UserText>
+        <Section title={words.answer({ name: visit.name(person) })}>
+          <UserText class="quote">{people.said({ text: statement })}</UserText>
         </Section>
       )}
       {lot && (
         <Section title={words.judges}>
           {nextUntil !== null && (
-            <p>{words.drawn(say.list(lot.judges.map((judge) => visit.name(judge))), visit.deadline(nextUntil))}</p>
+            <p>
+              {words.drawn({
+                names: say.list(lot.judges.map((judge) => visit.name(judge))),
+                when: visit.deadline(nextUntil),
+              })}
+            </p>
           )}
           <ul class="news">
             {opinions.map(({ judge, finding }) => (
-              <li>{words.found(visit.name(judge), finding)}</li>
+              <li>{words.found({ name: visit.name(judge), finding })}</li>
             ))}
           </ul>
         </Section>
@@ -172,7 +183,7 @@ function SuspensionInForce({
       <section>
         <Accusation visit={visit} {...shown} />
         {state === 'suspended' && nextUntil !== null && (
-          <p>{words.canAppeal(visit.name(person), visit.deadline(nextUntil))}</p>
+          <p>{words.canAppeal({ name: visit.name(person), when: visit.deadline(nextUntil) })}</p>
         )}
         {state === 'confirmed' && <p>{words.stands}</p>}
         {possible.appeal && !visit.isPast && (
@@ -213,10 +224,10 @@ export function SuspensionPage({
   const name = visit.name(person);
   const [who, what] =
     state === 'moved'
-      ? words.should(name)
+      ? words.should({ name })
       : state === 'appealed'
-        ? words.appeals(name)
-        : words.is(name, say.end.day(until));
+        ? words.appeals({ name })
+        : words.is({ name, day: say.end.day(until) });
   return (
     <>
       <BackToMemberLink visit={visit} person={person} />
@@ -256,7 +267,6 @@ export function NoSuspension({
   const {
     words: {
       standing: { suspension: words },
-      joining: { mine },
     },
     say,
     viewer,
@@ -270,15 +280,16 @@ export function NoSuspension({
       <>
         <BackToMemberLink visit={visit} person={person} />
         <h1>
-          <b>{words.none(name)}</b>
+          <b>{words.none({ name })}</b>
         </h1>
-        {isOfficer && <p class="big">{words.byVote(name, say.list(roles.map((role) => mine.roles[role])))}</p>}
+        {isOfficer && <p class="big">{words.byVote({ name, ...describeRoles(visit, roles) })}</p>}
       </>
     );
   }
-  const [suspend, whom] = words.suspend(name);
+  const [suspend, whom] = words.suspend({ name });
   const terms = TERMS.map(
-    (days) => [endOfTerm(now, { days }), words.days(days, say.end.day(endOfTerm(now, { days })))] as const,
+    (days) =>
+      [endOfTerm(now, { days }), words.days({ count: days, day: say.end.day(endOfTerm(now, { days })) })] as const,
   );
   return (
     <>

@@ -19,7 +19,7 @@ function describeRepresentatives(
   if (party.standing === 'expelled') return words.expelled;
   if (!party.representatives || party.standing === 'retired') return undefined;
   const names = currentRepresentativesOf(party, now).map(({ person }) => name(person));
-  return names.length === 0 ? words.nobodyActs : words.act(say.list(names), names.length);
+  return names.length === 0 ? words.nobodyActs : words.act({ names: say.list(names), count: names.length });
 }
 
 function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly PartyShown[] }) {
@@ -36,7 +36,7 @@ function List({ visit, rows }: { readonly visit: Visit; readonly rows: readonly 
           <a href={visit.to(`/parties/${one.party}`)}>{one.name}</a>
           <span>
             {[
-              one.formerNames.length > 0 && words.formerly(say.list(one.formerNames)),
+              one.formerNames.length > 0 && words.formerly({ names: say.list(one.formerNames) }),
               one.kind === 'carrier' && words.carrier,
               describeRepresentatives(told, one),
             ]
@@ -99,7 +99,7 @@ export function PartiesPage({
   } = Object.groupBy(rows, ({ kind, standing }) =>
     standing === 'retired' ? 'retired' : kind === 'facility' ? 'own' : 'others',
   );
-  const [who, deal] = words.headline(counted('external') + counted('carrier'));
+  const [who, deal] = words.headline({ count: counted('external') + counted('carrier') });
   return (
     <>
       <p class="when">
@@ -114,7 +114,9 @@ export function PartiesPage({
       )}
       <div class={mayAdd ? 'two' : 'lead'}>
         <div>
-          {rows.length === 0 && <p class="big">{search === '' ? words.none : polling.search.nobody(search)}</p>}
+          {rows.length === 0 && (
+            <p class="big">{search === '' ? words.none : polling.search.nobody({ typed: search })}</p>
+          )}
           {others.length > 0 && (
             <Section title={words.outside}>
               <List visit={visit} rows={others} />

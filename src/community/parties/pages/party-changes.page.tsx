@@ -19,8 +19,8 @@ export function ProposedName({ visit, party: { party, name, proposedName } }: Pr
   const { proposed: words } = visit.words.parties;
   const isAsked = actsAsSteward(visit) && proposedName.by !== visit.viewer.person;
   return (
-    <Section class={isAsked ? 'yours' : undefined} title={words.title(name, proposedName.name)}>
-      <p>{words.why(visit.name(proposedName.by))}</p>
+    <Section class={isAsked ? 'yours' : undefined} title={words.title({ oldName: name, newName: proposedName.name })}>
+      <p>{words.why({ steward: visit.name(proposedName.by) })}</p>
       {actsAsSteward(visit) && (
         <PostForm action={`/parties/${party}/name`}>
           <div class="acts">
@@ -56,7 +56,7 @@ export function Affiliates({ visit, party }: Props) {
               <ActionButton
                 action={`/parties/${party.party}/affiliates/${affiliate}/end`}
                 variant="link"
-                aria-label={words.removeOf(visit.name(affiliate))}
+                aria-label={words.removeOf({ name: visit.name(affiliate) })}
               >
                 {words.remove}
               </ActionButton>

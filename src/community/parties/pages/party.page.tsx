@@ -3,9 +3,10 @@ import type { VNode } from 'preact';
 import { isActiveParty, SCOPES, type InvitationShown, type PartyShown } from '#community';
 import type { CustodyTables, RequestRow } from '#custody';
 import type { GovernanceTables } from '#governance';
+import type { Sentence } from '#messages';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
-import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { describeRequestOutcome, describeRequestedMaterial } from '#custody/lots/pages/requests.ts';
 import { summaryPath } from '#defence/siphoning/pages/summary-names.ts';
 import { Section } from '#web/kit/section.tsx';
@@ -47,7 +48,7 @@ function InviteRepresentativeForm({ visit, party: { party, name } }: Pick<PartyP
   return (
     <PostForm action={`/parties/${party}/invitations`}>
       <fieldset class="field">
-        <legend>{words.may(name)}</legend>
+        <legend>{words.may({ name })}</legend>
         {SCOPES.map((scope) => (
           <label class="tick-box plain">
             <input type="checkbox" name="scope[]" value={scope} checked />
@@ -60,7 +61,7 @@ function InviteRepresentativeForm({ visit, party: { party, name } }: Pick<PartyP
         name="until"
         label={words.howLong}
         value={terms[DEFAULT_TERM_INDEX]}
-        options={terms.map((until, i) => [until, words.terms[i]?.(say.end.day(until)) ?? until] as const)}
+        options={terms.map((until, i) => [until, words.terms[i]?.({ day: say.end.day(until) }) ?? until] as const)}
       />
       <div class="acts">
         <button class="btn">{words.invite}</button>
@@ -85,13 +86,13 @@ function OpenInvitations({ visit, invitations }: Pick<PartyPageProps, 'visit' | 
       <h3 class="apart">{words.invited}</h3>
       <ul class="news">
         {invitations.map(({ invitation, issuedBy, expiresAt }) => {
-          const until = expiresAt <= now ? members.expired : members.until(say.end.day(expiresAt));
+          const until = expiresAt <= now ? members.expired : members.until({ day: say.end.day(expiresAt) });
           return (
             <li>
               {issuedBy === viewer.person ? (
                 <a href={`/invitations/${invitation}`}>{words.showAgain}</a>
               ) : (
-                <b>{words.invitedBy(visit.name(issuedBy))}</b>
+                <b>{words.invitedBy({ name: visit.name(issuedBy) })}</b>
               )}
               <span>{until}</span>
             </li>
@@ -133,12 +134,14 @@ function RepresentativesSection({
           {acting.map(({ person, scope, until }) => (
             <li>
               {named(person)}
-              <span>{words.mayDo(scope, say.end.day(until))}</span>
+              <span>
+                {words.mayDo({ scope: scope.length > 1 ? 'both' : (scope[0] ?? 'transfers'), day: say.end.day(until) })}
+              </span>
               {mayAct && (
                 <ActionButton
                   action={`/parties/${party.party}/representatives/${person}/end`}
                   variant="link"
-                  aria-label={words.endOf(visit.name(person))}
+                  aria-label={words.endOf({ name: visit.name(person) })}
                 >
                   {words.end}
                 </ActionButton>
@@ -242,10 +245,10 @@ export function PartyPage({ visit, party, invitations, dealings, mayRetire }: Pa
         {name} <b>{words.is[kind]}</b>
       </h1>
       <p class="soft">
-        {words.since(say.date(registeredAt))} {standing !== 'registered' && words.standing[standing]}
+        {words.since({ day: say.date(registeredAt) })} {standing !== 'registered' && words.standing[standing]}
       </p>
-      {formerNames.length > 0 && <p class="soft">{words.formerly(say.list(formerNames))}</p>}
-      <ErrorSummary visit={visit} labels={{ scope: words.may(name), until: words.howLong }} />
+      {formerNames.length > 0 && <p class="soft">{words.formerly({ names: say.list(formerNames) })}</p>}
+      <ErrorSummary visit={visit} labels={{ scope: words.may({ name }), until: words.howLong }} />
       {dealings && standing !== 'retired' && (
         <div class="two">
           <div>

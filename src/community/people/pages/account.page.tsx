@@ -25,11 +25,11 @@ export function AccountSignInPage({
       <h1>
         <b>{signIn.title}</b>
       </h1>
-      <p class="big">{visit.community ? account.how(issuer) : account.beforeFounding}</p>
+      <p class="big">{visit.community ? account.how({ issuer }) : account.beforeFounding}</p>
       <ErrorSummary visit={visit} labels={{ address: signIn.address }} />
       <p>
         <ButtonLink wide href={issuerSignInPath(to)}>
-          {account.with(issuer)}
+          {account.with({ issuer })}
         </ButtonLink>
       </p>
       {visit.community && isPosted && (
@@ -53,14 +53,14 @@ export function UnknownAccountPage({ visit, issuer }: AccountProps) {
     },
     community,
   } = visit;
-  const [not, here] = account.notHere(community?.name ?? '');
+  const [not, here] = account.notHere({ community: community?.name ?? '' });
   return (
     <div class="slim">
       <h1>
         {not} <b>{here}</b>
       </h1>
       <p class="big">{members.howToJoin}</p>
-      <p>{account.withInvitation(issuer)}</p>
+      <p>{account.withInvitation({ issuer })}</p>
       <h2>{account.isIn}</h2>
       <p>{account.askSteward}</p>
       <p>
@@ -80,11 +80,11 @@ export function SignedOutPage({ visit, issuer, url }: AccountProps & { readonly 
       <h1>
         <b>{account.out}</b>
       </h1>
-      <p class="big">{account.stillThere(issuer)}</p>
+      <p class="big">{account.stillThere({ issuer })}</p>
       {url !== undefined && (
         <p>
           <ButtonLink variant="secondary" href={url}>
-            {account.outThere(issuer)}
+            {account.outThere({ issuer })}
           </ButtonLink>
         </p>
       )}

@@ -66,8 +66,8 @@ export function MemberInvitationPage(one: Invitation) {
     <SingleUseInvitation
       {...one}
       title={words.one}
-      subject={words.subject(visit.community?.name ?? '')}
-      oneUse={words.oneUse(visit.say.end.day(expiresAt))}
+      subject={words.subject({ name: visit.community?.name ?? '' })}
+      oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
       back={['/members', members.back]}
     />
   );
@@ -84,10 +84,10 @@ export function RepresentativeInvitationPage(one: Invitation) {
   return (
     <SingleUseInvitation
       {...one}
-      title={words.title(name)}
-      subject={words.subject(name, visit.community?.name ?? '')}
-      oneUse={words.oneUse(visit.say.end.day(expiresAt))}
-      back={[`/parties/${party}`, words.back(name)]}
+      title={words.title({ party: name })}
+      subject={words.subject({ party: name, name: visit.community?.name ?? '' })}
+      oneUse={words.oneUse({ day: visit.say.end.day(expiresAt) })}
+      back={[`/parties/${party}`, words.back({ party: name })]}
     />
   );
 }
@@ -96,7 +96,7 @@ export function RepresentativeInvitationPage(one: Invitation) {
 export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, url }: Invitation) {
   const { invitation: words, link, members } = visit.words.joining;
   const { name = '', charterText = '' } = visit.community ?? {};
-  const [join, community] = words.join(name);
+  const [join, community] = words.join({ name });
   return (
     <div class="slim poster">
       <p class="when no-print">
@@ -113,7 +113,7 @@ export function InvitationPosterPage({ visit, shown: { invitation, expiresAt }, 
         <ErrorSummary visit={visit} />
         <h2>{words.hangUp}</h2>
         <p>{words.print}</p>
-        <p class="soft">{words.anybody(visit.say.end.day(expiresAt))}</p>
+        <p class="soft">{words.anybody({ day: visit.say.end.day(expiresAt) })}</p>
         <div class="hand">
           <LinkAsText visit={visit} url={url} />
         </div>

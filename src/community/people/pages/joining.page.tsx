@@ -1,6 +1,7 @@
 // The page for accepting an invitation: who invites, to which community, the charter's text, and one button.
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Field, ErrorSummary, PostForm } from '#web/kit/form.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { issuerSignInPath } from './account.ts';
@@ -11,8 +12,8 @@ import { Steps, type Step } from './steps.tsx';
 function CommunityFigures({ visit, deeds }: { readonly visit: Visit; readonly deeds: PublicFigures }) {
   const { join } = visit.words.joining;
   const rows = [
-    ['community', join.people(visit.say.number(deeds.people))],
-    ['governance', join.decisions(visit.say.number(deeds.decisions), deeds.decisions)],
+    ['community', join.people({ count: visit.say.number(deeds.people) })],
+    ['governance', join.decisions({ formatted: visit.say.number(deeds.decisions), count: deeds.decisions })],
   ] as const;
   return (
     <ol class="strata">
@@ -100,7 +101,7 @@ function AcceptInvitationForm({ visit, offer: { invitation, purpose }, as, isPos
       ) : (
         <>
           <p>
-            <b>{join.as(as)}</b>
+            <b>{join.as({ name: as })}</b>
           </p>
           <input type="hidden" name="name" value={as} />
         </>
@@ -143,7 +144,7 @@ export function SignInWithAccountFirst({
     <div class={look}>
       <p>{why}</p>
       <ButtonLink wide href={issuerSignInPath(to)} data-leaves="">
-        {account.with(issuer)}
+        {account.with({ issuer })}
       </ButtonLink>
     </div>
   );
@@ -154,19 +155,17 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
   const { invitation, party, expiresAt } = offer;
   const { name = '', charterText = '' } = visit.community ?? {};
   const look = `yours${deeds ? ' above' : ''}`;
-  const [you, invited, to] = join.invited(name);
-  const [, invites, toIt] = join.invitedBy(name);
   const labels = { name: join.name, address: join.address, code: visit.words.signIn.code };
   return (
     <div class="slim">
       <h1 data-unnamed="">
-        {you} <b>{invited}</b> {to}
+        <Phrase of={join.invited({ community: name })} />
       </h1>
       {/* Only somebody with the code may learn who invited them. A script sends the code and fills in the name. */}
       <h1 data-named="" hidden>
-        <span data-inviter="" /> <b>{invites}</b> {toIt}
+        <span data-inviter="" /> <Phrase of={join.invitedBy({ community: name })} />
       </h1>
-      {party !== undefined && <p class="big">{join.actFor(party)}</p>}
+      {party !== undefined && <p class="big">{join.actFor({ party })}</p>}
       <UserText class="big">“{charterText}”</UserText>
       <p>
         <a href="/charter">{join.rules}</a>
@@ -190,7 +189,7 @@ export function JoinPage({ visit, offer, deeds, steps, as, account, isPosted }: 
           <Steps steps={steps} done={0} />
         </>
       )}
-      <p class="soft">{join.notYours(visit.say.end.day(expiresAt))}</p>
+      <p class="soft">{join.notYours({ day: visit.say.end.day(expiresAt) })}</p>
     </div>
   );
 }

@@ -38,7 +38,13 @@ export function joiningStepsOf(visit: Visit, purpose: Offer['purpose']): readonl
   if (purpose === 'founder') return join.foundingSteps;
   const from = votingRightsStartAt(visit.now, rules.membershipBeforeFreeze);
   return [
-    [join.now, join.admission(visit.words.founding.few(rules.admission ?? 1), rules.admission ?? 1)],
-    [from === undefined ? join.onceIn : join.from(visit.say.day(from)), join.vote],
+    [
+      join.now,
+      join.admission({
+        stewards: visit.words.founding.few({ count: rules.admission ?? 1 }),
+        count: rules.admission ?? 1,
+      }),
+    ],
+    [from === undefined ? join.onceIn : join.from({ day: visit.say.day(from) }), join.vote],
   ];
 }

@@ -25,7 +25,7 @@ export function LocalOnlyWarning({ visit, url }: Pick<LinkProps, 'visit' | 'url'
         <b>{link.hereAlone}</b>
       </p>
       <p>
-        {link.hereAloneWhy} {link.online('docs/online.md')}
+        {link.hereAloneWhy} {link.online({ file: 'docs/online.md' })}
       </p>
     </div>
   );

@@ -20,13 +20,13 @@ function ConfirmIdentityForm({
   return (
     <>
       <p>
-        <b>{words.recognise(visit.name(person))}</b>
+        <b>{words.recognise({ name: visit.name(person) })}</b>
       </p>
       <p>{claimedBy.length > 1 ? words.compareSeveral : words.compare}</p>
       <div class="acts">
         {claimedBy.map((identity) => (
           <ActionButton action={`/persons/${person}/relinking/confirmation`} values={{ identity }}>
-            {words.confirm(deviceNumberOf(identity))}
+            {words.confirm({ number: deviceNumberOf(identity) })}
           </ActionButton>
         ))}
       </div>
@@ -51,17 +51,19 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
   return (
     <Section class={isAsked ? 'yours' : undefined} title={name}>
       {effectiveAt === null ? (
-        <p>{words.moved(visit.name(movedBy), name)}</p>
+        <p>{words.moved({ steward: visit.name(movedBy), name })}</p>
       ) : (
         <p>
-          {words.confirmed(
-            say.list([movedBy, confirmedBy ?? ''].map((one) => visit.name(one))),
+          {words.confirmed({
+            names: say.list([movedBy, confirmedBy ?? ''].map((one) => visit.name(one))),
             name,
-            visit.when(effectiveAt),
-          )}
+            when: visit.when(effectiveAt),
+          })}
         </p>
       )}
-      {effectiveAt === null && claimedBy.length === 0 && <p>{words.unclaimed(name, say.end.day(expiresAt))}</p>}
+      {effectiveAt === null && claimedBy.length === 0 && (
+        <p>{words.unclaimed({ name, day: say.end.day(expiresAt) })}</p>
+      )}
       {isAsked && <ConfirmIdentityForm visit={visit} row={row} />}
       {possible.show && (
         <p>
@@ -69,7 +71,7 @@ function RelinkingSection({ visit, row }: { readonly visit: Visit; readonly row:
         </p>
       )}
       {possible.stop && !isPast && (
-        <ActionButton action={`/persons/${person}/relinking/end`} variant="link" aria-label={words.stopFor(name)}>
+        <ActionButton action={`/persons/${person}/relinking/end`} variant="link" aria-label={words.stopFor({ name })}>
           {words.stop}
         </ActionButton>
       )}
@@ -82,7 +84,7 @@ export function RelinkingsPage({ visit, rows }: { readonly visit: Visit; readonl
     standing: { relinking: words },
     joining: { members },
   } = visit.words;
-  const [who, what] = words.headline(rows.length);
+  const [who, what] = words.headline({ count: rows.length });
   return (
     <>
       <p class="when">
@@ -119,11 +121,11 @@ export function RelinkingLinkPage({
     joining: { link },
   } = visit.words;
   const name = visit.name(person);
-  const [give, back] = words.title(name);
+  const [give, back] = words.title({ name });
   return (
     <div class="slim">
       <p class="when">
-        <a href={`/members/${person}`}>{suspension.back(name)}</a>
+        <a href={`/members/${person}`}>{suspension.back({ name })}</a>
       </p>
       <h1>
         {give} <b>{back}</b>
@@ -134,7 +136,7 @@ export function RelinkingLinkPage({
           url={url}
           how={words.how}
           label={link.label}
-          subject={words.subject(visit.community?.name ?? '')}
+          subject={words.subject({ name: visit.community?.name ?? '' })}
         />
       </section>
       <h2>{words.next}</h2>
@@ -154,7 +156,7 @@ function PendingClaimNotice({
   const { back: words } = visit.words.standing.relinking;
   const own = visit.viewer.person ?? '';
   if (identity !== null && identity !== own) return <ClaimEndedNotice visit={visit} />;
-  const [who, what] = effectiveAt === null ? words.waits : words.recognised(visit.when(effectiveAt));
+  const [who, what] = effectiveAt === null ? words.waits : words.recognised({ when: visit.when(effectiveAt) });
   return (
     <div class="slim" data-live="page">
       <h1>
@@ -217,7 +219,7 @@ export function RecoverAccessPage({ visit, person, claimed, account }: RecoverAc
         <p class="big">{words.another}</p>
       </div>
     );
-  const [come, to] = words.title(community?.name ?? '');
+  const [come, to] = words.title({ name: community?.name ?? '' });
   return (
     <div class="slim">
       <h1>

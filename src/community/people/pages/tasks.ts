@@ -14,7 +14,7 @@ function namesToConfirm(visit: Visit): Task[] {
       kind: 'party-names',
       urgency: 'normal',
       href: `/parties/${party}`,
-      title: proposed.title(visit.name(party), name),
+      title: proposed.title({ oldName: visit.name(party), newName: name }),
       action: proposed.act,
     }));
 }
@@ -28,7 +28,7 @@ export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
           kind: 'charter',
           urgency: 'high',
           href: '/founding',
-          title: waits.charter.title(waiting.charter.name),
+          title: waits.charter.title({ name: waiting.charter.name }),
           action: waits.charter.act,
         },
       ]
@@ -38,20 +38,20 @@ export function peopleTasks(visit: Visit, waiting: Waiting): Task[] {
     ...namesToConfirm(visit),
     ...from('suspensions', 'high', ({ person, state, until }) => ({
       href: `/members/${person}/suspension`,
-      title: waits.suspensions.title(visit.name(person), state === 'moved'),
+      title: waits.suspensions.title({ name: visit.name(person), isMoved: state === 'moved' }),
       deadline: until,
     })),
     ...from('applications', 'normal', (person) => ({
       href: '/members',
-      title: waits.applications.title(visit.name(person)),
+      title: waits.applications.title({ name: visit.name(person) }),
     })),
     ...from('relinkings', 'normal', (person) => ({
       href: '/relinkings',
-      title: waits.relinkings.title(visit.name(person)),
+      title: waits.relinkings.title({ name: visit.name(person) }),
     })),
     ...from('strikings', 'normal', (person) => ({
       href: `/members/${person}`,
-      title: waits.strikings.title(visit.name(person)),
+      title: waits.strikings.title({ name: visit.name(person) }),
     })),
   ];
 }

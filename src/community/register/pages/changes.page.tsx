@@ -37,7 +37,7 @@ function NameList({ visit, names }: { readonly visit: Visit; readonly names: rea
       </ul>
       {rest.length > 0 && (
         <details>
-          <summary>{visit.words.register.moreNames(visit.say.number(rest.length))}</summary>
+          <summary>{visit.words.register.moreNames({ count: visit.say.number(rest.length) })}</summary>
           <ul class="names">
             {rest.map((name) => (
               <li>{name}</li>
@@ -51,7 +51,9 @@ function NameList({ visit, names }: { readonly visit: Visit; readonly names: rea
 
 /** Says how many more names there are than the list shows. */
 function MoreNamesNote({ visit, all, here }: { readonly visit: Visit; readonly all: number; readonly here: number }) {
-  return all > here ? <p class="soft">{visit.words.register.moreNames(visit.say.number(all - here))}</p> : null;
+  return all > here ? (
+    <p class="soft">{visit.words.register.moreNames({ count: visit.say.number(all - here) })}</p>
+  ) : null;
 }
 
 function Names({
@@ -71,17 +73,17 @@ function Names({
   return (
     <>
       {names.missing.length > 0 && (
-        <Section title={register.missing(say.number(counts.missing))}>
+        <Section title={register.missing({ count: say.number(counts.missing) })}>
           <p>{register.missingHow}</p>
           <NameList visit={visit} names={names.missing} />
           <MoreNamesNote visit={visit} all={counts.missing} here={names.missing.length} />
         </Section>
       )}
       {names.renamed.length > 0 && (
-        <Section title={register.renamed(say.number(counts.renamed))}>
+        <Section title={register.renamed({ count: say.number(counts.renamed) })}>
           <ul class="news">
             {names.renamed.map(({ from, to }) => {
-              const [before, now] = register.becomes(from, to);
+              const [before, now] = register.becomes({ oldName: from, newName: to });
               return (
                 <li>
                   {before} <b>{now}</b>
@@ -93,13 +95,13 @@ function Names({
         </Section>
       )}
       {names.new.length > 0 && (
-        <Section title={register.new(say.number(counts.persons))}>
+        <Section title={register.new({ count: say.number(counts.persons) })}>
           <NameList visit={visit} names={names.new} />
           <MoreNamesNote visit={visit} all={counts.persons} here={names.new.length} />
         </Section>
       )}
       {numbers.length > 0 && (
-        <Section title={register.numbers(say.number(numbers.length))}>
+        <Section title={register.numbers({ count: say.number(numbers.length) })}>
           <NameList visit={visit} names={numbers} />
         </Section>
       )}
@@ -148,13 +150,17 @@ function QuorumEffect({
           ))}
         </tbody>
       </table>
-      {online < quorum.afterwards && <p class="apart">{register.tooFewOnline(say.number(online), online)}</p>}
+      {online < quorum.afterwards && (
+        <p class="apart">{register.tooFewOnline({ formatted: say.number(online), count: online })}</p>
+      )}
     </Section>
   );
 }
 
 function SkippedLinesNote({ visit, lines = 0 }: { readonly visit: Visit; readonly lines: number | undefined }) {
-  return lines > 0 ? <p class="big">{visit.words.register.skipped(visit.say.number(lines), lines)}</p> : null;
+  return lines > 0 ? (
+    <p class="big">{visit.words.register.skipped({ formatted: visit.say.number(lines), count: lines })}</p>
+  ) : null;
 }
 
 function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & Pick<ImportResult, 'former'>) {
@@ -164,7 +170,7 @@ function FormerMembersOnRegister({ visit, former }: { readonly visit: Visit } & 
   } = visit;
   if (former.length === 0) return null;
   return (
-    <Section title={register.former(say.number(former.length))}>
+    <Section title={register.former({ count: say.number(former.length) })}>
       <p>{register.formerHow}</p>
       <NameList visit={visit} names={former.map(({ name }) => name)} />
     </Section>
@@ -202,14 +208,14 @@ export function ImportPreview(looked: UploadState, says: ImportResult) {
     words: { register },
     say,
   } = visit;
-  const [who, become] = register.says(say.number(says.persons), says.persons);
+  const [who, become] = register.says({ formatted: say.number(says.persons), count: says.persons });
   return (
     <PostForm action="/register" enctype="multipart/form-data">
       <CarriedRegisterFields {...looked} />
       <h1>
         <b>{who}</b> {become}
       </h1>
-      {says.known > 0 && <p class="big">{register.known(say.number(says.known), says.known)}</p>}
+      {says.known > 0 && <p class="big">{register.known({ formatted: say.number(says.known), count: says.known })}</p>}
       <SkippedLinesNote visit={visit} lines={says.skipped} />
       <div class="two">
         <div>
@@ -262,9 +268,13 @@ function ImportDecision({ visit, seen: { shown, wanting } }: { readonly visit: V
   const to = `/register/imports/${shown.import}`;
   return (
     <div class="yours">
-      {shown.entersAt !== null && <p>{register.entersAt(visit.when(shown.entersAt))}</p>}
+      {shown.entersAt !== null && <p>{register.entersAt({ when: visit.when(shown.entersAt) })}</p>}
       {shown.entersAt === null && (
-        <p>{wanting === undefined ? register.tooFewStewards : register.bringer(visit.name(bringer), wanting)}</p>
+        <p>
+          {wanting === undefined
+            ? register.tooFewStewards
+            : register.bringer({ name: visit.name(bringer), count: wanting })}
+        </p>
       )}
       {shown.entersAt === null && isOwn && bringer !== visit.viewer.person && <p>{register.done}</p>}
       {shown.entersAt === null && !isOwn && (
@@ -293,7 +303,7 @@ export function ImportPage({ visit, seen }: { readonly visit: Visit; readonly se
   } = visit;
   const { shown, rows, next } = seen;
   const [it, waits] = shown.entersAt === null ? register.waits : register.confirmed;
-  const [who, become] = register.says(say.number(shown.persons), shown.persons);
+  const [who, become] = register.says({ formatted: say.number(shown.persons), count: shown.persons });
   return (
     <>
       <h1>

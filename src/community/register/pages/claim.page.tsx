@@ -9,7 +9,7 @@ import type { Visit } from '#web/visit.ts';
 /** `account` names the identity provider to sign in with first, if any. A script keeps the code during that sign-in. */
 export function EnterCodePage({ visit, account }: { readonly visit: Visit; readonly account: string | undefined }) {
   const { claim } = visit.words.register;
-  const [vote, here] = claim.headline(visit.community?.name ?? 'Biolithic');
+  const [vote, here] = claim.headline({ community: visit.community?.name ?? 'Biolithic' });
   return (
     <div class="slim">
       <h1>
@@ -64,7 +64,7 @@ export function AwaitingRecognitionPage({
   readonly name: string;
 }) {
   const { claim } = visit.words.register;
-  const [who, missing] = claim.almost(name);
+  const [who, missing] = claim.almost({ name });
   return (
     <div class="slim" data-live="page">
       <h1>
@@ -90,7 +90,7 @@ export function AccessGrantedPage({ visit }: { readonly visit: Visit }) {
     register: { claim },
     refused,
   } = visit.words;
-  const [you, name] = claim.isIn(visit.name(visit.viewer.person ?? ''));
+  const [you, name] = claim.isIn({ name: visit.name(visit.viewer.person ?? '') });
   return (
     <div class="slim">
       <h1>

@@ -6,7 +6,7 @@ import { isLocalOrigin } from '../../people/pages/shareable-origin.ts';
 import { Formats } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import type { LetterMade, Letters } from './letters.ts';
 
 export function LettersPage({
@@ -24,7 +24,7 @@ export function LettersPage({
     },
     say,
   } = visit;
-  const [who, cannot] = words.waiting(say.number(letters.waiting), letters.waiting);
+  const [who, cannot] = words.waiting({ formatted: say.number(letters.waiting), count: letters.waiting });
   const next = letters.without.length;
   const asked = contact ?? '';
   return (
@@ -40,18 +40,18 @@ export function LettersPage({
       {next > 0 && (
         <PostForm action="/register/letters" class="yours">
           <Field visit={visit} name="contact" label={words.contact} hint={words.contactHint} value={asked} required />
-          <button class="btn wide">{words.make(say.number(next), next)}</button>
+          <button class="btn wide">{words.make({ formatted: say.number(next), count: next })}</button>
         </PostForm>
       )}
       {letters.claimed > 0 && (
-        <Section title={words.claimed(say.number(letters.claimed), letters.claimed)}>
+        <Section title={words.claimed({ formatted: say.number(letters.claimed), count: letters.claimed })}>
           <p>
             <a href="/relinkings">{words.confirmThem}</a>
           </p>
         </Section>
       )}
       {letters.own.length > 0 && (
-        <Section title={words.made(say.number(letters.own.length), letters.own.length)}>
+        <Section title={words.made({ formatted: say.number(letters.own.length), count: letters.own.length })}>
           <form action="/register/letters">
             <input type="hidden" name="since" value="0" />
             <div class="field">
@@ -64,7 +64,9 @@ export function LettersPage({
           </form>
         </Section>
       )}
-      {letters.others > 0 && <p class="soft">{words.byOthers(say.number(letters.others), letters.others)}</p>}
+      {letters.others > 0 && (
+        <p class="soft">{words.byOthers({ formatted: say.number(letters.others), count: letters.others })}</p>
+      )}
     </div>
   );
 }
@@ -85,16 +87,16 @@ function Letter({
   const spoken = pickNoticeLanguage(language);
   const {
     register: { letter: words },
-  } = WORDS[spoken];
+  } = wordsIn(spoken);
   const say = new Formats(spoken, timeZone, visit.say.now);
-  const [your, here] = words.subject(name);
+  const [your, here] = words.subject({ community: name });
   return (
     <article class="letter" lang={spoken}>
       <p class="to">{visit.name(person)}</p>
       <h2>
         {your} <b>{here}</b>
       </h2>
-      <p>{words.why(name)}</p>
+      <p>{words.why({ community: name })}</p>
       <div class="way">
         <Qr text={`${site}/letter#${code}`} label={words.qr} />
         <div>
@@ -111,7 +113,7 @@ function Letter({
       </div>
       <p>{words.afterwards}</p>
       <p>
-        {words.until(say.end.date(until))} {words.paper}
+        {words.until({ day: say.end.date(until) })} {words.paper}
       </p>
       <p class="ask">
         <b>{words.questions}</b> {contact}
@@ -137,7 +139,7 @@ export function PrintedLetters({
     },
     say,
   } = visit;
-  const [n, ready] = words.ready(say.number(letters.length), letters.length);
+  const [n, ready] = words.ready({ formatted: say.number(letters.length), count: letters.length });
   const inOrder = letters.toSorted((a, b) => visit.name(a.person).localeCompare(visit.name(b.person), say.language));
   return (
     <>

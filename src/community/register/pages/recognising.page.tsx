@@ -18,7 +18,7 @@ function Claimant({ visit, of: { person, claimedBy } }: { readonly visit: Visit;
           <p>
             {recognise.number} <b class="check">{deviceNumberOf(identity)}</b>
           </p>
-          <button class="btn wide">{recognise.confirm(visit.name(person))}</button>
+          <button class="btn wide">{recognise.confirm({ name: visit.name(person) })}</button>
         </PostForm>
       ))}
       <ActionButton action={`/persons/${person}/relinking/end`} variant="link">
@@ -38,7 +38,7 @@ interface RecognisingProps {
 
 export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed }: RecognisingProps) {
   const { recognise } = visit.words.register;
-  const [who, wait] = recognise.headline(waiting.length);
+  const [who, wait] = recognise.headline({ count: waiting.length });
   return (
     <div class="slim">
       <h1>
@@ -46,7 +46,7 @@ export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed
       </h1>
       {confirmed !== undefined && (
         <p class="big" role="status">
-          <b>{recognise.done(visit.name(confirmed))}</b>
+          <b>{recognise.done({ name: visit.name(confirmed) })}</b>
         </p>
       )}
       <ErrorSummary visit={visit} />
@@ -72,7 +72,7 @@ export function RecognisingPage({ visit, seen: { waiting, own }, lost, confirmed
       )}
       {lost > 0 && (
         <p>
-          <a href="/relinkings?lost">{recognise.lost(lost)}</a>
+          <a href="/relinkings?lost">{recognise.lost({ count: lost })}</a>
         </p>
       )}
     </div>

@@ -131,14 +131,14 @@ export function FaultsPage(looked: UploadState, faults: readonly RowFault[], tot
   return (
     <div class="slim">
       <h1>
-        <b>{register.mend(say.number(total), total)}</b>
+        <b>{register.mend({ formatted: say.number(total), count: total })}</b>
       </h1>
       <p class="big">{register.mendHow}</p>
       {looked.report && <p>{register.columns.orChange}</p>}
       <dl class="faults">
         {faults.map((fault) => (
           <div>
-            <dt>{register.line(say.number(fault.line))}</dt>
+            <dt>{register.line({ line: say.number(fault.line) })}</dt>
             <dd>
               {register.faults[fault.fault as ToldFault]({
                 sameAs: say.number(fault.sameAs ?? 0),
@@ -148,7 +148,7 @@ export function FaultsPage(looked: UploadState, faults: readonly RowFault[], tot
           </div>
         ))}
       </dl>
-      {total > faults.length && <p>{register.moreFaults(say.number(total - faults.length))}</p>}
+      {total > faults.length && <p>{register.moreFaults({ count: say.number(total - faults.length) })}</p>}
       <ChooseFileForm visit={visit} />
       <ColumnSummaryForm {...looked} />
     </div>
@@ -229,11 +229,11 @@ export function NamesakesPage({ visit, sent, kept }: UploadState, faults: readon
         <CarriedRegisterFields sent={sent} kept={kept} />
         {faults.map(({ line, text = '', persons = [] }) => (
           <fieldset class="field">
-            <legend>{register.onRegister(text, String(line))}</legend>
+            <legend>{register.onRegister({ name: text, line: String(line) })}</legend>
             {persons.map((person) => (
               <label class="tick-box">
                 <input type="radio" name={`who.${line}`} value={person} required />
-                {register.same(visit.name(person))}
+                {register.same({ name: visit.name(person) })}
               </label>
             ))}
             <label class="tick-box">

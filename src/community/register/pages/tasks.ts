@@ -4,5 +4,5 @@ import { taskListMapper, type ReadTasks } from '#web/tasks.ts';
 export const registerTasks: ReadTasks = (visit, waiting) =>
   taskListMapper(visit, waiting)('imports', 'normal', ({ import: id, persons }) => ({
     href: `/register/imports/${id}/persons`,
-    title: visit.words.today.waits.imports.title(persons),
+    title: visit.words.today.waits.imports.title({ count: persons }),
   }));

@@ -107,13 +107,13 @@ export function ContainerPage(seen: ContainerPageProps) {
         <a href={visit.to('/containers')}>{words.title}</a>
       </p>
       <h1>
-        <Phrase of={words.holds(linkTo(undefined), row.name, lots.length)} />
+        <Phrase of={words.holds({ link: linkTo(undefined), name: row.name, count: lots.length })} />
       </h1>
       <p class="quote">
-        {words.stands(
-          seen.tables.place.get(row.place ?? '')?.name ?? row.location,
-          partyAsObject(visit, row.custodian),
-        )}
+        {words.stands({
+          place: seen.tables.place.get(row.place ?? '')?.name ?? row.location,
+          holder: partyAsObject(visit, row.custodian),
+        })}
       </p>
       <Refusal visit={visit} refusal={refusal} />
       <RefusedLot visit={visit} />

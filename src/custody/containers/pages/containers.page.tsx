@@ -19,7 +19,7 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
   return (
     <>
       <h1>
-        <Phrase of={words.heading} />
+        <Phrase of={words.heading()} />
       </h1>
       {!visit.isPast && (
         <p class="acts">
@@ -31,8 +31,8 @@ export function ContainersPage({ visit, rows, next }: ContainersPageProps) {
         <ul class="news">
           {rows.map(({ key, name, lots, location, custodian }) => (
             <li>
-              <Phrase of={words.holds(linkTo(visit.to(`/containers/${key}`)), name, lots)} />
-              <span>{words.stands(location, partyAsObject(visit, custodian))}</span>
+              <Phrase of={words.holds({ link: linkTo(visit.to(`/containers/${key}`)), name, count: lots })} />
+              <span>{words.stands({ place: location, holder: partyAsObject(visit, custodian) })}</span>
             </li>
           ))}
         </ul>
@@ -55,10 +55,10 @@ export function PackedIn({
   } = visit.words;
   const href = visit.to(`/containers/${key}`);
   return !visit.isPast && offeredTo !== null && viewerActsFor(visit, offeredTo, 'transfers') ? (
-    <WaitingList waiting={[{ title: words.offeredIn(name), href, action: materials.waits.answer }]} />
+    <WaitingList waiting={[{ title: words.offeredIn({ name }), href, action: materials.waits.answer }]} />
   ) : (
     <p class="quote">
-      <Phrase of={words.packedIn(linkTo(href), name)} />
+      <Phrase of={words.packedIn({ link: linkTo(href), name })} />
     </p>
   );
 }

@@ -38,11 +38,11 @@ export function OpenOffer({ visit, tables, row, holds, offer }: Handover) {
       title={answers ? answer.title(partyRelativeToReader(visit, offer.to)) : offered.title}
     >
       <p>
-        {offered.text(
-          visit.name(offer.offeredBy),
-          partyAsObject(visit, offer.to),
-          visit.say.dayAndTime(offer.offeredAt),
-        )}
+        {offered.text({
+          giver: visit.name(offer.offeredBy),
+          receiver: partyAsObject(visit, offer.to),
+          since: visit.say.dayAndTime(offer.offeredAt),
+        })}
       </p>
       <p>{offer.passes === 'custody' ? words.custody : words.ownership}.</p>
       {answers && (

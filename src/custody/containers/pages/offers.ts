@@ -27,7 +27,7 @@ export async function containerOfferTasks(visit: Visit): Promise<Task[]> {
       .map(({ key, name }) => ({
         kind: 'containers',
         urgency: 'normal',
-        title: waits.offer(name, partyAsObject(visit, party)),
+        title: waits.offer({ goods: name, receiver: partyAsObject(visit, party) }),
         href: `/containers/${key}`,
         action: waits.answer,
         deadline: offers.get(key)?.[0]?.expiresAt ?? undefined,

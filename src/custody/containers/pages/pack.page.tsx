@@ -64,7 +64,7 @@ export function PackPage(packing: PackPageProps) {
     <div class="slim">
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
       <h1>
-        <Phrase of={words.heading(container?.name)} />
+        <Phrase of={words.heading({ name: container?.name })} />
       </h1>
       <ErrorSummary
         visit={visit}

@@ -37,7 +37,7 @@ function AnswerCorrectionForm({ visit, row }: Props) {
   return (
     <>
       <p>
-        {because} {seconds.length > 0 && words.whoCan(visit.say.list(seconds))}
+        {because} {seconds.length > 0 && words.whoCan({ names: visit.say.list(seconds) })}
       </p>
       {row.proposedBy === visit.viewer.person && <div class="acts">{drop(words.withdraw)}</div>}
     </>
@@ -52,16 +52,16 @@ function Signatures({ visit, row: { state, proposedBy, proposedAt, settledBy, se
   return (
     <ul class="news">
       <li>
-        {words.enteredBy(visit.name(proposedBy))}
+        {words.enteredBy({ name: visit.name(proposedBy) })}
         <span>{visit.when(proposedAt)}</span>
       </li>
       {settledBy && settledAt && !wasAlone && (
         <li>
-          {settled(visit.name(settledBy))}
+          {settled({ name: visit.name(settledBy) })}
           <span>{visit.when(settledAt)}</span>
         </li>
       )}
-      {told.length > 0 && <li>{words.told(visit.say.list(told.map((party) => visit.name(party))))}</li>}
+      {told.length > 0 && <li>{words.told({ names: visit.say.list(told.map((party) => visit.name(party))) })}</li>}
     </ul>
   );
 }

@@ -13,7 +13,7 @@ export interface CorrectionPageProps {
 export const entryPath = ({ lot, entry }: Pick<EntryRow, 'lot' | 'entry'>): string => `/lots/${lot}/entries/${entry}`;
 
 export const lotName = ({ words }: Visit, lot: string): string =>
-  words.materials.number(formatLotNumber(lotNumberOf(lot)));
+  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export const mayConfirmCorrection = ({ people, viewer }: Visit, row: CorrectionRow): boolean =>
   possibleConfirmersOf(people, row).includes(viewer.person ?? '');
@@ -25,12 +25,12 @@ export function entryName(
   { cause, material }: Pick<EntryRow, 'cause' | 'material'>,
 ): string {
   const { entryOf, kinds } = visit.words.custody.corrections;
-  return entryOf(kinds[cause], materialInSentence(visit, custody, material));
+  return entryOf({ kind: kinds[cause], material: materialInSentence(visit, custody, material) });
 }
 
 /** For example, `Intake of glass: 12.5 kg instead of 12,500 kg`. */
 export function summariseCorrection(visit: Visit, custody: CustodyTables, row: CorrectionRow): string {
   const { insteadOf, nothing } = visit.words.custody.corrections;
   const right = row.quantity.amount === '0' ? nothing : formatExactQuantity(visit, row.quantity);
-  return `${entryName(visit, custody, row)}: ${insteadOf(right, formatExactQuantity(visit, row.was))}`;
+  return `${entryName(visit, custody, row)}: ${insteadOf({ right, wrong: formatExactQuantity(visit, row.was) })}`;
 }

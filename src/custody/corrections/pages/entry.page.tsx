@@ -49,7 +49,7 @@ export function EntryPage({
         <b>{entry.amount === '0' ? words.struck : formatExactQuantity(visit, entry)}</b>
       </h1>
       <p class="quote">
-        {words.enteredBy(visit.name(entry.by))}, {visit.when(entry.at)}
+        {words.enteredBy({ name: visit.name(entry.by) })}, {visit.when(entry.at)}
       </p>
       <CorrectionErrors visit={visit} />
       <WaitingCorrections {...shown} />

@@ -34,7 +34,7 @@ export const correctionsParts: StockParts = {
             href,
             kind: 'corrections',
             urgency: 'normal',
-            title: `${words.asks(visit.name(row.proposedBy))} ${summary}`,
+            title: `${words.asks({ name: visit.name(row.proposedBy) })} ${summary}`,
             action: words.check,
           }
         : { href, kind: 'corrected', urgency: 'low', title: `${words.concernsYou} ${summary}`, action: words.read };

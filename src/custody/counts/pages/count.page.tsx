@@ -62,7 +62,9 @@ function describeRevisedDifference({ visit, line, toBook }: CountLineProps): str
   if (amount === undefined || amount === line.difference) return undefined;
   return amount === '0'
     ? words.nothing
-    : words[amount.startsWith('-') ? 'lost' : 'found'](formatLineAmount(visit, line, amount.replace('-', '')));
+    : words[amount.startsWith('-') ? 'lost' : 'found']({
+        amount: formatLineAmount(visit, line, amount.replace('-', '')),
+      });
 }
 
 function Difference(props: CountLineProps) {
@@ -96,7 +98,8 @@ function Difference(props: CountLineProps) {
         </div>
       </dl>
       <p>
-        {revised ? <b>{revised}</b> : state} {line.reviewedBy !== null && words.reviewed(visit.name(line.reviewedBy))}
+        {revised ? <b>{revised}</b> : state}{' '}
+        {line.reviewedBy !== null && words.reviewed({ who: visit.name(line.reviewedBy) })}
       </p>
       {(confirms || (isOpen && count.countedBy === visit.viewer.person)) && (
         <div class="acts">
@@ -124,13 +127,17 @@ export function CountPage(seen: CountPageProps) {
   return (
     <>
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
-      <p class="when">{words.by(visit.name(countedBy), visit.say.dayAndTime(occurredAt))}</p>
+      <p class="when">{words.by({ who: visit.name(countedBy), when: visit.say.dayAndTime(occurredAt) })}</p>
       <h1>
         <Phrase
-          of={isPartial ? words.partlyMatches(location, lots.length) : words.result(location, differing.length)}
+          of={
+            isPartial
+              ? words.partlyMatches({ place: location, counted: lots.length })
+              : words.result({ place: location, differing: differing.length })
+          }
         />
       </h1>
-      <p class="quote">{words.coverage(lots.length, uncounted)}</p>
+      <p class="quote">{words.coverage({ counted: lots.length, uncounted, total: lots.length + uncounted })}</p>
       <ErrorSummary visit={visit} />
       <div class="count-result">
         {differing
@@ -163,7 +170,7 @@ export function CountPage(seen: CountPageProps) {
 
 /** The notice on a lot's page while a count's difference awaits confirmation. */
 export function WaitingCount({ visit, line }: Pick<CountLineProps, 'visit' | 'line'>) {
-  const text = visit.words.custody.counts.inDoubt(formatLineAmount(visit, line, line.counted));
+  const text = visit.words.custody.counts.inDoubt({ amount: formatLineAmount(visit, line, line.counted) });
   return (
     <p class="quote">
       <a href={visit.to(`/counts/${line.count}`)}>{text}</a>

@@ -39,7 +39,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
   return (
     <>
       <h1>
-        <Phrase of={words.heading} />
+        <Phrase of={words.heading()} />
       </h1>
       <div class="two">
         {!visit.isPast && <StartCountForm visit={visit} places={places} />}
@@ -49,7 +49,7 @@ export function CountsPage({ visit, places, rows, next }: Counts) {
             {rows.map(({ key, location, countedBy, occurredAt, waiting }) => (
               <li>
                 <a href={visit.to(`/counts/${key}`)}>{location}</a>
-                <span>{words.by(visit.name(countedBy), visit.say.dayAndTime(occurredAt))}</span>
+                <span>{words.by({ who: visit.name(countedBy), when: visit.say.dayAndTime(occurredAt) })}</span>
                 {waiting > 0 && <span>{words.outcomes.waiting}</span>}
               </li>
             ))}

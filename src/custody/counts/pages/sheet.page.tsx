@@ -38,13 +38,14 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
       <MaterialPatterns codes={lots.map(({ material }) => material)} />
       {sheets > 1 && (
         <p class="when">
-          {words.number(sheet, sheets)} {previous && words.soFar(previous.lots.length, all.length)}
+          {words.number({ sheet, sheets })}{' '}
+          {previous && words.soFar({ counted: previous.lots.length, total: all.length })}
         </p>
       )}
       <h1>
-        <Phrase of={words.heading(place.name)} />
+        <Phrase of={words.heading({ place: place.name })} />
       </h1>
-      <p class="quote">{lots.length === 0 ? words.empty : words.how(visit.say.dayAndTime(occurredAt))}</p>
+      <p class="quote">{lots.length === 0 ? words.empty : words.how({ when: visit.say.dayAndTime(occurredAt) })}</p>
       <ErrorSummary visit={visit} labels={Object.fromEntries(lots.map((lot) => [`amounts.${lot.key}`, label(lot)]))} />
       <RefusedLot visit={visit} />
       {lots.length > 0 && (
@@ -68,7 +69,7 @@ export function SheetPage({ visit, tables, place, occurredAt, all, isHeap, sheet
               </li>
             ))}
           </ul>
-          <button class="btn wide tall">{sheet < sheets ? words.next(sheet + 1) : words.act}</button>
+          <button class="btn wide tall">{sheet < sheets ? words.next({ sheet: sheet + 1 }) : words.act}</button>
         </PostForm>
       )}
       <p class="foot">

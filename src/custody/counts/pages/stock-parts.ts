@@ -19,7 +19,7 @@ export const countsParts: StockParts = {
       .map(({ key, countedBy, location, waiting }) => ({
         kind: 'counts',
         urgency: 'normal',
-        title: waits(visit.name(countedBy), location, waiting),
+        title: waits({ who: visit.name(countedBy), place: location, count: waiting }),
         href: `/counts/${key}`,
         action: review,
       }));

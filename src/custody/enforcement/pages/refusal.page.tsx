@@ -14,7 +14,7 @@ function Rule({
   const { refused } = visit.words.materials;
   return (
     <div class="rule">
-      <h3>{refused.rule(title)}</h3>
+      <h3>{refused.rule({ title })}</h3>
       {says.map((text) => (
         <p>{text}</p>
       ))}

@@ -71,7 +71,7 @@ export function explainRuleRefusal(
         protocol: code,
         title: text.title,
         says: deciding.map((clause) => clauseInWords(visit, clause)),
-        decided: refused.decided(day),
+        decided: refused.decided({ day }),
         vote,
         standing: vote && describeVoteStanding(visit, governance, vote),
       },
@@ -84,7 +84,10 @@ export function explainRuleRefusal(
     barriers: barriers.flatMap(({ barrier: id, words }) => {
       const raised = barrier.get(id);
       if (!raised) return [words];
-      return [said.barrier(raised.title, say.end.dayAndTime(raised.until)), visit.words.people.said(raised.reasons)];
+      return [
+        said.barrier({ title: raised.title, until: say.end.dayAndTime(raised.until) }),
+        visit.words.people.said({ text: raised.reasons }),
+      ];
     }),
     ways: [...ways, ...(barriers.length > 0 ? [refused.wait] : [])],
     lacksReport: kinds.includes('reporting'),

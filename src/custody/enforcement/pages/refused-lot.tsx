@@ -4,11 +4,11 @@ import type { Visit } from '#web/visit.ts';
 import { formatLotNumber } from '../../lots/pages/naming.ts';
 
 export const lotName = ({ words }: Visit, lot: string): string =>
-  words.materials.number(formatLotNumber(lotNumberOf(lot)));
+  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export function RefusedLot({ visit }: { readonly visit: Visit }) {
   const lot = visit.refused?.rejection.details['lot'];
   return typeof lot === 'string' ? (
-    <p class="err">{visit.words.custody.counts.refusedFor(lotName(visit, lot))}</p>
+    <p class="err">{visit.words.custody.counts.refusedFor({ lot: lotName(visit, lot) })}</p>
   ) : null;
 }

@@ -8,7 +8,7 @@ import { Attachment } from '#web/kit/file.tsx';
 import { fieldErrorOf, Field, PostForm, Select } from '#web/kit/form.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf } from '../../lots/pages/acts.ts';
-import { partyAsObject } from '../../lots/pages/naming.ts';
+import { describeOwner } from '../../lots/pages/naming.ts';
 import type { RefusalExplained } from '../../enforcement/pages/refusal.ts';
 import { Refusal } from '../../enforcement/pages/refusal.page.tsx';
 import { parseArrivalAmounts } from './handovers.form.ts';
@@ -44,8 +44,13 @@ function previewArrival({ visit, transfer }: ArrivalPageProps): {
     );
     const { arrived, refused, difference } = checkArrivalAmounts(offered, amounts);
     const load = breakDownLoad(transfer, arrived.amount, refused?.amount);
-    const outcomes = { open: words.open(giver), tolerated: words.tolerated(tolerancePercent(offered)) };
-    const effects = [refused && arrival.goesBack(giver), difference && outcomes[difference]].filter(Boolean).join(' ');
+    const outcomes = {
+      open: words.open({ giver }),
+      tolerated: words.tolerated({ percent: tolerancePercent(offered) }),
+    };
+    const effects = [refused && arrival.goesBack({ giver }), difference && outcomes[difference]]
+      .filter(Boolean)
+      .join(' ');
     return { load, headline: differenceInWords(visit, load), effects };
   } catch (error) {
     if (!(error instanceof Rejection)) throw error;
@@ -83,7 +88,7 @@ function ArrivedAmountField({ visit, transfer }: ArrivalPageProps) {
 function Photo({ visit, transfer }: ArrivalPageProps) {
   const { show, photo } = visit.words.custody.handovers.arrival;
   return visit.viewer.member ? (
-    <Attachment visit={visit} label={show(giverNameOf(visit, transfer))} camera={photo} />
+    <Attachment visit={visit} label={show({ giver: giverNameOf(visit, transfer) })} camera={photo} />
   ) : null;
 }
 
@@ -121,7 +126,7 @@ function WhereAndWhen({ visit, tables, transfer: { to, lot } }: ArrivalPageProps
     .list({ where: { party: to }, limit: MOST_PLACES })
     .rows.map(({ key, name }) => [key, name] as const);
   const [last] = tables.lot.list({ where: { custodian: to }, order: 'newest', limit: 1 }).rows;
-  const [hasPlaces, hint] = [places.length > 0, answer.placeHint(tables.lot.get(lot)?.location ?? '')];
+  const [hasPlaces, hint] = [places.length > 0, answer.placeHint({ place: tables.lot.get(lot)?.location ?? '' })];
   const isOpen = Boolean(typedValueOf(visit, 'when') || (hasPlaces && typedValueOf(visit, 'location')));
   return (
     <>
@@ -164,7 +169,7 @@ export function ArrivalPage(seen: ArrivalPageProps) {
   return (
     <div class="handover">
       <div class="load-head">
-        <h1>{words.title(giverNameOf(visit, transfer))}</h1>
+        <h1>{words.title({ giver: giverNameOf(visit, transfer) })}</h1>
         <a href={`/lots/${transfer.lot}`}>{back}</a>
       </div>
       <Refusal visit={visit} refusal={refusal} labels={labels} />
@@ -182,7 +187,11 @@ export function ArrivalPage(seen: ArrivalPageProps) {
         <RefusedPart {...seen} />
         <WhereAndWhen {...seen} />
         <p class="lead">
-          {answer.terms(visit.name(transfer.from), transfer.passes !== 'custody', partyAsObject(visit, transfer.owner))}{' '}
+          {answer.terms({
+            giver: visit.name(transfer.from),
+            isGiven: transfer.passes !== 'custody',
+            ...describeOwner(visit, transfer.owner),
+          })}{' '}
           <span id="effects" data-preview>
             {effects}
           </span>

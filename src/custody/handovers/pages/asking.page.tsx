@@ -89,7 +89,7 @@ export function ChooseLot({ visit, tables, request }: RequestPageProps & { reado
             <a href={`/lots/${lot.key}/handover?request=${key}`}>
               {describeMaterialAmount(visit, tables, lot)}
               <span>
-                {lot.location}, {materials.number(formatLotNumber(lot.number))}
+                {lot.location}, {materials.number({ number: formatLotNumber(lot.number) })}
               </span>
             </a>
           </li>

@@ -13,7 +13,7 @@ export function renderEndedOffers(visit: Visit, { key: lot }: LotRow, tables: Cu
   const steps = listTransfers(tables, visit.viewer, { lot, limit: MAX_OFFERS }).rows.flatMap(
     ({ state, to, settledAt }) =>
       hasEnded(state) && settledAt !== null
-        ? { at: settledAt, text: ended[state](visit.name(to)), isAhead: false }
+        ? { at: settledAt, text: ended[state]({ receiver: visit.name(to) }), isAhead: false }
         : [],
   );
   return steps.length === 0 ? undefined : (

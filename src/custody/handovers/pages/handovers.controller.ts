@@ -99,7 +99,7 @@ export class HandoverPages {
     const seen = { ...(await loadHandoverPageData(visit)), transfer: await transferOf(visit) };
     const { tables, governance, transfer } = seen;
     const page = {
-      title: words.custody.handovers.arrival.title(giverNameOf(visit, transfer)),
+      title: words.custody.handovers.arrival.title({ giver: giverNameOf(visit, transfer) }),
       section: 'materials',
     } as const;
     if (

@@ -43,16 +43,16 @@ export function offerInWords(visit: Visit, tables: CustodyTables, transfer: Tran
     materials,
     custody: { handovers },
   } = visit.words;
-  const what = materials.of(
-    formatNonBreaking(visit, quantityOf(transfer)),
-    materialInSentence(visit, tables, transfer.material),
-  );
-  return handovers.load.offered(giverNameOf(visit, transfer), what);
+  const what = materials.of({
+    amount: formatNonBreaking(visit, quantityOf(transfer)),
+    material: materialInSentence(visit, tables, transfer.material),
+  });
+  return handovers.load.offered({ giver: giverNameOf(visit, transfer), what });
 }
 
 export function differenceInWords(visit: Visit, { difference, isOver }: Load): string {
   const { over, short } = visit.words.custody.handovers.load;
-  return isPositive(difference) ? (isOver ? over : short)(formatNonBreaking(visit, difference)) : '';
+  return isPositive(difference) ? (isOver ? over : short)({ amount: formatNonBreaking(visit, difference) }) : '';
 }
 
 export function LoadBar({

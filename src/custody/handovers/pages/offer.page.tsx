@@ -26,7 +26,10 @@ function describeEarlierOffer(visit: Visit, tables: CustodyTables): string | und
   if (refused?.rejection.name !== 'IdempotencyKeyReused') return undefined;
   const id = derivedId(commandIdOfRequest(viewer.person ?? '', refused.typed.get('idempotency-key') ?? ''));
   const offer = transferById(tables, viewer, id);
-  return offer && words.custody.handovers.offer.another(visit.amount(quantityOf(offer)), visit.name(offer.to));
+  return (
+    offer &&
+    words.custody.handovers.offer.another({ amount: visit.amount(quantityOf(offer)), receiver: visit.name(offer.to) })
+  );
 }
 
 export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferPageProps) {
@@ -40,14 +43,17 @@ export function OfferPage({ visit, tables, row, acts, request, refusal }: OfferP
   return (
     <div class="handover">
       <p class="when">
-        <a href={`/lots/${row.key}`}>{materials.number(formatLotNumber(row.number))}</a>
+        <a href={`/lots/${row.key}`}>{materials.number({ number: formatLotNumber(row.number) })}</a>
       </p>
       <h1>
         <b>{describeMaterialAmount(visit, tables, row)}</b>
       </h1>
       {request && (
         <p class="big">
-          {materials.waits.request(visit.name(request.party), describeRequestedMaterial(visit, tables, request))}
+          {materials.waits.request({
+            party: visit.name(request.party),
+            goods: describeRequestedMaterial(visit, tables, request),
+          })}
         </p>
       )}
       {question ? (

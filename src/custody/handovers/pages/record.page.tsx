@@ -29,9 +29,9 @@ interface RecordPageProps extends ArrivalPageProps {
 function Difference({ visit, transfer }: RecordPageProps) {
   const { record: words, load } = visit.words.custody.handovers;
   const { key, lot, from, difference } = transfer;
-  if (difference === 'tolerated') return <p>{load.tolerated(tolerancePercent(quantityOf(transfer)))}</p>;
+  if (difference === 'tolerated') return <p>{load.tolerated({ percent: tolerancePercent(quantityOf(transfer)) })}</p>;
   if (difference !== 'open') return null;
-  if (visit.isPast || !viewerActsFor(visit, from, 'transfers')) return <p>{load.open(visit.name(from))}</p>;
+  if (visit.isPast || !viewerActsFor(visit, from, 'transfers')) return <p>{load.open({ giver: visit.name(from) })}</p>;
   return (
     <div class="yours deed">
       <h2>{words.answer}</h2>
@@ -61,7 +61,7 @@ function Remarks({ visit, transfer: { reason, refusedLot }, photos }: RecordPage
   } = visit.words;
   return reason === null && photos.length === 0 ? null : (
     <Section title={words.wrong}>
-      {reason !== null && <UserText class="big">{materials.quoted(reason)}</UserText>}
+      {reason !== null && <UserText class="big">{materials.quoted({ text: reason })}</UserText>}
       <EvidenceList visit={visit} files={photos} />
       {refusedLot !== null && (
         <p>
@@ -102,14 +102,20 @@ function buildHandoverTimeline(visit: Visit, transfer: TransferRow) {
   const answered = difference === 'agreed' ? words.agreed : words.disputed;
   const { sales } = visit.words.custody;
   const entered = describeRecordedOnBehalf(visit, transfer);
-  const sent = words.sent(giverNameOf(visit, transfer), visit.name(to));
-  const accepted = words.accepted(visit.name(to), formatNonBreaking(visit, breakDownLoad(transfer).accepted));
+  const sent = words.sent({ giver: giverNameOf(visit, transfer), receiver: visit.name(to) });
+  const accepted = words.accepted({
+    receiver: visit.name(to),
+    amount: formatNonBreaking(visit, breakDownLoad(transfer).accepted),
+  });
   return [
-    { at: sentAt ?? offeredAt, text: entered ? sales.wentTo(visit.name(to)) : sent },
+    { at: sentAt ?? offeredAt, text: entered ? sales.wentTo({ receiver: visit.name(to) }) : sent },
     { at: arrivedAt ?? settledAt, text: entered ?? accepted },
     {
       at: explainedAt,
-      text: answered(visit.nameOf(explainedBy ?? from) ?? visit.name(from), materials.quoted(explanation ?? '')),
+      text: answered({
+        giver: visit.nameOf(explainedBy ?? from) ?? visit.name(from),
+        quote: materials.quoted({ text: explanation ?? '' }),
+      }),
     },
   ].flatMap(({ at, text }) => (at === null ? [] : { at, text, isAhead: false }));
 }

@@ -77,7 +77,7 @@ export function MoreToComeField({
       <input type="hidden" name="held" value={held.amount} />
       <input type="hidden" name="wanted" value={wanted.amount} />
       <p class="soft load-note">
-        {loads.wanted(formatExactQuantity(visit, wanted))}. {words.staysOpen}
+        {loads.wanted({ amount: formatExactQuantity(visit, wanted) })}. {words.staysOpen}
       </p>
     </>
   );
@@ -94,7 +94,9 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
         {loads.map((load) => (
           <li>
             <a href={visit.to(`/transfers/${load.key}`)}>
-              {words[load.state === 'accepted' ? 'accepted' : 'offered'](formatExactQuantity(visit, sizeOf(load)))}
+              {words[load.state === 'accepted' ? 'accepted' : 'offered']({
+                amount: formatExactQuantity(visit, sizeOf(load)),
+              })}
             </a>{' '}
             <span>{visit.say.day(load.settledAt ?? load.offeredAt)}</span>
           </li>
@@ -102,7 +104,7 @@ export function RequestedLoads(seen: RequestedLoadsProps) {
       </ul>
       {wanted && request.state === 'open' && (
         <p>
-          <b>{words.wanted(formatExactQuantity(visit, wanted))}</b>
+          <b>{words.wanted({ amount: formatExactQuantity(visit, wanted) })}</b>
         </p>
       )}
     </Section>

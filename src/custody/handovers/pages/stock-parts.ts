@@ -26,7 +26,7 @@ async function offersToConfirm(visit: Visit): Promise<Task[]> {
   return offersAwaitingConfirmation(tables, { viewer, people, now, governance }, MAX_TASKS).map((offer) => ({
     kind: 'confirmations',
     urgency: 'normal',
-    title: waits.second(describeMaterialAmount(visit, tables, offer)),
+    title: waits.second({ goods: describeMaterialAmount(visit, tables, offer) }),
     href: `/lots/${offer.lot}`,
     action: waits.confirm,
     deadline: offer.expiresAt ?? undefined,
@@ -39,10 +39,10 @@ async function differencesToExplain(visit: Visit): Promise<Task[]> {
   return partiesForReaderTasks(visit)
     .flatMap((from) => openDifferences(tables, viewer, { from, limit: MAX_TASKS }).rows)
     .map((row) => {
-      const received = words.custody.handovers.record.received(
-        visit.name(row.to),
-        materialInSentence(visit, tables, row.material),
-      );
+      const received = words.custody.handovers.record.received({
+        receiver: visit.name(row.to),
+        material: materialInSentence(visit, tables, row.material),
+      });
       return {
         kind: 'differences',
         urgency: 'normal',

@@ -131,8 +131,11 @@ export function ChangePage(seen: ChangePageProps) {
         <b>{heaps.forms[change].title}</b>
       </h1>
       <p class="quote">
-        {materials.of(formatExactQuantity(visit, quantityOf(lot)), materialInSentence(visit, tables, lot.material))} ·{' '}
-        {lot.location}
+        {materials.of({
+          amount: formatExactQuantity(visit, quantityOf(lot)),
+          material: materialInSentence(visit, tables, lot.material),
+        })}{' '}
+        · {lot.location}
       </p>
       {related.length > 1 && (
         <p class="heap-forms">

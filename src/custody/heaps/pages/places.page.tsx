@@ -56,7 +56,10 @@ const MOST_COUNTED = 200;
 function formatLotCount({ words: { materials }, say }: Visit, lots: Iterator<unknown>): string {
   let count = 0;
   while (count <= MOST_COUNTED && !lots.next().done) count += 1;
-  return materials.lots(count, count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count));
+  return materials.lots({
+    count,
+    formatted: count > MOST_COUNTED ? `${say.number(MOST_COUNTED)}+` : say.number(count),
+  });
 }
 
 export function PlacesPage({ visit, tables }: { readonly visit: Visit; readonly tables: CustodyTables }) {

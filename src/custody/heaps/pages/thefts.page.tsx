@@ -18,14 +18,15 @@ export interface TheftsPageProps {
 function describeTheftStatus(visit: Visit, { missing, owner }: TheftRow): string {
   const { thefts } = visit.words.custody.heaps;
   return isPositive(missing)
-    ? thefts.missing(formatExactQuantity(visit, missing), visit.name(owner))
+    ? thefts.missing({ amount: formatExactQuantity(visit, missing), owner: visit.name(owner) })
     : thefts.recovered;
 }
 
 export function TheftNotice({ visit, theft }: { readonly visit: Visit; readonly theft: TheftRow }) {
   return (
     <p class="wrong slim">
-      <b>{visit.words.custody.heaps.thefts.takenOn(visit.say.day(theft.at))}</b> {describeTheftStatus(visit, theft)}
+      <b>{visit.words.custody.heaps.thefts.takenOn({ day: visit.say.day(theft.at) })}</b>{' '}
+      {describeTheftStatus(visit, theft)}
     </p>
   );
 }
@@ -48,7 +49,7 @@ export function TheftList({ visit, tables, page: { rows, next } }: TheftsPagePro
               {describeMaterialAmount(visit, tables, { ...theft.taken, material: theft.material })}
             </a>
             <p>{describeTheftStatus(visit, theft)}</p>
-            {theft.reason !== null && <span>{materials.quoted(excerpt(theft.reason))}</span>}
+            {theft.reason !== null && <span>{materials.quoted({ text: excerpt(theft.reason) })}</span>}
             <span class="small">
               {visit.name(theft.by)} · {say.day(theft.at)}
             </span>

@@ -18,10 +18,14 @@ interface MatterPageProps {
 
 function Summary({ visit, tables, matter }: MatterPageProps & { readonly matter: MatterRow }) {
   const { of, did, somebody } = visit.words.custody.intake;
-  const what = of(formatExactQuantity(visit, quantityOf(matter)), materialInSentence(visit, tables, matter.material));
+  const what = of({
+    amount: formatExactQuantity(visit, quantityOf(matter)),
+    material: materialInSentence(visit, tables, matter.material),
+  });
   return (
     <>
-      <b>{what}</b> {did[matter.kind as EntryKind](matter.party === null ? somebody : visit.name(matter.party))}
+      <b>{what}</b>{' '}
+      {did[matter.kind as EntryKind]({ party: matter.party === null ? somebody : visit.name(matter.party) })}
     </>
   );
 }
@@ -48,7 +52,7 @@ export function MattersPage({ yard, ...seen }: MatterPageProps & { readonly yard
       <h1>
         <b>{words.title}</b>
       </h1>
-      <p class="big">{open.length === 0 ? words.none : words.waiting(open.length)}</p>
+      <p class="big">{open.length === 0 ? words.none : words.waiting({ count: open.length })}</p>
       {open.length > 0 && <ul class="yard-rows">{open.map(row)}</ul>}
       {resolved.length > 0 && (
         <>
@@ -86,12 +90,12 @@ export function MatterPage(props: MatterPageProps & { readonly matter: MatterRow
       <p>{refusals(matter.refusal) ?? matter.refusal}</p>
       {lot && (
         <p>
-          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number(formatLotNumber(lot.number))}</a>
+          <a href={visit.to(`/lots/${lot.key}`)}>{materials.number({ number: formatLotNumber(lot.number) })}</a>
         </p>
       )}
       {matter.resolvedBy !== null && (
         <>
-          <h2>{words.resolvedBy(visit.name(matter.resolvedBy))}</h2>
+          <h2>{words.resolvedBy({ name: visit.name(matter.resolvedBy) })}</h2>
           <UserText>{matter.resolution}</UserText>
         </>
       )}

@@ -14,7 +14,7 @@ export async function findRefusingRules(visit: Visit, rejection: Rejection): Pro
   const { refused } = visit.words.materials;
   const { rules = [] } = (await loadRuleRefusal(visit, rejection)) ?? {};
   return rules.map(({ protocol, title, decided, vote }) => ({
-    name: refused.rule(title),
+    name: refused.rule({ title }),
     decided,
     link: vote
       ? { href: `/proposals/${vote.key}`, text: refused.vote }
@@ -30,7 +30,7 @@ export function stockCountQuestionOf(
   const { countedAt, counted } = rejection.details as { readonly countedAt: Instant; readonly counted: Quantity };
   const { loads, question, yes, no } = visit.words.custody.counts.late;
   return {
-    why: loads(1, visit.say.dayAndTime(countedAt), formatExactQuantity(visit, counted)),
-    question: { text: question(1), yes, no },
+    why: loads({ count: 1, when: visit.say.dayAndTime(countedAt), amount: formatExactQuantity(visit, counted) }),
+    question: { text: question({ count: 1 }), yes, no },
   };
 }

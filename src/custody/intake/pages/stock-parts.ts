@@ -16,7 +16,7 @@ async function openMatterTasks(visit: Visit, of: { readonly lot?: string } = {})
         {
           kind: 'openMatters',
           urgency: 'normal',
-          title: matters.waiting(open),
+          title: matters.waiting({ count: open }),
           href: '/open-matters',
           action: home.look,
         },

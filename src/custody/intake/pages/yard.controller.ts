@@ -72,7 +72,7 @@ export class YardPages {
     const yard = await loadYard(visit);
     if (!yard) throw edgeRejections.RoleRequired({ roles: ['member'] });
     const { draft, faults } = checkIntake(
-      { yard, say: createYardFormats(yard, visit.words.custody.intake) },
+      { yard, say: createYardFormats(yard, { ...visit.words.custody.intake, locale: visit.say.locale }) },
       Object.fromEntries(submittedFieldsOf(request)),
     );
     if (faults['confirmed']) throw intakeRejections.ImprobableLoad();

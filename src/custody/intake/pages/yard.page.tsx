@@ -39,7 +39,7 @@ function RejectionNotice({ visit, refusal, labels }: Parameters<typeof Refusal>[
 }
 
 function CurrentScreen({ visit, yard, screen, refusal }: Props) {
-  const say = createYardFormats(yard, visit.words.custody.intake);
+  const say = createYardFormats(yard, { ...visit.words.custody.intake, locale: visit.say.locale });
   const listing = { yard, say, hrefOf: (lot: string) => `/lots/${lot}` };
   if (screen === 'home') return <Home {...listing} />;
   if (screen !== 'takeIn') return <FindLot {...listing} title={say.words[screen].title} />;

@@ -205,7 +205,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     now: say.now,
     timeZone: say.timeZone,
     units: Object.fromEntries(
-      UNITS.map((unit) => [unit, [words.units[unit]('', false).trim(), unitName(visit, unit)]]),
+      UNITS.map((unit) => [unit, [words.units[unit]({ amount: '', isPlural: false }).trim(), unitName(visit, unit)]]),
     ),
     materials: listYardMaterials(visit, tables, yard, lots),
     custodians: viewer.roles.includes('keeper') ? owners : owners.filter(({ id }) => actsFor.includes(id)),
@@ -225,7 +225,7 @@ export async function loadYard(visit: Visit): Promise<Yard | undefined> {
     openMatters: yard.matter.count({ state: 'open' }),
     photos: {
       limit: visit.evidenceLimit,
-      tooLarge: words.form.file.tooLarge(sizeInWords(visit, visit.evidenceLimit)),
+      tooLarge: words.form.file.tooLarge({ size: sizeInWords(visit, visit.evidenceLimit) }),
       whoSees: words.form.file.original,
     },
   };

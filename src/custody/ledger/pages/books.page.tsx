@@ -59,10 +59,12 @@ function Equation(props: Books) {
           {isWrong && <p class="err">{books.out}</p>}
           {another ? (
             <p>
-              <a href={buildHref(visit, '/ledger', { material })}>{books.owners(visit.say.number(accounts.length))}</a>
+              <a href={buildHref(visit, '/ledger', { material })}>
+                {books.owners({ count: visit.say.number(accounts.length) })}
+              </a>
             </p>
           ) : (
-            <p>{ownedBy(visit.name(owner))}</p>
+            <p>{ownedBy({ name: visit.name(owner) })}</p>
           )}
           <p>
             <a href={buildHref(visit, '/movements', { material, party: another ? undefined : owner })}>

@@ -35,7 +35,7 @@ function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
       kind === 'split' && side === 'down' ? theftOf(heaps, visit.viewer, { key: other, owner: row.owner }) : undefined;
     return (
       <a href={visit.to(`/lots/${other}`)}>
-        {theft?.at === row.at ? kinds.taken : steps[side][kind](lotNumber(other))}
+        {theft?.at === row.at ? kinds.taken : steps[side][kind]({ lot: lotNumber(other) })}
       </a>
     );
   }
@@ -43,11 +43,12 @@ function EntryDescription({ visit, row, heaps }: EntryProps & WithHeaps) {
   if (kind === 'taken' && side === 'up' && row.corrects === null)
     return <>{visit.words.custody.heaps.forms.recovered.name}</>;
   if (row.count !== null && (kind === 'found' || kind === 'lost')) {
-    const counted = row.corrects === null ? movements.counted[kind] : movements.corrected(movements.counted[kind]);
+    const counted =
+      row.corrects === null ? movements.counted[kind] : movements.corrected({ kind: movements.counted[kind] });
     return visit.viewer.member ? <a href={visit.to(`/counts/${row.count}`)}>{counted}</a> : <>{counted}</>;
   }
   const plain = row.run === null ? kinds[kind] : kind === 'used' ? steps.down.used() : steps.up.made();
-  const text = row.corrects === null ? plain : movements.corrected(plain);
+  const text = row.corrects === null ? plain : movements.corrected({ kind: plain });
   return row.run === null ? <>{text}</> : <a href={visit.to(`/runs/${row.run}`)}>{text}</a>;
 }
 
@@ -67,7 +68,7 @@ function describeSource({ visit, custody, heaps, row }: EntryProps & LedgerProps
       : undefined;
   if (load && isMixed(heaps, load.key)) return [visit.words.custody.counts.sheet.heap];
   const { provenance, ticket } = load ?? row;
-  return [provenance, ticket && visit.words.custody.tickets.ticket(ticket)];
+  return [provenance, ticket && visit.words.custody.tickets.ticket({ number: ticket })];
 }
 
 /** Says who received, or was offered, a part that was split off this lot. */
@@ -79,9 +80,9 @@ function describeRecipient({
   if (kind !== 'split' || !amount.startsWith('-') || otherLot === null) return undefined;
   const { trace, movements } = visit.words.custody.ledger;
   const handover = chainOfCustody(custody, visit.viewer, otherLot).find(({ how }) => how === 'handed-over');
-  if (handover) return trace.given(visit.name(handover.custodian));
+  if (handover) return trace.given({ name: visit.name(handover.custodian) });
   const offeredTo = lotById(custody, visit.viewer, otherLot)?.offeredTo;
-  return offeredTo ? movements.offeredTo(visit.name(offeredTo)) : undefined;
+  return offeredTo ? movements.offeredTo({ name: visit.name(offeredTo) }) : undefined;
 }
 
 function describeEntryDetails(
@@ -99,8 +100,8 @@ function describeEntryDetails(
   } = visit;
   const people = [
     visit.nameOf(row.by),
-    row.formerCustodian && ledger.heldBy(visit.name(row.custodian)),
-    row.formerOwner && ledger.ownedBy(visit.name(row.owner)),
+    row.formerCustodian && ledger.heldBy({ name: visit.name(row.custodian) }),
+    row.formerOwner && ledger.ownedBy({ name: visit.name(row.owner) }),
   ];
   return [
     !isDated && say.dayAndTime(row.at),
@@ -109,7 +110,7 @@ function describeEntryDetails(
     ...describeSource(entry),
     describeRecipient(entry),
     row.operation,
-    row.reason && materials.quoted(row.reason),
+    row.reason && materials.quoted({ text: row.reason }),
   ]
     .filter(Boolean)
     .join(' · ');
@@ -157,7 +158,9 @@ function Entries({ visit, custody, ledger, lot, page: { rows }, heaps }: Listing
             <div class="n">
               <b>{formatSignedAmount({ visit, row })}</b>
               {row.balance !== row.amount && (
-                <small>{movements.balance(formatExactQuantity(visit, amountIn(row.unit, row.balance)))}</small>
+                <small>
+                  {movements.balance({ amount: formatExactQuantity(visit, amountIn(row.unit, row.balance)) })}
+                </small>
               )}
             </div>
           </li>

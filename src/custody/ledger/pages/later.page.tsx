@@ -25,13 +25,14 @@ export async function withLaterEntries(visit: Visit, views: Views, filter: Entry
   const { kinds, steps, heldBy, movements } = words.custody.ledger;
   const describe = (row: LedgerEntryRow): string => {
     const [what, side] = [row.kind as EntryKind, row.amount.startsWith('-') ? 'down' : 'up'] as const;
-    const kind = what === 'split' || what === 'merged' ? steps[side][what](lotNumber(row.otherLot ?? '')) : kinds[what];
-    const corrected = row.reweighed === null ? movements.corrected(kind) : movements.reweighed;
+    const kind =
+      what === 'split' || what === 'merged' ? steps[side][what]({ lot: lotNumber(row.otherLot ?? '') }) : kinds[what];
+    const corrected = row.reweighed === null ? movements.corrected({ kind }) : movements.reweighed;
     const holder = row.formerCustodian && readAnyName(people, row.custodian, viewer, visit.open);
     return [
       lotName(visit, row.lot),
       row.corrects === null ? kind : corrected,
-      holder && heldBy(holder),
+      holder && heldBy({ name: holder }),
       formatSignedAmount({ visit, row }),
     ]
       .filter(Boolean)

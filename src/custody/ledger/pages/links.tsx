@@ -18,7 +18,7 @@ export function buildHref(visit: Visit, path: string, query: Readonly<Record<str
 }
 
 export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
-export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number(lotNumber(lot));
+export const lotName = (visit: Visit, lot: string): string => visit.words.materials.number({ number: lotNumber(lot) });
 export const materialName = ({ material }: CustodyTables, code: string): string => material.get(code)?.name ?? code;
 
 /** Returns the page of an in-memory list that the request's `cursor` points to. */

@@ -31,7 +31,7 @@ type WithSide<P = object> = P & { readonly side: TraceSide };
 /** Rounds to one decimal place, or to two significant digits for amounts below one. */
 function formatRounded({ words, say }: Visit, { amount, unit }: Quantity): string {
   const digits = String(Math.trunc(Number(amount))).length + 1;
-  return words.units[unit](say.decimal(amount, digits), amount !== '1');
+  return words.units[unit]({ amount: say.decimal(amount, digits), isPlural: amount !== '1' });
 }
 
 /** Includes the material's name if it differs from the traced lot's. */
@@ -39,13 +39,13 @@ function formatPartAmount({ visit, custody, trace }: TraceSide, { material, shar
   const amount = formatRounded(visit, share);
   return material === trace.material
     ? amount
-    : visit.words.materials.of(amount, materialInSentence(visit, custody, material));
+    : visit.words.materials.of({ amount, material: materialInSentence(visit, custody, material) });
 }
 
 function describeTraceEnd(visit: Visit, { kind, provenance, party }: TraceEnd): string {
   const { kinds, heldBy, trace: words } = visit.words.custody.ledger;
-  if (kind === 'held') return heldBy(visit.name(party));
-  if (kind === 'received' || kind === 'given') return words[kind](visit.name(party));
+  if (kind === 'held') return heldBy({ name: visit.name(party) });
+  if (kind === 'received' || kind === 'given') return words[kind]({ name: visit.name(party) });
   return kind === 'intake' && provenance !== null ? provenance : `${kinds[kind]}: ${provenance ?? visit.name(party)}`;
 }
 
@@ -53,7 +53,7 @@ function MoreLink({ side, rest, list }: WithSide<{ readonly rest: readonly Part[
   const { visit, direction } = side;
   if (rest.length === 0) return null;
   const sums = visit.say.list(sumParts(rest).map((part) => formatPartAmount(side, part)));
-  const text = visit.words.custody.ledger.trace.more(visit.say.number(rest.length), sums);
+  const text = visit.words.custody.ledger.trace.more({ count: visit.say.number(rest.length), sums });
   return (
     <li>
       <a href={buildHref(visit, visit.path, { [list]: direction })}>{text}</a>
@@ -98,7 +98,7 @@ function OwnEnds({ side, lot }: WithSide<{ readonly lot: string }>) {
   const { visit } = side;
   const { firstLoad } = visit.words.custody.ledger.trace;
   const nameOf = (end: TraceEnd) =>
-    end.kind === 'intake' ? firstLoad(describeTraceEnd(visit, end)) : describeTraceEnd(visit, end);
+    end.kind === 'intake' ? firstLoad({ source: describeTraceEnd(visit, end) }) : describeTraceEnd(visit, end);
   return (
     <>
       {traceEndsOfLot(side, lot).map((end) => (
@@ -123,7 +123,7 @@ function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; 
   const ends = isContinued || far === trace.lot ? [] : traceEndsOfLot(side, far);
   const details = [
     visit.say.day(step.at),
-    step.share.amount !== step.quantity.amount && words.trace.outOf(formatRounded(visit, step.quantity)),
+    step.share.amount !== step.quantity.amount && words.trace.outOf({ amount: formatRounded(visit, step.quantity) }),
     ...ends.map(
       (end) =>
         describeTraceEnd(visit, end) +
@@ -133,7 +133,7 @@ function Step({ side, step, isContinued }: WithSide<{ readonly step: TraceStep; 
   return (
     <div>
       <p>
-        <a href={href}>{words.steps[direction][step.kind](lotNumber(far))}</a>
+        <a href={href}>{words.steps[direction][step.kind]({ lot: lotNumber(far) })}</a>
         <b>{formatPartAmount(side, step)}</b>
       </p>
       <small>{details.filter(Boolean).join(' · ')}</small>
@@ -243,7 +243,7 @@ export function TracePage(props: Omit<TraceSide, 'direction'>) {
         <a href={visit.to(`/lots/${trace.lot}`)}>{lotName(visit, trace.lot)}</a>
       </p>
       <h1>
-        <Phrase of={words.heading(materialInSentence(visit, custody, trace.material))} />
+        <Phrase of={words.heading({ material: materialInSentence(visit, custody, trace.material) })} />
       </h1>
       <p class="quote ledger-note">
         {words.how}

@@ -21,9 +21,9 @@ export function DueReports({ visit, governance, duties }: ReportsPageProps & { r
     <ul class="news">
       {duties.map((duty) => (
         <li>
-          <b>{words.owes(visit.name(duty.party), protocolTitleOfDuty(governance, duty))}</b>
+          <b>{words.owes({ party: visit.name(duty.party), rule: protocolTitleOfDuty(governance, duty) })}</b>
           <span class={duty.missed ? 'wait' : undefined}>
-            {(duty.missed ? words.overdue : words.due)(visit.deadline(duty.due))}
+            {(duty.missed ? words.overdue : words.due)({ when: visit.deadline(duty.due) })}
           </span>
           {mayFileReport(visit, duty.party) ? (
             <p class="acts">
@@ -47,7 +47,9 @@ function FiledReports({ visit, governance, rows }: ReportsPageProps & { readonly
           <b>
             {visit.name(row.party)}: {protocolTitleOfDuty(governance, row)}
           </b>
-          <span>{words.filedBy(visit.name(row.by), visit.say.dayAndTime(row.at), row.late)}</span>
+          <span>
+            {words.filedBy({ who: visit.name(row.by), when: visit.say.dayAndTime(row.at), isLate: row.late })}
+          </span>
           <UserText>{row.statement}</UserText>
         </li>
       ))}

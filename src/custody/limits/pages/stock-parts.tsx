@@ -50,9 +50,9 @@ export const reportsParts: StockParts = {
     return [...own, ...passedOn].map((duty) => ({
       kind: 'reports',
       urgency: 'normal',
-      title: visit.words.today.waits.reports.title(
-        duty.party === visit.viewer.person ? undefined : visit.name(duty.party),
-      ),
+      title: visit.words.today.waits.reports.title({
+        party: duty.party === visit.viewer.person ? undefined : visit.name(duty.party),
+      }),
       href: filingPath(duty),
       action: words.form.title,
       deadline: duty.due,

@@ -29,19 +29,23 @@ function PendingOffer({ visit, row, acts: { may, offer, missing } }: Props) {
   return (
     <Section title={words.title}>
       <p>
-        {words.text(visit.name(offer.offeredBy), partyAsObject(visit, offer.to), say.dayAndTime(offer.offeredAt))}
-        {offer.expiresAt !== null && ` ${answer.until(visit.deadline(offer.expiresAt))}`}
+        {words.text({
+          giver: visit.name(offer.offeredBy),
+          receiver: partyAsObject(visit, offer.to),
+          since: say.dayAndTime(offer.offeredAt),
+        })}
+        {offer.expiresAt !== null && ` ${answer.until({ when: visit.deadline(offer.expiresAt) })}`}
       </p>
-      {seconds.length > 0 && <p>{words.confirmed(say.list(seconds))}</p>}
+      {seconds.length > 0 && <p>{words.confirmed({ who: say.list(seconds) })}</p>}
       {missing.length > 0 && (
         <p>
           <b>
-            {answer.second(
-              say.list(
+            {answer.second({
+              role: say.list(
                 missing.map((role) => clauses.roles[role]),
                 'disjunction',
               ),
-            )}
+            })}
           </b>
         </p>
       )}
@@ -100,7 +104,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
   if (!may.offer.may)
     return may.offer.why === 'HeldInTrust' ? (
       <Section title={words.title}>
-        <p>{words.inTrust(visit.name(row.inTrustFor ?? ''))}</p>
+        <p>{words.inTrust({ who: visit.name(row.inTrustFor ?? '') })}</p>
       </Section>
     ) : null;
   return (
@@ -132,7 +136,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
           visit={visit}
           name="amount"
           label={load.amount}
-          hint={load.amountHint(formatExactQuantity(visit, held))}
+          hint={load.amountHint({ amount: formatExactQuantity(visit, held) })}
           unit={held.unit}
           value={wanted && compare(wanted, held) < 0 ? wanted.amount : undefined}
         />
@@ -152,7 +156,7 @@ export function HandOver({ visit, row, acts, request, wanted }: Props & Partial<
           label={words.expires}
           options={[
             ['', words.never],
-            ...offerExpiryOptions(visit).map((at) => [at, words.until(say.end.moment(at))] as const),
+            ...offerExpiryOptions(visit).map((at) => [at, words.until({ when: say.end.moment(at) })] as const),
           ]}
         />
         <BackdateField visit={visit} summary={load.earlier} label={load.when} />
@@ -181,7 +185,7 @@ export function RequestForm({ visit, action, as, children }: AskProps) {
         <Select visit={visit} name="party" label={words.as} options={as.map((party) => [party, visit.name(party)])} />
       ) : (
         <>
-          <p class="soft">{words.asParty(visit.name(only ?? ''))}</p>
+          <p class="soft">{words.asParty({ name: visit.name(only ?? '') })}</p>
           <input type="hidden" name="party" value={only} />
         </>
       )}
@@ -251,8 +255,9 @@ function OtherRequests({ visit, acts: { may, requests } }: Pick<Props, 'visit' |
       <ul class="news">
         {requests.map(({ key, party, purpose, requestedAt }) => (
           <li>
-            <a href={visit.to(`/requests/${key}`)}>{visit.name(party)}</a> {requested.since(say.day(requestedAt))}
-            <UserText as="span">{visit.words.materials.quoted(purpose)}</UserText>
+            <a href={visit.to(`/requests/${key}`)}>{visit.name(party)}</a>{' '}
+            {requested.since({ day: say.day(requestedAt) })}
+            <UserText as="span">{visit.words.materials.quoted({ text: purpose })}</UserText>
           </li>
         ))}
       </ul>

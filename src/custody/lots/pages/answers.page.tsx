@@ -6,7 +6,7 @@ import { PostForm } from '#web/kit/form.tsx';
 import { UserText } from '#web/kit/written.tsx';
 import type { Visit } from '#web/visit.ts';
 import { onBehalfOf, type LotActionData } from './acts.ts';
-import { partyRelativeToReader, partyAsObject } from './naming.ts';
+import { describeOwner, partyAsObject, partyRelativeToReader } from './naming.ts';
 import { isKeeper } from '../../sales/pages/sale-options.ts';
 
 export interface Props {
@@ -39,22 +39,22 @@ function AnswerOfferForm({ visit, row, acts: { may, offer } }: Props) {
   return (
     <ActionPanel title={words.title(partyRelativeToReader(visit, as))}>
       <p>
-        {words.terms(
-          visit.name(offer.from === offer.to ? offer.owner : offer.from),
-          offer.passes !== 'custody',
-          partyAsObject(visit, offer.owner),
-        )}
-        {offer.expiresAt !== null && ` ${words.until(visit.deadline(offer.expiresAt))}`}
+        {words.terms({
+          giver: visit.name(offer.from === offer.to ? offer.owner : offer.from),
+          isGiven: offer.passes !== 'custody',
+          ...describeOwner(visit, offer.owner),
+        })}
+        {offer.expiresAt !== null && ` ${words.until({ when: visit.deadline(offer.expiresAt) })}`}
       </p>
       {missing.length > 0 && (
         <p>
           <b>
-            {words.second(
-              say.list(
+            {words.second({
+              role: say.list(
                 missing.map((role) => clauses.roles[role]),
                 'disjunction',
               ),
-            )}
+            })}
           </b>
         </p>
       )}
@@ -77,9 +77,9 @@ function CollectionForm({ visit, row, acts: { offer, missing } }: Props) {
   const { collected: words } = visit.words.custody.sales;
   if (!offer || missing.length > 0 || row.container !== null || !hasNoAccount(visit, offer.to)) return null;
   const buyer = visit.name(offer.to);
-  if (!isKeeper(visit)) return <p class="quote">{words.askKeeper(buyer)}</p>;
+  if (!isKeeper(visit)) return <p class="quote">{words.askKeeper({ buyer })}</p>;
   return (
-    <ActionPanel title={words.title(buyer)}>
+    <ActionPanel title={words.title({ buyer })}>
       <p>{words.text}</p>
       <PostForm action={`${offersPathOf(row, offer.key)}/collection`}>
         <div class="acts">
@@ -96,7 +96,7 @@ function ConfirmOfferForm({ visit, row, acts: { may, offer } }: Props) {
   return (
     <ActionPanel title={words.title}>
       <p>
-        {words.text(visit.name(offer.offeredBy), partyAsObject(visit, offer.to))}
+        {words.text({ giver: visit.name(offer.offeredBy), receiver: partyAsObject(visit, offer.to) })}
         {offer.enteredBy !== null && ` ${visit.words.custody.sales.completes}`}
       </p>
       <PostForm action={`${offersPathOf(row, offer.key)}/confirmation`}>
@@ -144,7 +144,7 @@ export function OwnershipField({
             checked={passes === chosen}
             required
           />
-          {passes === 'custody' ? words.custody(partyAsObject(visit, row.owner)) : words.ownership}
+          {passes === 'custody' ? words.custody(describeOwner(visit, row.owner)) : words.ownership}
         </label>
       ))}
     </fieldset>
@@ -168,11 +168,11 @@ export function AnswerRequestForm({
   const [party, forbidden, id] = [visit.name(request.party), closed.get(request.party), `r-${request.key}`];
   const offers = may.offer.may && forbidden === undefined;
   return (
-    <ActionPanel title={isAlone ? words.answer : words.title(party)}>
-      {!isAlone && <UserText>{visit.words.materials.quoted(request.purpose)}</UserText>}
+    <ActionPanel title={isAlone ? words.answer : words.title({ party })}>
+      {!isAlone && <UserText>{visit.words.materials.quoted({ text: request.purpose })}</UserText>}
       {forbidden !== undefined && (
         <p>
-          <b>{offer.closed(forbidden)}.</b>
+          <b>{offer.closed({ title: forbidden })}.</b>
         </p>
       )}
       {forbidden === undefined && !may.offer.may && <p>{words.taken}</p>}
@@ -189,7 +189,7 @@ export function AnswerRequestForm({
       <div class="acts">
         {offers && (
           <button class="btn" form={id}>
-            {words.offer(party)}
+            {words.offer({ party })}
           </button>
         )}
         {offers && (

@@ -1,11 +1,12 @@
 // The catalogue page: each material, its rules, and its stock for readers who may see it.
 import type { Balances, CustodyTables, MaterialRow } from '#custody';
 import { protocolsCovering, type GovernanceTables } from '#governance';
+import type { Sentence } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { clauseInWords } from '#web/kit/clause.ts';
 import { MaterialPatterns, patternFillOf } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
 import type { Visit } from '#web/visit.ts';
 import { mayEditCatalogue } from './inline-registration.ts';
@@ -45,10 +46,10 @@ function Amount({
   return (
     <p>
       <a href={visit.to(`/lots?material=${material}`)}>
-        {materials.catalogue.sum(
-          say.list(sums.map(({ quantity }) => visit.amount(inLargeUnits(quantity)))),
-          materials.lots(lots, say.number(lots)),
-        )}
+        {materials.catalogue.sum({
+          amounts: say.list(sums.map(({ quantity }) => visit.amount(inLargeUnits(quantity)))),
+          lots: materials.lots({ count: lots, formatted: say.number(lots) }),
+        })}
       </a>
     </p>
   );
@@ -100,7 +101,7 @@ export function CataloguePage({ visit, tables, governance, heading, rows, balanc
             </svg>
             <h2>{name}</h2>
             {productClass !== UNCLASSIFIED && (
-              <p class="soft small">{wasteCode === null ? productClass : catalogue.waste(wasteCode)}</p>
+              <p class="soft small">{wasteCode === null ? productClass : catalogue.waste({ code: wasteCode })}</p>
             )}
             {ours && <Amount visit={visit} material={key} balances={ours} />}
             <Rules visit={visit} governance={governance} material={key} />

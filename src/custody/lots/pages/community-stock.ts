@@ -40,6 +40,6 @@ export function describeOutsiderStock(visit: Visit, tables: CustodyTables, asked
     const masses = outsiderStockRows(tables, asked, claim).flatMap((row) => massOf(quantityOf(row)) ?? []);
     return masses.length === 0
       ? []
-      : ` ${visit.words.materials.stock[`${claim}Outside`](visit.amount(masses.reduce(add)))}`;
+      : ` ${visit.words.materials.stock[`${claim}Outside`]({ amount: visit.amount(masses.reduce(add)) })}`;
   });
 }

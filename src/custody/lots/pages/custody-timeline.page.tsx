@@ -5,7 +5,7 @@ import { toTimeLeft } from '#web/formats.ts';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { placeLabels, staysOf, axisTicks, type LabelledStay, type Stay } from './custody-timeline.ts';
-import { partyRelativeToReader, partyAsObject } from './naming.ts';
+import { describeOwner, partyRelativeToReader } from './naming.ts';
 
 const percent = (part: number): string => `${Math.round(part * 1000) / 10}%`;
 
@@ -14,14 +14,31 @@ const MINUTE = 60_000;
 /** Formats the length of a stay in its largest unit, such as `132 days` or `2 hours`. */
 function formatStayLength({ words: { time } }: Visit, { from, to }: Stay): string {
   const { days, hours, minutes } = toTimeLeft(to - from);
-  return time.lasting([days > 0 ? [days, 'days'] : hours > 0 ? [hours, 'hours'] : [minutes, 'minutes']]);
+  if (days > 0) return time.lasting({ count: days, unit: 'days' });
+  return time.lasting(hours > 0 ? { count: hours, unit: 'hours' } : { count: minutes, unit: 'minutes' });
+}
+
+function describeOwners(visit: Visit, [first, ...later]: readonly Stay[]): string {
+  const { owned } = visit.words.materials.hands;
+  if (!first) return '';
+  if (later.length === 0) return owned.always(describeOwner(visit, first.party));
+  return later.reduce(
+    (earlier, { party, from }, i) =>
+      owned.next({
+        earlier,
+        ...describeOwner(visit, party),
+        since: visit.say.day(from),
+        isLast: i === later.length - 1,
+      }),
+    owned.first(describeOwner(visit, first.party)),
+  );
 }
 
 function describeStayLength(visit: Visit, stay: Stay, isLast: boolean): string {
   const { hands } = visit.words.materials;
   if (isLast && stay.to - stay.from < MINUTE) return hands.just;
   return isLast
-    ? (visit.isPast ? hands.untilThen : hands.untilNow)(formatStayLength(visit, stay))
+    ? (visit.isPast ? hands.untilThen : hands.untilNow)({ length: formatStayLength(visit, stay) })
     : formatStayLength(visit, stay);
 }
 
@@ -74,7 +91,7 @@ function LabelsBelow({ visit, placed }: { readonly visit: Visit; readonly placed
               <tspan class="strong">{one.name}</tspan>{' '}
               {one === placed.at(-1)
                 ? describeStayLength(visit, one, true)
-                : visit.words.materials.hands.short(formatStayLength(visit, one))}
+                : visit.words.materials.hands.short({ length: formatStayLength(visit, one) })}
             </text>
           </>
         );
@@ -146,7 +163,7 @@ function ProtocolBands({
     <>
       {bindings.map(({ protocol, title, enactedAt }) => {
         const at = Math.max(0, (msOf(enactedAt) - from) / (to - from));
-        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since(say.day(enactedAt))];
+        const [href, since] = [visit.to(`/protocols/${protocol}`), hands.since({ day: say.day(enactedAt) })];
         return (
           <div class={at > LATE ? 'late' : undefined}>
             <p>
@@ -207,11 +224,7 @@ export function CustodyTimeline({
           </li>
         ))}
       </ol>
-      <p>
-        {hands.owned(
-          owners.map(({ party, from }, i) => [partyAsObject(visit, party), i === 0 ? undefined : say.day(from)]),
-        )}
-      </p>
+      <p>{describeOwners(visit, owners)}</p>
       <Band stays={owners} kind="community" height={20} />
       <ProtocolBands visit={visit} bindings={bindings} {...span} />
       <Axis visit={visit} {...span} />

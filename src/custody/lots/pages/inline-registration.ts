@@ -13,7 +13,7 @@ import { listActiveParties, type Named } from '#web/kit/members.ts';
 import { sortByName } from '#web/kit/order.ts';
 import type { Visit } from '#web/visit.ts';
 import { Visits } from '#web/visits.ts';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import { FilledMaterial, toRegisterMaterialCommand } from './intake.form.ts';
 import { isSameName, materialCodeOf, type Draft } from '../../intake/pages/screens/index.ts';
 import { privateBuyersPartyId, privateBuyersCommandId } from '../../sales/pages/sale-options.ts';
@@ -109,7 +109,7 @@ export class InlineRegistration {
   /** Registers the shared party for private buyers the first time it is chosen. */
   async resolveRecipient(visit: Visit, acting: Acting, { to, newParty }: ChosenRecipient): Promise<string> {
     if (to === privateBuyersPartyId(visit) && !visit.people.party.get(to)) {
-      const name = WORDS[pickNoticeLanguage(visit.community?.language ?? null)].custody.sales.privateBuyers;
+      const name = wordsIn(pickNoticeLanguage(visit.community?.language ?? null)).custody.sales.privateBuyers;
       const shared = Object.assign(new RegisterParty(), { kind: 'external', name });
       return this.run(shared, acting, privateBuyersCommandId(visit));
     }

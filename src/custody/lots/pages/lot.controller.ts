@@ -144,7 +144,7 @@ export class LotPages {
     };
     const marks = custodyTimelineMarks(visit, seen.present?.chain ?? chain);
     return this.pages.show(visit, {
-      title: materials.number(formatLotNumber(row.number)),
+      title: materials.number({ number: formatLotNumber(row.number) }),
       section: 'materials',
       marks,
       replay: await this.histories.replay(visit, row.key),

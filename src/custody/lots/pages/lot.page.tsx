@@ -58,11 +58,11 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
       {bindings.length + barriers.length === 0 && (
         <>
           <p class="big">{parts.some(({ isOnHold }) => isOnHold) ? visit.words.holds.forbidden : rules.none}</p>
-          <p>{rules.free(materialInSentence(visit, tables, row.material))}</p>
+          <p>{rules.free({ material: materialInSentence(visit, tables, row.material) })}</p>
         </>
       )}
       {barriers.map(({ title, until }) => (
-        <p class="big">{rules.barrier(title, say.end.dayAndTime(until))}</p>
+        <p class="big">{rules.barrier({ title, until: say.end.dayAndTime(until) })}</p>
       ))}
       {bindings.map(({ protocol, title, enactedAt, until, clauses, suspended }) => {
         const link = linkTo(visit.to(`/protocols/${protocol}`));
@@ -75,14 +75,19 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
               <Phrase
                 of={
                   clauses.length > 0
-                    ? rules.saysSo(link, title, say.day(enactedAt), until === null ? undefined : say.end.day(until))
-                    : rules.suspended(link, title)
+                    ? rules.saysSo({
+                        link,
+                        title,
+                        since: say.day(enactedAt),
+                        until: until === null ? undefined : say.end.day(until),
+                      })
+                    : rules.suspended({ link, title })
                 }
               />
             </p>
             {clauses.length > 0 && suspended.length > 0 && (
               <p>
-                <Phrase of={rules.suspended(link, title)} />
+                <Phrase of={rules.suspended({ link, title })} />
               </p>
             )}
           </>
@@ -90,7 +95,7 @@ function Rules({ seen: { visit, tables, row, bindings, barriers, votes, parts } 
       })}
       {votes.map(({ proposal, title }) => (
         <p class="wait">
-          <a href={`/proposals/${proposal}`}>{rules.vote(title)}</a>
+          <a href={`/proposals/${proposal}`}>{rules.vote({ title })}</a>
         </p>
       ))}
     </Section>
@@ -109,7 +114,7 @@ function Label({ seen: { visit, tables, row, address } }: { readonly seen: LotPa
         <p>
           <b>{tables.material.get(row.material)?.name ?? row.material}</b>
           <b>{visit.amount(quantityOf(row))}</b>
-          {materials.number(formatLotNumber(row.number))}
+          {materials.number({ number: formatLotNumber(row.number) })}
           <br />
           {community?.name}
         </p>
@@ -140,7 +145,7 @@ function ChangesSince({
         <p>{text}</p>
       ))}
       {gone.map(({ title }) => (
-        <p class="quiet">{changed.binding(title)}</p>
+        <p class="quiet">{changed.binding({ title })}</p>
       ))}
     </Section>
   );
@@ -148,7 +153,9 @@ function ChangesSince({
 
 function LeaveByNotice({ visit, row: { leaveBy, overdue } }: { readonly visit: Visit; readonly row: LotRow }) {
   const { lot } = visit.words.materials;
-  return leaveBy === null ? null : <b> {(overdue === null ? lot.leaveBy : lot.overdue)(visit.say.end.day(leaveBy))}</b>;
+  return leaveBy === null ? null : (
+    <b> {(overdue === null ? lot.leaveBy : lot.overdue)({ day: visit.say.end.day(leaveBy) })}</b>
+  );
 }
 
 export function LotPage({ seen }: { readonly seen: LotPageProps }) {
@@ -160,7 +167,7 @@ export function LotPage({ seen }: { readonly seen: LotPageProps }) {
   return (
     <>
       <p class="when">
-        {materials.number(formatLotNumber(row.number))}
+        {materials.number({ number: formatLotNumber(row.number) })}
         {exact !== visit.amount(quantityOf(row)) && ` · ${exact}`}
       </p>
       <h1>

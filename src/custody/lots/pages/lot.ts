@@ -2,11 +2,11 @@
 import type { CustodyTables, LinkRow, LotRow } from '#custody';
 import type { BindingProtocol } from '#governance';
 import { quantityOf, type Instant } from '#kernel';
+import type { Sentence } from '#messages';
 import type { Mark } from '#web/frame/core.tsx';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
-import { lotNumber, materialInSentence, describeMaterialAmount, partyAsObject } from './naming.ts';
+import { isReader, lotNumber, materialInSentence, describeMaterialAmount, partyAsObject } from './naming.ts';
 
 export type Method = 'weighed' | 'counted' | 'estimated';
 
@@ -16,15 +16,20 @@ const keepOnOneLine = (name: string): string => (name.length > 24 ? name : name.
 export function lotHeadingOf(visit: Visit, tables: CustodyTables, row: LotRow): Sentence {
   const { lot } = visit.words.materials;
   if (row.mergedInto !== null)
-    return lot.merged(materialInSentence(visit, tables, row.material), lotNumber(row.mergedInto));
-  if (row.amount === '0') return lot.empty(materialInSentence(visit, tables, row.material));
+    return lot.merged({ material: materialInSentence(visit, tables, row.material), number: lotNumber(row.mergedInto) });
+  if (row.amount === '0') return lot.empty({ material: materialInSentence(visit, tables, row.material) });
   const isCarried = visit.people.party.get(row.custodian)?.kind === 'carrier';
-  return lot.title(
-    describeMaterialAmount(visit, tables, row),
-    keepOnOneLine(partyAsObject(visit, row.custodian)),
-    keepOnOneLine(partyAsObject(visit, row.owner)),
+  const holder = keepOnOneLine(partyAsObject(visit, row.custodian));
+  const owner = keepOnOneLine(partyAsObject(visit, row.owner));
+  return lot.title({
+    goods: describeMaterialAmount(visit, tables, row),
+    holder,
+    holderIsYou: isReader(visit, row.custodian),
+    owner,
+    ownerIsYou: isReader(visit, row.owner),
+    isOwner: holder === owner,
     isCarried,
-  );
+  });
 }
 
 /** The ways that a lot can originate other than by intake. */
@@ -45,13 +50,13 @@ export function describeOrigin(
     say,
   } = visit;
   return [
-    lot.from(isMixed ? severalLoads : provenance),
+    lot.from({ source: isMixed ? severalLoads : provenance }),
     ...(intake?.how === 'taken-in' && !isMixed
-      ? [lot.found(method as Method, say.day(intake.at), model as Parameters<typeof lot.found>[2])]
+      ? [lot.found[model as keyof typeof lot.found]({ method: method as Method, day: say.day(intake.at) })]
       : []),
-    ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how](say.day(intake.at))] : []),
+    ...(intake && isNonIntakeOrigin(intake.how) ? [lot.began[intake.how]({ day: say.day(intake.at) })] : []),
     // Omit the place if it has the same name as the facility that holds the lot.
-    ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place(location)]),
+    ...(amount === '0' || location === visit.nameOf(custodian) ? [] : [lot.place({ place: location })]),
   ];
 }
 
@@ -77,29 +82,37 @@ export function describeCustodyLink(
   entered?: string,
 ): string {
   const { signed } = visit.words.materials;
-  if (isNonIntakeOrigin(how)) return signed.began(how, ...nameSigner(visit, by, custodian));
+  if (isNonIntakeOrigin(how)) {
+    const [who, party] = nameSigner(visit, by, custodian);
+    return signed.began[how]({ who, party });
+  }
   switch (how) {
     case 'taken-in': {
       const [who, party] = nameSigner(visit, by, custodian);
-      return signed.takenIn(who, method, party);
+      return signed.takenIn({ who, method, party });
     }
     case 'entrusted':
-      return signed.entrusted(visit.name(from ?? ''));
+      return signed.entrusted({ who: visit.name(from ?? '') });
     case 'returned':
-      return signed.returned(visit.name(custodian));
+      return signed.returned({ who: visit.name(custodian) });
     case 'given-up':
-      return signed.givenUp(visit.name(formerOwner ?? ''));
+      return signed.givenUp({ who: visit.name(formerOwner ?? '') });
     default: {
       const [to, party] = nameSigner(visit, by, custodian);
       const [giver] = offeredBy === null || from === null ? [undefined] : nameSigner(visit, offeredBy, from);
       const seconds = (confirmedBy as readonly string[]).flatMap((person) => visit.nameOf(person) ?? []);
-      const inPerson = giver === undefined ? signed.tookOver(to, party) : signed.handedOver(giver, to, party);
+      const inPerson =
+        giver === undefined
+          ? signed.tookOver({ receiver: to, party })
+          : signed.handedOver({ giver, receiver: to, party });
       return [
         entered === undefined
           ? inPerson
-          : `${visit.words.custody.sales.wentTo(partyAsObject(visit, custodian))} ${entered}`,
-        ...seconds.map(signed.confirmed),
-        ...(formerOwner === null ? [] : [signed.owned(partyAsObject(visit, owner))]),
+          : `${visit.words.custody.sales.wentTo({ receiver: partyAsObject(visit, custodian) })} ${entered}`,
+        ...seconds.map((who) => signed.confirmed({ who })),
+        ...(formerOwner === null
+          ? []
+          : [signed.owned({ who: partyAsObject(visit, owner), isYou: isReader(visit, owner) })]),
       ].join(' ');
     }
   }
@@ -130,12 +143,16 @@ export function changesSince(
     .filter(({ since }) => since > visit.position)
     .map(({ at, custodian }, i, all) => ({
       at,
-      text: changed.passed(partyAsObject(visit, custodian), i === all.length - 1 && row?.amount !== '0'),
+      text: changed.passed({
+        who: partyAsObject(visit, custodian),
+        isYou: isReader(visit, custodian),
+        isStill: i === all.length - 1 && row?.amount !== '0',
+      }),
     }));
   const known = new Map(then.map((one) => [one.protocol, one]));
   const enacted = bindings
     .filter(({ protocol, proposal }) => known.get(protocol)?.proposal !== proposal)
-    .map(({ title, enactedAt }) => ({ at: enactedAt, text: changed.binds(title) }));
+    .map(({ title, enactedAt }) => ({ at: enactedAt, text: changed.binds({ title }) }));
   return [...passed, ...enacted]
     .toSorted((a, b) => (a.at < b.at ? -1 : 1))
     .map((one) => ({ ...one, isAhead: false as const }));
@@ -144,10 +161,11 @@ export function changesSince(
 /** Describes how the lot's amount and place today differ from the moment being viewed. */
 export function differencesSince(visit: Visit, then: LotRow, { row = then }: PresentLotState): readonly string[] {
   const { changed } = visit.words.materials;
-  if (row.mergedInto !== null && then.mergedInto === null) return [changed.merged(lotNumber(row.mergedInto))];
+  if (row.mergedInto !== null && then.mergedInto === null)
+    return [changed.merged({ number: lotNumber(row.mergedInto) })];
   return [
-    ...(row.amount === then.amount ? [] : [changed.amount(formatExactQuantity(visit, quantityOf(row)))]),
-    ...(row.location === then.location ? [] : [changed.place(row.location)]),
+    ...(row.amount === then.amount ? [] : [changed.amount({ amount: formatExactQuantity(visit, quantityOf(row)) })]),
+    ...(row.location === then.location ? [] : [changed.place({ place: row.location })]),
   ];
 }
 

@@ -1,13 +1,21 @@
 // Display names for parties, materials and lots on the material pages.
 import { lotNumberOf, type LotRow, type MaterialRow } from '#custody';
 import { quantityOf } from '#kernel';
+import { nameInSentence } from '#web/kit/clause.ts';
 import type { Visit } from '#web/visit.ts';
-import type { Who } from '#web/words/who.ts';
+
+/** The party that a sentence is about: the whole community, the reader, or somebody else by name. */
+interface Who {
+  readonly is: 'us' | 'you' | 'other';
+  readonly name: string;
+}
+
+export const isReader = ({ viewer }: Visit, id: string): boolean => id === viewer.person;
 
 export function partyRelativeToReader(visit: Visit, id: string): Who {
   const { viewer, community } = visit;
   return {
-    is: id === viewer.person ? 'you' : id === community?.community && viewer.member ? 'us' : 'other',
+    is: isReader(visit, id) ? 'you' : id === community?.community && viewer.member ? 'us' : 'other',
     name: visit.name(id),
   };
 }
@@ -16,13 +24,19 @@ export function partyRelativeToReader(visit: Visit, id: string): Who {
 export const partyAsObject = (visit: Visit, id: string): string =>
   visit.words.materials.whom(partyRelativeToReader(visit, id));
 
+/** The arguments for a text about an owner. Some languages word it differently when the reader is the owner. */
+export const describeOwner = (visit: Visit, id: string) => ({
+  owner: partyAsObject(visit, id),
+  ownerIsYou: isReader(visit, id),
+});
+
 /** A material's name in the form used in the middle of a sentence. */
 export function materialInSentence(
   { words }: Visit,
   { material }: { readonly material: { get(key: string): MaterialRow | undefined } },
   code: string,
 ): string {
-  return words.materials.stuff(material.get(code)?.name ?? code);
+  return nameInSentence(words, material.get(code)?.name ?? code);
 }
 
 /** Codes of the materials that went into a lot. */
@@ -33,7 +47,11 @@ export const describeMaterialAmount = (
   visit: Visit,
   tables: Parameters<typeof materialInSentence>[1],
   row: Pick<LotRow, 'amount' | 'unit' | 'material'>,
-): string => visit.words.materials.of(visit.amount(quantityOf(row)), materialInSentence(visit, tables, row.material));
+): string =>
+  visit.words.materials.of({
+    amount: visit.amount(quantityOf(row)),
+    material: materialInSentence(visit, tables, row.material),
+  });
 
 /** Splits a lot number so that it is easier to read aloud: `c22e3d1c` → `c22e 3d1c`. */
 export const formatLotNumber = (number: string): string => `${number.slice(0, 4)} ${number.slice(4)}`;
@@ -42,4 +60,4 @@ export const formatLotNumber = (number: string): string => `${number.slice(0, 4)
 export const lotNumber = (lot: string): string => formatLotNumber(lotNumberOf(lot)).replace(' ', '\u00a0');
 
 /** For example, `Lot c22e 3d1c`. */
-export const lotName = ({ words }: Visit, lot: string): string => words.materials.number(lotNumber(lot));
+export const lotName = ({ words }: Visit, lot: string): string => words.materials.number({ number: lotNumber(lot) });

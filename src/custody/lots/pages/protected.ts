@@ -14,6 +14,6 @@ export async function loadProtectedMaterialsHint(visit: Visit): Promise<string |
   const clauses = [...protocol.scan()].flatMap((row) => row.clauses as readonly Clause[]);
   const codes = new Set(clauses.flatMap(({ materials }) => (typeof materials === 'string' ? [] : materials)));
   const { materials: said, custody } = visit.words;
-  const names = [...codes].map((code) => said.quoted(material.get(code)?.name ?? code));
-  return names.length === 0 ? undefined : custody.intake.takeIn.notCovered(visit.say.list(names));
+  const names = [...codes].map((code) => said.quoted({ text: material.get(code)?.name ?? code }));
+  return names.length === 0 ? undefined : custody.intake.takeIn.notCovered({ names: visit.say.list(names) });
 }

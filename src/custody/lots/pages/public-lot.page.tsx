@@ -21,12 +21,13 @@ export function PublicLotPage({ visit, lot, told, acts, refusal }: PublicLotPage
     community,
   } = visit;
   const name = community?.name ?? '';
+  const holder = visit.nameOf(told.custodian);
   return (
     <>
       <h1>
-        <Phrase of={materials.told.title(visit.nameOf(told.owner), name)} />
+        <Phrase of={materials.told.title({ owner: visit.nameOf(told.owner), community: name })} />
       </h1>
-      <p class="big">{materials.told.holder(visit.nameOf(told.custodian), name)}</p>
+      <p class="big">{materials.told.holder({ holder: holder === name ? undefined : holder, community: name })}</p>
       <Refusal visit={visit} refusal={refusal} />
       {acts && (
         <div class="lead slim">

@@ -48,7 +48,7 @@ export async function listRecipients(
     { label: offer.outside, recipients: open('external') },
     { label: offer.members, recipients: sorted(members) },
     ...[...new Set(closed.values())].map((title) => ({
-      label: offer.closed(title),
+      label: offer.closed({ title }),
       isClosed: true as const,
       recipients: sorted(parties.filter(({ id }) => closed.get(id) === title)),
     })),

@@ -62,7 +62,7 @@ export class RequestPages {
     const waiting = holders
       .flatMap((holder) => requestsTo(tables, holder, MAX_OPEN_REQUESTS))
       .map((row) => ({
-        title: waits.request(visit.name(row.party), describeRequestedMaterial(visit, tables, row)),
+        title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
         href: `/requests/${row.key}`,
         action: waits.answer,
       }));
@@ -72,8 +72,8 @@ export class RequestPages {
       : 0;
     const heading =
       waiting.length > 0
-        ? words.waiting(waiting.length)
-        : words.open(open, party === undefined ? undefined : visit.name(party));
+        ? words.waiting({ count: waiting.length })
+        : words.open({ count: open, who: party === undefined ? undefined : visit.name(party) });
     const seen = {
       visit,
       tables,

@@ -1,11 +1,12 @@
 import { viewerActsFor, transferById, type CustodyTables, type LotRow, type RequestRow } from '#custody';
 import type { RefusedRequest } from '#defence/defence-log';
 import type { GovernanceTables } from '#governance';
+import type { Sentence } from '#messages';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { PostForm } from '#web/kit/form.tsx';
 import { MaterialPatterns, Swatch } from '#web/kit/material.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { Steps } from '#web/kit/steps.tsx';
 import { SpreadsheetLink } from '#web/kit/spreadsheet-link.tsx';
@@ -53,10 +54,10 @@ function RequestList({ visit, tables, governance, party, rows, next }: RequestsP
             <Swatch code={row.material} />
             <div>
               <a href={visit.to(`/requests/${row.key}`)}>
-                {words.row(visit.name(row.party), describeRequestedMaterial(visit, tables, row))}
+                {words.row({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) })}
               </a>
               <span>
-                {visit.words.materials.quoted(row.purpose)}, {say.day(row.requestedAt)}
+                {visit.words.materials.quoted({ text: row.purpose })}, {say.day(row.requestedAt)}
               </span>
               <b class={isRequestPending(row) ? undefined : 'past-one'}>
                 {describeRequestOutcome(visit, governance, row)}
@@ -79,7 +80,7 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
   if (barred.length === 0) return null;
   const rulesOf = ({ clauses, barriers }: RefusedRequest): string => {
     const codes = [...new Set((clauses as readonly { readonly protocol: string }[]).map(({ protocol }) => protocol))];
-    const titles = codes.map((code) => materials.quoted(governance.protocol.get(code)?.title ?? code));
+    const titles = codes.map((code) => materials.quoted({ text: governance.protocol.get(code)?.title ?? code }));
     return say.list(
       titles.length > 0 ? titles : (barriers as readonly { readonly words: string }[]).map((one) => one.words),
     );
@@ -93,13 +94,16 @@ function RefusedRequestList({ visit, tables, governance, party, barred, nextBarr
             <Swatch code={row.material} />
             <div>
               <a href={visit.to(row.lot === null ? `/refused-requests/${row.key}` : `/lots/${row.lot}`)}>
-                {words.row(
-                  visit.name(row.party),
-                  materials.of(visit.amount(quantityOf(row)), materialInSentence(visit, tables, row.material)),
-                )}
+                {words.row({
+                  party: visit.name(row.party),
+                  goods: materials.of({
+                    amount: visit.amount(quantityOf(row)),
+                    material: materialInSentence(visit, tables, row.material),
+                  }),
+                })}
               </a>
               <span>
-                {say.dayAndTime(row.at)}, {words.by(rulesOf(row))}
+                {say.dayAndTime(row.at)}, {words.by({ rules: rulesOf(row) })}
               </span>
             </div>
           </li>
@@ -171,7 +175,7 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   const { request: words } = visit.words.materials;
   const party = visit.name(request.party);
   const steps = [
-    { at: request.requestedAt, text: words.asked(visit.nameOf(request.requestedBy) ?? party), isAhead: false },
+    { at: request.requestedAt, text: words.asked({ who: visit.nameOf(request.requestedBy) ?? party }), isAhead: false },
     ...(request.state === 'open'
       ? []
       : [{ at: since, text: `${describeRequestOutcome(visit, governance, request)}.`, isAhead: false }]),
@@ -181,9 +185,15 @@ export function RequestPage({ seen }: { readonly seen: RequestPageProps }) {
   return (
     <>
       <h1>
-        <Phrase of={words.title(party, describeRequestedMaterial(visit, tables, request), isRequestPending(request))} />
+        <Phrase
+          of={words.title({
+            party,
+            goods: describeRequestedMaterial(visit, tables, request),
+            isOpen: isRequestPending(request),
+          })}
+        />
       </h1>
-      <UserText class="quote">{visit.words.materials.quoted(request.purpose)}</UserText>
+      <UserText class="quote">{visit.words.materials.quoted({ text: request.purpose })}</UserText>
       <Refusal visit={visit} refusal={refusal} />
       {acts && lot && request.state === 'open' && (
         <AnswerRequestForm visit={visit} row={lot} acts={acts} request={request} isAlone />

@@ -2,7 +2,7 @@
 import { lotById, type LapseReason, type CustodyTables, type RequestRow, type RequestState } from '#custody';
 import type { GovernanceTables } from '#governance';
 import type { Visit } from '#web/visit.ts';
-import { materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
+import { isReader, materialInSentence, describeMaterialAmount, partyRelativeToReader } from './naming.ts';
 
 /**
  * For example, `4.3 tonnes of glass cullet`. If the reader may not see the requested lot, only its material is named.
@@ -39,10 +39,11 @@ export function describeRequestOutcome(
   } = visit.words;
   const { state, holder, because } = request;
   if (state === 'declined' && hasLoads(request)) return loads.ended;
-  return words.state[state as RequestState](
-    words.holder(partyRelativeToReader(visit, holder)),
-    endingProtocolTitle(governance, because),
-  );
+  return words.state[state as RequestState]({
+    holder: words.holder(partyRelativeToReader(visit, holder)),
+    holderIsYou: isReader(visit, holder),
+    rule: endingProtocolTitle(governance, because),
+  });
 }
 
 export const isRequestPending = ({ state }: RequestRow): boolean => state === 'open' || state === 'offered';

@@ -50,14 +50,14 @@ async function loadPendingTasks(visit: Visit, tables: CustodyTables): Promise<Ta
     ...parties
       .flatMap((party) => offersOfUnpackedLots(tables, offersTo(tables, party, MAX_PENDING)))
       .map(({ lot, to }) => ({
-        title: waits.offer(lotOf(lot), partyAsObject(visit, to)),
+        title: waits.offer({ goods: lotOf(lot), receiver: partyAsObject(visit, to) }),
         href: `/lots/${lot}`,
         action: waits.answer,
       })),
     ...parties
       .flatMap((party) => requestsTo(tables, party, MAX_PENDING))
       .map((row) => ({
-        title: waits.request(visit.name(row.party), describeRequestedMaterial(visit, tables, row)),
+        title: waits.request({ party: visit.name(row.party), goods: describeRequestedMaterial(visit, tables, row) }),
         href: `/requests/${row.key}`,
         action: waits.answer,
       })),
@@ -98,7 +98,7 @@ export class StockPages {
     return this.catalogue(visit, tables, {
       rows: page.rows,
       next: page.next,
-      heading: visit.words.materials.catalogue.heading(tables.material.count()),
+      heading: visit.words.materials.catalogue.heading({ count: tables.material.count() }),
     });
   }
 

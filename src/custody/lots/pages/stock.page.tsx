@@ -147,7 +147,9 @@ export function StockTotals({
             {unweighed.map((sum) => (
               <tr>
                 <Name sum={sum} />
-                <td class="bar-cell soft">{materials.lots(sum.lots, visit.say.number(sum.lots))}</td>
+                <td class="bar-cell soft">
+                  {materials.lots({ count: sum.lots, formatted: visit.say.number(sum.lots) })}
+                </td>
                 <td class="n">{sum.amount}</td>
               </tr>
             ))}
@@ -174,8 +176,8 @@ function Lot({ visit, tables, row }: { readonly visit: Visit; readonly tables: C
         <a href={visit.to(`/lots/${row.key}`)}>{describeMaterialAmount(visit, tables, row)}</a>
         <small>
           {formatLotNumber(row.number)}
-          {isOutsider(visit, row.owner) && `, ${stock.ownedBy(visit.name(row.owner))}`}
-          {row.offeredTo !== null && `, ${stock.offered(partyAsObject(visit, row.offeredTo))}`}
+          {isOutsider(visit, row.owner) && `, ${stock.ownedBy({ name: visit.name(row.owner) })}`}
+          {row.offeredTo !== null && `, ${stock.offered({ receiver: partyAsObject(visit, row.offeredTo) })}`}
         </small>
       </th>
       <td>
@@ -321,7 +323,7 @@ export function StockPage(seen: StockPageProps) {
           <Phrase of={stock.heading} />
         </h1>
       )}
-      {asked.search !== undefined && !isEmpty && <p class="quote">{words.found(asked.search)}</p>}
+      {asked.search !== undefined && !isEmpty && <p class="quote">{words.found({ search: asked.search })}</p>}
       <WaitingList waiting={waiting} />
       <Links {...seen} />
       {(!isEmpty || isNarrowed) && <Search visit={visit} tables={tables} asked={asked} />}

@@ -1,4 +1,5 @@
 // Builds the stock page's data: the totals for the current filters, and the matching lots.
+import type { Sentence } from '#messages';
 import { heapsView, isMixed } from '../../heaps/index.ts';
 import {
   searchLots,
@@ -12,7 +13,6 @@ import {
 import { runInSteps } from '#http';
 import { add, convert, isUuid, type Quantity } from '#kernel';
 import type { Page } from '#runtime';
-import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { materialInSentence, partyRelativeToReader } from './naming.ts';
 import { describeOutsiderStock, stockHeadingPrefix, withoutOutsiders } from './community-stock.ts';
@@ -62,17 +62,20 @@ function stockHeadingOf(
   const relation = custodian === undefined ? 'owns' : 'holds';
   const party = custodian ?? owner;
   const subject = party === undefined ? undefined : partyRelativeToReader(visit, party);
-  const who = subject ? materials.stock[relation][subject.is](subject.name) : stockHeadingPrefix(visit, tables, asked);
-  const lots = (sums: readonly Balance[]): string => materials.lots(countLots(sums), say.number(countLots(sums)));
+  const who = subject
+    ? materials.stock[relation][subject.is]({ name: subject.name })
+    : stockHeadingPrefix(visit, tables, asked);
+  const lots = (sums: readonly Balance[]): string =>
+    materials.lots({ count: countLots(sums), formatted: say.number(countLots(sums)) });
   const stuff = material === undefined ? undefined : materialInSentence(visit, tables, material);
-  if (balanced.length + unbalanced.length === 0) return materials.stock.noneLeft;
-  if (balanced.length === 0) return materials.stock.unweighed(who, lots(unbalanced), stuff);
+  if (balanced.length + unbalanced.length === 0) return materials.stock.noneLeft();
+  if (balanced.length === 0) return materials.stock.unweighed({ who, lots: lots(unbalanced), material: stuff });
   const mass = visit.amount(balanced.map(({ quantity }) => quantity).reduce(add));
   const [sum, unweighed] = [
-    stuff === undefined ? mass : materials.of(mass, stuff),
+    stuff === undefined ? mass : materials.of({ amount: mass, material: stuff }),
     unbalanced.length === 0 ? undefined : lots(unbalanced),
   ];
-  return materials.stock.weighed(who, sum, lots(balanced), unweighed);
+  return materials.stock.weighed({ who, sum, lots: lots(balanced), others: unweighed });
 }
 
 /** From this many litres on, cubic metres are easier to picture. */

@@ -30,16 +30,20 @@ export async function materialsTasks(visit: Visit, waiting: Waiting): Promise<Ta
   return [
     ...from('offers', 'normal', ({ lot, from: giver, to, expiresAt }) => ({
       href: `/lots/${lot}`,
-      title: waits.offers.title(describeLotOrRequest(visit, custody, lot), visit.name(giver), unlessMe(to)),
+      title: waits.offers.title({
+        lot: describeLotOrRequest(visit, custody, lot),
+        giver: visit.name(giver),
+        receiver: unlessMe(to),
+      }),
       deadline: expiresAt ?? undefined,
     })),
     ...from('requests', 'normal', ({ key, party, lot }) => ({
       href: `/requests/${key}`,
-      title: waits.requests.title(visit.name(party), describeLotOrRequest(visit, custody, lot ?? key)),
+      title: waits.requests.title({ party: visit.name(party), lot: describeLotOrRequest(visit, custody, lot ?? key) }),
     })),
     ...from('overdue', 'normal', ({ key, custodian }) => ({
       href: `/lots/${key}`,
-      title: waits.overdue.title(describeLotOrRequest(visit, custody, key), visit.name(custodian)),
+      title: waits.overdue.title({ lot: describeLotOrRequest(visit, custody, key), holder: visit.name(custodian) }),
     })),
     ...(await custodyTasks(visit)),
   ];

@@ -17,7 +17,7 @@ function ProposedName({ visit, tables, row }: Props) {
   if (!proposed) return null;
   return (
     <>
-      <p class="wait">{names.proposed(visit.name(proposed.by), row.name, proposed.name)}</p>
+      <p class="wait">{names.proposed({ who: visit.name(proposed.by), oldName: row.name, newName: proposed.name })}</p>
       {!isPast && viewer.roles.includes('steward') && (
         <PostForm action={`/materials/${row.key}/name`} class="acts">
           {proposed.by !== viewer.person && (
@@ -37,10 +37,10 @@ function ProposedName({ visit, tables, row }: Props) {
 export function MaterialNames(props: Props) {
   const { visit, row } = props;
   const { names } = visit.words.custody;
-  const former = (row.formerNames as readonly string[]).map(visit.words.materials.quoted);
+  const former = (row.formerNames as readonly string[]).map((text) => visit.words.materials.quoted({ text }));
   return (
     <>
-      {former.length > 0 && <p class="soft small">{names.formerly(visit.say.list(former))}</p>}
+      {former.length > 0 && <p class="soft small">{names.formerly({ former: visit.say.list(former) })}</p>}
       <ProposedName {...props} />
       {!visit.isPast && mayEditCatalogue(visit) && (
         <p class="small">

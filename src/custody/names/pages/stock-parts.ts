@@ -12,7 +12,11 @@ export const namesParts: StockParts = {
       .map(({ key, name, by }) => ({
         kind: 'material-names',
         urgency: 'normal',
-        title: words.custody.names.proposed(visit.name(by), material.get(key)?.name ?? key, name),
+        title: words.custody.names.proposed({
+          who: visit.name(by),
+          oldName: material.get(key)?.name ?? key,
+          newName: name,
+        }),
         href: `/materials/${key}`,
         action: words.materials.waits.confirm,
       }));

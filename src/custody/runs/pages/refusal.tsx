@@ -16,7 +16,7 @@ interface Details {
 }
 
 export const lotNumber = ({ words }: Visit, lot: string): string =>
-  words.materials.number(formatLotNumber(lotNumberOf(lot)));
+  words.materials.number({ number: formatLotNumber(lotNumberOf(lot)) });
 
 export async function renderRunRejection(visit: Visit): Promise<VNode | null> {
   if (!visit.refused) return null;

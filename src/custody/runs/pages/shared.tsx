@@ -25,7 +25,10 @@ export const describeAmounts = (
 ): string =>
   visit.say.list(
     lines.map(({ material, quantity }) =>
-      visit.words.materials.of(formatExactQuantity(visit, quantity), materialInSentence(visit, custody, material)),
+      visit.words.materials.of({
+        amount: formatExactQuantity(visit, quantity),
+        material: materialInSentence(visit, custody, material),
+      }),
     ),
   );
 

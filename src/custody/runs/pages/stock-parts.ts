@@ -32,7 +32,7 @@ export const runsParts: StockParts = {
       .map((run) => ({
         kind: 'runs',
         urgency: 'normal',
-        title: (run.waiting ? waiting.correction : waiting.unusual)(visit.name(run.facility)),
+        title: (run.waiting ? waiting.correction : waiting.unusual)({ facility: visit.name(run.facility) }),
         href: `/runs/${run.run}`,
         action: waiting.act,
       }));

@@ -6,5 +6,8 @@ import type { Visit } from '#web/visit.ts';
 export function describeRecordedOnBehalf(visit: Visit, transfer: TransferRow | undefined): string | undefined {
   if (!transfer?.enteredBy) return undefined;
   const absent = (transfer.enteredFor as readonly string[]).map((party) => visit.name(party));
-  return visit.words.custody.sales.entered(visit.nameOf(transfer.enteredBy), visit.say.list(absent));
+  return visit.words.custody.sales.entered({
+    keeper: visit.nameOf(transfer.enteredBy),
+    absent: visit.say.list(absent),
+  });
 }

@@ -46,7 +46,7 @@ function Frame({ visit, tables, row, refusal, title, labels, children }: FramePr
 function LoadFields({ visit, row }: SaleFormProps) {
   const { sales, handovers } = visit.words.custody;
   const held = quantityOf(row);
-  const hint = handovers.offer.amountHint(formatExactQuantity(visit, held));
+  const hint = handovers.offer.amountHint({ amount: formatExactQuantity(visit, held) });
   return (
     <>
       <AmountField visit={visit} name="amount" label={sales.amount} hint={hint} unit={held.unit} />
@@ -79,7 +79,7 @@ export function SalePage(seen: SalePageProps) {
   const { sale: words } = visit.words.custody.sales;
   const { offer } = visit.words.materials;
   const listed = (buyers?.listed ?? []).map(
-    ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount(name)] as const,
+    ({ id, name }) => [id, isRecordedOnBehalf(visit, id) ? name : words.withAccount({ name })] as const,
   );
   const who = { visit, name: 'to', label: words.to, required: true };
   return (
@@ -137,14 +137,14 @@ export function ReturnPage(seen: SaleFormProps) {
               value="ownership-and-custody"
               options={[
                 ['ownership-and-custody', words.ours],
-                ['custody', words.theirs(owner)],
+                ['custody', words.theirs({ owner })],
               ]}
             />
           ) : (
             <input type="hidden" name="passes" value="custody" />
           )}
           <LoadFields {...seen} />
-          <Submit {...seen} text={words.act} note={words.note(visit.name(row.custodian))} />
+          <Submit {...seen} text={words.act} note={words.note({ holder: visit.name(row.custodian) })} />
         </PostForm>
       )}
     </Frame>

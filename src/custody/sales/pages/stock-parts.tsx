@@ -13,7 +13,7 @@ function saleNoticeOf(visit: Visit, lot: LotRow, tables: CustodyTables): string 
   const { sales } = visit.words.custody;
   const [latest] = listTransfers(tables, visit.viewer, { lot: lot.key, limit: 1 }).rows;
   const entered = describeRecordedOnBehalf(visit, latest);
-  if (entered && latest?.state === 'offered') return sales.waits(partyAsObject(visit, latest.to));
+  if (entered && latest?.state === 'offered') return sales.waits({ receiver: partyAsObject(visit, latest.to) });
   if (entered && latest?.state === 'accepted') return entered;
   const couldBeSold = lot.owner === visit.community?.community && isLotAvailable(visit, lot);
   return couldBeSold && visit.viewer.member && !isKeeper(visit) ? sales.keepersOnly : undefined;

@@ -12,14 +12,20 @@ export function CountedPage(step: Step) {
   return (
     <div class="slim">
       <h1>
-        <b>{words.unclear(heaps.length)}</b>
+        <b>{words.unclear({ count: heaps.length })}</b>
       </h1>
       <StepForm step={step} to="record">
         {heaps.map(({ lot, at, counted, loads }) => (
           <Section title={lotName(visit, lot)}>
-            <p>{counts.late.loads(loads, visit.say.dayAndTime(at), formatExactQuantity(visit, counted))}</p>
+            <p>
+              {counts.late.loads({
+                count: loads,
+                when: visit.say.dayAndTime(at),
+                amount: formatExactQuantity(visit, counted),
+              })}
+            </p>
             <fieldset class="field">
-              <legend>{counts.late.question(loads)}</legend>
+              <legend>{counts.late.question({ count: loads })}</legend>
               {(['yes', 'no'] as const).map((answer) => (
                 <label class="tick-box">
                   <input type="radio" name={`counted.${lot}`} value={answer} required />
@@ -29,7 +35,9 @@ export function CountedPage(step: Step) {
             </fieldset>
           </Section>
         ))}
-        <button class="btn wide">{words.record(words.loads(visit.say.number(length), length))}</button>
+        <button class="btn wide">
+          {words.record({ loads: words.loads({ formatted: visit.say.number(length), count: length }) })}
+        </button>
       </StepForm>
       <p>
         <a href="/ticket-files">{words.otherFile}</a>

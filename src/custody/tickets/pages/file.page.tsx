@@ -30,17 +30,22 @@ export function FilePage({ files, file, ...seen }: FilePageProps) {
         <a href={visit.to('/ticket-files')}>{words.title}</a>
       </p>
       <h1>
-        <b>{words.loads(say.number(file.recorded), file.recorded)}</b> {words.recorded(file.recorded)}
+        <b>{words.loads({ formatted: say.number(file.recorded), count: file.recorded })}</b>{' '}
+        {words.recorded({ count: file.recorded })}
       </h1>
       <p class="big">
-        {words.takenInBy(
-          visit.name(file.keeper),
-          say.dayAndTime(file.acceptedAt),
-          custody.place.get(file.place)?.name ?? '',
-        )}
+        {words.takenInBy({
+          who: visit.name(file.keeper),
+          when: say.dayAndTime(file.acceptedAt),
+          place: custody.place.get(file.place)?.name ?? '',
+        })}
       </p>
-      {file.partsLeft > 0 && <p role="status">{words.underWay(say.number(file.tickets))}</p>}
-      {file.keptApart > 0 && <p>{words.keptApart(words.loads(say.number(file.keptApart), file.keptApart))}</p>}
+      {file.partsLeft > 0 && <p role="status">{words.underWay({ count: say.number(file.tickets) })}</p>}
+      {file.keptApart > 0 && (
+        <p>
+          {words.keptApart({ loads: words.loads({ formatted: say.number(file.keptApart), count: file.keptApart }) })}
+        </p>
+      )}
       <div class="two">
         <Section title={words.loadsTitle}>
           <ul class="tickets">

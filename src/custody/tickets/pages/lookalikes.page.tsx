@@ -10,7 +10,7 @@ function Facts({ step, title, load }: { readonly step: Step; readonly title: str
   const facts = [
     visit.say.dayAndTime(occurredAt),
     provenance,
-    ticket && visit.words.custody.tickets.ticket(ticket),
+    ticket && visit.words.custody.tickets.ticket({ number: ticket }),
     where,
   ];
   return (
@@ -60,12 +60,12 @@ export function LookalikesPage(step: Step) {
             ({ line, loads }) =>
               loads && (
                 <li>
-                  <Facts step={step} title={words.lines(String(line), 1)} load={loads.inFile} />
+                  <Facts step={step} title={words.lines({ numbers: String(line), count: 1 })} load={loads.inFile} />
                   <Facts step={step} title={lookalikes.onRecord} load={loads.onRecord} />
                   {questions.length > 1 && (
                     <label class="tick-box">
                       <input type="checkbox" name="except[]" value={line} />
-                      {lookalikes.except(line)}
+                      {lookalikes.except({ line })}
                     </label>
                   )}
                 </li>
@@ -74,7 +74,7 @@ export function LookalikesPage(step: Step) {
         </ul>
         {questions.length > MOST_LISTED && (
           <p>
-            {words.more(say.number(questions.length - MOST_LISTED))} {words.unclearHow}
+            {words.more({ count: say.number(questions.length - MOST_LISTED) })} {words.unclearHow}
           </p>
         )}
         <button class="btn wide">{words.goOn}</button>

@@ -37,7 +37,7 @@ function Totals(step: Step) {
           ({ unit }) => dimensionOf(unit),
         );
         const totals = [...byDimension.values()].map((quantities) => formatLoadAmount(visit, quantities.reduce(add)));
-        const count = words.loads(visit.say.number(loads.length), loads.length);
+        const count = words.loads({ formatted: visit.say.number(loads.length), count: loads.length });
         return (
           <li>
             {materialName(step, material)}
@@ -67,7 +67,7 @@ function Matches(step: Step) {
         <MaterialChoice {...step} {...match} />
       ))}
       {source.slice(0, MOST_LISTED).map(({ written, means }) => {
-        const label = written === '' ? words.noSource : words.sourceAs(written);
+        const label = written === '' ? words.noSource : words.sourceAs({ name: written });
         return <Field visit={visit} name={sourceField(written)} label={label} value={means} />;
       })}
       <div class="acts">
@@ -85,7 +85,9 @@ function WrongSums({ visit, checked }: Step) {
     <div class="wrong">
       <h2>{words.wrongSums}</h2>
       {wrongSums.map(({ line, stated, added }) => (
-        <p>{words.wrongSum(line, formatLoadAmount(visit, stated), formatLoadAmount(visit, added))}</p>
+        <p>
+          {words.wrongSum({ line, stated: formatLoadAmount(visit, stated), added: formatLoadAmount(visit, added) })}
+        </p>
       ))}
       <p>{words.wrongSumsHow}</p>
     </div>
@@ -106,7 +108,7 @@ function HeapChoice({ step, load }: { readonly step: Step; readonly load: Intake
   const chosen = new Map(options.heap?.map(splitAnswer)).get(load.material);
   return (
     <label class="field">
-      {words.whichHeap(materialName(step, load.material))}
+      {words.whichHeap({ material: materialName(step, load.material) })}
       <select class="f" name="heap[]">
         {[...named, [NEW_HEAP, words.newHeap], [NO_HEAP, words.noHeap]].map(([heap, name]) => (
           <option value={`${load.material}=${heap}`} selected={heap === chosen}>
@@ -130,12 +132,12 @@ export function PreviewPage(step: Step) {
     },
     say,
   } = visit;
-  const loads = words.loads(say.number(intakes.length), intakes.length);
+  const loads = words.loads({ formatted: say.number(intakes.length), count: intakes.length });
   const sources = matching.matches.map(({ written }) => [sourceField(written), written || words.noSource]);
   return (
     <StepForm step={step} to="check">
       <h1>
-        <b>{loads}</b> {words.ready(intakes.length)}
+        <b>{loads}</b> {words.ready({ count: intakes.length })}
       </h1>
       <ErrorSummary visit={visit} labels={Object.fromEntries(sources)} />
       <WrongSums {...step} />
@@ -150,18 +152,18 @@ export function PreviewPage(step: Step) {
         <div>
           <div class="yours">
             <p>
-              {words.destination(
-                custody.place.get(to.place)?.name ?? '',
-                visit.name(to.custodian),
-                visit.name(to.owner),
-              )}
+              {words.destination({
+                place: custody.place.get(to.place)?.name ?? '',
+                holder: visit.name(to.custodian),
+                owner: visit.name(to.owner),
+              })}
             </p>
             {[...Map.groupBy(intakes, ({ material }) => material).values()].map(
               ([load]) => load && <HeapChoice step={step} load={load} />,
             )}
             <p>{words.heapsHow}</p>
             <button class="btn wide" formaction="/ticket-files/record">
-              {words.record(loads)}
+              {words.record({ loads })}
             </button>
           </div>
           <Section title={words.loadsTitle}>
@@ -170,7 +172,9 @@ export function PreviewPage(step: Step) {
                 <TicketItem seen={step} load={load} />
               ))}
             </ul>
-            {intakes.length > LOADS_SHOWN && <p class="soft">{words.more(say.number(intakes.length - LOADS_SHOWN))}</p>}
+            {intakes.length > LOADS_SHOWN && (
+              <p class="soft">{words.more({ count: say.number(intakes.length - LOADS_SHOWN) })}</p>
+            )}
           </Section>
           <p>
             <a href="/ticket-files">{words.otherFile}</a>

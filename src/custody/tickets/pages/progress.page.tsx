@@ -12,7 +12,7 @@ export function ProgressPage({ visit, progress }: { readonly visit: Visit; reado
         <b>{partsLeft > 0 ? words.recording.title : words.recording.done}</b>
       </h1>
       <p class="big" role="status" id="so-far">
-        {words.recording.soFar(visit.say.number(recorded), visit.say.number(tickets))}
+        {words.recording.soFar({ recorded: visit.say.number(recorded), total: visit.say.number(tickets) })}
       </p>
       <progress max={tickets} value={recorded} aria-labelledby="so-far" />
       <p>{words.recording.leave}</p>

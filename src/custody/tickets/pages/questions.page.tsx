@@ -17,7 +17,7 @@ function choicesFor(visit: Visit, { about, readings = {} }: Question): (readonly
   if (about === 'numbers') return NUMBERS.map((numbers) => [numbers, words.numbers[numbers]]);
   const calendar = new Formats(visit.say.language, 'UTC', visit.say.now);
   const number = (amount: string): string =>
-    Number(amount) < 1000 ? words.decimals(formatExactNumber(visit, amount)) : words.thousands(amount);
+    Number(amount) < 1000 ? words.decimals({ amount: formatExactNumber(visit, amount) }) : words.thousands({ amount });
   return Object.entries(readings).map(([answer, reading]) => [
     answer,
     about === 'dates' ? calendar.day(Date.parse(reading)) : number(reading),
@@ -61,7 +61,7 @@ function QuestionField({ step, question }: { readonly step: Step; readonly quest
   return (
     <fieldset class="field">
       <legend>
-        {words.lineSays(line, text)} {words.questions[about]}
+        {words.lineSays({ line, text })} {words.questions[about]}
       </legend>
       {choicesFor(visit, question).map(([value, label]) => (
         <label class="tick-box">
@@ -88,11 +88,13 @@ function ConfirmImprobableLoads(step: Step) {
           <li>
             {materialName(step, text)}
             <b>{quantity && formatExactQuantity(visit, quantity)}</b>
-            <small>{words.lines(String(line), 1)}</small>
+            <small>{words.lines({ numbers: String(line), count: 1 })}</small>
           </li>
         ))}
       </ul>
-      {questions.length > MOST_LISTED && <p>{words.more(visit.say.number(questions.length - MOST_LISTED))}</p>}
+      {questions.length > MOST_LISTED && (
+        <p>{words.more({ count: visit.say.number(questions.length - MOST_LISTED) })}</p>
+      )}
       <label class="tick-box">
         <input type="checkbox" name="confirmed" value="true" required />
         {words.confirm}
@@ -114,7 +116,7 @@ export function QuestionsPage(step: Step) {
   return (
     <div class="slim">
       <h1>
-        <b>{asks('confirmed') ? words.improbable : words.unclear(questions.length)}</b>
+        <b>{asks('confirmed') ? words.improbable : words.unclear({ count: questions.length })}</b>
       </h1>
       <p class="big">
         {asks('confirmed') ? words.improbableHow : asks('material') ? words.remembered : words.unclearHow}

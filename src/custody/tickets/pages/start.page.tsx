@@ -69,7 +69,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
       </h1>
       <p class="big">{mayUpload(visit) ? words.intro : words.keepersOnly}</p>
       <ErrorSummary visit={visit} labels={{ place: words.place, newPlace: words.place }} />
-      {typeof line === 'number' && <p>{words.refusedAt(line, materialName(seen, String(material)))}</p>}
+      {typeof line === 'number' && <p>{words.refusedAt({ line, material: materialName(seen, String(material)) })}</p>}
       {mayUpload(visit) && <ChooseFile {...seen} options={latest[0] ?? {}} />}
       {latest.length > 0 && (
         <Section title={words.latest}>
@@ -77,7 +77,7 @@ export function StartPage({ files, ...seen }: TicketPageProps & { readonly files
             {latest.map(({ key, acceptedAt, recorded, keeper, place }) => (
               <li>
                 <a href={visit.to(`/ticket-files/${key}/tickets`)}>{say.dayAndTime(acceptedAt)}</a>
-                <b>{words.loads(say.number(recorded), recorded)}</b>
+                <b>{words.loads({ formatted: say.number(recorded), count: recorded })}</b>
                 <small>
                   {custody.place.get(place)?.name}, {visit.name(keeper)}
                 </small>
@@ -112,14 +112,14 @@ export function FaultsPage(step: Step) {
       <dl class="faults ticket-step">
         {faults.slice(0, MOST_LISTED).map(({ line, fault, text }) => (
           <div>
-            <dt>{words.lines(String(line), 1)}</dt>
+            <dt>{words.lines({ numbers: String(line), count: 1 })}</dt>
             <dd>
               {words.faults[fault]} {text && <q class="hint">{text}</q>}
             </dd>
           </div>
         ))}
       </dl>
-      {faults.length > MOST_LISTED && <p>{words.more(say.number(faults.length - MOST_LISTED))}</p>}
+      {faults.length > MOST_LISTED && <p>{words.more({ count: say.number(faults.length - MOST_LISTED) })}</p>}
       <ChooseFile {...step} />
       {columns && (
         <StepForm step={step} to="check">

@@ -89,7 +89,7 @@ export function MaterialChoice({
   const wasRefused = visit.refused?.typed.has(`${materialFields(written)}.name`);
   return (
     <label class="field">
-      {written === '' ? words.noMaterial : words.whichMaterial(written)}
+      {written === '' ? words.noMaterial : words.whichMaterial({ name: written })}
       <select class="f" name="material[]" required>
         {means === undefined && <option value="">{visit.words.materials.intake.choose}</option>}
         {means === undefined && (
@@ -123,7 +123,7 @@ export function SkippedLines({ visit, skipped }: { readonly visit: Visit; readon
         {skipped.map(({ reason, lines }) => (
           <li>
             {words.reasons[reason]}
-            <small>{words.lines(formatRanges(lines), lines.length)}</small>
+            <small>{words.lines({ numbers: formatRanges(lines), count: lines.length })}</small>
           </li>
         ))}
       </ul>
@@ -155,7 +155,7 @@ export function TicketItem({
   const facts = [
     say.day(load.occurredAt),
     load.provenance,
-    load.ticket && words.ticket(load.ticket),
+    load.ticket && words.ticket({ number: load.ticket }),
     load.method === 'estimated' && words.estimated,
   ];
   return (

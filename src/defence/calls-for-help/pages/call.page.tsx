@@ -48,7 +48,7 @@ function Layout({ above, below, form, ...props }: BoardProps & Parts) {
       <h1>
         <b>{board.title}</b>
       </h1>
-      <p class="big">{words.whereAndWhen(board.where, visit.deadline(board.until))}</p>
+      <p class="big">{words.whereAndWhen({ where: board.where, until: visit.deadline(board.until) })}</p>
       {board.message !== null && <UserText class="message">{board.message}</UserText>}
       {board.state !== 'open' && <p class={`call-state ${board.state}`}>{words.states[board.state]}</p>}
       <PledgeErrorSummary visit={visit} />
@@ -115,12 +115,12 @@ function Pledges({ visit, board, pledges, organises }: CallProps & { readonly or
         {ordered.map((pledge) => (
           <li>
             <b>{helperName(visit, pledge)}</b> · {describePledge(visit, board, pledge)}
-            <span class={pledge.state}>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
+            <span class={pledge.state}>{pledgeStates[pledge.state]({ when: visit.when(pledge.dueAt) })}</span>
             {organises && <PledgeActions visit={visit} board={board} pledge={pledge} />}
           </li>
         ))}
       </ul>
-      {!organises && <p class="soft small">{words.whoCan(visit.nameFirst(board.by))}</p>}
+      {!organises && <p class="soft small">{words.whoCan({ name: visit.nameFirst(board.by) })}</p>}
       {organises && board.endedAt === null && (
         <p class="acts quiet">
           <ButtonLink variant="secondary" href={`/calls-for-help/${board.key}/change`}>

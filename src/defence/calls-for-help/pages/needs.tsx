@@ -35,7 +35,9 @@ export function Needs({ visit, board }: { readonly visit: Visit; readonly board:
               </p>
             )}
             <Bar {...need} />
-            <p class="soft small">{words.tally(amount(need.amount), amount(need.here), amount(need.onItsWay))}</p>
+            <p class="soft small">
+              {words.tally({ total: amount(need.amount), here: amount(need.here), coming: amount(need.onItsWay) })}
+            </p>
           </li>
         );
       })}

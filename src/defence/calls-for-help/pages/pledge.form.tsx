@@ -122,7 +122,7 @@ export function OwnPledges({ visit, board, own }: Pick<Props, 'visit' | 'board'>
         {own.map(({ pledge, path }) => (
           <li>
             <b>{describePledge(visit, board, pledge)}</b>
-            <span>{pledgeStates[pledge.state](visit.when(pledge.dueAt))}</span>
+            <span>{pledgeStates[pledge.state]({ when: visit.when(pledge.dueAt) })}</span>
             {['on-its-way', 'late'].includes(pledge.state) && board.state !== 'ended' && !visit.isPast && (
               <PostForm class="acts" action={`${path}/withdrawal`}>
                 <button class="btn line">{words.withdraw}</button>

@@ -21,7 +21,7 @@ export async function callTasks(visit: Visit): Promise<Task[]> {
       {
         kind: 'calls-for-help',
         urgency: call.occasion === 'gathering' ? 'low' : 'high',
-        title: words.callsForHelp.task.title(call.title),
+        title: words.callsForHelp.task.title({ title: call.title }),
         action: words.callsForHelp.task.action,
         href: `/calls-for-help/${call.key}`,
         deadline: call.until,

@@ -21,7 +21,7 @@ export function describeCallStatus(visit: Visit, { state, needs }: Board): strin
   const words = visit.words.callsForHelp;
   if (state !== 'open') return words.states[state];
   const missing = needs.filter((need) => need.missing > 0);
-  return words.stillMissing(
-    missing.map((need) => `${need.what} (${formatNeedAmount(visit, need, need.missing)})`).join(', '),
-  );
+  return words.stillMissing({
+    needs: missing.map((need) => `${need.what} (${formatNeedAmount(visit, need, need.missing)})`).join(', '),
+  });
 }

@@ -2,6 +2,7 @@
 // the same as in the API.
 import { Controller } from '@nestjs/common';
 import { heapsView, listThefts, materialCustodyView, requestableMaterials, type TheftRow } from '#custody';
+import type { Sentence } from '#messages';
 import {
   attemptCountsFor,
   attemptCountsSince,
@@ -23,7 +24,7 @@ import { Trends } from '../../siphoning/trends.service.ts';
 import { casesOnRefusal } from '#history/cases/pages/on-subject.tsx';
 import { incidentHeadline, incidentLinkForReport, openIncidentsSection } from '../../incidents/pages/links.tsx';
 import { excerpt } from '#web/kit/excerpt.ts';
-import { linkTo, strong, type Sentence } from '#web/kit/phrase.tsx';
+import { linkTo, strong } from '#web/kit/phrase.tsx';
 import { materialInSentence, describeMaterialAmount } from '#custody/lots/pages/naming.ts';
 import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
@@ -187,7 +188,7 @@ export class DefencePages {
     const incident = await incidentLinkForReport(visit, id);
     const seen = { report, evidence, incident, noWitness: whyCannotCorroborate(visit, report, hasCorroborated) };
     return this.pages.show(visit, {
-      title: visit.words.defence.sabotageAt(visit.name(report.facility)),
+      title: visit.words.defence.sabotageAt({ facility: visit.name(report.facility) }),
       section: 'defence',
       marks,
       replay: await this.histories.replay(visit, id),
@@ -248,19 +249,25 @@ export class DefencePages {
     const open = reports.filter(({ isConfirmed }) => !isConfirmed);
     const [one] = open;
     const isOwn = !maySee(viewer, ['community']);
-    const none = isOwn ? words.noneOfYours : words.noneThisWeek;
+    const none = [isOwn ? words.noneOfYours : words.noneThisWeek];
     const stopped = isOwn ? 0 : await this.trends.deniedOffersSince(first?.begins ?? 0, visit.position);
     const incident = await incidentHeadline(visit);
     const calm = stopped > 0 || incident.length > 0 ? [] : [none];
     return [
       ...incident,
-      ...(refused > 0 ? [words.thisWeek(refused, say.number(refused), isOwn)] : calm),
-      ...(stopped > 0 ? [[linkTo(visit.to('/denied-offers'))(words.ownStopped(stopped))]] : []),
+      ...(refused > 0 ? [words.thisWeek({ count: refused, times: say.number(refused), isOwn })] : calm),
+      ...(stopped > 0 ? [[linkTo(visit.to('/denied-offers'))(words.ownStopped({ count: stopped }))]] : []),
       ...(one === undefined
         ? []
         : open.length > 1
-          ? [situation.reports(linkTo(undefined), open.length)]
-          : [situation.witnesses(linkTo(visit.to(`/sabotage/${one.sabotage}`)), one.missing, one.facility)]),
+          ? [situation.reports({ link: linkTo(undefined), count: open.length })]
+          : [
+              situation.witnesses({
+                link: linkTo(visit.to(`/sabotage/${one.sabotage}`)),
+                missing: one.missing,
+                facility: one.facility,
+              }),
+            ]),
     ];
   }
 }

@@ -27,7 +27,13 @@ export function DeniedOffersPage({ visit, page }: { readonly visit: Visit; reado
           {page.rows.map(({ key, lot, what, actor, intendedReceiver, rules, at }) => (
             <li>
               <a href={visit.to(`/lots/${lot}`)}>{what}</a>
-              <span>{defence.offeredBy(visit.name(actor), visit.name(intendedReceiver), say.dayAndTime(at))}</span>
+              <span>
+                {defence.offeredBy({
+                  name: visit.name(actor),
+                  receiver: visit.name(intendedReceiver),
+                  when: say.dayAndTime(at),
+                })}
+              </span>
               {rules.map(({ title, to }) => (
                 <span>
                   {defence.rule} <a href={visit.to(to)}>{title}</a>

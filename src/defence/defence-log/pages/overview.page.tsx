@@ -1,9 +1,10 @@
 import type { ComponentChildren } from 'preact';
+import type { Sentence } from '#messages';
 import type { Page } from '#runtime';
 import { maySeeAllParties, type ReportedAttempt } from '../../siphoning/index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { Phrase, type Sentence } from '#web/kit/phrase.tsx';
+import { Phrase } from '#web/kit/phrase.tsx';
 import { TheftList, type TheftsPageProps } from '#custody/heaps/pages/thefts.page.tsx';
 import { summaryPath } from '../../siphoning/pages/summary-names.ts';
 import { LatestReports } from '../../siphoning/pages/reports.page.tsx';
@@ -59,9 +60,10 @@ function SabotageReportList({ visit, reports }: { readonly visit: Visit; readonl
         {reports.map((one) => (
           <li class={one.isMine ? 'wait' : undefined}>
             <a href={visit.to(`/sabotage/${one.sabotage}`)}>{one.facility}</a>
-            <span>{visit.words.people.said(one.statement)}</span>
+            <span>{visit.words.people.said({ text: one.statement })}</span>
             <span class="small">
-              {one.isConfirmed ? defence.confirmedState : defence.missing(one.missing)} · {say.day(one.reportedAt)}
+              {one.isConfirmed ? defence.confirmedState : defence.missing({ count: one.missing })} ·{' '}
+              {say.day(one.reportedAt)}
             </span>
           </li>
         ))}
@@ -126,7 +128,7 @@ export function RefusedRequestsPage(props: RefusedProps) {
         <a href={visit.to('/defence')}>{frame.defence}</a>
       </p>
       <h1>
-        <b>{party === undefined ? defence.refused : defence.refusedOf(visit.name(party))}</b>
+        <b>{party === undefined ? defence.refused : defence.refusedOf({ party: visit.name(party) })}</b>
       </h1>
       {party !== undefined && refused.rows.length > 0 && (
         <p class="foot">

@@ -34,7 +34,7 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
       <h2>
         {defence.rule} <a href={visit.to(rule.to)}>{rule.title}</a>
       </h2>
-      {rule.prose !== '' && <p class="big quote">{visit.words.people.said(excerpt(rule.prose, 320))}</p>}
+      {rule.prose !== '' && <p class="big quote">{visit.words.people.said({ text: excerpt(rule.prose, 320) })}</p>}
       {rule.says.map((one) => (
         <p>{one}</p>
       ))}
@@ -42,7 +42,7 @@ function RuleSection({ visit, rule }: { readonly visit: Visit; readonly rule: Ru
         <>
           {rule.vote.bar && <Roll visit={visit} vote={rule.vote.bar} />}
           <p>
-            {defence.decidedOn(say.day(rule.vote.decidedAt), rule.vote.days)}{' '}
+            {defence.decidedOn({ day: say.day(rule.vote.decidedAt), days: rule.vote.days })}{' '}
             <a href={visit.to(rule.vote.to)}>{defence.checkCount}</a>
           </p>
         </>
@@ -89,12 +89,12 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
   return (
     <>
       <h1>
-        <Phrase of={defence.staysHere(stuff)} />
+        <Phrase of={defence.staysHere({ material: stuff })} />
       </h1>
       <p class="big">
         {isMine
-          ? defence.youAsked(what, party, row.act === 'acceptance')
-          : defence.partyAsked(what, party, row.act === 'acceptance')}{' '}
+          ? defence.youAsked({ goods: what, party, isTaken: row.act === 'acceptance' })
+          : defence.partyAsked({ goods: what, party, isTaken: row.act === 'acceptance' })}{' '}
         {defence.keptByVote}
       </p>
       <p class="soft">
@@ -105,7 +105,7 @@ export function RefusalPage({ visit, seen }: { readonly visit: Visit; readonly s
             · <a href={visit.to(`/lots/${row.lot}`)}>{defence.lot}</a>
           </>
         )}{' '}
-        · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf(party)}</a>
+        · <a href={visit.to(`/defence?party=${row.party}`)}>{defence.allOf({ party })}</a>
       </p>
       <QuoteThis visit={visit} kind="refusal" subject={row.key} />
       <div class={isMine ? 'two' : 'lead'}>

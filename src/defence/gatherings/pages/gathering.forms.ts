@@ -20,7 +20,7 @@ async function siteOptions(visit: Visit, search: string | undefined): Promise<Na
   if (!visit.viewer.member) return [];
   const places = sortByName((await visit.read(materialCustodyView)).place.scan()).map(({ key, name }) => ({
     id: key,
-    name: visit.words.gatherings.place(name),
+    name: visit.words.gatherings.place({ name }),
   }));
   return filterByName([...listActiveParties(visit, 'facility'), ...places], search);
 }

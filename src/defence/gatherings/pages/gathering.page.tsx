@@ -31,7 +31,7 @@ function Announcements({ visit, gathering, organises }: Props) {
     );
   return (isUpcomingOrRunning(gathering) ? announcements : []).map(({ announcement, text, at }) => (
     <div class="announcement">
-      <p>{announcing.posted(visit.when(at))}</p>
+      <p>{announcing.posted({ when: visit.when(at) })}</p>
       <UserText class="big">{text}</UserText>
       {organises && (
         <ActionButton
@@ -159,7 +159,9 @@ export function GatheringPage(props: Props) {
               />
             </Section>
           )}
-          {isToCome && visit.viewer.member && !organises && <p class="soft">{words.whoCan(visit.nameFirst(by))}</p>}
+          {isToCome && visit.viewer.member && !organises && (
+            <p class="soft">{words.whoCan({ name: visit.nameFirst(by) })}</p>
+          )}
         </div>
       </div>
     </div>

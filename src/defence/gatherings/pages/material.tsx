@@ -36,14 +36,14 @@ export function MaterialReportSection({ visit, custody, site, report }: Props) {
   return (
     <Section title={words.title}>
       <p class="soft">
-        {site === null ? words.everywhere : words.at(custody.place.get(site)?.name ?? visit.name(site))}
+        {site === null ? words.everywhere : words.at({ site: custody.place.get(site)?.name ?? visit.name(site) })}
       </p>
       {part(words.cameIn, report.cameIn)}
       {part(words.wentOut, report.wentOut)}
       {part(words.refused, report.refused)}
       {report.refusals > 0 && (
         <p class="foot">
-          <a href={visit.to('/defence')}>{words.refusals(report.refusals)}</a>
+          <a href={visit.to('/defence')}>{words.refusals({ count: report.refusals })}</a>
         </p>
       )}
     </Section>

@@ -14,16 +14,16 @@ export function EmergencyCall({ visit, number }: { readonly visit: Visit; readon
   return (
     <div class="emergency">
       <ButtonLink wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
-        {advice.emergency(number ?? DEFAULT_EMERGENCY_NUMBER)}
+        {advice.emergency({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}
       </ButtonLink>
-      {number === null && <p class="small">{advice.usualNumber(DEFAULT_EMERGENCY_NUMBER)}</p>}
+      {number === null && <p class="small">{advice.usualNumber({ number: DEFAULT_EMERGENCY_NUMBER })}</p>}
     </div>
   );
 }
 
 export const FireCall = ({ visit, number }: { readonly visit: Visit; readonly number: string | null }) => (
   <ButtonLink variant="secondary" wide href={toTelUrl(number ?? DEFAULT_EMERGENCY_NUMBER)}>
-    {visit.words.incidents.advice.fire(number ?? DEFAULT_EMERGENCY_NUMBER)}
+    {visit.words.incidents.advice.fire({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}
   </ButtonLink>
 );
 
@@ -40,10 +40,10 @@ export function Advice({ visit, kind, plan }: Props) {
     <>
       <p class="step">{firstStep ?? advice.steps[kind]}</p>
       {phone === null ? (
-        <p>{call === null ? advice.callAnybody : `${advice.call(call)}.`}</p>
+        <p>{call === null ? advice.callAnybody : `${advice.call({ whom: call })}.`}</p>
       ) : (
         <ButtonLink variant="secondary" wide href={toTelUrl(phone)}>
-          {advice.call([call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', '))}
+          {advice.call({ whom: [call ?? [], phone.replaceAll(' ', '\u00a0')].flat().join(', ') })}
         </ButtonLink>
       )}
     </>

@@ -51,7 +51,9 @@ function Outcome({ visit, row, site }: Props) {
         ];
   return (
     <Section class="outcome" title={words.title}>
-      <p class="soft">{words.by(visit.name(row.closedBy ?? ''), visit.say.dayAndTime(row.closedAt ?? row.openedAt))}</p>
+      <p class="soft">
+        {words.by({ name: visit.name(row.closedBy ?? ''), when: visit.say.dayAndTime(row.closedAt ?? row.openedAt) })}
+      </p>
       {details.map(([label, text]) => (
         <>
           <h3>{label}</h3>
@@ -74,13 +76,13 @@ function AlarmEntry({ visit, alarm }: { readonly visit: Visit; readonly alarm: A
   return (
     <li>
       {sabotage === null ? (
-        <b>{words.raised(visit.nameFirst(by), kinds[kind])}</b>
+        <b>{words.raised({ name: visit.nameFirst(by), what: kinds[kind] })}</b>
       ) : (
-        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported(visit.nameFirst(by))}</a>
+        <a href={visit.to(`/sabotage/${sabotage}`)}>{words.reported({ name: visit.nameFirst(by) })}</a>
       )}
       <span>
-        {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late(visit.say.dayAndTime(tappedAt))} `}
-        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts(names) : words.forOfficers}
+        {visit.say.dayAndTime(at)}. {tappedAt !== null && `${words.late({ when: visit.say.dayAndTime(tappedAt) })} `}
+        {repeats ? words.repeats : contacts.length > 0 ? words.forContacts({ names }) : words.forOfficers}
       </span>
     </li>
   );

@@ -1,9 +1,10 @@
 // Links to the alarm and to incidents, for use on other pages.
 import type { ComponentChildren } from 'preact';
 import { assetPath } from '#http';
+import type { Sentence } from '#messages';
 import { incidentsView, listIncidents, maySeeIncidents } from '../index.ts';
 import { ButtonLink } from '#web/kit/button-link.tsx';
-import { linkTo, type Sentence } from '#web/kit/phrase.tsx';
+import { linkTo } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import { IncidentItems, RaiseButton } from './list.page.tsx';
@@ -25,7 +26,7 @@ export async function openIncidentsSection(visit: Visit): Promise<ComponentChild
   const tables = await visit.read(incidentsView);
   const { rows } = listIncidents(tables, visit.viewer, { state: 'open' }, { limit: MOST_SHOWN });
   return (
-    <Section class="lead" title={words.list.heading(tables.incident.count({ state: 'open' }))}>
+    <Section class="lead" title={words.list.heading({ count: tables.incident.count({ state: 'open' }) })}>
       <IncidentItems visit={visit} rows={rows} />
       <p class="acts">
         <RaiseButton visit={visit} />

@@ -18,7 +18,7 @@ export function IncidentItems({ visit, rows }: { readonly visit: Visit; readonly
             {incidentTitle(visit, row)}
           </a>
           <span>
-            {list.raisedBy(visit.name(row.by), visit.say.dayAndTime(row.openedAt))}{' '}
+            {list.raisedBy({ name: visit.name(row.by), when: visit.say.dayAndTime(row.openedAt) })}{' '}
             {row.cause !== null && `${states[row.state]}: ${excerpt(row.cause, 140)}`}
           </span>
         </li>
@@ -47,7 +47,7 @@ export function ListPage({ visit, open, all }: Props) {
   return (
     <>
       <h1>
-        <b>{words.heading(open.length)}</b>
+        <b>{words.heading({ count: open.length })}</b>
       </h1>
       <p class="acts">
         <RaiseButton visit={visit} />

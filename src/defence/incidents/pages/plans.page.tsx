@@ -23,11 +23,11 @@ function Label({ visit, number, name, path }: Props & { readonly name: string; r
   return (
     <div class="alarm-label">
       <h2>{label.heading}</h2>
-      <Qr text={visit.origin + path} label={label.code(name)} isLasting />
+      <Qr text={visit.origin + path} label={label.code({ name })} isLasting />
       <p>
         <b>{name}</b>
       </p>
-      <p>{label.emergency(number ?? DEFAULT_EMERGENCY_NUMBER)}</p>
+      <p>{label.emergency({ number: number ?? DEFAULT_EMERGENCY_NUMBER })}</p>
     </div>
   );
 }
@@ -74,7 +74,7 @@ export function PlansPage(props: Props) {
         </h1>
         <LocalOnlyWarning visit={visit} url={visit.origin} />
         <p class="quote">
-          {number === null ? words.noNumber(DEFAULT_EMERGENCY_NUMBER) : words.number(number)}{' '}
+          {number === null ? words.noNumber({ usual: DEFAULT_EMERGENCY_NUMBER }) : words.number({ number })}{' '}
           {mayEditPlans(visit) ? <a href="/incidents/emergency-number">{emergency.title}</a> : words.whoCan}
         </p>
         <p class="acts">

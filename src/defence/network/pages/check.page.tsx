@@ -30,13 +30,17 @@ function reasonsFor({ visit, checked }: Props, { ground, to, refusal }: LotLeavi
     const rejection = Rejection.fromJSON(refusal);
     const byRule = explainRuleRefusal(visit, checked.governance, checked.mandates, rejection);
     if (!byRule) return [refusalText(visit, rejection)];
-    const rules = byRule.rules.map(({ title, says }) => `${visit.words.materials.quoted(title)}: ${says.join(' ')}`);
+    const rules = byRule.rules.map(
+      ({ title, says }) => `${visit.words.materials.quoted({ text: title })}: ${says.join(' ')}`,
+    );
     return [...byRule.barriers, ...rules];
   }
   if (ground === 'depends') return [grounds.depends];
   if (ground === 'not-for-sale') return [grounds.notForSale];
   if (to === null || ground === 'free') return [grounds.free];
-  return [ground === 'offered' ? grounds.offered(visit.name(to)) : grounds.handedOver(visit.name(to))];
+  return [
+    ground === 'offered' ? grounds.offered({ party: visit.name(to) }) : grounds.handedOver({ party: visit.name(to) }),
+  ];
 }
 
 function Lot({ leaving, ...props }: Props & { readonly leaving: LotLeaving }) {

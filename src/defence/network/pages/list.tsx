@@ -16,7 +16,7 @@ function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place
   const some = (names: readonly string[]): string =>
     say.list(
       names.length > MOST_NAMED + 1
-        ? [...names.slice(0, MOST_NAMED), list.more(say.number(names.length - MOST_NAMED))]
+        ? [...names.slice(0, MOST_NAMED), list.more({ count: say.number(names.length - MOST_NAMED) })]
         : names,
     );
   const materials = stored.map(({ material }) => materialInSentence(visit, custody, material));
@@ -32,13 +32,13 @@ function Place({ seen, place }: { readonly seen: NetworkPageData; readonly place
       <ButtonLink
         variant={chosen ? 'primary' : 'secondary'}
         href={`${toggleSelectionUrl(seen, key)}#place-${key}`}
-        aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
+        aria-label={chosen ? map.leaveOut({ place: name }) : map.choose({ place: name })}
       >
         {chosen ? list.leaveOut : list.choose}
       </ButtonLink>
       <p>
-        <span>{stored.length > 0 ? list.stores(some(materials)) : list.empty}</span>
-        {routes.length > 0 && <span>{list.routes(some(others))}</span>}
+        <span>{stored.length > 0 ? list.stores({ materials: some(materials) }) : list.empty}</span>
+        {routes.length > 0 && <span>{list.routes({ places: some(others) })}</span>}
       </p>
     </li>
   );

@@ -36,7 +36,7 @@ function PlaceMarker({ seen, placed }: { readonly seen: NetworkPageData; readonl
     <a
       href={`${toggleSelectionUrl(seen, place.key)}#map`}
       class={[place.gate && 'way-in', chosen && 'chosen'].filter(Boolean).join(' ') || undefined}
-      aria-label={chosen ? map.leaveOut(name) : map.choose(name)}
+      aria-label={chosen ? map.leaveOut({ place: name }) : map.choose({ place: name })}
     >
       {cover && <circle class={`cover ${cover}`} cx={x} cy={y} r={radius + 7} />}
       <circle class="reach" cx={x} cy={y} r={24} />
@@ -109,10 +109,11 @@ export function NetworkMap({ seen }: { readonly seen: NetworkPageData }) {
   const loads = ends.reduce((sum, route) => sum + route.loads, 0) / 2;
   const perThread = Math.max(1, Math.ceil(loads / MOST_THREADS));
   const sentences = [
-    loads === 0 ? map.noThreads : map.threads(perThread, visit.say.number(perThread)),
+    loads === 0 ? map.noThreads : map.threads({ count: perThread, formatted: visit.say.number(perThread) }),
     drawn.some(({ gate }) => gate) && map.roads,
     barriers.length > 0 && map.rings,
-    all.size > drawn.length && map.busiest(visit.say.number(drawn.length), visit.say.number(all.size)),
+    all.size > drawn.length &&
+      map.busiest({ drawn: visit.say.number(drawn.length), total: visit.say.number(all.size) }),
   ];
   return (
     <section class="net" id="map">

@@ -22,7 +22,7 @@ function ActiveBarriers({ seen }: Props) {
         <a href={visit.to(`/barriers/${barrier.key}`)}>{barrier.title}</a>
       </h2>
       <p>
-        <b>{visit.words.guardians.barriers.stands(visit.deadline(barrier.until))}</b>{' '}
+        <b>{visit.words.guardians.barriers.stands({ until: visit.deadline(barrier.until) })}</b>{' '}
         {describeBarrierScope(seen, barrier)}
       </p>
     </section>
@@ -37,10 +37,15 @@ function ProposeBarrier({ seen: { visit, custody, chosen } }: Props) {
   return (
     <Section id="protect" title={protect.title}>
       {chosen.length === 0 && <p>{protect.how}</p>}
-      {chosen.length > 0 && materials.length === 0 && <p>{protect.nothing(places)}</p>}
+      {chosen.length > 0 && materials.length === 0 && <p>{protect.nothing({ places })}</p>}
       {materials.length > 0 && (
         <>
-          <p>{protect.stored(places, say.list(materials.map((code) => materialInSentence(visit, custody, code))))}</p>
+          <p>
+            {protect.stored({
+              places,
+              materials: say.list(materials.map((code) => materialInSentence(visit, custody, code))),
+            })}
+          </p>
           <p>
             <b>{protect.everywhere}</b>
           </p>
@@ -83,8 +88,8 @@ export function NetworkPage({ seen }: Props) {
     <>
       <p class="when">{network.title}</p>
       <h1>
-        {loads === 0 ? network.noLoads : network.moved(loads, visit.say.number(loads))}{' '}
-        <b>{network.barriers(barriers.length)}</b>
+        {loads === 0 ? network.noLoads : network.moved({ count: loads, formatted: visit.say.number(loads) })}{' '}
+        <b>{network.barriers({ count: barriers.length })}</b>
       </h1>
       <ErrorSummary visit={visit} labels={{ place: network.gates.place }} />
       <NetworkMap seen={seen} />

@@ -54,7 +54,7 @@ export function Countdown(props: Props) {
   return (
     <section id="countdown" class="countdown">
       <h2 class={isRunning ? 'unseen' : undefined}>{isRunning ? words.title : ending}</h2>
-      {isRunning ? <TimeLeft {...props} /> : <p>{words.was(visit.deadline(row.endsAt), row.loss)}</p>}
+      {isRunning ? <TimeLeft {...props} /> : <p>{words.was({ end: visit.deadline(row.endsAt), loss: row.loss })}</p>}
       {incident.state === 'open' && !visit.isPast && (
         <p class="foot">
           <a href={`${path}/set`}>{isRunning ? words.change : words.another}</a>

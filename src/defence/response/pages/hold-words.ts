@@ -14,7 +14,9 @@ interface HoldDetails {
 export function describeHold(visit: Visit, { by, location, until }: HoldDetails): string {
   const { orderedBy, voted } = visit.words.holds;
   const end = visit.say.end.moment(until);
-  return by ? orderedBy(visit.nameFirst(by), location, end) : voted(location, end);
+  return by
+    ? orderedBy({ name: visit.nameFirst(by), place: location, until: end })
+    : voted({ place: location, until: end });
 }
 
 /** @param details the details of a `LotOnHold` rejection */
@@ -25,5 +27,5 @@ export const describeHoldRefusal = (visit: Visit, details: object): string =>
 export async function describeHoldLocation(visit: Visit, measure: Measure): Promise<readonly string[]> {
   if (measure.kind !== 'repeat-hold' || !visit.viewer.member) return [];
   const hold = (await visit.read(holdsView)).hold.get(measure.hold);
-  return hold ? [visit.words.holds.covers(hold.location)] : [];
+  return hold ? [visit.words.holds.covers({ place: hold.location })] : [];
 }

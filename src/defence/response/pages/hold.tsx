@@ -41,7 +41,7 @@ function Lots({ visit, lots, isElsewhere }: { visit: Visit; lots: readonly LotRo
           </span>
         </li>
       ))}
-      {more > 0 && <li>{visit.words.holds.more(more)}</li>}
+      {more > 0 && <li>{visit.words.holds.more({ count: more })}</li>}
     </ul>
   );
 }
@@ -51,7 +51,7 @@ function RenewHoldLink({ visit, hold }: Props) {
   if (visit.isPast || !visit.community?.rules.holds || visit.now >= needsVoteUntil(hold)) return null;
   return (
     <p class="quiet">
-      {words.needsVote(visit.say.end.day(needsVoteUntil(hold)))}{' '}
+      {words.needsVote({ day: visit.say.end.day(needsVoteUntil(hold)) })}{' '}
       <a href={newProposalPath({ kind: 'repeat-hold', hold: hold.key })}>{words.propose}</a>
     </p>
   );
@@ -61,7 +61,7 @@ function ActiveHold({ visit, hold, there, moved }: Props & ReturnType<typeof lot
   const { holds: words } = visit.words;
   const isSteward = visit.viewer.roles.includes('steward');
   return (
-    <HoldPanel title={words.lotsOnHold(there.length + moved.length)}>
+    <HoldPanel title={words.lotsOnHold({ count: there.length + moved.length })}>
       <MaterialPatterns codes={[...there, ...moved].map(({ material }) => material)} />
       <p class="soft">
         {describeHold(visit, hold)} {words.onlyMoved}
@@ -93,7 +93,7 @@ function EndedHold({ visit, hold }: Props) {
   return (
     <HoldPanel title={words.ended}>
       <p class="soft">
-        {describeHold(visit, hold)} {hold.liftedBy !== null && words.liftedBy(visit.nameFirst(hold.liftedBy))}
+        {describeHold(visit, hold)} {hold.liftedBy !== null && words.liftedBy({ name: visit.nameFirst(hold.liftedBy) })}
       </p>
       <RenewHoldLink visit={visit} hold={hold} />
     </HoldPanel>

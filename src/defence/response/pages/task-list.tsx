@@ -24,10 +24,10 @@ const formatShortTime = (visit: Visit, at: Instant): string =>
 export function taskStatus(visit: Visit, { state, by, reportBy, changedAt }: TaskRow): string {
   const { status } = visit.words.response;
   if (by === null) return status.open;
-  if (reportBy === null) return status.done(visit.nameFirst(by), formatShortTime(visit, changedAt));
+  if (reportBy === null) return status.done({ name: visit.nameFirst(by), when: formatShortTime(visit, changedAt) });
   const [name, due] = [visit.nameFirst(by), formatShortTime(visit, reportBy)];
-  if (by === visit.viewer.person) return state === 'taken' ? status.yours(due) : status.yoursOverdue(due);
-  return state === 'taken' ? status.taken(name, due) : status.overdue(name, due);
+  if (by === visit.viewer.person) return state === 'taken' ? status.yours({ due }) : status.yoursOverdue({ due });
+  return state === 'taken' ? status.taken({ name, due }) : status.overdue({ name, due });
 }
 
 function TaskActions({ visit, task }: Props) {
@@ -46,7 +46,7 @@ function TaskActions({ visit, task }: Props) {
         <select class="f" name="minutes" aria-label={words.whenReport} {...about}>
           {MINUTES.map((minutes) => (
             <option value={minutes} selected={minutes === DEFAULT_REPORT_MINUTES}>
-              {words.reportIn(minutes)}
+              {minutes < 60 ? words.reportInMinutes({ minutes }) : words.reportInHours({ hours: minutes / 60 })}
             </option>
           ))}
         </select>
@@ -102,7 +102,7 @@ export function TaskList({ visit, tables, incident }: { visit: Visit; tables: Re
             {taskReports(tables, task, visit.open).map(({ by, at, text }) => (
               <UserText class="small">
                 {visit.nameFirst(by)}, {formatShortTime(visit, at)}:{' '}
-                {text === null ? words.erased : visit.words.materials.quoted(text)}
+                {text === null ? words.erased : visit.words.materials.quoted({ text })}
               </UserText>
             ))}
             {isLive && task.state !== 'done' && <TaskActions visit={visit} task={task} />}

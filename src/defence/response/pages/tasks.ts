@@ -11,7 +11,7 @@ function toTodayTask(visit: Visit, task: TaskRow): Task | undefined {
   const { today } = visit.words.response;
   const href = `/incidents/${task.incident}#task-${task.key}`;
   if (task.overdue) {
-    const title = today.openAgain(task.title, taskStatus(visit, task));
+    const title = today.openAgain({ task: task.title, why: taskStatus(visit, task) });
     return { kind: 'overdue-incident-tasks', urgency: 'alarm', title, href, action: today.take };
   }
   if (task.state !== 'taken' || task.by !== visit.viewer.person) return undefined;
@@ -19,7 +19,7 @@ function toTodayTask(visit: Visit, task: TaskRow): Task | undefined {
   return {
     kind: 'incident-tasks',
     urgency: 'high',
-    title: today.yours(task.title),
+    title: today.yours({ task: task.title }),
     href,
     action: today.report,
     deadline,

@@ -61,7 +61,7 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
       <ol class="steps">
         <li>
           <b>{visit.name(report.reporter)}</b>
-          {defence.reported(say.dayAndTime(report.reportedAt))}
+          {defence.reported({ when: say.dayAndTime(report.reportedAt) })}
         </li>
         {report.corroborators.rows.map(({ by, statement, at }) => (
           <li>
@@ -69,14 +69,14 @@ function Witnesses({ visit, report }: { readonly visit: Visit; readonly report: 
             {statement === null ? (
               defence.confirms
             ) : (
-              <UserText as="span">{visit.words.people.said(statement)}</UserText>
+              <UserText as="span">{visit.words.people.said({ text: statement })}</UserText>
             )}{' '}
             <span class="soft">{say.dayAndTime(at)}</span>
           </li>
         ))}
         {missing > 0 && (
           <li class="next">
-            <b>{defence.missing(missing)}</b>
+            <b>{defence.missing({ count: missing })}</b>
             {defence.thenConfirmed}
           </li>
         )}
@@ -150,16 +150,18 @@ export function ReportPage({ visit, seen }: { readonly visit: Visit; readonly se
         <Phrase
           of={
             report.state === 'confirmed'
-              ? defence.isConfirmed(facility)
-              : defence.waitsForWitnesses(facility, report.needed - report.corroborations)
+              ? defence.isConfirmed({ facility })
+              : defence.waitsForWitnesses({ facility, missing: report.needed - report.corroborations })
           }
         />
       </h1>
       <ErrorSummary visit={visit} labels={{ statement: defence.whatYouKnow, evidence: defence.adding.label }} />
-      {report.statement !== null && <UserText class="big">{visit.words.people.said(report.statement)}</UserText>}
+      {report.statement !== null && (
+        <UserText class="big">{visit.words.people.said({ text: report.statement })}</UserText>
+      )}
       <p class="soft">
         {visit.name(report.reporter)}
-        {report.occurredAt !== null && `, ${defence.happened(say.moment(report.occurredAt))}`}
+        {report.occurredAt !== null && `, ${defence.happened({ when: say.moment(report.occurredAt) })}`}
       </p>
       {seen.incident}
       <div class="two">

@@ -4,5 +4,5 @@ import { taskListMapper, type ReadTasks } from '#web/tasks.ts';
 export const sabotageTasks: ReadTasks = (visit, waiting) =>
   taskListMapper(visit, waiting)('sabotage', 'high', ({ sabotage, facility, corroborations, needed }) => ({
     href: `/sabotage/${sabotage}`,
-    title: visit.words.today.waits.sabotage.title(visit.name(facility), needed - corroborations),
+    title: visit.words.today.waits.sabotage.title({ facility: visit.name(facility), missing: needed - corroborations }),
   }));

@@ -25,7 +25,7 @@ interface Props {
 function Materials({ visit, names, summary: { materials, party, affiliates, refused } }: Props) {
   const { say, words } = visit;
   const { siphoning } = words;
-  const times = (n: number): string => siphoning.times(n, say.number(n));
+  const times = (n: number): string => siphoning.times({ count: n, formatted: say.number(n) });
   return (
     <Section title={siphoning.byMaterial}>
       {materials.length === 0 && <p class="soft">{siphoning.noDealings}</p>}
@@ -45,7 +45,7 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
                 {one.refused === 0 && siphoning.never}
                 {one.refusedBy.map(({ rule, refused: n }) => (
                   <span class="own-line">
-                    <Phrase of={siphoning.timesByRule(times(n), names.rule(rule))} />
+                    <Phrase of={siphoning.timesByRule({ times: times(n), rule: names.rule(rule) })} />
                   </span>
                 ))}
               </dd>
@@ -58,7 +58,7 @@ function Materials({ visit, names, summary: { materials, party, affiliates, refu
       {refused > 0 && (
         <p class="foot">
           {[party, ...affiliates].map((one) => (
-            <a href={visit.to(`/defence?party=${one}`)}>{words.defence.allOf(visit.name(one))}</a>
+            <a href={visit.to(`/defence?party=${one}`)}>{words.defence.allOf({ party: visit.name(one) })}</a>
           ))}
         </p>
       )}
@@ -78,11 +78,11 @@ function Patterns({ visit, names, patterns }: Props) {
             {pattern.entries.map((entry) => (
               <li>
                 <a href={visit.to(entryPath(entry))}>
-                  {words.entry[entry.kind](
-                    visit.name(entry.party),
-                    names.what(entry.quantity, pattern.material),
-                    visit.name(entry.member ?? entry.party),
-                  )}
+                  {words.entry[entry.kind]({
+                    party: visit.name(entry.party),
+                    goods: names.what(entry.quantity, pattern.material),
+                    member: visit.name(entry.member ?? entry.party),
+                  })}
                 </a>
                 <span class="soft small">{visit.say.dayAndTime(entry.at)}</span>
               </li>
@@ -153,8 +153,15 @@ export function PartySummaryPage(props: Props) {
         <b>{visit.name(party)}</b>
       </h1>
       <p class="big">
-        {affiliates.length > 0 && `${words.siphoning.includes(say.list(affiliates.map((one) => visit.name(one))))} `}
-        {asked > 0 && words.siphoning.refusedOf(refused, say.number(refused), asked, say.number(asked))}
+        {affiliates.length > 0 &&
+          `${words.siphoning.includes({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })} `}
+        {asked > 0 &&
+          words.siphoning.refusedOf({
+            refusedCount: refused,
+            refused: say.number(refused),
+            askedCount: asked,
+            asked: say.number(asked),
+          })}
       </p>
       {refused > 0 && <Trend visit={visit} weeks={trend} />}
       <p class="foot">

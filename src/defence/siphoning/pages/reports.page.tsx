@@ -37,11 +37,13 @@ function ReportList({ visit, names, page, isBrief = false }: Props & { readonly 
         <li>
           {party === null ? <b>{reports.unknown}</b> : <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>}
           <UserText>
-            {statement === null ? words.disputes.erased : words.people.said(isBrief ? excerpt(statement) : statement)}
+            {statement === null
+              ? words.disputes.erased
+              : words.people.said({ text: isBrief ? excerpt(statement) : statement })}
           </UserText>
           <span class="small">
             {[
-              reports.by(visit.name(reporter)),
+              reports.by({ name: visit.name(reporter) }),
               form.fields.channel.options[channel as Channel],
               ...(material === null ? [] : [names.stuff(material)]),
             ].join(' · ')}

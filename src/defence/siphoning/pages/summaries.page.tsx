@@ -37,7 +37,7 @@ export function Trend({ visit, weeks }: { readonly visit: Visit; readonly weeks:
           return <rect x={week * (BAR + GAP)} y={HEIGHT - height} width={BAR} height={height} class={look} />;
         })}
       </svg>
-      <span>{trend(lately, visit.say.number(lately), visit.say.number(before))}</span>
+      <span>{trend({ count: lately, lately: visit.say.number(lately), before: visit.say.number(before) })}</span>
     </span>
   );
 }
@@ -48,7 +48,7 @@ function TruncatedList({ visit, items }: { readonly visit: Visit; readonly items
   return (
     <>
       {items.slice(0, MOST_LISTED).map((item, n) => [n > 0 && ', ', item])}
-      {items.length > MOST_LISTED && ` ${andMore(items.length - MOST_LISTED)}`}
+      {items.length > MOST_LISTED && ` ${andMore({ count: items.length - MOST_LISTED })}`}
     </>
   );
 }
@@ -71,14 +71,15 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
   const { party, affiliates, materials, patterns, reports, refused, trend } = summary;
   const asked = materials.filter((one) => one.asked > 0).toSorted((a, b) => b.asked - a.asked);
   const got = materials.flatMap(({ material, received }) => received.map((amount) => names.what(amount, material)));
-  const counted = (text: string, n: number): string => `${text} (${siphoning.times(n, say.number(n))})`;
+  const counted = (text: string, n: number): string =>
+    `${text} (${siphoning.times({ count: n, formatted: say.number(n) })})`;
   return (
     <li>
       <h3>
         <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>
       </h3>
       {affiliates.length > 0 && (
-        <p class="soft">{siphoning.togetherWith(say.list(affiliates.map((one) => visit.name(one))))}</p>
+        <p class="soft">{siphoning.togetherWith({ affiliates: say.list(affiliates.map((one) => visit.name(one))) })}</p>
       )}
       <dl>
         {(asked.length > 0 || reports === 0) && (
@@ -96,7 +97,10 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
             <span class="own-line">
               <TruncatedList visit={visit} items={one.materials.map(names.stuff)} />
               <Phrase
-                of={siphoning.byRule(names.rule(one.rule), siphoning.times(one.refused, say.number(one.refused)))}
+                of={siphoning.byRule({
+                  rule: names.rule(one.rule),
+                  times: siphoning.times({ count: one.refused, formatted: say.number(one.refused) }),
+                })}
               />
             </span>
           ))}
@@ -117,7 +121,7 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
           <>
             <dt>{siphoning.reports.short}</dt>
             <dd>
-              <a href={`${visit.to(summaryPath(party))}#reports`}>{siphoning.reports.count(reports)}</a>
+              <a href={`${visit.to(summaryPath(party))}#reports`}>{siphoning.reports.count({ count: reports })}</a>
             </dd>
           </>
         )}
@@ -128,7 +132,9 @@ function PartySummary({ visit, names, summary }: { visit: Visit; names: SummaryN
               {patterns.slice(0, MOST_LISTED).map((pattern) => (
                 <span class="own-line">{names.pattern(pattern)}</span>
               ))}
-              <a href={`${visit.to(summaryPath(party))}#patterns`}>{siphoning.patterns.see(patterns.length)}</a>
+              <a href={`${visit.to(summaryPath(party))}#patterns`}>
+                {siphoning.patterns.see({ count: patterns.length })}
+              </a>
             </dd>
           </>
         )}
@@ -150,7 +156,7 @@ export function Summaries({ visit, names, shown, others }: SummariesData & { rea
       </ul>
       {others.length > 0 && (
         <details>
-          <summary>{siphoning.others(others.length)}</summary>
+          <summary>{siphoning.others({ count: others.length })}</summary>
           <p class="foot">
             {others.map(([party]) => (
               <a href={visit.to(summaryPath(party))}>{visit.name(party)}</a>

@@ -25,7 +25,8 @@ export function createSummaryNames(visit: Visit, custody: CustodyTables, governa
   const stuff = (code: string): string => materials.get(code, () => materialInSentence(visit, custody, code));
   return {
     stuff,
-    what: (quantity: Quantity, code: string): string => visit.words.materials.of(visit.amount(quantity), stuff(code)),
+    what: (quantity: Quantity, code: string): string =>
+      visit.words.materials.of({ amount: visit.amount(quantity), material: stuff(code) }),
     rule: (by: string) =>
       rules.get(by, () => {
         const rule = findRuleLink(governance, by);
@@ -35,7 +36,7 @@ export function createSummaryNames(visit: Visit, custody: CustodyTables, governa
       visit.words.siphoning.patterns.told[kind]({
         party: visit.name(party),
         later: later === party ? undefined : visit.name(later),
-        stuff: stuff(material),
+        material: stuff(material),
         days: FOLLOW_UP_DAYS,
       }),
   };

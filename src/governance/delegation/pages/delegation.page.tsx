@@ -38,7 +38,7 @@ function DelegationList(seen: DelegationPageProps) {
             <ActionButton
               action={`/delegations/${scope}/revocation`}
               variant="secondary"
-              aria-label={words.takeBackFrom(visit.name(to), describeScope(seen, scope))}
+              aria-label={words.takeBackFrom({ name: visit.name(to), about: describeScope(seen, scope) })}
             >
               {words.takeBack}
             </ActionButton>

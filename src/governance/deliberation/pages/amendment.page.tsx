@@ -31,13 +31,13 @@ function describeAmendmentState(
   const on = settledAt === null ? '' : say.day(settledAt);
   switch (state) {
     case 'open':
-      return words.open(proposer);
+      return words.open({ proposer });
     case 'accepted':
-      return words.accepted(proposer, on);
+      return words.accepted({ proposer, day: on });
     case 'rejected':
-      return words.rejected(proposer, on, reason);
+      return words.rejected({ proposer, day: on, reason });
     case 'withdrawn':
-      return words.withdrawn(on);
+      return words.withdrawn({ day: on });
     case 'lapsed':
       return words.lapsed;
   }
@@ -70,7 +70,9 @@ export function Amendments({ visit, row, amendments, possible, next }: Amendment
         <ul class="news">
           {amendments.map((one) => (
             <li>
-              <a href={visit.to(`${at}/${one.key}`)}>{words.by(visit.name(one.author), say.day(one.proposedAt))}</a>
+              <a href={visit.to(`${at}/${one.key}`)}>
+                {words.by({ name: visit.name(one.author), day: say.day(one.proposedAt) })}
+              </a>
               <span>{describeAmendmentState(visit, one, visit.name(row.proposer))}</span>
               {one.state === 'open' && row.proposer === viewer.person && !isPast && (
                 <span class="wait">{words.yours}</span>
@@ -202,7 +204,7 @@ export function AmendmentPage(seen: AmendmentPageProps) {
     say,
     viewer,
   } = visit;
-  const [first, rest] = words.headline(visit.name(amendment.author));
+  const [first, rest] = words.headline({ name: visit.name(amendment.author) });
   return (
     <>
       <p class="when">

@@ -68,7 +68,7 @@ function CommentText({ visit, one }: Props) {
       {state === 'withdrawn' && <p class="soft">{withdrawn}</p>}
       {isHidden(one) && (
         <p class="soft">
-          {moderation.hiddenBy(visit.nameFirst(hiddenBy ?? ''), reason ?? '')}
+          {moderation.hiddenBy({ name: visit.nameFirst(hiddenBy ?? ''), reason: reason ?? '' })}
           {text !== null && ` ${moderation.confidential}`}
         </p>
       )}
@@ -105,7 +105,7 @@ function Appeal(props: Props) {
       <p>
         {state === 'appealed'
           ? moderation.appealed
-          : moderation[state](visit.nameFirst(decidedBy ?? ''), decisionReason ?? '')}
+          : moderation[state]({ name: visit.nameFirst(decidedBy ?? ''), reason: decisionReason ?? '' })}
       </p>
       {mayDecide && (
         <div class="acts">
@@ -129,7 +129,7 @@ export function CommentPage(props: Props<CommentWithHistory>) {
         <a href={`${visit.to(`/proposals/${row.key}`)}#c-${one.key}`}>{row.title}</a>
       </p>
       <h1>
-        <b>{moderation.title(visit.name(one.author))}</b>
+        <b>{moderation.title({ name: visit.name(one.author) })}</b>
       </h1>
       <section>
         <p class="soft">{visit.say.dayAndTime(one.editedAt ?? one.madeAt)}</p>

@@ -61,7 +61,7 @@ export class CommentPages {
     const { row } = await loadProposalSubject(visit);
     const one = await this.comments.one(visit, row.key, visit.params['comment'] ?? '');
     return this.pages.show(visit, {
-      title: visit.words.decisions.moderation.title(visit.name(one.author)),
+      title: visit.words.decisions.moderation.title({ name: visit.name(one.author) }),
       section: 'decisions',
       main: CommentPage({ visit, row, one }),
     });

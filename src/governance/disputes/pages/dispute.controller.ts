@@ -58,7 +58,7 @@ export class DisputePages {
       joined: tables.dispute.list({ where: { heardIn: id }, limit: CLAIMS_PER_PAGE, ...(after && { after }) }),
     };
     return this.pages.show(visit, {
-      title: visit.words.disputes.about(vote.title),
+      title: visit.words.disputes.about({ title: vote.title }),
       section: 'decisions',
       main: DisputePage(seen),
     });

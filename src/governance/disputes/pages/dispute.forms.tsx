@@ -29,8 +29,8 @@ async function loadDisputedVote(visit: Visit) {
   const least = row.certificate === null ? undefined : fewestBallotsToChangeOutcome(row.certificate as Certificate);
   const details = (
     <>
-      {joined ? <p>{words.joining(visit.name(joined.by))}</p> : <WhoWouldRule visit={visit} vote={row} />}
-      {least !== undefined && <p>{words.margin(least, visit.say.number(least))}</p>}
+      {joined ? <p>{words.joining({ name: visit.name(joined.by) })}</p> : <WhoWouldRule visit={visit} vote={row} />}
+      {least !== undefined && <p>{words.margin({ count: least, formatted: visit.say.number(least) })}</p>}
     </>
   );
   return { ...subject, details, joined, least: least ?? 1, remedies: remediesLeft(disputes) };

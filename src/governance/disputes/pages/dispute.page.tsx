@@ -65,7 +65,7 @@ function DisputeStatus({ visit, vote, dispute, disputed, stage }: DisputePagePro
         <b>{words.stage[stage].heading}</b>
       </h1>
       <p class="big">
-        {stage === 'open' && `${words.deadline(visit.deadline(dispute.until))} `}
+        {stage === 'open' && `${words.deadline({ until: visit.deadline(dispute.until) })} `}
         {next}
       </p>
       {stage === 'open' && vote.state === 'contestable' && <p>{words.waits}</p>}
@@ -88,7 +88,7 @@ function Claim({ visit, claim }: { readonly visit: Visit; readonly claim: ClaimS
         <b>{visit.nameFirst(claim.by)}</b> <span class="soft">{say.dayAndTime(claim.openedAt)}</span>
       </p>
       <UserText>{claim.reasons ?? words.disputes.erased}</UserText>
-      <p class="soft">{words.disputes.affected(claim.affected, say.number(claim.affected))}</p>
+      <p class="soft">{words.disputes.affected({ count: claim.affected, formatted: say.number(claim.affected) })}</p>
     </div>
   );
 }
@@ -150,10 +150,10 @@ function DisputedCount({ visit, vote, dispute, disputed, recount, opened }: Disp
   const steps = `/proposals/${vote.key}/recount`;
   return (
     <Section title={words.count}>
-      {!isLatest && <p>{words.earlierVote(dispute.round)}</p>}
+      {!isLatest && <p>{words.earlierVote({ round: dispute.round })}</p>}
       <p>
         {isLatest && vote.state === 'annulled' ? words.voided : decisions.outcome[certificate.outcome]}{' '}
-        {least !== undefined && words.margin(least, visit.say.number(least))}
+        {least !== undefined && words.margin({ count: least, formatted: visit.say.number(least) })}
       </p>
       <CountTable visit={visit} row={disputed} certificate={certificate} recount={recount} />
       {recount && (
@@ -174,7 +174,11 @@ function Arbiters({ visit, dispute, stage }: DisputePageProps) {
   if (panel?.arbiters.length === 0) return null;
   return (
     <Section title={words.arbiters}>
-      <p>{panel ? words.drawn[panel.office](panel.arbiters.length, panel.candidates.length) : words.drawing}</p>
+      <p>
+        {panel
+          ? words.drawn[panel.office]({ count: panel.arbiters.length, total: panel.candidates.length })
+          : words.drawing}
+      </p>
       {panel?.arbiters.map((arbiter) => {
         const opinion = opinionsOf(dispute).find((one) => one.arbiter === arbiter);
         const silent = stage === 'open' ? words.noOpinionYet : words.noOpinion;

@@ -38,7 +38,7 @@ export function WhoWouldRule({ visit, vote }: Props) {
   const names = bench.candidates.flatMap((person) => visit.nameOf(person) ?? []);
   return (
     <p>
-      {words[bench.office]} {names.length > 0 && words.among(visit.say.list(names))}
+      {words[bench.office]} {names.length > 0 && words.among({ names: visit.say.list(names) })}
     </p>
   );
 }

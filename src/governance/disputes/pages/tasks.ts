@@ -20,7 +20,7 @@ export async function disputeTasks(visit: Visit): Promise<Task[]> {
       const own = findOwnDisputeClaim(visit, tables, dispute.proposal, dispute.round);
       const vote = findVisibleProposal(governance, visit.viewer, dispute.proposal);
       if (!vote || (own?.heardIn ?? own?.key) !== dispute.key) return [];
-      const title = `${words.about(vote.title)}. ${words.stage[disputeStageOf(dispute, vote)].heading}.`;
+      const title = `${words.about({ title: vote.title })}. ${words.stage[disputeStageOf(dispute, vote)].heading}.`;
       return [
         { kind: 'closed-disputes', urgency: 'low', href: disputePathOf(dispute), title, action: cases.tasks.read },
       ];

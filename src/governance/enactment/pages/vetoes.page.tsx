@@ -26,12 +26,12 @@ export function Vetoes({ visit, row }: { readonly visit: Visit; readonly row: Pr
             <b>{guardians.veto.fields.ground.options[ground]}</b>
           </p>
           <UserText>{reasons}</UserText>
-          <p class="soft">{guardians.vetoedBy(visit.name(guardian), visit.when(at))}</p>
+          <p class="soft">{guardians.vetoedBy({ name: visit.name(guardian), when: visit.when(at) })}</p>
         </>
       ))}
       {mayVeto && (
         <>
-          <p>{guardians.vetoUntil(visit.deadline(until))}</p>
+          <p>{guardians.vetoUntil({ deadline: visit.deadline(until) })}</p>
           <div class="acts">
             <ButtonLink variant="secondary" href={`/proposals/${row.key}/veto`}>
               {guardians.veto.title}

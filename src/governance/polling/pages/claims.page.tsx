@@ -39,14 +39,14 @@ function Claim({
   const wasRefused = refused !== undefined && params['voter'] === voter;
   return (
     <Section class={showsForm ? 'yours' : undefined} title={visit.name(voter)}>
-      <UserText>{grounds === undefined ? words.lost : people.said(grounds)}</UserText>
+      <UserText>{grounds === undefined ? words.lost : people.said({ text: grounds })}</UserText>
       <p class="soft">
-        {words.voted(visit.when(castAt))}. {words.state[state]}
+        {words.voted({ when: visit.when(castAt) })}. {words.state[state]}
       </p>
       {findings.length > 0 && (
         <ul class="news">
           {findings.map(({ steward, isUpheld, reason }) => (
-            <li>{words.found(visit.name(steward), isUpheld, reason)}</li>
+            <li>{words.found({ name: visit.name(steward), isUpheld, reason })}</li>
           ))}
         </ul>
       )}
@@ -78,7 +78,7 @@ export function ClaimsPage({
   readonly claims: readonly ClaimOnPage[];
 }) {
   const { claims: words } = visit.words.standing;
-  const [who, what] = words.headline(claims.length);
+  const [who, what] = words.headline({ count: claims.length });
   return (
     <>
       <p class="when">
@@ -89,7 +89,7 @@ export function ClaimsPage({
       </h1>
       {claims.length > 0 && (
         <p class="big">
-          {words.how} {canvassUntil !== null && words.until(visit.deadline(canvassUntil))}
+          {words.how} {canvassUntil !== null && words.until({ when: visit.deadline(canvassUntil) })}
         </p>
       )}
       <div class="lead slim">

@@ -21,7 +21,7 @@ export function PeopleSearchForm({ visit, label, found, most }: Props) {
         <Field visit={visit} name="search" type="search" label={label} value={search} autocomplete="off" />
         <button class="btn">{words.find}</button>
       </form>
-      {search !== '' && found === 0 && <p role="status">{words.nobody(search)}</p>}
+      {search !== '' && found === 0 && <p role="status">{words.nobody({ typed: search })}</p>}
       {found >= most && <p role="status">{words.tooMany}</p>}
     </>
   );

@@ -16,7 +16,7 @@ async function officersTasks(visit: Visit, { batches }: Waiting): Promise<Task[]
     if (station.count({ vote: currentVoteKey(row) }) === 0) continue;
     for (const { code, name, href, isMine, marked, papers } of await stationsOf(visit, row)) {
       if (!isMine) continue;
-      const task = { href, urgency: 'normal', title: words.station(name, row.title) } as const;
+      const task = { href, urgency: 'normal', title: words.station({ station: name, title: row.title }) } as const;
       if (row.state !== 'canvass')
         tasks.push({ ...task, kind: 'marks', action: words.mark, deadline: row.closesAt ?? undefined });
       else if (papers < marked || batches.some((one) => one.proposal === row.key && one.station === code))
@@ -32,7 +32,7 @@ export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task
   return [
     ...from('keys', 'high', ({ proposal, title, until }) => ({
       href: releaseKeyPath(proposal),
-      title: waits.keys.title(title),
+      title: waits.keys.title({ title }),
       deadline: until,
     })),
     ...from('objections', 'normal', ({ proposal }) => ({
@@ -42,7 +42,7 @@ export async function pollingTasks(visit: Visit, waiting: Waiting): Promise<Task
     ...(await officersTasks(visit, waiting)),
     ...from('stations', 'normal', ({ proposal, name }) => ({
       href: stationsPath(proposal),
-      title: waits.stations.title(name),
+      title: waits.stations.title({ name }),
     })),
   ];
 }

@@ -77,7 +77,7 @@ export function ReleaseKeyPage({ visit, of, publicKey }: Props & { readonly publ
         <input type="hidden" name="privateKey" />
         <div class="field">
           <label for="privateKey">{release.file}</label>
-          <span class="hint key-name">{release.fileHint(`${publicKey}.key`)}</span>
+          <span class="hint key-name">{release.fileHint({ name: `${publicKey}.key` })}</span>
           <span class="err" role="alert" data-wrong={release.wrong} />
           {/* This input has no name, so the browser never sends the file itself. */}
           <input class="f" id="privateKey" type="file" required />

@@ -16,9 +16,11 @@ async function renderKeyOffers(visit: Visit, row: ProposalRow) {
   const required = row.kind === 'change-rules' ? 0 : (community.rules.privacy ?? USUAL_PRIVACY).trustees;
   return (
     <Section class="procedure" title={words.title}>
-      <p>{required === 0 ? words.optional : words.required(say.number(required + 1))}</p>
+      <p>{required === 0 ? words.optional : words.required({ count: say.number(required + 1) })}</p>
       <p class="soft">
-        {offered.length === 0 ? words.noOffers : words.offered(say.list(offered.map((one) => visit.name(one))))}
+        {offered.length === 0
+          ? words.noOffers
+          : words.offered({ names: say.list(offered.map((one) => visit.name(one))) })}
       </p>
       {viewer.member && !visit.isPast && (
         <div class="acts">
@@ -44,8 +46,13 @@ export async function renderTrusteesSection(visit: Visit, row: ProposalRow) {
   return (
     <Section class={isMyTurn ? 'procedure yours' : 'procedure'} title={words.title}>
       <p>
-        {words.threshold(say.number((row.sealing as Sealing).threshold), say.number(trustees.length))}{' '}
-        {until === null ? own && row.outcome === null && words.keepYours : words.until(visit.deadline(until))}
+        {words.threshold({
+          needed: say.number((row.sealing as Sealing).threshold),
+          total: say.number(trustees.length),
+        })}{' '}
+        {until === null
+          ? own && row.outcome === null && words.keepYours
+          : words.until({ deadline: visit.deadline(until) })}
       </p>
       {maySee(viewer, ['community']) && (
         <ul class="news">

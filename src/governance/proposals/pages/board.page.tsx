@@ -27,16 +27,16 @@ export function describeProposalStatus(visit: Visit, row: ProposalRow, tables?: 
   const { state, closesAt, outcome, certificate } = row;
   const stateSentence = `${describeProposalState(visit, row, tables)}.`;
   if (isVotingOpen(row) && closesAt !== null)
-    return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until(visit.deadline(closesAt))}`;
+    return `${state === 'voting' ? '' : `${stateSentence} `}${decisions.until({ when: visit.deadline(closesAt) })}`;
   if (state === 'frozen') return describeVoteOpening(visit, row);
   if (certificate === null)
-    return `${stateSentence} ${decisions.by(visit.name(row.proposer))}, ${say.day(row.draftedAt)}.`;
+    return `${stateSentence} ${decisions.by({ name: visit.name(row.proposer) })}, ${say.day(row.draftedAt)}.`;
   const counts = certifiedCountsOf(certificate as Certificate);
   return [
     stateSentence,
     state === 'failed' && outcome !== 'NotApproved' && decisions.outcome[outcome as Outcome],
     'yes' in counts &&
-      `${decisions.counted(say.number(counts.yes), say.number(counts.no), say.number(counts.abstain))}.`,
+      `${decisions.counted({ yes: say.number(counts.yes), no: say.number(counts.no), abstain: say.number(counts.abstain) })}.`,
     describeDisputeStatus(visit, row),
   ]
     .filter(Boolean)
@@ -70,7 +70,7 @@ function SearchResults({ visit, tables, found: { rows, next } }: BoardContext & 
   const { search = '' } = query;
   return (
     <>
-      <h2>{search === '' ? decisions.all : decisions.found(rows.length, search)}</h2>
+      <h2>{search === '' ? decisions.all : decisions.found({ count: rows.length, search })}</h2>
       {rows.length > 0 && (
         <ProposalList visit={visit} tables={tables} rows={rows.map((row) => ({ row, isAwaited: false }))} />
       )}
@@ -110,12 +110,13 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
     words: { decisions, sessions },
   } = visit;
   const canPropose = visit.viewer.member && !visit.isPast;
-  const [first = '', ...rest] = decisions.headline(board.open.length, board.talked.length);
+  const { headline } = decisions;
   const isEmpty = countProposals(tables, visit.viewer, {}) === 0;
   return (
     <>
       <h1>
-        <b>{first}</b> {rest.join(' ')}
+        <b>{headline.open({ count: board.open.length })}</b>{' '}
+        {board.talked.length > 0 && headline.discussed({ count: board.talked.length })}
       </h1>
       {isEmpty && <p class="big">{decisions.none}</p>}
       {canPropose && (
@@ -133,7 +134,11 @@ export function BoardPage({ visit, tables, board, found, session }: BoardPagePro
       {session && (
         <p class="lead">
           <a href={visit.to(`/sessions/${session.key}`)}>
-            {sessions.nextOne(session.title, visit.when(session.beginsAt), session.state === 'open')}
+            {sessions.nextOne({
+              title: session.title,
+              when: visit.when(session.beginsAt),
+              isOpen: session.state === 'open',
+            })}
           </a>
         </p>
       )}

@@ -60,7 +60,9 @@ export function ProposalEffect({ visit, seen: { row, effect, stage } }: Proposal
           <HighlightedText text={text} />
         </p>
       ))}
-      {inForce !== undefined && sentences.some(hasNewText) && <p class="soft">{decisions.markedNew(inForce)}</p>}
+      {inForce !== undefined && sentences.some(hasNewText) && (
+        <p class="soft">{decisions.markedNew({ title: inForce })}</p>
+      )}
       {options.length > 0 && <Options visit={visit} options={options} />}
       {rules.length > 0 && (
         <RuleChangeList visit={visit} rules={rules} isAhead={stage === 'undecided' || stage === 'waiting'} />

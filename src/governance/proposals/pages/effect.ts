@@ -117,10 +117,10 @@ export function proposalHeadlineOf(visit: Visit, tables: GovernanceTables, row: 
   const added = materials.filter((code) => !already.includes(code));
   return added.length === 0 || added.length > 3
     ? undefined
-    : visit.words.decisions.nobodyGets(
-        visit.say.list(
+    : visit.words.decisions.nobodyGets({
+        materials: visit.say.list(
           added.map((code) => materialInWords(visit, code)),
           'disjunction',
         ),
-      );
+      });
 }

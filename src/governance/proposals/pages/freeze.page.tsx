@@ -13,7 +13,7 @@ function TrusteeChoice({ visit, seen: { row, keys = [] }, rules }: ProposalProps
   const { calling } = visit.words.decisions;
   const required = row.kind === 'change-rules' ? 0 : (rules.privacy ?? USUAL_PRIVACY).trustees;
   const least = Math.max(FEWEST_TRUSTEES, required + 1);
-  const hint = [calling.trusteesHint(least), ...(required === 0 ? [calling.serviceOpens] : [])].join(' ');
+  const hint = [calling.trusteesHint({ minimum: least }), ...(required === 0 ? [calling.serviceOpens] : [])].join(' ');
   const isTicked = (key: string): boolean => visit.refused?.typed.has(`trustees.${key}`) ?? keys.length >= least;
   return (
     <FieldGroup visit={visit} name="trustees" label={calling.trustees} hint={hint}>
@@ -45,8 +45,12 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
       <input type="hidden" name="textRevision:number" value={row.textRevision} />
       <p>
         {opens === now
-          ? calling.opensNow(visit.deadline(closes))
-          : calling.opensLater(formatDuration(visit, rules.reading), visit.when(opens), visit.deadline(closes))}{' '}
+          ? calling.opensNow({ closes: visit.deadline(closes) })
+          : calling.opensLater({
+              reading: formatDuration(visit, rules.reading),
+              opens: visit.when(opens),
+              closes: visit.deadline(closes),
+            })}{' '}
         {calling.final}
       </p>
       {amendments.some(({ state }) => state === 'open') && (
@@ -64,7 +68,7 @@ export function CallVoteForm({ visit, seen }: ProposalProps) {
             type="date"
             min={say.local(closes).slice(0, 'yyyy-mm-dd'.length)}
             label={calling.lastDay}
-            hint={calling.lastDayHint(say.date(closes))}
+            hint={calling.lastDayHint({ earliest: say.date(closes) })}
           />
         </details>
       )}

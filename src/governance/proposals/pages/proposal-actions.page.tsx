@@ -33,14 +33,14 @@ function describeWhoCanAct({ visit, seen: { row, possible } }: ProposalProps): s
     const others = impartialStewardsOf(visit, row).filter((one) => one !== row.proposer);
     return [
       ...(isOwn && viewer.roles.includes('steward') ? [words.notOwn] : []),
-      others.length === 0 ? words.nobody : words.admit(anyOf(others)),
+      others.length === 0 ? words.nobody : words.admit({ names: anyOf(others) }),
     ];
   }
   if (row.state !== 'deliberation' || possible.freeze || possible.rebase) return [];
   const stewards = impartialStewardsOf(visit, row).filter((one) => one !== viewer.person);
   return [
-    ...(stewards.length === 0 ? [] : [words.call(anyOf(stewards))]),
-    ...(isOwn ? [words.yourself(say.moment(proposerMayFreezeFrom(row.standsSince)))] : []),
+    ...(stewards.length === 0 ? [] : [words.call({ names: anyOf(stewards) })]),
+    ...(isOwn ? [words.yourself({ from: say.moment(proposerMayFreezeFrom(row.standsSince)) })] : []),
   ];
 }
 
@@ -74,14 +74,14 @@ function Sponsors({ visit, seen: { row, possible, sponsors } }: ProposalProps) {
   const { decisions } = visit.words;
   const at = `/proposals/${row.key}/sponsorship`;
   const sponsorList = sponsors.length > 0 && (
-    <p>{decisions.sponsors(say.list(sponsors.map((one) => visit.name(one))))}</p>
+    <p>{decisions.sponsors({ names: say.list(sponsors.map((one) => visit.name(one))) })}</p>
   );
   if (!community || (!sponsorList && !possible.sponsor)) return null;
   const isSponsor = sponsors.some((one) => one === viewer.person);
   return (
     <section>
       {sponsorList}
-      <p>{decisions.sponsorHint(requiredSponsors(community.rules))}</p>
+      <p>{decisions.sponsorHint({ needed: requiredSponsors(community.rules) })}</p>
       {isSponsor && (
         <p class="foot">
           <a href={`${at}/withdrawal`}>{decisions.forms.unsponsor.title}</a>

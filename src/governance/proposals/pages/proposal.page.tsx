@@ -49,7 +49,7 @@ function ProposalHeader({ visit, seen: { row, headline, stage, state, explanatio
       {explanation !== '' && <UserText class="explanation">{explanation}</UserText>}
       {prose !== undefined && <UserText class="big">{prose}</UserText>}
       <p class="soft">
-        {decisions.by(visit.name(row.proposer))}, {visit.say.day(row.draftedAt)}
+        {decisions.by({ name: visit.name(row.proposer) })}, {visit.say.day(row.draftedAt)}
       </p>
       <Origin visit={visit} origin={originOfMeasure(row.measure as Measure)} />
     </>

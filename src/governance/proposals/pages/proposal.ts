@@ -76,17 +76,17 @@ function describeElectionResult(
   const chosen =
     elected === undefined
       ? decisions.outcome[row.outcome as Outcome]
-      : decisions.elected[election.method](titleOf(elected));
+      : decisions.elected[election.method]({ title: titleOf(elected) });
   if (election.method === 'ranked')
     return [
       chosen,
-      decisions.order(election.order.map((group) => say.list(group.map(titleOf))).join(' · ')),
-      decisions.marked(say.number(ballots)),
+      decisions.order({ titles: election.order.map((group) => say.list(group.map(titleOf))).join(' · ') }),
+      decisions.marked({ count: say.number(ballots) }),
     ];
   const approvals = election.options
     .slice(0, election.approvals.length)
     .map((code, i) => `${titleOf(code)}: ${say.number(election.approvals[i] as number)}`);
-  return [chosen, approvals.join(' · '), decisions.marked(say.number(ballots))];
+  return [chosen, approvals.join(' · '), decisions.marked({ count: say.number(ballots) })];
 }
 
 /**
@@ -125,10 +125,13 @@ export function describeVoteStanding(
   if (!VOTING_STATES.includes(row.state) || !(viewer.member || viewer.roles.includes('auditor'))) return undefined;
   const tally = tables.tally.get(currentVoteKey(row));
   if (row.privacy !== 'open' || isElectionVote(row))
-    return { count: undefined, sentences: [decisions.sealedSoFar(say.number(tally?.marked ?? 0))] };
+    return { count: undefined, sentences: [decisions.sealedSoFar({ count: say.number(tally?.marked ?? 0) })] };
   // There are too many delegations to resolve for a running count, so show only the number of ballots cast.
   if (!counted && tally && row.delegation !== null)
-    return { count: undefined, sentences: [decisions.manyDelegate(say.number(tally.yes + tally.no + tally.abstain))] };
+    return {
+      count: undefined,
+      sentences: [decisions.manyDelegate({ count: say.number(tally.yes + tally.no + tally.abstain) })],
+    };
   const outlook = counted && (outlookFor(tables, row, {}, counted) as VoteOutlook | undefined);
   return (
     outlook && {

@@ -23,11 +23,11 @@ const isEnforced = ({ clauses }: ProtocolRow): boolean => (clauses as readonly C
 /** For example: `In force since 14 April, until 1 May. One clause is suspended.` */
 export function describeProtocolStatus({ words: { decisions }, say }: Visit, row: ProtocolRow): string {
   const { protocols } = decisions;
-  const since = protocols[isEnforced(row) ? 'since' : 'adopted'](say.day(row.enactedAt));
+  const since = protocols[isEnforced(row) ? 'since' : 'adopted']({ day: say.day(row.enactedAt) });
   const suspended = (row.suspended as readonly SuspendedClause[]).length;
   return [
-    row.until === null ? `${since}.` : `${since}, ${protocols.until(say.end.day(row.until))}.`,
-    ...(suspended > 0 ? [protocols.suspendedCount(suspended)] : []),
+    row.until === null ? `${since}.` : `${since}, ${protocols.until({ day: say.end.day(row.until) })}.`,
+    ...(suspended > 0 ? [protocols.suspendedCount({ count: suspended })] : []),
     ...(isEnforced(row) ? [] : [decisions.nothingElse]),
   ].join(' ');
 }
@@ -36,8 +36,9 @@ function summariseRefusals({ visit, row, refusals }: Props): { count: string; ro
   if (!refusals || !isEnforced(row)) return undefined;
   const { protocols } = visit.words.decisions;
   const rows = refusals.rows.filter((one) => one.protocols.includes(row.key));
-  if (rows.length > 0) return { rows, count: protocols.refused(rows.length, refusals.isCut, RECENT_DAYS) };
-  return refusals.isCut ? undefined : { rows, count: protocols.noRefusals(RECENT_DAYS) };
+  if (rows.length > 0)
+    return { rows, count: protocols.refused({ count: rows.length, isMore: refusals.isCut, days: RECENT_DAYS }) };
+  return refusals.isCut ? undefined : { rows, count: protocols.noRefusals({ days: RECENT_DAYS }) };
 }
 
 /** Two short paragraphs for below the protocol's title: its status and its latest refusal. */
@@ -51,7 +52,11 @@ export function ProtocolStatus(props: Props) {
       {refused && (
         <p class="soft">
           {refused.count}{' '}
-          {last && <Phrase of={visit.words.decisions.protocols.latest(linkTo(visit.to(last.href)), last.inWords())} />}
+          {last && (
+            <Phrase
+              of={visit.words.decisions.protocols.latest({ link: linkTo(visit.to(last.href)), what: last.inWords() })}
+            />
+          )}
         </p>
       )}
     </>

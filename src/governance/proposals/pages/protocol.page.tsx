@@ -36,7 +36,9 @@ interface Props {
 
 /** For example: `Repealed on 3 May`. */
 export const describeProtocolEnd = ({ words, say }: Visit, { ending, endedAt }: ProtocolTextRow): string =>
-  endedAt === null ? '' : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended'](say.day(endedAt));
+  endedAt === null
+    ? ''
+    : words.decisions.protocols[ending === 'repealed' ? 'repealed' : 'ended']({ day: say.day(endedAt) });
 
 function ProtocolClauses({ visit, seen: { row, text } }: Props) {
   const { protocols, effect, changing, forms, nothingElse } = visit.words.decisions;
@@ -50,7 +52,7 @@ function ProtocolClauses({ visit, seen: { row, text } }: Props) {
         const until = suspended.find((one) => one.clause === clause.id)?.until;
         return (
           <p class="big">
-            {until !== undefined && <b>{protocols.suspended(visit.deadline(until))} </b>}
+            {until !== undefined && <b>{protocols.suspended({ until: visit.deadline(until) })} </b>}
             {clauseInWords(visit, clause)}
           </p>
         );

@@ -24,7 +24,7 @@ interface Props {
 
 export function ProtocolsPage({ visit, rows, refusals, former, resolutions }: Props) {
   const { protocols, propose, charter } = visit.words.decisions;
-  const [first, rest] = protocols.headline(rows.length);
+  const [first, rest] = protocols.headline({ count: rows.length });
   return (
     <>
       <h1>

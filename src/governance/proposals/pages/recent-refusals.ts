@@ -54,11 +54,11 @@ export async function recentRefusals(visit: Visit, latest = latestRefusals): Pro
       href,
       protocols: (clauses as readonly DecidingClause[]).map(({ protocol }) => protocol),
       inWords: () =>
-        visit.words.decisions.protocols.load(
-          visit.amount({ amount, unit: unit as Unit }),
-          custody.material.get(material)?.name ?? material,
-          visit.name(party),
-        ),
+        visit.words.decisions.protocols.load({
+          amount: visit.amount({ amount, unit: unit as Unit }),
+          material: custody.material.get(material)?.name ?? material,
+          party: visit.name(party),
+        }),
     })),
     isCut: cuts.some(isRecent),
   };

@@ -92,16 +92,18 @@ function isDelayedByCloseResult({ aftermath, certificate, corrections }: Proposa
 
 /** Says when a vote that has been called will open. */
 export const describeVoteOpening = (visit: Visit, { opensAt, meeting }: ProposalRow): string =>
-  opensAt === null ? '' : visit.words.decisions.why[meeting === null ? 'opens' : 'hands'](visit.when(opensAt));
+  opensAt === null
+    ? ''
+    : visit.words.decisions.why[meeting === null ? 'opens' : 'hands']({ when: visit.when(opensAt) });
 
 function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): string | undefined {
   const { why, outcome } = visit.words.decisions;
   switch (row.state as ProposalState) {
     case 'draft':
-      return why.draft(visit.name(row.proposer));
+      return why.draft({ name: visit.name(row.proposer) });
     case 'inadmissible': {
       const { by, reason } = row.inadmissible as { readonly by: string; readonly reason: string };
-      return why.declined(visit.nameFirst(by), reason);
+      return why.declined({ name: visit.nameFirst(by), reason });
     }
     case 'frozen':
       return describeVoteOpening(visit, row);
@@ -110,7 +112,7 @@ function explainState(visit: Visit, row: ProposalRow, moves: readonly Move[]): s
     case 'contestable':
       return isDelayedByCloseResult(row) ? why.close : why.contest;
     case 'timelocked':
-      return row.timelockedUntil === null ? undefined : why.timelock(visit.deadline(row.timelockedUntil));
+      return row.timelockedUntil === null ? undefined : why.timelock({ until: visit.deadline(row.timelockedUntil) });
     case 'passed':
       return (row.requires as readonly string[]).length > 0 ? why.requires : undefined;
     case 'vetoed':
@@ -151,7 +153,7 @@ export function describeDisputeStatus(visit: Visit, row: ProposalRow): string | 
   const { why } = visit.words.decisions;
   if (row.disputes && row.state !== 'annulled') return why.disputed;
   const until = disputableUntil(visit, row);
-  return until === null ? undefined : why.disputable(visit.deadline(until));
+  return until === null ? undefined : why.disputable({ until: visit.deadline(until) });
 }
 
 /** Explains why the proposal is in its state. Empty if the state needs no explanation. */

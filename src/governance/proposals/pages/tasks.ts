@@ -14,32 +14,32 @@ export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
     })),
     ...from('disputes', 'high', ({ proposal, dispute, title, until }) => ({
       href: `/proposals/${proposal}/disputes/${dispute}`,
-      title: waits.disputes.title(title),
+      title: waits.disputes.title({ title }),
       deadline: until,
     })),
     ...from('amendments', 'normal', ({ proposal, amendment, title }) => ({
       href: `/proposals/${proposal}/amendments/${amendment}`,
-      title: waits.amendments.title(title),
+      title: waits.amendments.title({ title }),
     })),
     ...from('rebases', 'normal', ({ proposal, title }) => ({
       href: `/proposals/${proposal}/rebase`,
-      title: waits.rebases.title(title),
+      title: waits.rebases.title({ title }),
     })),
     ...from('ownFreezes', 'normal', ({ proposal, title }) => ({
       href: `/proposals/${proposal}`,
-      title: waits.ownFreezes.title(title),
+      title: waits.ownFreezes.title({ title }),
     })),
     ...from('proposals', 'normal', ({ proposal, title }) => ({
       href: `/proposals/${proposal}`,
-      title: waits.proposals.title(title),
+      title: waits.proposals.title({ title }),
     })),
     ...from('freezes', 'normal', ({ proposal, title }) => ({
       href: `/proposals/${proposal}`,
-      title: waits.freezes.title(title),
+      title: waits.freezes.title({ title }),
     })),
     ...from('claims', 'normal', ({ proposal, voter }) => ({
       href: `/proposals/${proposal}/claims`,
-      title: waits.claims.title(visit.name(voter)),
+      title: waits.claims.title({ name: visit.name(voter) }),
     })),
     ...from('appeals', 'normal', ({ proposal, comment }) => ({
       href: `/proposals/${proposal}/comments/${comment}`,
@@ -47,16 +47,16 @@ export function decisionsTasks(visit: Visit, waiting: Waiting): Task[] {
     })),
     ...from('delegations', 'low', ({ to }) => ({
       href: '/delegations',
-      title: waits.delegations.title(visit.name(to)),
+      title: waits.delegations.title({ name: visit.name(to) }),
     })),
     ...from('sunsets', 'low', ({ protocol, title, until }) => ({
       href: `/protocols/${protocol}`,
-      title: waits.sunsets.title(title),
+      title: waits.sunsets.title({ title }),
       deadline: until,
     })),
     ...from('orphans', 'low', ({ proposal, title }) => ({
       href: `/proposals/${proposal}`,
-      title: waits.orphans.title(title),
+      title: waits.orphans.title({ title }),
     })),
   ];
 }

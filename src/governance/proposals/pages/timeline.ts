@@ -16,15 +16,15 @@ import { disputableUntil, enactedMeasureOf, isStatement } from './state.ts';
 function describeTimelineEvent(visit: Visit, row: ProposalRow, { type, by, at }: Move): string | undefined {
   const { step } = visit.words.decisions;
   const name = visit.nameFirst(by);
-  if (type === 'ProposalDrafted') return step.proposed(name);
-  if (type === 'ProposalAdmitted') return by === SYSTEM_ACTOR ? step.sponsored : step.admitted(name);
+  if (type === 'ProposalDrafted') return step.proposed({ name });
+  if (type === 'ProposalAdmitted') return by === SYSTEM_ACTOR ? step.sponsored : step.admitted({ name });
   if (type === 'ProposalFoundInadmissible')
-    return maySee(visit.viewer, ['community']) ? step.declined(name) : undefined;
-  if (type === 'ProposalTakenOver') return step.takenOver(name);
-  if (type === 'ProposalFrozen') return step.called(name);
+    return maySee(visit.viewer, ['community']) ? step.declined({ name }) : undefined;
+  if (type === 'ProposalTakenOver') return step.takenOver({ name });
+  if (type === 'ProposalFrozen') return step.called({ name });
   // The row stores only the latest vote's roll size, so earlier votes are described without one.
   if (type === 'VotingOpened' && row.rollSize !== null && row.frozenTime !== null && at >= row.frozenTime)
-    return step.opened(visit.say.number(row.rollSize));
+    return step.opened({ roll: visit.say.number(row.rollSize) });
   if (type === 'ProposalEnacted' && isStatement(enactedMeasureOf(row))) return step.adopted;
   if (type === 'VotingClosed' && row.meeting !== null) return step.handsCounted;
   return step.past[type as keyof typeof step.past];
@@ -52,7 +52,7 @@ function closingStepsOf(visit: Visit, row: ProposalRow, closesAt: Instant): Upco
   if (row.emergency !== null || row.vetoedCertificate !== null || isStatement(row.measure as Measure))
     return [[closesAt, step.closes]];
   const { close, ...usual } = (row.aftermath ?? {}) as EnactmentDelays;
-  const ifClose = close ? ` ${step.ifClose(formatDuration(visit, close))}` : '';
+  const ifClose = close ? ` ${step.ifClose({ time: formatDuration(visit, close) })}` : '';
   const earliest = earliestEnactment(closesAt, usual);
   return earliest > closesAt
     ? [

@@ -1,6 +1,7 @@
 // The pages for calling a session and changing its agenda. They explain the rules before the form is submitted.
 import type { EmergencyRule } from '#community';
 import type { AgendaItem, EmergencyObstacles, ProposalRow, SessionKind, SessionRow } from '#governance';
+import { msOfDuration } from '#kernel';
 import { ButtonLink } from '#web/kit/button-link.tsx';
 import { formatDuration } from '#web/kit/clause.ts';
 import { EditGuard } from '#web/kit/editing.tsx';
@@ -85,10 +86,10 @@ function SessionRules({
   const { notice, presence, voting, effect, every } = limits;
   const { emergency } = words;
   const rules = [
-    emergency.notice(formatDuration(visit, notice)),
-    emergency.voters(`${presence.n}/${presence.d}`, formatDuration(visit, voting)),
-    emergency.effect(formatDuration(visit, effect)),
-    emergency.every(formatDuration(visit, every)),
+    emergency.notice({ time: formatDuration(visit, notice), isAtOnce: msOfDuration(notice) === 0 }),
+    emergency.voters({ share: `${presence.n}/${presence.d}`, time: formatDuration(visit, voting) }),
+    emergency.effect({ time: formatDuration(visit, effect) }),
+    emergency.every({ time: formatDuration(visit, every) }),
     emergency.fixed,
   ];
   return (
@@ -118,18 +119,22 @@ function StartTimeField({
   const place = cityOfTimeZone(say.timeZone);
   const common = { visit, name: 'beginsAt', label: words.when, type: 'datetime-local' } as const;
   // No minimum time, because somebody who calls a session for right now may submit the form a few minutes later.
-  if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint(place)} required />;
+  if (kind === 'ordinary' || !limits) return <Field {...common} hint={words.whenHint({ place })} required />;
   const { until } = away;
   if (until === undefined || until <= visit.now)
     return (
-      <Field {...common} hint={words.soonest(place, formatDuration(visit, limits.notice))} min={say.local(say.now)} />
+      <Field
+        {...common}
+        hint={words.soonest({ place, notice: formatDuration(visit, limits.notice) })}
+        min={say.local(say.now)}
+      />
     );
   // The field has no seconds, so round up to the next minute.
   const earliest = say.local(Math.ceil(Date.parse(until) / MINUTE) * MINUTE);
   return (
     <Field
       {...common}
-      hint={`${words.whenHint(place)} ${words.until(visit.when(until))}`}
+      hint={`${words.whenHint({ place })} ${words.until({ when: visit.when(until) })}`}
       value={earliest}
       min={earliest}
       required
@@ -172,12 +177,12 @@ function whyCannotCallSession(
   if (!kinds.includes(kind))
     return kind === 'ordinary'
       ? words.notYours.ordinary
-      : words.notYours.emergency(
-          say.list(
+      : words.notYours.emergency({
+          roles: say.list(
             (limits?.conveners ?? []).map((role) => clauses.roles[role]),
             'disjunction',
           ),
-        );
+        });
   if (kind === 'ordinary') return undefined;
   return away.by === undefined ? (proposals.length === 0 ? words.noneUrgent : undefined) : words.another;
 }

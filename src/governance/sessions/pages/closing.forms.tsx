@@ -13,8 +13,8 @@ async function loadSessionToClose(visit: Visit) {
   const { close } = visit.words.sessions;
   const items = await loadAgendaItems(visit, row, sessions, await visit.read(protocolStatusView));
   const undone = items.flatMap(({ hands, proposal, words, note, isUnput }) => {
-    if (proposal && (hands || isUnput)) return close.undecided(proposal.title);
-    return words !== undefined && note === undefined ? close.unnoted(words) : [];
+    if (proposal && (hands || isUnput)) return close.undecided({ title: proposal.title });
+    return words !== undefined && note === undefined ? close.unnoted({ item: words }) : [];
   });
   if (sessions.attendance.get(id)?.present === 0) undone.push(close.nobody);
   const details = undone.length > 0 && (

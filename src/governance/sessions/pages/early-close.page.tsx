@@ -20,8 +20,9 @@ export async function renderEarlyClose(visit: Visit, row: ProposalRow) {
   const outlook =
     viewer.member && !visit.isPast ? earlyCloseOutlookOf(await visit.read(protocolStatusView), row) : undefined;
   if (!outlook) return null;
-  if ('missing' in outlook) return <p class="soft">{words.missing(outlook.missing, say.number(outlook.missing))}</p>;
-  if (now < outlook.from) return <p>{words.from(visit.when(outlook.from))}</p>;
+  if ('missing' in outlook)
+    return <p class="soft">{words.missing({ count: outlook.missing, formatted: say.number(outlook.missing) })}</p>;
+  if (now < outlook.from) return <p>{words.from({ when: visit.when(outlook.from) })}</p>;
   if (!viewer.roles.includes('steward')) return <p>{words.bySteward}</p>;
   return (
     <PostForm action={`/proposals/${row.key}/early-close`} class="yours" id="early-close">
@@ -40,7 +41,7 @@ export async function earlyCloseTasks(visit: Visit): Promise<Task[]> {
   return closableVotes(await visit.read(protocolStatusView), visit.now).map(({ key, title }) => ({
     kind: 'earlyCloses',
     urgency: 'normal',
-    title: words.task(title),
+    title: words.task({ title }),
     action: words.form.title,
     href: `/proposals/${key}#early-close`,
   }));

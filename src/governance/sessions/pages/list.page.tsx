@@ -65,7 +65,7 @@ export function SessionsPage({
     ? headline.none
     : next.state === 'open'
       ? headline.running
-      : headline.next(visit.when(next.beginsAt));
+      : headline.next({ when: visit.when(next.beginsAt) });
   return (
     <>
       <a class="back" href={visit.to('/proposals')}>
@@ -79,7 +79,7 @@ export function SessionsPage({
           <ButtonLink href="/sessions/new">{sessions.call}</ButtonLink>
         </p>
       ) : (
-        !next && <p class="big">{sessions.callers(callers)}</p>
+        !next && <p class="big">{sessions.callers({ names: callers })}</p>
       )}
       <div class="board">
         {ahead.length > 0 && (

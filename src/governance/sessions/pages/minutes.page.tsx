@@ -57,8 +57,8 @@ function MinutesItems({
               <b>{describeMinutedEvent(say.language, what)}</b>{' '}
               {tellersIn(what).length > 0 &&
                 visit.viewer.member &&
-                `${hands.tellers(say.list(tellersIn(what).map((one) => visit.name(one))))} `}
-              <small>{minutes.entry(say.number(position))}</small>
+                `${hands.tellers({ names: say.list(tellersIn(what).map((one) => visit.name(one))) })} `}
+              <small>{minutes.entry({ entry: say.number(position) })}</small>
             </li>
           ))}
         </ul>
@@ -84,16 +84,19 @@ function SessionTimeAndPlace({
   } = visit;
   const isOneDay = closed !== undefined && say.day(opened.time) === say.day(closed.time);
   const names = [
-    words.openedBy(visit.name(opened.by)),
-    ...(closed?.by === undefined ? [] : [words.closedBy(visit.name(closed.by))]),
+    words.openedBy({ name: visit.name(opened.by) }),
+    ...(closed?.by === undefined ? [] : [words.closedBy({ name: visit.name(closed.by) })]),
   ];
   return (
     <>
       <p class="big">
         {say.full(opened.time)},{' '}
         {closed
-          ? words.lasted(say.time(opened.time), isOneDay ? say.time(closed.time) : say.dayAndTime(closed.time))
-          : words.since(say.time(opened.time))}
+          ? words.lasted({
+              start: say.time(opened.time),
+              end: isOneDay ? say.time(closed.time) : say.dayAndTime(closed.time),
+            })
+          : words.since({ from: say.time(opened.time) })}
         <br />
         {place}
       </p>
@@ -117,7 +120,7 @@ function Attendees({ visit, present }: { readonly visit: Visit } & Pick<Minutes,
   const names = present.flatMap((person) => visit.nameOf(person) ?? []).toSorted(compareNames);
   return (
     <Section title={minutes.present}>
-      <p>{present.length === 0 ? minutes.nobody : minutes.counted(present.length)}</p>
+      <p>{present.length === 0 ? minutes.nobody : minutes.counted({ count: present.length })}</p>
       {names.length > 0 && <p>{say.list(names)}</p>}
     </Section>
   );

@@ -10,7 +10,7 @@ export const PaperHead = ({ visit, what }: { readonly visit: Visit; readonly wha
 
 /** `address` is the page's public URL. */
 export const PaperFoot = ({ visit, address }: { readonly visit: Visit; readonly address: string }) => (
-  <p class="on-paper source">{visit.words.sessions.source(address, visit.say.number(visit.position))}</p>
+  <p class="on-paper source">{visit.words.sessions.source({ address, entry: visit.say.number(visit.position) })}</p>
 );
 
 /** Hidden until a script enables it. Without JavaScript, readers print from the browser's menu. */

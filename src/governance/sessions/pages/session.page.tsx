@@ -26,7 +26,7 @@ interface Props {
 /** For example: `Under way since 18:04`. */
 export function describeRunningSince({ words: { sessions }, say }: Visit, { openedAt, beginsAt }: SessionRow): string {
   const since = openedAt ?? beginsAt;
-  return sessions.state.open(say.daysFromNow(since) === 0 ? say.time(since) : say.dayAndTime(since));
+  return sessions.state.open({ since: say.daysFromNow(since) === 0 ? say.time(since) : say.dayAndTime(since) });
 }
 
 /** Says whether the session is under way, and how many people are present. */
@@ -38,11 +38,14 @@ function describeStateAndAttendance(visit: Visit, { row, present }: SessionPageD
   } = visit;
   const { state, beginsAt, closedAt } = row;
   const shown = say.number(present);
-  if (state === 'open') return `${describeRunningSince(visit, row)}. ${sessions.there(present, shown)}`;
+  if (state === 'open')
+    return `${describeRunningSince(visit, row)}. ${sessions.there({ count: present, formatted: shown })}`;
   if (state === 'closed')
-    return `${sessions.state.closed(visit.when(closedAt ?? beginsAt))}. ${sessions.wereThere(present, shown)}`;
+    return `${sessions.state.closed({ when: visit.when(closedAt ?? beginsAt) })}. ${sessions.wereThere({ count: present, formatted: shown })}`;
   if (state === 'convened')
-    return now < beginsAt ? undefined : `${sessions.state.waits} ${sessions.there(present, shown)}`;
+    return now < beginsAt
+      ? undefined
+      : `${sessions.state.waits} ${sessions.there({ count: present, formatted: shown })}`;
   return `${sessions.state[state as 'called-off' | 'never-opened']}.`;
 }
 
@@ -74,7 +77,7 @@ function SessionHeader({ visit, seen }: Props) {
         </p>
       )}
       {row.reasons !== null && <UserText>{row.reasons}</UserText>}
-      <p class="soft">{sessions.calledBy(visit.name(row.convenedBy), say.day(row.convenedAt))}</p>
+      <p class="soft">{sessions.calledBy({ name: visit.name(row.convenedBy), day: say.day(row.convenedAt) })}</p>
       <p class="foot no-print">
         {(row.state === 'open' || row.state === 'closed') && (
           <a href={visit.to(`${at}/minutes`)}>{sessions.minutes.read}</a>
@@ -133,7 +136,7 @@ function PutToVoteForm({ visit, seen: { row, present }, proposal }: Props & { re
   return (
     <PostForm action={`/sessions/${row.key}/votes`}>
       <input type="hidden" name="proposal" value={proposal} />
-      <p>{present < needed ? <b>{sessions.tooFew(say.number(needed))}</b> : sessions.voteHint}</p>
+      <p>{present < needed ? <b>{sessions.tooFew({ needed: say.number(needed) })}</b> : sessions.voteHint}</p>
       <button class={present < needed ? 'btn line' : 'btn'}>{sessions.vote}</button>
     </PostForm>
   );

@@ -11,7 +11,7 @@ const sessionTasks = ({ words: { today }, now }: Visit, { sessions }: Waiting): 
   sessions.map(({ session, kind, title, place, beginsAt }) => ({
     kind: 'sessions',
     urgency: kind === 'emergency' || beginsAt <= after(now, { days: 1 }) ? 'high' : 'normal',
-    title: today.waits.sessions.title(title, place),
+    title: today.waits.sessions.title({ title, place }),
     action: today.waits.sessions.act,
     href: `/sessions/${session}`,
     deadline: beginsAt,

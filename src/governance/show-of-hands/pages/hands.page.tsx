@@ -31,11 +31,12 @@ function TellersStatus({ visit, seen: { row, tellers, proposed, namers, mayName 
   return (
     <>
       <p>
-        {tellers.length > 0 ? hands.tellers(namesOf(visit, tellers)) : hands.noTellers}{' '}
-        {proposed && hands.proposed(visit.name(proposed.steward), namesOf(visit, proposed.officers))}{' '}
+        {tellers.length > 0 ? hands.tellers({ names: namesOf(visit, tellers) }) : hands.noTellers}{' '}
+        {proposed &&
+          hands.proposed({ steward: visit.name(proposed.steward), names: namesOf(visit, proposed.officers) })}{' '}
         {isWaiting &&
           !isAsked &&
-          (namers.length === 0 ? hands.tooFew : hands.waitsFor(namesOf(visit, namers, 'disjunction')))}{' '}
+          (namers.length === 0 ? hands.tooFew : hands.waitsFor({ names: namesOf(visit, namers, 'disjunction') }))}{' '}
         {mayName && !isAsked && (
           <a class="minor" href={form}>
             {hands.rename}
@@ -64,7 +65,7 @@ function TellerCountsStatus({ visit, seen: { row, session, tellers, entered, may
           <b>{hands.differ}</b>
         </p>
       ) : (
-        <p>{hands.awaited(namesOf(visit, missing))}</p>
+        <p>{hands.awaited({ names: namesOf(visit, missing) })}</p>
       )}
       {mayCount && (
         <div class="acts">
@@ -87,7 +88,12 @@ export function HandsProgress({ visit, seen }: Props) {
   return (
     <>
       {rollSize !== null && (
-        <p>{words.sessions.hands.quorum(say.number(quorumOf(rule as DecisionRule, rollSize)), say.number(rollSize))}</p>
+        <p>
+          {words.sessions.hands.quorum({
+            needed: say.number(quorumOf(rule as DecisionRule, rollSize)),
+            roll: say.number(rollSize),
+          })}
+        </p>
       )}
       {viewer.member && (
         <div class="no-print">
@@ -137,8 +143,8 @@ export async function renderShowOfHandsOffer(visit: Visit, { key: proposal }: Pr
     <Section title={hands.offer}>
       <p>
         {session
-          ? hands.canDecide(session.title, visit.when(session.beginsAt))
-          : hands.needsSession(visit.when(earliestMeeting(community.rules, now)))}
+          ? hands.canDecide({ session: session.title, when: visit.when(session.beginsAt) })
+          : hands.needsSession({ when: visit.when(earliestMeeting(community.rules, now)) })}
       </p>
       <div class="acts">
         <ButtonLink variant="secondary" href={href}>

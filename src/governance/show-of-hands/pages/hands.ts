@@ -109,7 +109,7 @@ export function tasksForShowOfHands({ viewer: { person = '' }, words }: Visit, s
       {
         kind: 'hands',
         urgency: 'high',
-        title: hands.countTask(row.title),
+        title: hands.countTask({ title: row.title }),
         action: hands.count.title,
         href: `${at}/hands`,
       },
@@ -120,7 +120,7 @@ export function tasksForShowOfHands({ viewer: { person = '' }, words }: Visit, s
     {
       kind: 'tellers',
       urgency: 'normal',
-      title: hands.nameTask(row.title),
+      title: hands.nameTask({ title: row.title }),
       action,
       href: `${at}/tellers`,
       deadline: session.beginsAt,

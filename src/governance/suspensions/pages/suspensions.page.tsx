@@ -22,10 +22,10 @@ function ClauseSuspensionNotice({
   const { suspend, suspensions } = visit.words.guardians;
   const { until, by, ground } = suspension;
   return (
-    <Section title={suspensions.until(visit.deadline(until))}>
+    <Section title={suspensions.until({ until: visit.deadline(until) })}>
       <p class="big">{clauseInWords(visit, clause)}</p>
       <p>
-        {suspend.fields.ground.options[ground]}. {suspensions.by(visit.name(by))}
+        {suspend.fields.ground.options[ground]}. {suspensions.by({ name: visit.name(by) })}
       </p>
       {mayPropose(visit) && (
         <div class="acts">

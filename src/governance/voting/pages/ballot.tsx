@@ -198,7 +198,7 @@ export function Ballot({ visit, row, possible }: Props) {
       <button class="btn wide tall" disabled={sealing !== undefined}>
         {decisions.cast}
       </button>
-      <p>{decisions.seen[privacy](row.closesAt === null ? '' : visit.deadline(row.closesAt))}</p>
+      <p>{decisions.seen[privacy]({ until: row.closesAt === null ? '' : visit.deadline(row.closesAt) })}</p>
       {hasVoted && (
         <p>
           <a href={`/proposals/${row.key}/ballot/withdrawal`}>{decisions.forms.unvote.title}</a>

@@ -100,7 +100,8 @@ function PairwiseResults({
     <Section title={words.pairs}>
       <p class="soft">
         {words.pairsHow}
-        {vote.election.options.length > MAX_OPTIONS_COMPARED && ` ${words.firstOnes(say.number(MAX_OPTIONS_COMPARED))}`}
+        {vote.election.options.length > MAX_OPTIONS_COMPARED &&
+          ` ${words.firstOnes({ count: say.number(MAX_OPTIONS_COMPARED) })}`}
       </p>
       <ul class="news pairs">
         {pairs.map(({ ahead, behind, votes, against }) => (
@@ -144,7 +145,7 @@ function CountDetails(seen: VoteCountPageProps & { readonly certificate: Certifi
           <CountTable {...seen} />
           {recount?.leftOut && (
             <p>
-              <b>{words.leftOut(recount.leftOut.length)}</b>
+              <b>{words.leftOut({ count: recount.leftOut.length })}</b>
             </p>
           )}
         </Section>

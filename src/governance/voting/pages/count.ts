@@ -38,23 +38,25 @@ function describeVotesCast(
 ): string[] {
   const { delegation, paper, provisional, spoiled = 0 } = vote;
   const found = ruleTotalsOf(vote);
-  if (!found) return [words.unopened('unopened' in vote ? say.number(vote.unopened) : '')];
+  if (!found) return [words.unopened({ count: 'unopened' in vote ? say.number(vote.unopened) : '' })];
   const n = (of: number): string => say.number(of);
   return [
-    words.votes(found.all, n(found.all)),
-    ...(delegation && delegation.carried > 0 ? [words.carried(delegation.carried, n(delegation.carried))] : []),
-    ...(paper ? [words.paper(n(paper.papers), n(paper.marked), n(paper.invalid))] : []),
-    ...(provisional && provisional.claimed > 0
-      ? [words.provisional(n(provisional.claimed), n(provisional.upheld))]
+    words.votes({ count: found.all, formatted: n(found.all) }),
+    ...(delegation && delegation.carried > 0
+      ? [words.carried({ count: delegation.carried, formatted: n(delegation.carried) })]
       : []),
-    ...(spoiled > 0 ? [words.spoiled(spoiled, n(spoiled))] : []),
+    ...(paper ? [words.paper({ papers: n(paper.papers), marked: n(paper.marked), invalid: n(paper.invalid) })] : []),
+    ...(provisional && provisional.claimed > 0
+      ? [words.provisional({ claimed: n(provisional.claimed), upheld: n(provisional.upheld) })]
+      : []),
+    ...(spoiled > 0 ? [words.spoiled({ count: spoiled, formatted: n(spoiled) })] : []),
   ];
 }
 
 function describeShowOfHands(visit: Visit, { hands }: Certificate): string[] {
   if (!hands) return [];
   const tellers = visit.say.list(hands.tellers.map((one) => visit.name(one)));
-  return [visit.words.decisions.count.hands(visit.say.number(hands.present), tellers)];
+  return [visit.words.decisions.count.hands({ present: visit.say.number(hands.present), tellers })];
 }
 
 /** Compares each requirement of the decision rule with the actual figures. */
@@ -72,14 +74,16 @@ function describeRequirements(
   const n = (of: number): string => say.number(of);
   const least = ({ n: part, d }: Fraction): number => Math.ceil((roll * part) / d);
   const { turnout, threshold, floor } = rule;
-  const share = words.share(threshold.n, threshold.d);
+  const fraction = `${threshold.n}/${threshold.d}`;
+  const shares: Readonly<Record<string, string>> = words.shares;
+  const share = shares[fraction] ?? fraction;
   return [
-    words.quorum(n(quorumOf(rule, roll)), n(decisive), yes !== undefined),
-    ...(turnout && turnout.n > 0 ? [words.turnout(n(least(turnout)), n(all))] : []),
+    words.quorum({ minimum: n(quorumOf(rule, roll)), actual: n(decisive), isPlain: yes !== undefined }),
+    ...(turnout && turnout.n > 0 ? [words.turnout({ minimum: n(least(turnout)), actual: n(all) })] : []),
     yes === undefined
-      ? words.each(share, threshold.strict)
-      : words.threshold(share, threshold.strict, n(yes), n(decisive)),
-    ...(floor.n > 0 ? [words.floor(n(least(floor)), yes === undefined ? undefined : n(yes))] : []),
+      ? words.each({ share, isStrict: threshold.strict })
+      : words.threshold({ share, isStrict: threshold.strict, yes: n(yes), total: n(decisive) }),
+    ...(floor.n > 0 ? [words.floor({ minimum: n(least(floor)), yes: yes === undefined ? undefined : n(yes) })] : []),
   ];
 }
 
@@ -100,12 +104,12 @@ export function explainCount(
   const result =
     chosen === undefined || !('election' in vote)
       ? outcome[vote.outcome]
-      : elected[vote.election.method](optionTitleLookup(visit, row)(chosen));
+      : elected[vote.election.method]({ title: optionTitleLookup(visit, row)(chosen) });
   return [
     {
       title: words.roll,
       sentences: [
-        words.onRoll(say.number(vote.roll)),
+        words.onRoll({ count: say.number(vote.roll) }),
         ...(certificate.extended === undefined ? [] : [words.extended[certificate.extended]]),
         ...(certificate.closedEarly ? [words.closedEarly] : []),
       ],

@@ -53,12 +53,12 @@ function ReceiptSlip({
     <div class="slip">
       <ReceiptStripes />
       <div>
-        <h2>{receipt.ballotOn(row.title)}</h2>
+        <h2>{receipt.ballotOn({ title: row.title })}</h2>
         <dl>
           <dt>{receipt.cast}</dt>
           <dd>{say.dayAndTime(time)}</dd>
           <dt>{receipt.entry}</dt>
-          <dd>{receipt.entryOf(say.number(position))}</dd>
+          <dd>{receipt.entryOf({ entry: say.number(position) })}</dd>
           <dt>{receipt.proof}</dt>
           <dd>{formatShortHash(hash)}</dd>
         </dl>
@@ -72,20 +72,20 @@ function describeOwnChoice({ words: { decisions }, say }: Visit, row: ProposalRo
   const { receipt } = decisions;
   if (choice === null || row.privacy !== 'open') return receipt.secret;
   if (choice in decisions.choice)
-    return receipt.youSaid(decisions.choice[choice as keyof typeof decisions.choice].toLowerCase());
+    return receipt.youSaid({ choice: decisions.choice[choice as keyof typeof decisions.choice].toLowerCase() });
   if (!isElectionVote(row)) return '';
   const { method, options } = row.measure as ChooseOne;
   if (method === 'approval') {
     const ticked = options.filter(({ option }) => choice.split(',').includes(option)).map(({ title }) => title);
-    return ticked.length === 0 ? decisions.approvedNone : decisions.approved(say.list(ticked));
+    return ticked.length === 0 ? decisions.approvedNone : decisions.approved({ titles: say.list(ticked) });
   }
   const titles = new Map(options.map(({ option, title }) => [option, title]));
-  return decisions.order(
-    choice
+  return decisions.order({
+    titles: choice
       .split('>')
       .map((group) => say.list(group.split('=').map((code) => titles.get(code) ?? decisions.statusQuo)))
       .join(' · '),
-  );
+  });
 }
 
 export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }: Props) {
@@ -126,7 +126,7 @@ export function ReceiptPage({ visit, row, ballot, statement, steps, earlyClose }
         {isOpen && (
           <>
             {' '}
-            {receipt.change(visit.deadline(row.closesAt ?? say.now.toString()))}{' '}
+            {receipt.change({ until: visit.deadline(row.closesAt ?? say.now.toString()) })}{' '}
             <a href={`${at}#ballot`}>{receipt.changeLink}</a>
           </>
         )}

@@ -49,8 +49,8 @@ function ReceiptChecks({ visit, checked }: { readonly visit: Visit; readonly che
             {!isFromHere
               ? words.elsewhere
               : isInLog
-                ? words.inLog(say.number(position), say.dayAndTime(time))
-                : words.notInLog(say.number(position))}
+                ? words.inLog({ entry: say.number(position), when: say.dayAndTime(time) })
+                : words.notInLog({ entry: say.number(position) })}
           </p>
         </>
       )}

@@ -37,7 +37,8 @@ export function VotersPage({
   const words = visit.words.decisions.voters;
   const { search, after } = visit.query;
   const { rows, next } = voters;
-  const size = row.rollSize === null ? '' : words.size(row.rollSize, visit.say.number(row.rollSize));
+  const size =
+    row.rollSize === null ? '' : words.size({ count: row.rollSize, formatted: visit.say.number(row.rollSize) });
   return (
     <div class="slim voters">
       <p class="when">

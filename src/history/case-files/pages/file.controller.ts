@@ -43,17 +43,23 @@ function titleOf(
   { findings, entries }: Selection,
 ): string {
   const { titles } = words.caseFiles;
-  if (kind === 'vote') return titles.vote(things.proposal(id)?.text ?? shortId(id));
+  if (kind === 'vote') return titles.vote({ proposal: things.proposal(id)?.text ?? shortId(id) });
   const { handover, refusal } = findings;
   const opened = entries.find(({ type }) => type === 'CaseOpened')?.data as Opened | undefined;
   function matter(): string {
     if (handover)
-      return titles.handover(things.material(handover.material), things.name(handover.from), things.name(handover.to));
-    if (refusal) return titles.refusal(things.material(refusal.material), things.name(refusal.party));
-    if (opened?.about === 'refusal') return titles.refusal(things.material(opened.material), things.name(opened.party));
-    return titles.lot(things.lot(opened?.lot ?? id).text);
+      return titles.handover({
+        material: things.material(handover.material),
+        giver: things.name(handover.from),
+        receiver: things.name(handover.to),
+      });
+    if (refusal)
+      return titles.refusal({ material: things.material(refusal.material), party: things.name(refusal.party) });
+    if (opened?.about === 'refusal')
+      return titles.refusal({ material: things.material(opened.material), party: things.name(opened.party) });
+    return titles.lot({ number: things.lot(opened?.lot ?? id).text });
   }
-  return opened ? titles.case(matter()) : matter();
+  return opened ? titles.case({ matter: matter() }) : matter();
 }
 
 function collectNames({ lot, handover, refusal }: Findings, things: RecordNames): Cover['names'] {

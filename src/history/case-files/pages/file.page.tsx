@@ -64,7 +64,9 @@ function Entry({ visit: { say, words }, tell, timing, event }: EntryProps & { re
       <td>
         {sentence}
         {dates && (
-          <p class="soft">{words.lateEntries[dates.kind](moment(dates.happenedAt), moment(dates.recordedAt))}</p>
+          <p class="soft">
+            {words.lateEntries[dates.kind]({ happened: moment(dates.happenedAt), recorded: moment(dates.recordedAt) })}
+          </p>
         )}
         {typeof quoted === 'string' && !sentence.includes(quoted) && <blockquote>{quoted}</blockquote>}
         {evidence.map((hash) => (
@@ -145,12 +147,12 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
         <meta http-equiv="Content-Security-Policy" content={POLICY} />
-        <title>{`${words.from(community)}: ${report.title}`}</title>
+        <title>{`${words.from({ community })}: ${report.title}`}</title>
         <style>{STYLE}</style>
       </head>
       <body>
         <header>
-          <p class="soft">{words.from(community)}</p>
+          <p class="soft">{words.from({ community })}</p>
           <h1>{report.title}</h1>
           <p class="soft">{report.asOf}</p>
         </header>
@@ -169,12 +171,12 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
         <Outcome visit={visit} report={report} />
         <People visit={visit} entries={story} />
         <Section title={words.history}>
-          <p class="soft">{words.howToRead(visit.say.timeZone)}</p>
+          <p class="soft">{words.howToRead({ zone: visit.say.timeZone })}</p>
           <Entries {...telling} entries={story} />
         </Section>
         <ProofLists visit={visit} report={report} checked={headings.checkable} />
         <Section title={words.howToCheck}>
-          <p>{words.getKey(community)}</p>
+          <p>{words.getKey({ community })}</p>
           <p>{words.check}</p>
           <p>
             <code>biolithic verify file FILE --key KEY</code>
@@ -183,7 +185,7 @@ export function CaseFile({ selection, report, question, effect, ...telling }: Pr
         </Section>
         {support.length > 0 && (
           <details>
-            <summary>{words.support(visit.say.number(support.length))}</summary>
+            <summary>{words.support({ number: visit.say.number(support.length) })}</summary>
             <Entries {...telling} entries={support} />
           </details>
         )}

@@ -1,10 +1,10 @@
 // Describes a case file's outcome and how much of it is proven. The file, the verify page and the command line all use
 // this report.
+import type { Language } from '#messages';
 import type { HandoverFound, LotFound, RefusalFound, RulingFound, Summary, VoteFound } from '../index.ts';
-import type { NoticeLanguage } from '#community';
 import type { Quantity } from '#kernel';
 import { Formats } from '#web/formats.ts';
-import { WORDS, type Words } from '#web/words';
+import { wordsIn, type Words } from '#web/words';
 
 export interface Report {
   readonly title: string;
@@ -27,9 +27,9 @@ class Reporter {
   private readonly say: Formats;
   private readonly summary: Summary;
 
-  constructor(summary: Summary, language: NoticeLanguage) {
+  constructor(summary: Summary, language: Language) {
     this.summary = summary;
-    this.all = WORDS[language];
+    this.all = wordsIn(language);
     this.words = this.all.caseFiles;
     this.say = new Formats(language, summary.timeZone, 0);
   }
@@ -41,7 +41,7 @@ class Reporter {
     // Sort by position, so that each dispute follows the round it is about.
     const inOrder = [...votes, ...rulings].toSorted((a, b) => (a.position ?? 0) - (b.position ?? 0));
     const parts: Lines[] = [
-      { checked: [words.checked.signed, words.checked.entries(shown, say.number(shown))] },
+      { checked: [words.checked.signed, words.checked.entries({ count: shown, formatted: say.number(shown) })] },
       { word: [words.word.complete, words.word.actors, words.word.inEffect, words.word.names] },
       { outcome: [findings.votes?.length === 0 && words.outcome.noVote] },
       lot ? this.lot(lot) : {},
@@ -49,13 +49,13 @@ class Reporter {
       refusal ? this.refusal(refusal) : {},
       ...inOrder.map((one) => ('certificate' in one ? this.vote(one) : this.ruling(one))),
       { notShown: [words.notShown.truth, words.notShown.oneHistory, words.notShown.personal, words.notShown.later] },
-      { notShown: [hidden > 0 && words.notShown.hidden(hidden, say.number(hidden))] },
+      { notShown: [hidden > 0 && words.notShown.hidden({ count: hidden, formatted: say.number(hidden) })] },
     ];
     const gathered = (list: keyof Lines): string[] =>
       parts.flatMap((part) => part[list] ?? []).filter((line) => typeof line === 'string');
     return {
       title,
-      asOf: words.asOf(`${say.full(at)}, ${say.time(at)}`, say.number(position)),
+      asOf: words.asOf({ moment: `${say.full(at)}, ${say.time(at)}`, position: say.number(position) }),
       outcome: gathered('outcome'),
       checked: [...new Set(gathered('checked'))],
       word: [...new Set(gathered('word'))],
@@ -68,22 +68,28 @@ class Reporter {
     const n = (count: number): string => say.number(count);
     const counts =
       'unopened' in certificate
-        ? words.outcome.unopened(n(certificate.unopened))
+        ? words.outcome.unopened({ ballots: n(certificate.unopened) })
         : 'election' in certificate
-          ? words.outcome.options(n(certificate.ballots), n(certificate.abstain))
-          : words.outcome.yesAndNo(n(certificate.yes), n(certificate.no), n(certificate.abstain));
+          ? words.outcome.options({ ballots: n(certificate.ballots), abstain: n(certificate.abstain) })
+          : words.outcome.yesAndNo({ yes: n(certificate.yes), no: n(certificate.no), abstain: n(certificate.abstain) });
     const winner = 'election' in certificate ? (elected ?? certificate.election.elected) : undefined;
     const sentences = [
-      words.outcome[certificate.override ? 'override' : 'vote'](say.full(time), counts, n(certificate.roll)),
-      winner === undefined ? this.all.decisions.outcome[certificate.outcome] : words.outcome.elected(winner),
+      words.outcome[certificate.override ? 'override' : 'vote']({
+        day: say.full(time),
+        counts,
+        roll: n(certificate.roll),
+      }),
+      winner === undefined
+        ? this.all.decisions.outcome[certificate.outcome]
+        : words.outcome.elected({ option: winner }),
       ...(isAnnulled ? [words.outcome.annulled] : []),
     ];
     const hasBallots = checked !== 'certificate';
     return {
       outcome: [sentences.join(' '), !agrees && words.outcome.differs],
-      checked: [agrees && hasBallots && words.checked[checked](say.full(time))],
+      checked: [agrees && hasBallots && words.checked[checked]({ day: say.full(time) })],
       word: [
-        checked !== 'ballots' && words.word[checked](say.full(time)),
+        checked !== 'ballots' && words.word[checked]({ day: say.full(time) }),
         hasBallots && Boolean(certificate.delegation?.carried) && words.word.loads,
         hasBallots && Boolean(certificate.spoiled) && words.word.spoiled,
       ],
@@ -96,8 +102,12 @@ class Reporter {
     const { quantity, material, owner, custodian } = held;
     const sentence =
       quantity.amount === '0'
-        ? outcome.emptyLot(this.name(owner), this.name(custodian))
-        : outcome.lot(this.describeMaterial(quantity, material), this.name(owner), this.name(custodian));
+        ? outcome.emptyLot({ owner: this.name(owner), holder: this.name(custodian) })
+        : outcome.lot({
+            goods: this.describeMaterial(quantity, material),
+            owner: this.name(owner),
+            holder: this.name(custodian),
+          });
     return { outcome: [sentence], checked: [checked.lot] };
   }
 
@@ -105,13 +115,17 @@ class Reporter {
     const { material, from, to, offered, state, arrived, firstRecorded, refused, answer, isOfferChecked } = found;
     const { outcome, checked, word } = this.words;
     const sentences = [
-      outcome.offered(this.name(from), this.name(to), this.describeMaterial(offered, material)),
+      outcome.offered({
+        giver: this.name(from),
+        receiver: this.name(to),
+        goods: this.describeMaterial(offered, material),
+      }),
       outcome.states[state],
       arrived &&
         (firstRecorded
-          ? outcome.corrected(this.amount(firstRecorded), this.amount(arrived))
-          : outcome.arrived(this.amount(arrived))),
-      refused && outcome.refusedPart(this.amount(refused)),
+          ? outcome.corrected({ first: this.amount(firstRecorded), last: this.amount(arrived) })
+          : outcome.arrived({ amount: this.amount(arrived) })),
+      refused && outcome.refusedPart({ amount: this.amount(refused) }),
       answer && outcome.answers[answer],
     ];
     return {
@@ -124,7 +138,10 @@ class Reporter {
   private refusal({ party, material, quantity, grounds, isChecked }: RefusalFound): Lines {
     const { outcome, checked, word } = this.words;
     return {
-      outcome: [outcome.refusal(this.name(party), this.describeMaterial(quantity, material)), ...grounds],
+      outcome: [
+        outcome.refusal({ party: this.name(party), goods: this.describeMaterial(quantity, material) }),
+        ...grounds,
+      ],
       checked: [isChecked && checked.refusal],
       word: [!isChecked && word.refusal],
     };
@@ -132,10 +149,11 @@ class Reporter {
 
   private ruling({ status, votes, remedy, ground, recount, isChecked, agrees }: RulingFound): Lines {
     const { outcome, checked, word } = this.words;
-    const count = votes && outcome.judges(this.say.number(votes.for), this.say.number(votes.against));
+    const count =
+      votes && outcome.judges({ inFavour: this.say.number(votes.for), against: this.say.number(votes.against) });
     const sentences = [
       remedy && outcome.asked[remedy],
-      ground && outcome.ground(this.all.disputes.open.fields.irregularity.options[ground]),
+      ground && outcome.ground({ ground: this.all.disputes.open.fields.irregularity.options[ground] }),
       outcome.complaints[status],
       count,
       recount && outcome.recounts[recount],
@@ -153,13 +171,13 @@ class Reporter {
   }
 
   private amount({ amount, unit }: Quantity): string {
-    return this.all.units[unit](this.say.decimal(amount, ALL_DIGITS), amount !== '1');
+    return this.all.units[unit]({ amount: this.say.decimal(amount, ALL_DIGITS), isPlural: amount !== '1' });
   }
 
   private describeMaterial(quantity: Quantity, material: string): string {
-    return this.all.materials.of(this.amount(quantity), this.summary.names[material] ?? material);
+    return this.all.materials.of({ amount: this.amount(quantity), material: this.summary.names[material] ?? material });
   }
 }
 
-export const buildCaseFileReport = (summary: Summary, language: NoticeLanguage): Report =>
+export const buildCaseFileReport = (summary: Summary, language: Language): Report =>
   new Reporter(summary, language).report();

@@ -24,7 +24,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
           visit={visit}
           name="key"
           label={words.key}
-          hint={ownKey && words.keyHint(community)}
+          hint={ownKey && words.keyHint({ community })}
           required={ownKey === undefined}
           autocomplete="off"
           autocapitalize="off"
@@ -43,7 +43,7 @@ export function VerifyForm({ visit, ownKey }: { readonly visit: Visit; readonly 
         </p>
       </PostForm>
       {ownKey && (
-        <Section title={words.ownKey(community)}>
+        <Section title={words.ownKey({ community })}>
           <p>
             <code id="community-key" class="public-key">
               {ownKey}
@@ -71,7 +71,7 @@ export function VerifiedPage({ visit, report, otherKey }: VerifiedProps) {
         <b>{words.genuine}</b>
       </h1>
       <p>
-        {otherKey === undefined ? words.signedHere(visit.community?.name ?? '') : words.signedElsewhere}{' '}
+        {otherKey === undefined ? words.signedHere({ community: visit.community?.name ?? '' }) : words.signedElsewhere}{' '}
         {otherKey && <code class="public-key">{otherKey}</code>}
       </p>
       <p class="big">{report.title}</p>

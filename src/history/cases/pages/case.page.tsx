@@ -34,7 +34,7 @@ function Opinions({ visit, row }: Props) {
     <>
       {row.opinions.map(({ judge, finding, reasons, at }, index) => (
         <article class="said">
-          <h3>{opinion.gave[finding](visit.nameOf(judge) ?? opinion.unnamed(index + 1))}</h3>
+          <h3>{opinion.gave[finding]({ judge: visit.nameOf(judge) ?? opinion.unnamed({ number: index + 1 }) })}</h3>
           <p class="soft">{visit.say.dayAndTime(at)}</p>
           <UserText>{reasons}</UserText>
         </article>
@@ -49,7 +49,7 @@ function Outcome(props: Props) {
   if (row.state === 'open') return null;
   return (
     <Section title={outcome.title}>
-      <p class="big">{outcome[row.state](visit.say.day(row.closedAt ?? row.until))}</p>
+      <p class="big">{outcome[row.state]({ day: visit.say.day(row.closedAt ?? row.until) })}</p>
       <Opinions {...props} />
       {remedy && (
         <div class="remedy">
@@ -72,7 +72,7 @@ function Statements({ visit, tables, row, statements }: Props) {
   const author = ({ by, party }: StatementRow): string => {
     const name = visit.nameOf(by);
     if (party === null || party === by) return visit.nameFirst(by);
-    return name === undefined ? visit.name(party) : words.speaksFor(name, visit.name(party));
+    return name === undefined ? visit.name(party) : words.speaksFor({ name, party: visit.name(party) });
   };
   return (
     <Section title={words.title}>
@@ -91,7 +91,7 @@ function Statements({ visit, tables, row, statements }: Props) {
         </article>
       ))}
       {unheardParties(row).map((party) => (
-        <p class="soft">{(row.state === 'open' ? words.awaited : words.none)(visit.nameFirst(party))}</p>
+        <p class="soft">{(row.state === 'open' ? words.awaited : words.none)({ party: visit.nameFirst(party) })}</p>
       ))}
       {row.state === 'open' && <UnrepresentedParties visit={visit} parties={row.parties} />}
     </Section>
@@ -130,7 +130,7 @@ function OpinionForm({ visit, row, mayJudge }: Props) {
       <h2>{earlier ? words.change : words.title}</h2>
       {unheard.length > 0 && (
         <p>
-          <b>{words.unheard(visit.say.list(unheard), visit.deadline(row.until))}</b>
+          <b>{words.unheard({ parties: visit.say.list(unheard), deadline: visit.deadline(row.until) })}</b>
         </p>
       )}
       <PostForm action={`/cases/${row.key}/opinions`}>
@@ -164,7 +164,11 @@ function AwaitedAnswers({ visit, row }: Props) {
   const answerBy = answerDeadline(msOf(row.openedAt), row.until);
   const awaited = awaitedParties(row, answerBy, visit.now).map((party) => visit.name(party));
   if (row.state !== 'open' || judgesOf(row).length === 0 || awaited.length === 0) return null;
-  return <p class="wait">{visit.words.cases.bench.waits(visit.say.list(awaited), visit.deadline(answerBy))}</p>;
+  return (
+    <p class="wait">
+      {visit.words.cases.bench.waits({ parties: visit.say.list(awaited), deadline: visit.deadline(answerBy) })}
+    </p>
+  );
 }
 
 function Bench(props: Props) {
@@ -179,12 +183,12 @@ function Bench(props: Props) {
         <p>{bench.drawing}</p>
       ) : judges.length === 0 ? (
         <p>
-          <b>{bench.nobody}</b> {bench.mediator(visit.deadline(row.until))}
+          <b>{bench.nobody}</b> {bench.mediator({ deadline: visit.deadline(row.until) })}
         </p>
       ) : (
         <>
-          <p>{bench.drawn[row.office](judges.length, visit.say.list(names))}</p>
-          <p>{bench.deadline(visit.deadline(row.until))}</p>
+          <p>{bench.drawn[row.office]({ count: judges.length, names: visit.say.list(names) })}</p>
+          <p>{bench.deadline({ deadline: visit.deadline(row.until) })}</p>
         </>
       )}
       <Opinions {...props} />
@@ -213,7 +217,7 @@ export function CasePage(props: Props) {
         {title}. <b>{words.states[row.state]}.</b>
       </h1>
       <p class="quote">
-        {words.broughtBy(visit.name(row.party), visit.say.day(row.openedAt))}{' '}
+        {words.broughtBy({ party: visit.name(row.party), day: visit.say.day(row.openedAt) })}{' '}
         {href && <a href={visit.to(href)}>{words.see[row.about]}</a>}
       </p>
       <ErrorSummary

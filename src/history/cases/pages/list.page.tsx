@@ -35,7 +35,7 @@ function Votes({ visit, votes }: Props) {
           <li>
             <a href={visit.to(href)}>{title}</a>
             <span>
-              <b>{stage}.</b> {broughtBy(visit.name(by), visit.say.day(openedAt))}
+              <b>{stage}.</b> {broughtBy({ party: visit.name(by), day: visit.say.day(openedAt) })}
             </span>
           </li>
         ))}

@@ -20,7 +20,7 @@ interface Props {
 
 function Outlook({ visit, outlook: { office, judges, until } }: Props) {
   const { opening, bench } = visit.words.cases;
-  if (judges > 0) return <p>{opening.judges[office](judges, visit.say.end.day(until))}</p>;
+  if (judges > 0) return <p>{opening.judges[office]({ count: judges, day: visit.say.end.day(until) })}</p>;
   return (
     <div class="wrong">
       <p>

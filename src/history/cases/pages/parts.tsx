@@ -33,7 +33,7 @@ export function CaseItems({ visit, tables, rows }: ListProps) {
           <a href={visit.to(`/cases/${row.key}`)}>{describeSubject(visit, tables, row).title}</a>
           <span>
             <b>{words.cases.states[row.state]}.</b>{' '}
-            {words.cases.broughtBy(visit.name(row.party), say.day(row.openedAt))}
+            {words.cases.broughtBy({ party: visit.name(row.party), day: say.day(row.openedAt) })}
           </span>
         </li>
       ))}
@@ -67,17 +67,17 @@ export function UnrepresentedParties({
         ) : viewer.roles.includes('steward') ? (
           <PostForm action={`/parties/${party}/invitations`}>
             <p>
-              {invite.absent(visit.name(party))} {invite.gives}
+              {invite.absent({ party: visit.name(party) })} {invite.gives}
             </p>
             <input type="hidden" name="scope[]" value="requests" />
             <input type="hidden" name="until" value={termEndsFrom(now)[DEFAULT_TERM_INDEX]} />
             <div class="acts">
-              <button class="btn line">{invite.act(visit.name(party))}</button>
+              <button class="btn line">{invite.act({ party: visit.name(party) })}</button>
             </div>
           </PostForm>
         ) : (
           <p>
-            {invite.absent(visit.name(party))} {invite.stewardsOnly}
+            {invite.absent({ party: visit.name(party) })} {invite.stewardsOnly}
           </p>
         ),
       )}

@@ -25,7 +25,7 @@ async function ruleChangeRemedy(visit: Visit, tables: SubjectTables, { subject }
   const rules = [...deciding].flatMap((code) => findRuleLink(governance, code) ?? []);
   return {
     text: remedy.rules,
-    links: rules.map(({ title, to }) => ({ href: to, text: remedy.rule(title), isMain: true })),
+    links: rules.map(({ title, to }) => ({ href: to, text: remedy.rule({ title }), isMain: true })),
   };
 }
 

@@ -38,21 +38,21 @@ export function describeSubject(
   const { subjects } = words.cases;
   const stuff = materialInSentence(visit, tables.custody, material);
   const what = (row: { amount: string; unit: string }) =>
-    words.materials.of(formatExactQuantity(visit, quantityOf(row)), stuff);
+    words.materials.of({ amount: formatExactQuantity(visit, quantityOf(row)), material: stuff });
   if (about === 'lot') {
     const href = lotById(tables.custody, viewer, subject) && `/lots/${subject}`;
-    return { title: subjects.lot(lotNumber(subject), stuff), ...defined({ href }) };
+    return { title: subjects.lot({ number: lotNumber(subject), material: stuff }), ...defined({ href }) };
   }
   if (about === 'refusal') {
     const row = findRefusal(visit, tables, subject);
-    if (!row) return { title: subjects.refusal(stuff) };
+    if (!row) return { title: subjects.refusal({ goods: stuff }) };
     return {
-      title: subjects.refusal(what(row)),
+      title: subjects.refusal({ goods: what(row) }),
       href: 'party' in row ? `/refused-requests/${subject}` : '/denied-offers',
     };
   }
   const row = transferById(tables.custody, viewer, subject);
   if (!row) return { title: stuff };
   const href = row.state === 'accepted' ? `/transfers/${subject}/arrival` : `/lots/${row.lot}`;
-  return { title: subjects.handover(what(row), visit.name(row.to)), href };
+  return { title: subjects.handover({ goods: what(row), receiver: visit.name(row.to) }), href };
 }

@@ -33,7 +33,7 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
     const hasJudged = row.opinions.some(({ judge }) => judge === viewer.person);
     return hasJudged
       ? undefined
-      : { ...pressing, kind: 'cases-to-judge', title: tasks.drawn(title), action: tasks.judge };
+      : { ...pressing, kind: 'cases-to-judge', title: tasks.drawn({ subject: title }), action: tasks.judge };
   }
   const isHeard =
     side === undefined
@@ -43,7 +43,7 @@ function taskForCase(visit: Visit, tables: SubjectTables, cases: CaseTables, row
   return {
     ...pressing,
     kind: 'cases-to-answer',
-    title: tasks.opened(visit.nameFirst(row.party), title),
+    title: tasks.opened({ party: visit.nameFirst(row.party), subject: title }),
     action: tasks.answer,
   };
 }
@@ -61,7 +61,9 @@ function salesToCheck(visit: Visit, tables: SubjectTables, cases: readonly CaseR
       kind: 'recorded-sales',
       urgency: 'low',
       href: `/transfers/${key}/arrival`,
-      title: tasks.recorded(describeSubject(visit, tables, { about: 'handover', subject: key, material }).title),
+      title: tasks.recorded({
+        subject: describeSubject(visit, tables, { about: 'handover', subject: key, material }).title,
+      }),
       action: tasks.check,
     }));
 }

@@ -35,9 +35,9 @@ export function PrintedKeyAndCheckpoint({ visit, seal }: { readonly visit: Visit
     <div class="on-paper printed-seal">
       <h2>{words.key}</h2>
       <Verbatim>{seal.key}</Verbatim>
-      <h2>{words.checkpoint(visit.say.number(visit.position))}</h2>
+      <h2>{words.checkpoint({ entries: visit.say.number(visit.position) })}</h2>
       <Verbatim>{seal.checkpoint}</Verbatim>
-      <p>{words.onPaper(`${seal.site}/record/key?asOf=${visit.position}`)}</p>
+      <p>{words.onPaper({ address: `${seal.site}/record/key?asOf=${visit.position}` })}</p>
     </div>
   );
 }

@@ -16,7 +16,7 @@ export function KeyPage({ visit, seal }: { readonly visit: Visit; readonly seal:
       </h1>
       <p class="big">{words.why}</p>
       <div class="lead">
-        <Section title={words.checkpoint(say.number(position))}>
+        <Section title={words.checkpoint({ entries: say.number(position) })}>
           <p>{words.checkpointIs}</p>
           <Verbatim>{seal.checkpoint}</Verbatim>
           <ButtonLink href={`/record/checkpoint?asOf=${position}`} download={FILE}>

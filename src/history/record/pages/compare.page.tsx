@@ -1,8 +1,8 @@
 // Compares a proposal, protocol or lot at two points in time, and lists the entries in between.
+import { toPlainText } from '#messages';
 import { TextDiff } from '#web/kit/difference.tsx';
 import { Select } from '#web/kit/form.tsx';
 import { Pager } from '#web/kit/pager.tsx';
-import { toPlainText } from '#web/kit/phrase.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
 import type { Fact, Facts } from './facts.ts';
@@ -75,7 +75,8 @@ function SelectedEntries({ visit, seen }: Props) {
 function Changes({ visit, seen: { earlier, later } }: Props) {
   const { compare } = visit.words.record;
   const [before, after] = [earlier.facts, later.facts];
-  if (!before || !after) return <p>{compare.unseen(visit.say.dayAndTime((before ? later : earlier).time))}</p>;
+  if (!before || !after)
+    return <p>{compare.unseen({ moment: visit.say.dayAndTime((before ? later : earlier).time) })}</p>;
   const changed = (Object.keys(after) as Fact[]).filter((fact) => before[fact] !== after[fact]);
   if (changed.length === 0) return <p>{compare.same}</p>;
   return (

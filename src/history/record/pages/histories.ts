@@ -3,10 +3,10 @@ import { Injectable } from '@nestjs/common';
 import { LogReader, timeOfPosition } from '#http';
 import { timingOf, type Timing } from '#custody';
 import { defined, instantOf, type Recorded } from '#kernel';
+import type { Sentence } from '#messages';
 import type { BallotRun, RecordQuery } from '../index.ts';
 import { RecordReader } from '../record.service.ts';
 import type { Replay } from '#web/frame/past-bar.tsx';
-import type { Sentence } from '#web/kit/phrase.tsx';
 import type { Visit } from '#web/visit.ts';
 import { findRepeatedBookings } from './repeats.ts';
 import { createEventDescriber } from './sentences.ts';
@@ -44,7 +44,11 @@ function describeBallotRun(visit: Visit, things: RecordNames, about: string | un
   const { position, after, proposals, count, isCut } = run;
   const to = visit.to(recordPath({ about, after, before: position + 1, ballots: 'each' }));
   const titles = proposals.flatMap((proposal) => things.proposal(proposal)?.text ?? []);
-  return ballots.cast({ text: ballots.count(count, isCut), to }, count, visit.say.list(titles));
+  return ballots.cast({
+    ballots: { text: ballots.count({ count, isCut }), to },
+    count,
+    titles: visit.say.list(titles),
+  });
 }
 
 /**

@@ -1,7 +1,8 @@
 // Looks up names and links for the ids in the record, as far as the reader may see them.
 import { lotById, materialCustodyView, transferById, type CustodyTables } from '#custody';
 import { findVisibleProposal, protocolStatusView, regenerateTitles, type GovernanceTables } from '#governance';
-import type { Marked } from '#web/kit/phrase.tsx';
+import type { Marked } from '#messages';
+import { nameInSentence } from '#web/kit/clause.ts';
 import { findRuleLink } from '#web/kit/rules.ts';
 import { lotNumber } from '#custody/lots/pages/naming.ts';
 import type { Visit } from '#web/visit.ts';
@@ -38,20 +39,20 @@ export class RecordNames {
     const row = findVisibleProposal(this.governance, viewer, id);
     if (!row) return undefined;
     const { title } = this.anonymous ? regenerateTitles(row, shortId, say.language) : row;
-    return { text: words.people.said(title), to: `/proposals/${id}` };
+    return { text: words.people.said({ text: title }), to: `/proposals/${id}` };
   }
 
   /** Also accepts the id of a barrier. */
   protocol(code: string): Marked | undefined {
     const rule = findRuleLink(this.governance, code);
-    return rule && { text: this.visit.words.people.said(rule.title), to: rule.to };
+    return rule && { text: this.visit.words.people.said({ text: rule.title }), to: rule.to };
   }
 
   /** The lot's bare number, as printed on its label. */
   lot = (id: string): Marked => ({ text: lotNumber(id), to: `/lots/${id}` });
 
   /** The material's name, in the form used in the middle of a sentence. */
-  material = (code: string): string => this.visit.words.materials.stuff(this.custody.material.get(code)?.name ?? code);
+  material = (code: string): string => nameInSentence(this.visit.words, this.custody.material.get(code)?.name ?? code);
 
   lotRow = (id: string) => lotById(this.custody, this.visit.viewer, id);
   transferRow = (id: string) => transferById(this.custody, this.visit.viewer, id);

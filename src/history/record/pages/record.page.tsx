@@ -91,9 +91,9 @@ function Choices(props: Props & { readonly name: keyof typeof SEARCHES }) {
   const { filters } = visit.words.record;
   const choice = seen.choices[name];
   if (!choice) return null;
-  if (choice.options.length === 0) return <p class="wrong">{filters.noMatch(choice.search)}</p>;
+  if (choice.options.length === 0) return <p class="wrong">{filters.noMatch({ search: choice.search })}</p>;
   return (
-    <Section title={filters.which(choice.search)}>
+    <Section title={filters.which({ search: choice.search })}>
       <ul class="news">
         {choice.options.map(({ id, name: called }) => (
           <li>

@@ -5,15 +5,14 @@
 //
 // `{name}` is a property of the event's data, or `actor`. Ids become names, and quantities and times are formatted.
 // `{what}` is the amount and the material. `[text](path)` is a link. Personal text is never decrypted, so do not use
-// it.
+// it. `{arrival_arrived}` is the nested property `arrival.arrived`.
 // The key `Type property=value` overrides `Type` if the data has that value; `Type property` does so for any value.
 // If several of these keys match, the first one wins.
 import { INSTANT, isUuid, quantityOf, type Quantity, type Recorded } from '#kernel';
+import type { Part, Sentence } from '#messages';
 import { formatExactQuantity } from '#web/kit/amount.tsx';
-import type { Part, Sentence } from '#web/kit/phrase.tsx';
-import { actName } from '#personal/my-page/pages/act-name.ts';
 import type { Visit } from '#web/visit.ts';
-import type { Words } from '#web/words';
+import { actName, eventTextsOf } from '#web/words/event-texts.ts';
 import { shortId, RecordNames } from './record-names.ts';
 
 export type DescribeEvent = (event: Recorded) => Sentence;
@@ -21,19 +20,12 @@ export type DescribeEvent = (event: Recorded) => Sentence;
 type Data = Readonly<Record<string, unknown>>;
 type Templates = Readonly<Record<string, string>>;
 
-const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{[\w.]+\})/;
+const LINK_OR_SLOT = /(\[[^\]]+\]\([^)]+\)|\{\w+\})/;
 const LINK = /^\[(.+)\]\((.+)\)$/;
-const SLOT = /\{([\w.]+)\}/g;
+const SLOT = /\{(\w+)\}/g;
 /** A fallback label mentions the first of these properties that the event has. */
 const SUBJECT_PROPERTIES = ['proposal', 'protocol', 'lot', 'facility', 'party', 'person', 'material'];
 const LOTS = ['lot', 'part', 'into'];
-
-export const collectTemplates = (words: Words): Templates =>
-  Object.fromEntries(
-    Object.values(words).flatMap((part) =>
-      'recordSentences' in part ? Object.entries(part.recordSentences as Templates) : [],
-    ),
-  );
 
 /** The templates that match an event, most specific first. */
 function templatesFor(templates: Templates, type: string, data: Data): string[] {
@@ -46,7 +38,7 @@ function templatesFor(templates: Templates, type: string, data: Data): string[] 
 }
 
 const valueAt = (data: Data, path: string): unknown =>
-  path.split('.').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
+  path.split('_').reduce<unknown>((value, name) => (value as Data | undefined)?.[name], data);
 
 const isQuantity = (value: unknown): value is Quantity =>
   typeof value === 'object' && value !== null && 'amount' in value && 'unit' in value;
@@ -73,7 +65,7 @@ class SentenceBuilder {
     return [
       first === people.somebody ? record.somebody : first,
       ...rest,
-      ...(isSigned ? [] : [` ${signed(this.things.name(actor))}`]),
+      ...(isSigned ? [] : [` ${signed({ name: this.things.name(actor) })}`]),
     ];
   }
 
@@ -91,7 +83,7 @@ class SentenceBuilder {
   private fallbackLabel(): Sentence {
     const { words } = this.visit;
     const { type, actor } = this.event;
-    const label = (words.record.labels as Templates)[type];
+    const label = eventTextsOf(words).recordLabels[type];
     const act = label === undefined ? actName(words, type) : undefined;
     const called = label ?? act ?? type.replace(/(?<=[a-z])[A-Z]/g, (capital) => ` ${capital.toLowerCase()}`);
     const name = SUBJECT_PROPERTIES.find((one) => typeof this.data[one] === 'string' && this.data[one] !== actor);
@@ -102,7 +94,7 @@ class SentenceBuilder {
 
   private namedLot(): Part {
     const lot = this.things.lot(this.data['lot'] as string);
-    return { ...lot, text: this.visit.words.materials.number(lot.text) };
+    return { ...lot, text: this.visit.words.materials.number({ number: lot.text }) };
   }
 
   /** Renders a piece of a template. Returns undefined if the event lacks a property that it needs. */
@@ -144,7 +136,7 @@ class SentenceBuilder {
     const stuff = this.things.material(material);
     if (!amount) return stuff;
     const size = formatExactQuantity(this.visit, { ...amount, amount: amount.amount.replace('-', '') });
-    return this.visit.words.materials.of(size, stuff);
+    return this.visit.words.materials.of({ amount: size, material: stuff });
   }
 }
 
@@ -155,7 +147,7 @@ class SentenceBuilder {
  */
 export async function createEventDescriber(visit: Visit, { anonymous = false } = {}): Promise<DescribeEvent> {
   const things = await RecordNames.of(visit, anonymous);
-  const templates = collectTemplates(visit.words);
+  const templates = eventTextsOf(visit.words).recordSentences;
   const placed = (part: Part): Part => {
     if (typeof part === 'string' || part.to === undefined) return part;
     return anonymous ? part.text : { ...part, to: visit.to(part.to) };

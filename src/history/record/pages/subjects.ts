@@ -36,7 +36,8 @@ async function defenceSubject(visit: Visit, id: string): Promise<Subject | undef
   if (incident) return { name: incidentTitle(visit, incident), path: `/incidents/${id}` };
   const defence = await visit.read(defenceLogView);
   const report = findSabotageReport(defence, viewer, visit, id, { limit: 1 });
-  if (report) return { name: words.defence.sabotageAt(visit.name(report.facility)), path: `/sabotage/${id}` };
+  if (report)
+    return { name: words.defence.sabotageAt({ facility: visit.name(report.facility) }), path: `/sabotage/${id}` };
   return (
     findRefusedRequest(defence, viewer, id) && { name: words.defence.refusedTitle, path: `/refused-requests/${id}` }
   );
@@ -56,7 +57,8 @@ export async function findRecordSubject(visit: Visit, about: string): Promise<Su
   if (findLotUnchecked(things.custody, about))
     return { name: lotName(visit, about), path: `/lots/${about}`, kind: 'lot' };
   const transfer = things.transferRow(about);
-  if (transfer) return { name: visit.words.record.handover(lotName(visit, transfer.lot)), path: `/transfers/${about}` };
+  if (transfer)
+    return { name: visit.words.record.handover({ lot: lotName(visit, transfer.lot) }), path: `/transfers/${about}` };
   const story = publishedStory(await visit.read(storiesView), about);
   if (story) return { name: story.title, path: `/stories/${about}`, since: story.since };
   const name = visit.nameOf(about);

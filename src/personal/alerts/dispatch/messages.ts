@@ -1,7 +1,7 @@
 // Builds an alert's text from the wording of its email. It names nobody, because other people can read lock screens and
 // chat rooms.
-import type { NoticeLanguage } from '#community';
 import { defined, msOf } from '#kernel';
+import type { Language } from '#messages';
 import { composeNoticeText, type Facts, type SiteInfo } from '../../notices/index.ts';
 import { staleAt, type AlertOwed } from '../alert.ts';
 import type { PushMessage } from './web-push.ts';
@@ -20,7 +20,7 @@ const pushExpiryOf = (owed: AlertOwed, { at }: Facts, now: number): number =>
 export function buildPushMessage(
   owed: AlertOwed,
   facts: Facts,
-  language: NoticeLanguage,
+  language: Language,
   { timeZone }: SiteInfo,
   now: number,
 ): PushMessage {
@@ -32,7 +32,7 @@ export function buildPushMessage(
   };
 }
 
-export function buildWebhookPayload(owed: AlertOwed, facts: Facts, language: NoticeLanguage, place: SiteInfo): object {
+export function buildWebhookPayload(owed: AlertOwed, facts: Facts, language: Language, place: SiteInfo): object {
   const { kind, subject, since } = owed;
   // Use the neutral wording: "You have not voted yet" would be wrong in a shared chat room.
   const [title, body] = composeNoticeText(

@@ -73,7 +73,7 @@ export function AlertDevices({
               <li>
                 <span>
                   <b>{name}</b>
-                  {words.since(visit.say.day(at))}
+                  {words.since({ day: visit.say.day(at) })}
                 </span>
                 <SwitchOff subscription={subscription} label={words.switchOff} name={`${words.switchOff}: ${name}`} />
               </li>

@@ -18,7 +18,8 @@ export function AlertReach({
   const nobody = alerts.ended.get(subject) ? words.nobody : <b>{words.nobodyYet}</b>;
   return (
     <p>
-      {people > 0 ? words.people(people) : nobody} {webhooks > 0 && `${words.webhooks(webhooks)} `}
+      {people > 0 ? words.people({ count: people }) : nobody}{' '}
+      {webhooks > 0 && `${words.webhooks({ count: webhooks })} `}
       {hasFailures && <a href={visit.to(`/alerts?subject=${subject}`)}>{words.missed}</a>}
     </p>
   );

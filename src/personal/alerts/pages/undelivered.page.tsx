@@ -13,7 +13,7 @@ function UndeliveredRow({ visit, row }: { readonly visit: Visit; readonly row: U
   return (
     <li>
       {person === null ? (
-        <b>{webhook === null ? words.device : words.webhook(webhook)}</b>
+        <b>{webhook === null ? words.device : words.webhook({ number: webhook })}</b>
       ) : (
         <a href={visit.to(`/members/${person}`)}>{visit.name(person)}</a>
       )}

@@ -18,10 +18,12 @@ function describeErasureStatus({ visit, person, erasure }: Props): string | unde
   if (!erasure) return undefined;
   const { status } = visit.words.erasure;
   const [by, day] = [visit.nameFirst(erasure.by), visit.say.day(erasure.at)];
-  if (erasure.state === 'erased') return isUuid(erasure.by) ? status.erasedBy(by, day) : status.erased(day);
-  if (erasure.state === 'dropped') return erasure.by === person ? status.withdrawn(day) : status.declined(by, day);
-  if (erasure.by !== person) return status.requestedBy(by, day);
-  return visit.viewer.person === person ? status.waiting(day) : status.requested(by, day);
+  if (erasure.state === 'erased')
+    return isUuid(erasure.by) ? status.erasedBy({ steward: by, day }) : status.erased({ day });
+  if (erasure.state === 'dropped')
+    return erasure.by === person ? status.withdrawn({ day }) : status.declined({ steward: by, day });
+  if (erasure.by !== person) return status.requestedBy({ steward: by, day });
+  return visit.viewer.person === person ? status.waiting({ day }) : status.requested({ name: by, day });
 }
 
 function Points({ title, points }: { readonly title: string; readonly points: readonly string[] }) {
@@ -94,7 +96,7 @@ function DecisionSection({ visit, person, erasure, obstacle }: Props) {
           <ErasureStepForm
             action={`/persons/${person}/erasure`}
             tick={words.tick}
-            label={words.erase(visit.name(person))}
+            label={words.erase({ name: visit.name(person) })}
           />
         </>
       )}

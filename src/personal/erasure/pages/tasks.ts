@@ -13,7 +13,7 @@ export async function erasureTasks(visit: Visit): Promise<Task[]> {
       kind: 'erasures',
       urgency: 'normal',
       href: `/persons/${person}/erasure`,
-      title: words.erasure.task(visit.name(person)),
+      title: words.erasure.task({ name: visit.name(person) }),
       action: words.erasure.taskAction,
     }));
 }

@@ -4,7 +4,7 @@ import { findVisibleProposal, type GovernanceTables } from '#governance';
 import { Pager } from '#web/kit/pager.tsx';
 import { Section } from '#web/kit/section.tsx';
 import type { Visit } from '#web/visit.ts';
-import { actName } from './act-name.ts';
+import { actName } from '#web/words/event-texts.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -35,7 +35,7 @@ function ActList({ visit, acts, status }: Props) {
       {acts.map(({ what, stream, at, by, onBehalfOf }) => (
         <li>
           <b>{actName(visit.words, what)}</b>
-          {onBehalfOf === null ? '' : ` ${mine.inNameOf(visit.name(onBehalfOf))}`}
+          {onBehalfOf === null ? '' : ` ${mine.inNameOf({ party: visit.name(onBehalfOf) })}`}
           <span>
             {visit.when(at)}
             {by === visit.viewer.person ? '' : `, ${mine.byOperator}`}

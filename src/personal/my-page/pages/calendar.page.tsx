@@ -44,7 +44,12 @@ export function CalendarPage({ visit, addresses }: { readonly visit: Visit; read
       ))}
       {!isFirst && <h2>{words.another}</h2>}
       <PostForm action="/my-page/calendar/addresses">
-        <Field visit={visit} name="label" label={visit.words.form.optional(words.label)} hint={words.labelHint} />
+        <Field
+          visit={visit}
+          name="label"
+          label={visit.words.form.optional({ label: words.label })}
+          hint={words.labelHint}
+        />
         <p class="consequence">{words.secret}</p>
         <div class="acts">
           <button class={isFirst ? 'btn' : 'btn line'}>{words.create}</button>

@@ -1,5 +1,5 @@
 // The reader's email settings: address, language, and which notices to receive.
-import { NOTICE_LANGUAGES } from '#community';
+import { LANGUAGES } from '#messages';
 import type { ContactShown, MyNotices } from '../../notices/index.ts';
 import { ActionButton } from '#web/kit/action-button.tsx';
 import { Field, ErrorSummary, PostForm, Select } from '#web/kit/form.tsx';
@@ -38,7 +38,7 @@ function ResendCodeForm({ visit, address }: { readonly visit: Visit; readonly ad
   } = visit.words;
   return (
     <div class="yours inner">
-      <h3>{letters.notConfirmed(address)}</h3>
+      <h3>{letters.notConfirmed({ address })}</h3>
       <p>{letters.newCode}</p>
       <PostForm action="/my-page/contact">
         <input type="hidden" name="address" value={address} />
@@ -62,14 +62,14 @@ export function CodeForm({ visit, awaiting: { address, until }, isPosted, needsN
   if (needsNewCode && isPosted) return <ResendCodeForm visit={visit} address={address} />;
   return (
     <div class="yours inner">
-      <h3>{isPosted ? letters.confirm(address) : letters.unconfirmed(address)}</h3>
+      <h3>{isPosted ? letters.confirm({ address }) : letters.unconfirmed({ address })}</h3>
       {!isPosted && <p>{letters.codeInFile}</p>}
       <PostForm action="/my-page/contact/confirmation" data-code="">
         <Field
           visit={visit}
           name="code"
           label={letters.code}
-          hint={letters.codeHint(visit.say.end.day(until))}
+          hint={letters.codeHint({ day: visit.say.end.day(until) })}
           autocomplete="one-time-code"
           required
         />
@@ -104,7 +104,7 @@ function TestLetterSection({
     <Section id="test" title={post.test}>
       {visit.query['tested'] !== undefined && (
         <p>
-          <b>{isPosted ? post.sent(to ?? '') : post.filed}</b>
+          <b>{isPosted ? post.sent({ address: to ?? '' }) : post.filed}</b>
         </p>
       )}
       {cause !== undefined && (
@@ -116,7 +116,7 @@ function TestLetterSection({
         <p>{post.addressFirst}</p>
       ) : (
         <PostForm action="/my-page/test-letter">
-          <p>{post.testHow(to)}</p>
+          <p>{post.testHow({ address: to })}</p>
           <div class="acts">
             <button class="btn line">{post.sendTest}</button>
           </div>
@@ -137,7 +137,7 @@ function NoticePreferencesForm({ visit, notices: { off, optional, language } }: 
         label={letters.language}
         hint={letters.languageHint}
         value={language ?? visit.say.language}
-        options={NOTICE_LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const)}
+        options={LANGUAGES.map((code) => [code, nameOfLanguage(code)] as const)}
       />
       {letters.groups.map(([title, kinds]) => (
         <fieldset class="group">
@@ -172,7 +172,7 @@ export function LetterSettingsPage({
 }: LettersProps & Pick<CodeProps, 'isPosted' | 'needsNewCode'>) {
   const { mine, letters } = visit.words.joining;
   const { address, state, awaiting } = notices;
-  const [letterTo, whom] = state === 'in-use' ? letters.to(address ?? '') : letters.toNowhere;
+  const [letterTo, whom] = state === 'in-use' ? letters.to({ address: address ?? '' }) : letters.toNowhere;
   return (
     <>
       <p class="when">
@@ -190,7 +190,7 @@ export function LetterSettingsPage({
         {!visit.isPast && (
           <div>
             <Section title={letters.where}>
-              {state === 'refused' && <p>{mine.cameBack(address ?? '')}</p>}
+              {state === 'refused' && <p>{mine.cameBack({ address: address ?? '' })}</p>}
               {awaiting ? (
                 <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />
               ) : (

@@ -1,6 +1,7 @@
 // Forms on My page whose fields do not map directly to a command.
 import { ArrayUnique, IsArray, IsIn } from 'class-validator';
-import { NOTICE_LANGUAGES, OPTIONAL_NOTICES, type NoticeLanguage, type OptionalNotice } from '#community';
+import { OPTIONAL_NOTICES, type OptionalNotice } from '#community';
+import { LANGUAGES, type Language } from '#messages';
 import { Optional } from '#validation';
 
 /**
@@ -13,8 +14,8 @@ export class WantNotices {
   @IsIn(OPTIONAL_NOTICES, { each: true })
   readonly wanted?: readonly OptionalNotice[];
 
-  @IsIn(NOTICE_LANGUAGES)
-  readonly language!: NoticeLanguage;
+  @IsIn(LANGUAGES)
+  readonly language!: Language;
 }
 
 export class EndOthers {}

@@ -32,7 +32,7 @@ import { Forms } from '#web/forms.ts';
 import { Pages } from '#web/pages.ts';
 import { Form, Page, Visiting } from '#web/routing.ts';
 import type { Visit } from '#web/visit.ts';
-import { actName } from './act-name.ts';
+import { actName } from '#web/words/event-texts.ts';
 import { ActsPage } from './acts.page.tsx';
 import { SignInMailer } from '#community/people/pages/sign-in-mailer.ts';
 import { LetterSettingsPage } from './contact.page.tsx';

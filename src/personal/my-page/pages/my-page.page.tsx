@@ -13,6 +13,7 @@ import { scopeInWords } from '#web/kit/scope.ts';
 import { RequestMaterialLink, mayRequestMaterial } from '#custody/handovers/pages/ask-link.tsx';
 import { Section } from '#web/kit/section.tsx';
 import { TaskList } from '#web/today/tasks.page.tsx';
+import { describeRoles } from '#web/kit/roles.ts';
 import type { Visit } from '#web/visit.ts';
 import { RecentActs } from './acts.page.tsx';
 import { AddressForm, CodeForm } from './contact.page.tsx';
@@ -59,9 +60,9 @@ function MembershipHeadline({
   const { status = 'none', roles = [] } = member ?? {};
   const what =
     status === 'member'
-      ? mine.member(visit.say.list(roles.map((role) => mine.roles[role])))
+      ? mine.member(describeRoles(visit, roles))
       : status === 'none'
-        ? mine.actsFor(visit.say.list(parties.map(({ name }) => name)))
+        ? mine.actsFor({ parties: visit.say.list(parties.map(({ name }) => name)) })
         : mine.standing[status];
   return (
     <h1>
@@ -86,7 +87,7 @@ function DecisionsAboutReader({
   return (
     <>
       {suspension && (
-        <Section title={mine.suspended(visit.say.end.day(suspension.until))}>
+        <Section title={mine.suspended({ day: visit.say.end.day(suspension.until) })}>
           <p>{mine.grounds[suspension.ground]}</p>
           <p>
             <a href={`/members/${person}/suspension`}>{mine.reasons}</a>
@@ -110,7 +111,7 @@ function DecisionsAboutReader({
       )}
       {relinking?.effectiveAt && (
         <Section class="yours" title={mine.relinked}>
-          <p>{mine.relinkedFrom(visit.when(relinking.effectiveAt))}</p>
+          <p>{mine.relinkedFrom({ when: visit.when(relinking.effectiveAt) })}</p>
           <ActionButton action="/my-page/relinking/end" values={{ person }} wide>
             {mine.notMe}
           </ActionButton>
@@ -118,7 +119,7 @@ function DecisionsAboutReader({
       )}
       {member?.endsAt && (
         <Section class="yours" title={mine.gone}>
-          <p>{mine.goneFrom(visit.deadline(member.endsAt))}</p>
+          <p>{mine.goneFrom({ when: visit.deadline(member.endsAt) })}</p>
           <ActionButton action="/my-page/striking/end" values={{ person }} wide>
             {mine.stillHere}
           </ActionButton>
@@ -147,7 +148,7 @@ function ContactSection({
           {mine.goTo} <b>{address}</b>
         </p>
       )}
-      {state === 'refused' && <p>{mine.cameBack(address ?? '')}</p>}
+      {state === 'refused' && <p>{mine.cameBack({ address: address ?? '' })}</p>}
       {awaiting && <CodeForm visit={visit} awaiting={awaiting} isPosted={isPosted} needsNewCode={needsNewCode} />}
       {!awaiting && state !== 'in-use' && !visit.isPast && (
         <>
@@ -176,7 +177,7 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
           <li>
             <span>
               <b>{device ?? mine.browser}</b>
-              {isThis ? mine.thisOne : mine.since(visit.when(since))}
+              {isThis ? mine.thisOne : mine.since({ when: visit.when(since) })}
             </span>
             {isThis ? (
               !isOnlyWayIn && signOut
@@ -184,7 +185,7 @@ function Devices({ visit, devices, isOnlyWayIn }: Pick<MyPageProps, 'visit' | 'd
               <ActionButton
                 action={`/my-page/devices/${signIn}/end`}
                 variant="link"
-                aria-label={mine.endOf(device ?? mine.browser)}
+                aria-label={mine.endOf({ device: device ?? mine.browser })}
               >
                 {mine.end}
               </ActionButton>
@@ -223,7 +224,7 @@ function ActingFor({ visit, parties }: { readonly visit: Visit; readonly parties
             <a href={visit.to(party === visit.community?.community ? '/lots' : `/parties/${party}`)}>{name}</a>
             <span>
               {visit.say.list(scope.map((one) => mine.scopes[one]))}
-              {until === null ? '' : `, ${mine.until(visit.say.end.day(until))}`}
+              {until === null ? '' : `, ${mine.until({ day: visit.say.end.day(until) })}`}
             </span>
           </li>
         ))}
@@ -246,7 +247,7 @@ function Delegations({
           <li>
             <b>{visit.name(to)}</b>
             <span>{scopeInWords(visit, scope, titleOf)}</span>
-            <span>{mine.givenOn(visit.say.day(givenAt))}</span>
+            <span>{mine.givenOn({ day: visit.say.day(givenAt) })}</span>
           </li>
         ))}
       </ul>
@@ -367,7 +368,7 @@ export function NextDevicePage({
       <section class="yours">
         <LocalOnlyWarning visit={visit} url={url} />
         <Qr text={url} label={link.label} />
-        <p>{mine.scanHow(visit.say.end.time(until))}</p>
+        <p>{mine.scanHow({ time: visit.say.end.time(until) })}</p>
       </section>
       <details>
         <summary>{link.read}</summary>

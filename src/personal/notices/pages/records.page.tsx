@@ -36,7 +36,7 @@ export function UnreachedPage({ visit, rows, next }: Listed<ServiceRow>) {
             ) : (
               <b>{visit.name(row.person)}</b>
             )}
-            <span>{words.about(kinds[row.kind as NoticeKind] ?? row.kind, visit.when(row.at))}</span>
+            <span>{words.about({ kind: kinds[row.kind as NoticeKind] ?? row.kind, when: visit.when(row.at) })}</span>
             <span>{words.causes[whyUndelivered(row)]}</span>
           </li>
         ))}

@@ -63,7 +63,7 @@ function checkAcceptance({ say, offer }: Arrival, fields: Fields): CheckResult {
   const reason = refused && (fields['reason'] === otherReason ? fields['ownReason']?.trim() : fields['reason']);
   const isUnreadable = !refused && /[^0\s]/.test(fields['refused'] ?? '');
   const most = plus(offer.quantity, offer.quantity);
-  const tooMuch = arrived && exceeds(arrived, most) ? words.atMost(say.amount(most)) : undefined;
+  const tooMuch = arrived && exceeds(arrived, most) ? words.atMost({ amount: say.amount(most) }) : undefined;
   const faults = {
     amount: arrived ? tooMuch : say.noAmount(unit),
     refused: isUnreadable ? say.noAmount(unit) : arrived && !accepted ? words.allRefused : undefined,
@@ -82,7 +82,9 @@ function AmountBreakdown({ say, offer, fields }: Arrival & { readonly fields: Fi
   const nothing = { ...offered, amount: '0' };
   const { arrived = nothing, refused = nothing, accepted = nothing } = parseAmounts({ say, offer }, fields);
   const missing = exceeds(offered, arrived) ? minus(offered, arrived) : nothing;
-  const surplus = exceeds(arrived, offered) ? words.surplus(say.amount(minus(arrived, offered))) : words.allThere;
+  const surplus = exceeds(arrived, offered)
+    ? words.surplus({ amount: say.amount(minus(arrived, offered)) })
+    : words.allThere;
   const share = ({ amount }: Quantity) =>
     `${(100 * Number(amount)) / Math.max(Number(offered.amount), Number(arrived.amount))}%`;
   const parts = [
@@ -93,8 +95,8 @@ function AmountBreakdown({ say, offer, fields }: Arrival & { readonly fields: Fi
   return (
     <>
       <p class="yard-say">
-        {words.offered(offer.giver, say.what(offer))}{' '}
-        <b>{isAboveZero(missing) ? words.short(say.amount(missing)) : surplus}</b>
+        {words.offered({ giver: offer.giver, goods: say.what(offer) })}{' '}
+        <b>{isAboveZero(missing) ? words.short({ amount: say.amount(missing) }) : surplus}</b>
       </p>
       <svg class="roll" aria-hidden="true">
         <rect width={share(arrived)} height="100%" fill="url(#p-no)" />
@@ -163,17 +165,17 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
   const { refused, accepted } = parseAmounts({ say, offer }, form.fields);
   return (
     <form onSubmit={form.submit}>
-      <Heading say={say} title={words.title(offer.giver)} />
+      <Heading say={say} title={words.title({ giver: offer.giver })} />
       {offer.hold && <p class="wrong">{offer.hold}</p>}
       <AmountInput form={form} label={areCompatibleUnits(unit, 'KGM') ? scale : howMuch}>
         {say.unit(unit)}
       </AmountInput>
       <AmountBreakdown say={say} offer={offer} fields={form.fields} />
-      <TextInput form={form} name="refused" label={words.refuse(say.unit(unit))} isNumber />
+      <TextInput form={form} name="refused" label={words.refuse({ unit: say.unit(unit) })} isNumber />
       {refused && <RefusalReasons say={say} form={form} />}
       {(photo || (accepted && exceeds(offer.quantity, accepted)) || refused) && (
         <label class="yours yard-photo">
-          <b>{photo ? words.photoTaken : words.show(offer.giver)}</b>
+          <b>{photo ? words.photoTaken : words.show({ giver: offer.giver })}</b>
           <input
             class="unseen"
             type="file"
@@ -196,11 +198,11 @@ export function AcceptForm({ offer, photo: taken, ...screen }: FormScreen & Arri
         </SelectInput>
       )}
       <p class="yard-note">
-        {words.signsFor(say.name(offer.to))} {offer.passesOwnership && words.owned}{' '}
-        {refused && words.goesBack(offer.giver)}
+        {words.signsFor({ party: say.name(offer.to) })} {offer.passesOwnership && words.owned}{' '}
+        {refused && words.goesBack({ giver: offer.giver })}
       </p>
       {offer.needsSecond && <p class="wait">{entries.needsSecond}</p>}
-      <Submit text={words.act(accepted ? say.amount(accepted) : '')} />
+      <Submit text={words.act({ amount: accepted ? say.amount(accepted) : '' })} />
     </form>
   );
 }

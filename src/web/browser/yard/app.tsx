@@ -95,7 +95,7 @@ const SignedOut = ({
 }: Props) => (
   <>
     <h1 class="yard-say" tabindex={-1}>
-      <b>{words.signedOut(outbox.yard.keeper.name)}</b>
+      <b>{words.signedOut({ name: outbox.yard.keeper.name })}</b>
     </h1>
     {outbox.hasPending && <p class="big">{words.kept}</p>}
     <ButtonLink wide href="/yard" target="_self">

@@ -23,7 +23,7 @@ type EntryProps = Props & { readonly entry: Entry };
 function describeEntry({ say, entry: { draft, at, status } }: EntryProps): string {
   const went = status.state === 'recorded' ? status.went : undefined;
   const party = say.name(went?.to ?? draft.party, draft.newParty);
-  return `${say.words.did[draft.kind](party)}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
+  return `${say.words.did[draft.kind]({ party })}, ${draft.when ? say.moment(draft.when) : say.time(at)}`;
 }
 
 function describeStatus({
@@ -78,7 +78,7 @@ function Summary(props: EntryProps) {
   return (
     <>
       <b>{say.what({ ...draft, quantity })}</b> {describeEntry(props)}{' '}
-      <em>{words.corrected(say.amount(draft.quantity))}</em>
+      <em>{words.corrected({ amount: say.amount(draft.quantity) })}</em>
     </>
   );
 }
@@ -98,7 +98,7 @@ function Row(props: EntryProps) {
 
 export function DiscardButton({ say, outbox, commit, entry }: Omit<EntryProps, 'yard'>) {
   const { drop, reallyDrop } = say.words.entries;
-  const ask = () => confirm(reallyDrop(say.what(entry.draft))) && commit(() => outbox.change(entry, null));
+  const ask = () => confirm(reallyDrop({ goods: say.what(entry.draft) })) && commit(() => outbox.change(entry, null));
   return (
     <button class="as-link" onClick={ask}>
       {drop}
@@ -149,7 +149,7 @@ function Refusal(props: EntryProps) {
       <svg aria-hidden="true">
         <rect width="100%" height="100%" fill="url(#p-no)" />
       </svg>
-      <h2>{words.refused(say.what(entry.draft))}</h2>
+      <h2>{words.refused({ goods: say.what(entry.draft) })}</h2>
       <p>{describeEntry(props)}</p>
       <p>{why}</p>
       {rules.map(({ name, decided, link }) => (
@@ -201,7 +201,7 @@ export function Entries(props: Props) {
       {list(words.waiting, isPending)}
       {list(words.openMatters, ({ status }) => status.state === 'open-matter')}
       {list(words.recorded, ({ status }) => status.state === 'recorded')}
-      {ofOthers > 0 && <p class="yard-note">{words.ofOthers(ofOthers)}</p>}
+      {ofOthers > 0 && <p class="yard-note">{words.ofOthers({ count: ofOthers })}</p>}
       {!opensOffline && <p class="yard-note soft">{words.keepOpen}</p>}
       {!isPersistent && <p class={hasUnrecorded ? 'yard-note' : 'yard-note soft small'}>{words.mayBeCleared}</p>}
     </>

@@ -35,7 +35,9 @@ function checkOffer(screen: Screen, lot: YardLot, fields: Fields): CheckResult {
   const [to, hasMoved, when] = [fields['to'], Boolean(fields['hasMoved']), fields['when'] || undefined];
   // Material that has already left may exceed the recorded stock, because the records may be late or wrong.
   const tooMuch =
-    quantity && exceeds(quantity, held) && !hasMoved && !when ? say.words.faults.atMost(say.amount(held)) : undefined;
+    quantity && exceeds(quantity, held) && !hasMoved && !when
+      ? say.words.faults.atMost({ amount: say.amount(held) })
+      : undefined;
   const newParty = to === NEW_NAME_OPTION ? (fields['newParty'] ?? '').trim() : undefined;
   const faults = {
     newParty: validateText(say, newParty),
@@ -82,7 +84,8 @@ export function OfferForm({
   const quantity = say.read(form.fields['amount'], held.unit);
   const to = form.fields['to'] ?? '';
   const mustChoose = mustChooseOwner(screen, lot, form.fields);
-  const rest = quantity && (exceeds(held, quantity) ? words.stays(say.amount(minus(held, quantity))) : words.allGoes);
+  const rest =
+    quantity && (exceeds(held, quantity) ? words.stays({ amount: say.amount(minus(held, quantity)) }) : words.allGoes);
   return (
     <form onSubmit={form.submit}>
       <Heading say={say} title={words.title} />
@@ -112,11 +115,11 @@ export function OfferForm({
         <span class="hint">{words.hasLeftHint}</span>
       </div>
       <BackdateInput form={form} summary={words.earlier} label={words.when} />
-      <Submit text={quantity ? words.act(say.what({ material, quantity })) : words.title} />
+      <Submit text={quantity ? words.act({ goods: say.what({ material, quantity }) }) : words.title} />
       <p class="foot">
         <a href={`/yard/take-in?material=${material}&into=${id}`}>{words.addLoad}</a>
         {!isOffline && !id.startsWith(TEMPORARY_LOT_PREFIX) && (
-          <a href={`/lots/${id}`}>{words.lotPage(say.label(id))}</a>
+          <a href={`/lots/${id}`}>{words.lotPage({ number: say.label(id) })}</a>
         )}
       </p>
     </form>

@@ -56,8 +56,10 @@ export function OpenRequest({ lot, form, ...screen }: Screen & { readonly lot: Y
   return (
     <>
       <p class="yard-note">
-        {quantity ? words.asked(say.name(party), say.what({ material, quantity })) : words.askedForLot(say.name(party))}
-        {sent.length > 0 && wanted && isAboveZero(wanted) && <b> {words.wanted(say.amount(wanted))}</b>}
+        {quantity
+          ? words.asked({ party: say.name(party), goods: say.what({ material, quantity }) })
+          : words.askedForLot({ party: say.name(party) })}
+        {sent.length > 0 && wanted && isAboveZero(wanted) && <b> {words.wanted({ amount: say.amount(wanted) })}</b>}
       </p>
       <SelectInput form={{ ...form, fields: { [field]: answer } }} name={field} label={words.counts}>
         {(['more', 'last', 'apart'] as const).map((one) => (

@@ -7,14 +7,14 @@ import { InputError, type Input } from '#community/charter/pages/inputs.tsx';
 import { describeCharterRule } from '#community/charter/pages/sentences.ts';
 import { SETTINGS } from '#community/charter/pages/settings.tsx';
 import { withSuggestions } from '#community/charter/pages/suggested-rules.ts';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
 import { fieldsOn } from '../../../web/form-fields.ts';
 import { reader } from '../../../web/reader.ts';
 
-const RULES = Object.keys(WORDS.en.charter.rules);
+const RULES = Object.keys(wordsIn('en').charter.rules);
 const UNSET_BY_DEFAULT = ['emergency', 'veto', 'delegation', 'roleMinimum'];
 
 let town: TestTown;
@@ -49,7 +49,7 @@ test('every rule is on the page once, and only members get the option to change 
 test.each(RULES.filter((rule) => !UNSET_BY_DEFAULT.includes(rule)))(
   'the form for %s starts with the rule’s current values',
   async (rule) => {
-    expect((await proposes(rule)).text).toContain(WORDS.en.refusals('RulesUnchanged'));
+    expect((await proposes(rule)).text).toContain(wordsIn('en').refusals('RulesUnchanged'));
   },
 );
 

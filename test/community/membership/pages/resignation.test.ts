@@ -1,6 +1,6 @@
 // Leaving the community from My page.
 import { afterAll, beforeAll, expect, test } from '@jest/globals';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import type { TestTown } from '../../../support/town.ts';
 import { openTown } from '../../../support/town-builders.ts';
 import { Browser, browserOf } from '../../../support/plain-browser.ts';
@@ -27,7 +27,7 @@ test('a member reads what leaving means, and leaves', async () => {
 
 test('an indispensable steward is told that they cannot leave, and gets no button', async () => {
   const { text } = await (await browserOf(town.service, town.zara.id)).open(FORM);
-  expect(text).toContain(WORDS.en.refusals('RoleMinimum'));
+  expect(text).toContain(wordsIn('en').refusals('RoleMinimum'));
   expect(text).not.toContain('End my membership');
 });
 

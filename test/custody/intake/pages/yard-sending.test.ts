@@ -5,6 +5,7 @@ import type { Entry } from '#custody/intake/pages/screens';
 import { intake } from '#custody/intake/texts.ts';
 
 const entry = { key: 'first', keeper: 'kim', at: 0, draft: { kind: 'intake', body: {} } } as Entry;
+const words = { ...intake, locale: 'en-GB' };
 const realFetch = globalThis.fetch;
 const answers = (status: number) => (globalThis.fetch = () => Promise.resolve(new Response(null, { status })));
 
@@ -15,7 +16,7 @@ test.each([403, 404, 409])(
   async (status) => {
     answers(status);
     for (const sent of [entry, { ...entry, photo: new Blob(['photo']) }]) {
-      expect(await sendEntry(sent, intake)).toEqual({
+      expect(await sendEntry(sent, words)).toEqual({
         state: 'refused',
         why: expect.stringContaining(`HTTP ${status}`),
       });
@@ -25,5 +26,5 @@ test.each([403, 404, 409])(
 
 test.each([401, 429, 503])('an entry answered with %i stays unsettled', async (status) => {
   answers(status);
-  await expect(sendEntry(entry, intake)).rejects.toThrow(String(status));
+  await expect(sendEntry(entry, words)).rejects.toThrow(String(status));
 });

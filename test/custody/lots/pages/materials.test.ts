@@ -3,8 +3,8 @@ import { describe, expect, test } from '@jest/globals';
 import { PUBLIC, type MembershipEvent, type PartyEvent, type PersonEvent } from '#community';
 import { materialCustodyView, type Balances, type CustodyTables, type LinkRow, type LotRow } from '#custody';
 import { after, msOf, type Event, type Instant, type Viewer } from '#kernel';
+import { toPlainText } from '#messages';
 import { patternStyleOf } from '#web/kit/material.tsx';
-import { toPlainText } from '#web/kit/phrase.tsx';
 import { placeLabels, staysOf, axisTicks } from '#custody/lots/pages/custody-timeline.ts';
 import {
   changesSince,

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { personIdForNumber, REGISTER_KEY } from '#community';
-import { WORDS } from '#web/words';
+import { wordsIn } from '#web/words';
 import { biolithic } from '../../../cli/biolithic.ts';
 import { roundsChecked } from '../../../support/case-file.ts';
 import { Browser, browserOf, fieldsOfLink, signInUrl } from '../../../support/plain-browser.ts';
@@ -105,7 +105,7 @@ describe('a member who asks for erasure', () => {
   });
 
   test('cannot be erased by stewards before she asks', async () => {
-    expect((await zara.open(pageOf(marisol.id))).text).toContain(WORDS.en.refusals('StillAMember'));
+    expect((await zara.open(pageOf(marisol.id))).text).toContain(wordsIn('en').refusals('StillAMember'));
     expect((await zara.send(pageOf(marisol.id))).status).toBe(409);
     expect((await phone.open(pageOf(town.zara.id))).status).toBe(403);
     for (const path of placesOfHerName())
@@ -164,14 +164,14 @@ test('somebody who has left is erased by two stewards', async () => {
   await tomas.posts('/membership/resignation');
   expect((await zara.open(`/members/${tomas.id}`)).html).toContain(`href="${pageOf(tomas.id)}"`);
   await zara.send(`${pageOf(tomas.id)}-request`);
-  expect((await zara.send(pageOf(tomas.id))).text).toContain(WORDS.en.refusals('AnotherSteward'));
+  expect((await zara.send(pageOf(tomas.id))).text).toContain(wordsIn('en').refusals('AnotherSteward'));
   await iva.send(`${pageOf(tomas.id)}-request/end`);
   expect((await oren.send(pageOf(tomas.id))).status).toBe(409);
 
   await zara.send(`${pageOf(tomas.id)}-request`);
   expect((await oren.open('/')).text).toContain('A request to erase Tomas is waiting');
   await oren.send(pageOf(tomas.id));
-  expect((await iva.open(`/members/${tomas.id}`)).text).toContain(WORDS.en.erasure.wasErased);
+  expect((await iva.open(`/members/${tomas.id}`)).text).toContain(wordsIn('en').erasure.wasErased);
 });
 
 describe('the operator', () => {

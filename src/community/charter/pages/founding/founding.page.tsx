@@ -61,7 +61,10 @@ function LanguageAndZone({ visit, timeZone }: FormProps) {
 export function FoundingFormPage({ visit, timeZone }: FormProps) {
   const { founding } = visit.words;
   const { language } = visit.say;
-  const [before, after] = founding.rest(founding.few(FOUNDERS), nameOfLanguage(language));
+  const [before, after] = founding.rest({
+    founders: founding.few({ count: FOUNDERS }),
+    language: nameOfLanguage(language),
+  });
   const labels = {
     name: founding.name,
     founderName: founding.founder,
@@ -141,7 +144,7 @@ export interface Seat {
 function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly seats: readonly Seat[] }) {
   const { founding } = visit.words;
   const { link } = visit.words.joining;
-  const subject = founding.subject(visit.community?.name ?? '');
+  const subject = founding.subject({ name: visit.community?.name ?? '' });
   return (
     <>
       {seats.map(({ invitation, expiresAt, url }, i) => {
@@ -160,10 +163,10 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
             {isOver ? founding.offerAnew : founding.replace}
           </ActionButton>
         );
-        const about = !isOver && <p class="soft">{founding.oneEach(visit.say.end.day(expiresAt))}</p>;
+        const about = !isOver && <p class="soft">{founding.oneEach({ day: visit.say.end.day(expiresAt) })}</p>;
         return i === 0 ? (
           <>
-            <Section class="yours" title={founding.invite(0)}>
+            <Section class="yours" title={founding.invite({ number: 1 })}>
               {card}
             </Section>
             {about}
@@ -171,7 +174,7 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
           </>
         ) : (
           <details>
-            <summary>{founding.invite(i)}</summary>
+            <summary>{founding.invite({ number: i + 1 })}</summary>
             {card}
             {about}
             {again}
@@ -185,7 +188,10 @@ function FounderInvitations({ visit, seats }: { readonly visit: Visit; readonly 
 /** Shown once every founder has accepted, with the next steps. */
 export function FoundedPage({ visit, founders }: { readonly visit: Visit; readonly founders: number }) {
   const { founding } = visit.words;
-  const [all, begun] = founding.begun(founding.few(founders), visit.community?.name ?? '');
+  const [all, begun] = founding.begun({
+    founders: founding.few({ count: founders }),
+    name: visit.community?.name ?? '',
+  });
   return (
     <div class="slim">
       <h1>
@@ -215,7 +221,7 @@ export function FormingPage({
   const { name = '', charterText = '' } = visit.community ?? {};
   const missing = shown.seats - shown.agreed.length;
   const hasAgreed = visit.viewer.person !== undefined && shown.agreed.includes(visit.viewer.person);
-  const [needs, founders] = founding.needs(name, missing);
+  const [needs, founders] = founding.needs({ name, missing });
   return (
     <div class="slim" data-live="page">
       <h1>
@@ -234,7 +240,9 @@ export function FormingPage({
         </Section>
       )}
       {seats.length > 0 && <FounderInvitations visit={visit} seats={seats} />}
-      {seats.length === 0 && hasAgreed && <p class="big">{founding.wait(founding.few(shown.seats))}</p>}
+      {seats.length === 0 && hasAgreed && (
+        <p class="big">{founding.wait({ founders: founding.few({ count: shown.seats }) })}</p>
+      )}
       {!shown.isFounder && (
         <>
           <UserText class="big">“{charterText}”</UserText>
@@ -243,7 +251,7 @@ export function FormingPage({
       )}
       {seats.length > 0 && (
         <p class="soft">
-          {founding.begins(founding.few(shown.seats))} {founding.tryIt}
+          {founding.begins({ founders: founding.few({ count: shown.seats }) })} {founding.tryIt}
         </p>
       )}
     </div>

@@ -21,7 +21,7 @@ export function Presets({ visit }: { readonly visit: Visit }) {
             <summary>{founding.adjust}</summary>
             <SettingFields visit={visit} form={form} />
             {form.rules.contest?.close && (
-              <p class="hint">{disputes.needsLongVote(formatDuration(visit, form.rules.contest.close))}</p>
+              <p class="hint">{disputes.needsLongVote({ time: formatDuration(visit, form.rules.contest.close) })}</p>
             )}
           </details>
         </div>

@@ -30,7 +30,7 @@ const LONGEST_TEXT = 200;
 /** Validates a required text. Pass undefined if the form does not currently ask for it. */
 export function validateText({ words: { faults } }: YardFormats, text: string | undefined): string | undefined {
   if (text === '') return faults.missing;
-  return text !== undefined && text.length > LONGEST_TEXT ? faults.tooLong(LONGEST_TEXT) : undefined;
+  return text !== undefined && text.length > LONGEST_TEXT ? faults.tooLong({ maximum: LONGEST_TEXT }) : undefined;
 }
 
 /** Holds a yard form's state. Errors appear only after the first attempt to save. */

@@ -4,7 +4,7 @@ import { parseAmount } from '#web/kit/typed-amount.ts';
 import type { intake } from '../../texts.ts';
 import { TEMPORARY_LOT_PREFIX, type Yard, type YardLot } from './yard.ts';
 
-export type YardWords = typeof intake;
+export type YardWords = typeof intake & { readonly locale: string };
 export type YardFormats = ReturnType<typeof createYardFormats>;
 
 export interface Screen {
@@ -25,7 +25,7 @@ export function createYardFormats({ timeZone, units, materials, recipients }: Ya
     unit,
     amount,
     what: ({ quantity, material }: Pick<YardLot, 'quantity' | 'material'>): string =>
-      words.of(amount(quantity), materials.find(({ id }) => id === material)?.stuff ?? material),
+      words.of({ amount: amount(quantity), material: materials.find(({ id }) => id === material)?.stuff ?? material }),
     label: (lot: string): string =>
       lot.startsWith(TEMPORARY_LOT_PREFIX) ? words.lots.noNumber : `${lot.slice(0, 4)} ${lot.slice(4, 8)}`,
     name: (party: string | undefined, otherwise = words.somebody): string =>

@@ -35,12 +35,12 @@ export function Home({
   const toConfirm = yard.offers.filter(({ mayConfirm }) => mayConfirm);
   const waiting = [
     ...toConfirm.map((one) => ({
-      title: words.confirm(say.what(one), say.name(one.to)),
+      title: words.confirm({ goods: say.what(one), receiver: say.name(one.to) }),
       href: `/lots/${one.id}`,
       action: words.look,
     })),
     ...(yard.openMatters > 0
-      ? [{ title: matters.waiting(yard.openMatters), href: '/open-matters', action: words.look }]
+      ? [{ title: matters.waiting({ count: yard.openMatters }), href: '/open-matters', action: words.look }]
       : []),
   ];
   return (
@@ -49,7 +49,7 @@ export function Home({
         <b>
           {title}: {yard.keeper.name}
         </b>
-        <span role="status">{offlineSince !== undefined && words.noNetwork(say.time(offlineSince))}</span>
+        <span role="status">{offlineSince !== undefined && words.noNetwork({ time: say.time(offlineSince) })}</span>
       </div>
       <h1 class="yard-say" tabindex={-1}>
         {lead} <b>{point}</b>

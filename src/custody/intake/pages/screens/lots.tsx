@@ -26,7 +26,8 @@ export function LotList({
     <li key={lot.id}>
       <Swatch code={lot.material} />
       <a href={hrefOf(lot.id)}>
-        <b>{say.what(lot)}</b> {say.label(lot.id)}, {'giver' in lot ? say.words.lots.from(lot.giver) : lot.location}
+        <b>{say.what(lot)}</b> {say.label(lot.id)},{' '}
+        {'giver' in lot ? say.words.lots.from({ giver: lot.giver }) : lot.location}
         {lot.hold && `, ${say.words.lots.onHold}`}
       </a>
     </li>
@@ -35,7 +36,7 @@ export function LotList({
     <>
       <h2>{title}</h2>
       <ul class="yard-rows">{lots.slice(0, MOST_SHOWN).map(row)}</ul>
-      {lots.length > MOST_SHOWN && <p class="soft">{say.words.lots.more(lots.length - MOST_SHOWN)}</p>}
+      {lots.length > MOST_SHOWN && <p class="soft">{say.words.lots.more({ count: lots.length - MOST_SHOWN })}</p>}
     </>
   );
 }

@@ -81,7 +81,7 @@ function Materials({ yard, say, form }: SectionProps) {
       </div>
       {more.length > 0 && (
         <details open={[...more, ...other].some(({ id }) => id === chosen)}>
-          <summary>{say.words.takeIn.more(more.length)}</summary>
+          <summary>{say.words.takeIn.more({ count: more.length })}</summary>
           <div class="yard-tiles">{[...more, ...other].map(tile)}</div>
         </details>
       )}
@@ -96,14 +96,19 @@ function ConfirmLargeAmount({ yard, say, form }: SectionProps) {
   if (!gross || !question) return null;
   return (
     <div class="yours yard-ask">
-      <h2>{words.over(say.amount(question.limit))}</h2>
+      <h2>{words.over({ limit: say.amount(question.limit) })}</h2>
       <p>
-        {question.usual && `${words.usual(say.amount(question.usual))} `}
+        {question.usual && `${words.usual({ amount: say.amount(question.usual) })} `}
         {words.lookAgain}
       </p>
       <div class={form.faults['confirmed'] && 'bad'}>
         <FieldError form={form} name="confirmed" />
-        <CheckboxInput form={form} name="confirmed" value={question.answer} label={words.isRight(say.amount(gross))} />
+        <CheckboxInput
+          form={form}
+          name="confirmed"
+          value={question.answer}
+          label={words.isRight({ amount: say.amount(gross) })}
+        />
       </div>
     </div>
   );
@@ -122,11 +127,11 @@ const Tare = ({
     <SelectInput form={form} name="tare" label={words.tare}>
       <option value="">{words.noTare}</option>
       {yard.tares.map(({ id, name, mass }) => (
-        <option value={id}>{words.empty(name, amount(mass))}</option>
+        <option value={id}>{words.empty({ name, mass: amount(mass) })}</option>
       ))}
       <option value="other">{words.otherTare}</option>
     </SelectInput>
-    <TextInput form={form} name="otherTare" label={words.emptyWeight(unit)} isNumber />
+    <TextInput form={form} name="otherTare" label={words.emptyWeight({ unit })} isNumber />
   </div>
 );
 
@@ -204,7 +209,7 @@ export function TakeIn({ children, ...screen }: FormScreen & { readonly children
       <Submit
         text={
           screen.save && net && material && material !== NEW_NAME_OPTION
-            ? words.act(say.what({ quantity: net, material }))
+            ? words.act({ goods: say.what({ quantity: net, material }) })
             : words.title
         }
       />

@@ -37,7 +37,10 @@ function summariseFacility({ visit, custody, facility: { description, name } }: 
 function batchInWords(seen: ProductionPageProps, { inputs, outputs, losses }: Batch): string {
   const made =
     describeAmounts(seen, sumLinesByMaterial(outputs)) || seen.visit.say.list(losses.map(({ name }) => name));
-  return seen.visit.words.custody.runs.madeFrom(made, describeAmounts(seen, sumLinesByMaterial(inputs)));
+  return seen.visit.words.custody.runs.madeFrom({
+    products: made,
+    inputs: describeAmounts(seen, sumLinesByMaterial(inputs)),
+  });
 }
 
 function CapacityBar(seen: FacilityPageProps) {
@@ -56,8 +59,13 @@ function CapacityBar(seen: FacilityPageProps) {
         segments={stock.map(({ material, mass }) => ({ mass, fill: patternFillOf(material) }))}
       />
       <p>
-        {words.holds(visit.amount(held))}{' '}
-        {capacity && (hasRoom ? words.fits(visit.amount(capacity)) : <b>{words.overfull(visit.amount(capacity))}</b>)}
+        {words.holds({ mass: visit.amount(held) })}{' '}
+        {capacity &&
+          (hasRoom ? (
+            words.fits({ mass: visit.amount(capacity) })
+          ) : (
+            <b>{words.overfull({ mass: visit.amount(capacity) })}</b>
+          ))}
       </p>
     </>
   );
@@ -129,7 +137,7 @@ function Recipes(seen: FacilityPageProps) {
           <li>
             <h3>{recipe.name}</h3>
             <span>
-              {batchInWords(seen, recipe)}. {words.allows(recipe.tolerance)}
+              {batchInWords(seen, recipe)}. {words.allows({ percent: recipe.tolerance })}
             </span>
             {mayEditRecipes(visit, facility) && (
               <PostForm action={`/facilities/${facility}/recipes/${recipe.recipe}/retirement`} class="acts">
@@ -189,7 +197,7 @@ export function FacilityPage(seen: FacilityPageProps & { readonly runs: Page<Run
         <b>{name}</b>
       </h1>
       <p class="quote">
-        {summariseFacility(seen)}. {takes ? words.takesOnly(visit.say.list(takes)) : words.takesAny}
+        {summariseFacility(seen)}. {takes ? words.takesOnly({ materials: visit.say.list(takes) }) : words.takesAny}
       </p>
       <ErrorSummary visit={visit} />
       <p class="acts">

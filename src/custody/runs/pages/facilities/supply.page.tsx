@@ -44,10 +44,10 @@ export function BringStock({
   const { visit, custody, facility } = seen;
   const { supply, fields } = visit.words.custody.runs;
   const label = (lot: LotRow): string => {
-    const held = visit.words.materials.of(
-      formatExactQuantity(visit, displayQuantityOf(lot)),
-      materialInSentence(visit, custody, lot.material),
-    );
+    const held = visit.words.materials.of({
+      amount: formatExactQuantity(visit, displayQuantityOf(lot)),
+      material: materialInSentence(visit, custody, lot.material),
+    });
     return `${lot.location}: ${held} (${lotNumber(lot.key)})`;
   };
   const options = lots.map((lot) => [lot.key, label(lot)] as const);
@@ -83,7 +83,7 @@ export function WaitingLoads({ visit, custody, facility: { facility } }: AtFacil
         {offers.map((offer) => (
           <li>
             <a href={visit.to(`/lots/${offer.lot}`)}>
-              {supply.from(describeMaterialAmount(visit, custody, offer), visit.name(offer.from))}
+              {supply.from({ goods: describeMaterialAmount(visit, custody, offer), giver: visit.name(offer.from) })}
             </a>
           </li>
         ))}

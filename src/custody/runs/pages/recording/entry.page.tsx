@@ -70,10 +70,10 @@ function renderRecipeHint(visit: Visit, recipe: Recipe | undefined, amount: Quan
   if (!recipe || !amount) return null;
   return (
     <p class="hint">
-      {visit.words.custody.runs.form.proposes(
-        formatExactQuantity(visit, amount),
-        formatExactQuantity(visit, totalMass(recipe.inputs)),
-      )}
+      {visit.words.custody.runs.form.proposes({
+        amount: formatExactQuantity(visit, amount),
+        input: formatExactQuantity(visit, totalMass(recipe.inputs)),
+      })}
     </p>
   );
 }
@@ -91,7 +91,7 @@ function Losses({
   const losses = (run ?? recipe)?.losses ?? [];
   const line = (at: string, n: number) => (
     <fieldset class="run-line">
-      <legend class="unseen">{form.loss(n + 1)}</legend>
+      <legend class="unseen">{form.loss({ number: n + 1 })}</legend>
       <Field visit={visit} name={`${at}.name`} label={form.lostAs} value={losses[n]?.name} />
       <AmountField
         visit={visit}
@@ -126,7 +126,7 @@ function Products({ recipe, protectedHint, ...seen }: NewRun & { readonly recipe
       byRecipe(at, recipe.outputs[n])
     ) : (
       <fieldset class="run-line">
-        <legend class="unseen">{form.product(n + 1)}</legend>
+        <legend class="unseen">{form.product({ number: n + 1 })}</legend>
         {mayEditCatalogue(visit) ? (
           <SelectOrNew
             {...{ visit, name: `${at}.material`, label: fields.material, options: materials }}
@@ -198,7 +198,7 @@ function InputLotLine({ lot, ...seen }: ProductionPageProps & { readonly lot: Lo
       <Amounts visit={visit} at={`inputs.${lot.key}`} like={quantityOf(lot)} />
       <label class="tick-box">
         <input type="checkbox" name={all} checked={isTicked(visit, all)} />
-        {visit.words.custody.runs.form.all(formatExactQuantity(visit, quantityOf(lot)))}
+        {visit.words.custody.runs.form.all({ amount: formatExactQuantity(visit, quantityOf(lot)) })}
       </label>
     </fieldset>
   );
@@ -232,7 +232,7 @@ function Inputs({
     );
   return (
     <Section title={run.inputs}>
-      <p class="hint">{recipe ? form.takes(describeAmounts(seen, recipe.inputs)) : form.inputsHint}</p>
+      <p class="hint">{recipe ? form.takes({ inputs: describeAmounts(seen, recipe.inputs) }) : form.inputsHint}</p>
       {lines(shown)}
       {others.length > 0 &&
         folded(form.more.inputs, others, materials.length > 1 ? materials.map(byMaterial) : lines(others))}

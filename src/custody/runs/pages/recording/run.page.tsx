@@ -73,7 +73,7 @@ function RunSide({ side, ...seen }: RunPageProps & { readonly side: 'inputs' | '
           ))}
         </tbody>
       </table>
-      {proposed.length > 0 && <p class="quiet">{words.proposed(visit.say.list(proposed))}</p>}
+      {proposed.length > 0 && <p class="quiet">{words.proposed({ amounts: visit.say.list(proposed) })}</p>}
     </Section>
   );
 }
@@ -208,8 +208,8 @@ export function RunPage(seen: RunPageProps) {
       </h1>
       {stands && (
         <p class={state === 'unusual' ? 'quote wait' : 'quote'}>
-          {runStates[state]}. {recipe && recipes.followed(recipe.name)}{' '}
-          {recipes.allows(recipe?.tolerance ?? USUAL_TOLERANCE)}
+          {runStates[state]}. {recipe && recipes.followed({ name: recipe.name })}{' '}
+          {recipes.allows({ percent: recipe?.tolerance ?? USUAL_TOLERANCE })}
         </p>
       )}
       {refusal}

@@ -49,7 +49,7 @@ function Share({ visit, share }: { readonly visit: Visit; readonly share: YieldS
           </div>
         ))}
         <div>
-          <dt>{words.due(shareInWords(visit, share.share))}</dt>
+          <dt>{words.due({ fraction: shareInWords(visit, share.share) })}</dt>
           <dd>{visit.amount(share.due)}</dd>
         </div>
       </dl>
@@ -70,7 +70,7 @@ function Pool({
         {materials === 'all' ? words.everything : visit.say.list(materials.map((code) => materialName(seen, code)))}
       </h2>
       <p class="soft">
-        {words.pool(visit.amount(yielded), formatDuration(visit, { days }))}{' '}
+        {words.pool({ mass: visit.amount(yielded), period: formatDuration(visit, { days }) })}{' '}
         <a href={visit.to(`/protocols/${protocol}`)}>{title}</a>
       </p>
     </>

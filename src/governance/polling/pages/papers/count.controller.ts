@@ -104,7 +104,7 @@ export class BatchPages {
     const typed = sent ?? new Map<string, string>();
     const piles = countPiles(typed) + (!sent || typed.has(MORE_PILES) ? PILES_AT_A_TIME : 0);
     return this.pages.show(visit, {
-      title: visit.words.polling.count.title(batch.code),
+      title: visit.words.polling.count.title({ batch: batch.code }),
       section: 'decisions',
       alone: true,
       main: BatchCountPage({ visit, typed, at, batch, isCorrection, piles }),

@@ -41,7 +41,7 @@ function Pile({ visit, typed, election, pile }: Filled & { readonly election: Ch
       <FieldGroup
         visit={visit}
         name={`pile.${pile}`}
-        label={count.pile(pile + 1)}
+        label={count.pile({ number: pile + 1 })}
         hint={count.pileHint[election.method]}
       >
         {options.map((option) => {
@@ -86,14 +86,20 @@ export function BatchCountPage(props: Props) {
   const piles = Array.from({ length: election ? props.piles : 0 }, (_, pile) => pile);
   const labels = Object.fromEntries([
     ...plain,
-    ...piles.flatMap((pile) => [`pile.${pile}`, pileField(pile)].map((name) => [name, count.pile(pile + 1)] as const)),
+    ...piles.flatMap((pile) =>
+      [`pile.${pile}`, pileField(pile)].map((name) => [name, count.pile({ number: pile + 1 })] as const),
+    ),
     ...(['invalid', 'drawn', 'reason', 'scan'] as const).map((name) => [name, count[name]] as const),
   ]);
   return (
     <div class="slim procedure">
-      <SubpageHeading visit={visit} of={at} title={(isCorrection ? count.correctionTitle : count.title)(batch.code)} />
+      <SubpageHeading
+        visit={visit}
+        of={at}
+        title={(isCorrection ? count.correctionTitle : count.title)({ batch: batch.code })}
+      />
       <p>
-        {isCorrection ? count.correctionHow : count.how(batch.code)} {election && count.sort}
+        {isCorrection ? count.correctionHow : count.how({ batch: batch.code })} {election && count.sort}
       </p>
       <PostForm action={visit.path} enctype="multipart/form-data">
         <ErrorSummary visit={visit} labels={labels} />
@@ -113,7 +119,7 @@ export function BatchCountPage(props: Props) {
             typed={typed}
             name="drawn"
             label={count.drawn}
-            hint={count.drawnHint(visit.say.number(at.station.marked))}
+            hint={count.drawnHint({ marked: visit.say.number(at.station.marked) })}
           />
         </div>
         {isCorrection && (

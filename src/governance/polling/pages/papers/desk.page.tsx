@@ -18,13 +18,13 @@ function describeVoterState(visit: Visit, { state }: Voter): string | undefined 
     case 'expected':
       return undefined;
     case 'marked':
-      return desk.markedAt(visit.when(state.at));
+      return desk.markedAt({ when: visit.when(state.at) });
     case 'elsewhere':
-      return desk.elsewhere(state.station);
+      return desk.elsewhere({ station: state.station });
     case 'stated':
       return state.officer === visit.viewer.person
         ? desk.statedByYou[state.says]
-        : desk.statedBy[state.says](visit.name(state.officer));
+        : desk.statedBy[state.says]({ officer: visit.name(state.officer) });
     default:
       return desk[state.is];
   }

@@ -47,13 +47,14 @@ function BatchFigures({ visit, at, batch: { agreed, scanFile, enteredBy } }: Bat
         </tbody>
       </table>
       <p class="soft">
-        {maySee(viewer, ['community']) && batches.agreedBy(namesOf(visit, officers))}{' '}
+        {maySee(viewer, ['community']) && batches.agreedBy({ names: namesOf(visit, officers) })}{' '}
         {counted === null && batches.secret}{' '}
         {hasScan && <EvidenceLink visit={visit} file={scanFile} text={batches.scan} />}
       </p>
       {corrections.map(({ at: when, reasons }) => (
         <UserText class="soft">
-          {batches.corrected(visit.when(when))} {[...new Set(reasons)].map(words.people.said).join(' ')}
+          {batches.corrected({ when: visit.when(when) })}{' '}
+          {[...new Set(reasons)].map((text) => words.people.said({ text })).join(' ')}
         </UserText>
       ))}
     </>
@@ -68,11 +69,11 @@ function Batch({ visit, at, batch }: BatchProps) {
   const isWaiting = isCounting(at) && enteredBy.length > 0;
   const isMyTurn = isWaiting && (enteredBy.length > 1 || !hasEntered);
   const names = namesOf(visit, enteredBy);
-  const byOne = hasEntered ? words.enteredByYou : (agreed ? words.correctedBy : words.enteredBy)(names);
+  const byOne = hasEntered ? words.enteredByYou : (agreed ? words.correctedBy : words.enteredBy)({ name: names });
   const enter = hasEntered ? words.countAgain : words.count;
   return (
-    <Section class={isMyTurn ? 'yours' : undefined} title={count.title(code)}>
-      {isWaiting && <p>{enteredBy.length > 1 ? <b>{words.differ(names)}</b> : byOne}</p>}
+    <Section class={isMyTurn ? 'yours' : undefined} title={count.title({ batch: code })}>
+      {isWaiting && <p>{enteredBy.length > 1 ? <b>{words.differ({ names })}</b> : byOne}</p>}
       <BatchFigures visit={visit} at={at} batch={batch} />
       {isCounting(at) && (
         <div class="acts">
@@ -99,7 +100,7 @@ function Batches({ visit, at, batches }: Props & { readonly batches: readonly Ba
         ))}
       {isCounting(at) && left > 0 && (
         <section>
-          <p>{words.left(visit.say.number(left))}</p>
+          <p>{words.left({ count: visit.say.number(left) })}</p>
           <div class="acts">
             <ButtonLink
               variant={isUnderWay ? 'secondary' : 'primary'}
@@ -145,7 +146,7 @@ export function StationPage({ visit, at, desk, batches, stations }: Props & Stat
       {isCounted && <StationActions visit={visit} row={row} stations={stations} />}
       {maySee(viewer, ['community']) && (
         <p class="soft rest">
-          {words.officers(namesOf(visit, station.officers))}.{' '}
+          {words.officers({ names: namesOf(visit, station.officers) })}.{' '}
           {!station.isMine && phase !== 'over' && words.onlyOfficers}
         </p>
       )}

@@ -25,9 +25,9 @@ export function describePollingPhase(visit: Visit, row: ProposalRow): string {
   const { phase } = visit.words.polling.stations;
   const { opensAt, closesAt, canvassUntil } = row;
   const now = pollingPhaseOf(row);
-  if (now === 'ahead' && opensAt !== null) return phase.ahead(visit.when(opensAt));
-  if (now === 'voting' && closesAt !== null) return phase.voting(visit.deadline(closesAt));
-  if (now === 'counting' && canvassUntil !== null) return phase.counting(visit.deadline(canvassUntil));
+  if (now === 'ahead' && opensAt !== null) return phase.ahead({ when: visit.when(opensAt) });
+  if (now === 'voting' && closesAt !== null) return phase.voting({ until: visit.deadline(closesAt) });
+  if (now === 'counting' && canvassUntil !== null) return phase.counting({ until: visit.deadline(canvassUntil) });
   return row.frozenAt === null ? phase.notCalled : phase.over;
 }
 
@@ -37,10 +37,10 @@ export function describeStationProgress(
   { marked, papers }: StationOnPage,
 ): string {
   const { stations } = words.polling;
-  const voters = stations.marked(say.number(marked));
+  const voters = stations.marked({ count: say.number(marked) });
   return ['ahead', 'voting'].includes(pollingPhaseOf(row))
     ? voters
-    : `${voters} · ${stations.counted(say.number(papers))}`;
+    : `${voters} · ${stations.counted({ count: say.number(papers) })}`;
 }
 
 export function StationList({ visit, row, stations }: Props) {
@@ -50,7 +50,9 @@ export function StationList({ visit, row, stations }: Props) {
       {stations.map((one) => (
         <li>
           <a href={visit.to(one.href)}>{one.name}</a>
-          {maySee(visit.viewer, ['community']) && <span>{words.officers(namesOf(visit, one.officers))}</span>}
+          {maySee(visit.viewer, ['community']) && (
+            <span>{words.officers({ names: namesOf(visit, one.officers) })}</span>
+          )}
           {pollingPhaseOf(row) !== 'ahead' && <span>{describeStationProgress(visit, row, one)}</span>}
         </li>
       ))}
@@ -72,7 +74,9 @@ export function StationActions({ visit, row, stations }: Props) {
       {mayClose && <ButtonLink href={`/proposals/${row.key}/canvass/closure`}>{words.close.title}</ButtonLink>}
       {!isCounted &&
         mine.map(({ href, name }) => (
-          <ButtonLink href={href}>{phase === 'voting' ? words.markAt(name) : words.countAt(name)}</ButtonLink>
+          <ButtonLink href={href}>
+            {phase === 'voting' ? words.markAt({ station: name }) : words.countAt({ station: name })}
+          </ButtonLink>
         ))}
       {mayAdd && (
         <ButtonLink variant="secondary" href={`/proposals/${row.key}/new-station`}>
@@ -93,7 +97,7 @@ function ProposedStationSection({
   const mayAgree = isSteward(visit) && ![steward, ...officers].includes(visit.viewer.person ?? '');
   return (
     <Section class={mayAgree ? 'yours' : undefined} title={name}>
-      <p>{words.proposed(visit.name(steward), namesOf(visit, officers))}</p>
+      <p>{words.proposed({ steward: visit.name(steward), officers: namesOf(visit, officers) })}</p>
       {mayAgree ? (
         <PostForm action={stationPath(row.key, station)}>
           <input type="hidden" name="name" value={name} />

@@ -17,7 +17,7 @@ async function loadRollEntry(visit: Visit) {
   const { person = '' } = visit.params;
   const name = visit.nameOf(person) ?? notFound('person', person);
   const says: ObjectionKind = (await openRollOf(visit, row)).includes(person) ? 'not-entitled' : 'missing';
-  const details = <p class="big">{visit.words.polling.roll.says[says](name)}</p>;
+  const details = <p class="big">{visit.words.polling.roll.says[says]({ name })}</p>;
   return { title, href: visit.viewer.member ? objectionsPath(row.key) : href, says, details };
 }
 

@@ -24,23 +24,23 @@ interface Props {
 
 export function describeInspectionStage(visit: Visit, stage: InspectionStage): string {
   const words = visit.words.polling.roll.stage;
-  return 'until' in stage ? words[stage.is](visit.deadline(stage.until)) : words[stage.is];
+  return 'until' in stage ? words[stage.is]({ until: visit.deadline(stage.until) }) : words[stage.is];
 }
 
 export function ObjectionText({ visit, objection }: { readonly visit: Visit; readonly objection: ObjectionOnPage }) {
   const { words, open } = visit;
   const { roll } = words.polling;
   const { by, person, says, grounds, findings } = objection;
-  const quoted = (text: string | undefined): string => (text === undefined ? roll.erased : words.people.said(text));
+  const quoted = (text: string | undefined): string => (text === undefined ? roll.erased : words.people.said({ text }));
   return (
     <>
-      <h2>{roll.says[says](visit.name(person))}</h2>
+      <h2>{roll.says[says]({ name: visit.name(person) })}</h2>
       <UserText>
         {visit.name(by)}: {quoted(open(grounds))}
       </UserText>
       {findings.map(({ steward, finding, reasons, reason }) => (
         <UserText>
-          {roll.found[finding](visit.name(steward))} {quoted(reasons === undefined ? reason : open(reasons))}
+          {roll.found[finding]({ name: visit.name(steward) })} {quoted(reasons === undefined ? reason : open(reasons))}
         </UserText>
       ))}
     </>

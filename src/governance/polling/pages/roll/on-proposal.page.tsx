@@ -47,7 +47,9 @@ export async function renderRollInspection(visit: Visit, row: ProposalRow, { fre
         )}
         {isMember && stage.is !== 'unopened' && (
           <ButtonLink variant="secondary" href={visit.to(objectionsPath(row.key))}>
-            {objections.length === 0 ? words.inspect : words.seeObjections(visit.say.number(objections.length))}
+            {objections.length === 0
+              ? words.inspect
+              : words.seeObjections({ count: visit.say.number(objections.length) })}
           </ButtonLink>
         )}
       </div>
@@ -74,7 +76,7 @@ export async function renderProvisionalBallots(visit: Visit, row: ProposalRow) {
         )}
         {claims > 0 && (
           <ButtonLink variant="secondary" href={visit.to(`/proposals/${row.key}/claims`)}>
-            {words.claims(visit.say.number(claims))}
+            {words.claims({ count: visit.say.number(claims) })}
           </ButtonLink>
         )}
       </div>

@@ -20,11 +20,11 @@ export function ClaimText({ visit, claim }: Pick<Props, 'visit'> & { readonly cl
       <p>{provisional.state[claim.state]}</p>
       {claim.findings.map(({ steward, finding, reason }) => (
         <UserText class="soft">
-          {visit.words.standing.claims.found(
-            visit.name(steward),
-            finding === 'upheld',
-            visit.open(reason) ?? roll.erased,
-          )}
+          {visit.words.standing.claims.found({
+            name: visit.name(steward),
+            isUpheld: finding === 'upheld',
+            reason: visit.open(reason) ?? roll.erased,
+          })}
         </UserText>
       ))}
     </>

@@ -45,7 +45,7 @@ function describeProtectedMaterials({ choices, words, visit }: Sheet): string | 
     .flatMap((one) => (one.kind === 'untouchable' && one.parties === 'all-external' ? one.materials : []))
     .filter((code) => code !== 'all');
   return kept.length > 0
-    ? words.already(visit.say.list([...new Set(kept)].map((code) => materialInWords(visit, code))))
+    ? words.already({ materials: visit.say.list([...new Set(kept)].map((code) => materialInWords(visit, code))) })
     : undefined;
 }
 

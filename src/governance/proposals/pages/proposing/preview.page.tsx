@@ -43,22 +43,27 @@ function DryRunResults({ visit, tried }: { readonly visit: Visit; readonly tried
       {some.map(([party, times]) => (
         <li>
           <b>{visit.name(party)}</b>
-          <span>{words.times(times, say.number(times))}</span>
+          <span>{words.times({ count: times, formatted: say.number(times) })}</span>
         </li>
       ))}
     </ul>
   );
   return (
     <Section title={words.title}>
-      <p class="soft">{words.since(say.day(tried.since))}</p>
+      <p class="soft">{words.since({ day: say.day(tried.since) })}</p>
       {refused === 0 ? <p class="big">{words.nobody}</p> : rows(hit.slice(0, MAX_PARTIES_SHOWN))}
       {hit.length > MAX_PARTIES_SHOWN && (
         <details>
-          <summary>{words.more(hit.length - MAX_PARTIES_SHOWN, say.number(hit.length - MAX_PARTIES_SHOWN))}</summary>
+          <summary>
+            {words.more({
+              count: hit.length - MAX_PARTIES_SHOWN,
+              formatted: say.number(hit.length - MAX_PARTIES_SHOWN),
+            })}
+          </summary>
           {rows(hit.slice(MAX_PARTIES_SHOWN))}
         </details>
       )}
-      {judged > refused && <p>{words.others(judged - refused, say.number(judged - refused))}</p>}
+      {judged > refused && <p>{words.others({ count: judged - refused, formatted: say.number(judged - refused) })}</p>}
     </Section>
   );
 }
@@ -85,7 +90,7 @@ function EndsTooSoonWarning({ visit, row }: Pick<ProposalPreviewProps, 'visit' |
   if (!earliest || !expiresBy(measure, earliest)) return null;
   return (
     <p class="wrong">
-      <b>{words.decisions.tried.endsTooSoon}</b> {words.refused.earliestLastDay(say.date(earliest))}{' '}
+      <b>{words.decisions.tried.endsTooSoon}</b> {words.refused.earliestLastDay({ day: say.date(earliest) })}{' '}
       <a href={`/proposals/${row.key}/revisions`}>{words.decisions.revise}</a>
     </p>
   );

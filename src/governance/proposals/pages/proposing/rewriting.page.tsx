@@ -126,7 +126,7 @@ function ChangesSinceWritten({ visit, inForce, own, rules }: RebaseContext & { r
     <Section class="lead" title={words.title}>
       {inForce ? (
         <p class="soft">
-          {words.inForce(say.day(inForce.since))} <a href={inForce.to}>{inForce.title}</a>
+          {words.inForce({ day: say.day(inForce.since) })} <a href={inForce.to}>{inForce.title}</a>
         </p>
       ) : (
         rules.length === 0 && <p>{words.gone}</p>

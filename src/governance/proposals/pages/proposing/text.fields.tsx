@@ -131,7 +131,7 @@ function chooseOneInput(sheet: Sheet): Input<ChooseOne> {
     fewest: 2,
     frame: (fields, { at, n }) => (
       <section>
-        <TitledFieldset sheet={sheet} first={fieldPath(at, 'kind')} title={words.title(n)}>
+        <TitledFieldset sheet={sheet} first={fieldPath(at, 'kind')} title={words.title({ number: n })}>
           {fields}
         </TitledFieldset>
       </section>

@@ -18,7 +18,8 @@ export function generateProposalTitle(sheet: Sheet, measure: Measure): string | 
   if (needsTitle(sheet, measure.kind)) return undefined;
   const subject = subjectChoicesFor(sheet, measure.kind);
   const name = 'name' in measure ? measure.name : subject?.name(subjectIdsOf(subject, measure).slice(0, 1));
-  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']](excerpt(name ?? '', MAX_NAME_LENGTH));
+  const shortName = excerpt(name ?? '', MAX_NAME_LENGTH);
+  return sheet.words.titles[measure.kind as keyof Sheet['words']['titles']]({ title: shortName, party: shortName });
 }
 
 export const hasGeneratedTitle = (sheet: Sheet, text: ProposedText): boolean =>

@@ -19,7 +19,7 @@ function describeWhoCanOrder(visit: Visit): string {
   const names = rows.filter(({ resting }) => !resting).map(({ person }) => visit.name(person));
   return names.length === 0
     ? ways.noGuardian
-    : ways.ask(visit.say.list(names.slice(0, MAX_GUARDIANS_NAMED), 'disjunction'));
+    : ways.ask({ names: visit.say.list(names.slice(0, MAX_GUARDIANS_NAMED), 'disjunction') });
 }
 
 export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonly visit: Visit }) {
@@ -39,7 +39,7 @@ export function WaysToRaiseBarrier({ visit, ...draft }: BarrierDraft & { readonl
       <p>{describeWhoCanOrder(visit)}</p>
       <p>
         {conveners.length > 0 && `${ways.session} `}
-        {!mayCall && words.sessions.calling.notYours.emergency(say.list(conveners, 'disjunction'))}
+        {!mayCall && words.sessions.calling.notYours.emergency({ roles: say.list(conveners, 'disjunction') })}
       </p>
       <p class="acts">
         <ButtonLink href={newProposalPath({ kind: 'raise-barrier', ...draftAsQuery(draft) })}>

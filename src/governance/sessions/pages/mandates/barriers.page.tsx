@@ -24,18 +24,18 @@ export function describeBarrierScope({ visit, custody }: Props, barrier: Barrier
   return [
     materials === 'all'
       ? barriers.allMaterials
-      : barriers.materials(say.list(materials.map((code) => materialInSentence(visit, custody, code)))),
-    parties === 'all-external' ? barriers.allOutsiders : barriers.parties(names(parties)),
-    ...(exceptions.length > 0 ? [barriers.except(names(exceptions))] : []),
+      : barriers.materials({ names: say.list(materials.map((code) => materialInSentence(visit, custody, code))) }),
+    parties === 'all-external' ? barriers.allOutsiders : barriers.parties({ names: names(parties) }),
+    ...(exceptions.length > 0 ? [barriers.except({ names: names(exceptions) })] : []),
   ].join(' ');
 }
 
 function describeBarrierState(visit: Visit, { state, until, liftedUntil }: Barrier): string {
   const { barriers } = visit.words.guardians;
-  if (until <= visit.now && state !== 'lifted') return barriers.ended(visit.deadline(until));
-  if (state === 'raised') return barriers.stands(visit.deadline(until));
+  if (until <= visit.now && state !== 'lifted') return barriers.ended({ when: visit.deadline(until) });
+  if (state === 'raised') return barriers.stands({ until: visit.deadline(until) });
   const returns = liftedUntil !== null && liftedUntil < until && visit.now < liftedUntil;
-  return returns ? barriers.liftedUntil(visit.deadline(liftedUntil)) : barriers.lifted;
+  return returns ? barriers.liftedUntil({ until: visit.deadline(liftedUntil) }) : barriers.lifted;
 }
 
 /** Links to order or propose a barrier, depending on what the reader may do. */
@@ -100,12 +100,12 @@ export function BarrierPage({
         <p>
           {order.fields.transit.label}: {order.fields.transit.options[barrier.transit as Transit]}.
         </p>
-        <UserText class="quote">{visit.words.people.said(reasons)}</UserText>
+        <UserText class="quote">{visit.words.people.said({ text: reasons })}</UserText>
         <p class="foot">
           {orderedBy === null ? (
-            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote(visit.when(raisedAt))}</a>
+            <a href={visit.to(`/proposals/${key}`)}>{barriers.byVote({ when: visit.when(raisedAt) })}</a>
           ) : (
-            barriers.byGuardian(visit.name(orderedBy), visit.when(raisedAt))
+            barriers.byGuardian({ name: visit.name(orderedBy), when: visit.when(raisedAt) })
           )}
           {liftedBy !== null && <a href={visit.to(`/proposals/${liftedBy}`)}>{barriers.liftingVote}</a>}
           {state === 'raised' && visit.now < until && visit.viewer.member && (
@@ -124,7 +124,7 @@ export function BarrierPage({
         <section>
           <RatificationStatus visit={visit} decision={decision} />
           {decision.key === key && barrier.ifRatified !== null && barrier.ifRatified > until && visit.now < until && (
-            <p class="soft rest">{barriers.ifRatified(visit.deadline(barrier.ifRatified))}</p>
+            <p class="soft rest">{barriers.ifRatified({ until: visit.deadline(barrier.ifRatified) })}</p>
           )}
         </section>
       ))}

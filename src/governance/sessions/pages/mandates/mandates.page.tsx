@@ -70,7 +70,7 @@ export function RatificationStatus({ visit, decision }: Props & { readonly decis
   return (
     <>
       <p>
-        {deed} {visit.now < until ? words.expires(visit.deadline(until)) : words.expired} {words.notAgain}
+        {deed} {visit.now < until ? words.expires({ until: visit.deadline(until) }) : words.expired} {words.notAgain}
       </p>
       {mayPropose(visit) && (
         <div class="acts">
@@ -106,7 +106,7 @@ export function RalliesPage({
               <a href={visit.to(`/proposals/${key}`)}>{title}</a>
             </h2>
             <p>
-              <b>{(visit.now < until ? rallies.on : rallies.over)(place, visit.deadline(until))}</b>
+              <b>{(visit.now < until ? rallies.on : rallies.over)({ place, until: visit.deadline(until) })}</b>
             </p>
             <UserText>{purpose}</UserText>
             {visit.now < until && <CallForRally visit={visit} rally={key} />}

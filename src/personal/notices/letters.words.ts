@@ -1,0 +1,160 @@
+// The wording of notices: plain text with no personal details of other people.
+import type { IncidentKind } from '#defence/incidents';
+import { pair, translatable } from '#messages';
+import type { NoticeKind } from './notice.ts';
+
+export const letterWordsIn = translatable('letters', {
+  of: {
+    confirmation: pair<{ title: string; code: string }>(
+      'Confirm your address: {code}',
+      'Somebody asked for notices from {title} to be sent to this address.\n\nIf it was you, confirm it with this code: {code}',
+    ),
+    hearing: pair<{ title: string }>(
+      'A vote that concerns you is disputed: {title}',
+      'The vote on “{title}” is disputed. You proposed it, or it is about you: you can be heard before arbiters rule on it.',
+    ),
+    arbiter: pair<{ title: string }>(
+      'You were drawn as an arbiter: {title}',
+      'You were drawn by lot as an arbiter in a dispute about the vote on “{title}”. If the arbiters do not reach a majority in time, the decision stands.',
+    ),
+    'case-opened': pair<{ title: string; at: string }>(
+      'A case concerns you: {title}',
+      'A case about {title} has been opened, and you can give a statement. Do so soon: the judges may not wait for you, and must rule by {at}.',
+    ),
+    'case-judge': pair<{ title: string; at: string }>(
+      'You were drawn to judge a case: {title}',
+      'You were drawn by lot to judge a case about {title}. Read both sides and give your opinion by {at}.',
+    ),
+    'case-closed': pair<{ title: string }>(
+      'A case is closed: {title}',
+      'A case about {title} that concerns you is closed. Its page shows the outcome and what you can do next.',
+    ),
+    'on-paper': pair<{ title: string }>(
+      'You were marked as having voted on paper: {title}',
+      'Two officers of a polling station say that you have voted there on “{title}”. Any ballot you cast online has been withdrawn. If it was not you, ask them to remove the entry before the polls close, or dispute the vote.',
+    ),
+    objection: pair<{ title: string }>(
+      'Your vote is in question: {title}',
+      'A member says that you are not entitled to vote on “{title}”. If two stewards agree, you will be taken off the roll for this vote. If you are entitled to vote, tell them now. After the vote you can dispute it.',
+    ),
+    trustee: pair<{ title: string; at: string }>(
+      'Your key is needed: {title}',
+      'The vote on “{title}” is closed, and you are one of its trustees. Release your key by {at}: without enough keys nobody can open the ballots, and the vote comes to nothing.',
+    ),
+    suspension: pair<{ title: string; at: string }>(
+      'Your membership is suspended: {title}',
+      'Two stewards of {title} have suspended your membership. You can appeal until {at}. Your page shows the reason and how long it lasts.',
+    ),
+    judge: pair<{ title: string }>(
+      'You were drawn as a judge: {title}',
+      'A member of {title} is appealing against a suspension, and you were drawn by lot as one of the judges. Without a ruling in time, the suspension ends.',
+    ),
+    emergency: pair<{ title: string; at: string }>(
+      'Emergency session: {title}',
+      'An emergency session has been called: “{title}”. It begins on {at}. Those who are there decide, and what they decide takes effect at once. The agenda lists what will be decided.',
+    ),
+    relinking: pair<{ title: string; at: string }>(
+      'Somebody claims to be you: {title}',
+      'Two stewards of {title} have recognised you on a new device or account. From {at}, it replaces your current sign-in. If that was not you, stop it on your page, or ask any steward to.',
+    ),
+    striking: pair<{ title: string; at: string }>(
+      'Are you still there? {title}',
+      'Two stewards of {title} have reported that you have died or moved away. Your membership ends on {at}. If you are still there, stop it on your page, or ask any steward to.',
+    ),
+    refusal: pair<{ title: string }>(
+      'Your application was refused: {title}',
+      'A steward of {title} has refused your application. You can appeal: then another steward decides.',
+    ),
+    'vote-opens': pair<{ title: string; at: string }>('Vote open: {title}', 'You can vote on “{title}” until {at}.'),
+    'vote-closes': pair<{ title: string; at: string }>(
+      'You have not voted yet: {title}',
+      'The vote on “{title}” closes on {at}. You have not cast a ballot yet.',
+    ),
+    result: pair<{ title: string; at: string; result: string }>(
+      'Result: {title}',
+      'The vote on “{title}” has been counted: {result}.{hasAt, select, true { If there was something wrong with it, you can dispute it until {at}.} other {}}',
+    ),
+    freeze: pair<{ title: string; at: string }>(
+      'Your proposal is going to a vote: {title}',
+      'The text of “{title}” is fixed. The vote opens on {at}.',
+    ),
+    inadmissible: pair<{ title: string }>(
+      'Your proposal was found inadmissible: {title}',
+      'A steward has found “{title}” inadmissible; its page says why. Sponsors can overturn that.',
+    ),
+    rebase: pair<{ title: string }>(
+      'Your proposal needs a new text: {title}',
+      '“{title}” has passed, but the rules it amends have changed in the meantime. You can rewrite it for further discussion, or withdraw it.',
+    ),
+    veto: pair<{ title: string }>(
+      'Your proposal was vetoed: {title}',
+      'Guardians have stopped “{title}”. Its voters will now decide whether to override the veto.',
+    ),
+    ruling: pair<{ title: string }>(
+      'A dispute is settled: {title}',
+      'A dispute about the vote on “{title}” has been settled.',
+    ),
+    appointment: pair<{ title: string; at: string }>(
+      'You were appointed: {title}',
+      'You have been appointed: {title}{hasAt, select, true {, until {at}} other {}}.',
+    ),
+    'term-ends': pair<{ title: string; at: string }>(
+      'Your term ends soon: {title}',
+      'Your term as {title} ends on {at}, unless a vote renews it.',
+    ),
+    sunset: pair<{ title: string; at: string }>(
+      'A protocol ends soon: {title}',
+      '“{title}” expires on {at}, unless a vote renews it.',
+    ),
+    'delegate-gone': pair<{ title: string }>(
+      'Your delegate has left: {title}',
+      'Your delegate is no longer a member of {title}, so your delegation has ended. For future votes, choose a new delegate or vote yourself.',
+    ),
+    correction: pair<{ title: string }>(
+      'An amount was corrected: {title}',
+      'The books were corrected for a lot of {title} that you, or a party you represent, have held or own.',
+    ),
+    'offer-lapses': pair<{ title: string; at: string }>(
+      'An offer to you lapses soon: {title}',
+      'A lot of {title} was offered to you, or to a party you represent. The offer lapses on {at}.',
+    ),
+    session: pair<{ title: string; at: string }>('Session: {title}', 'The council meets on {at}: “{title}”.'),
+    'session-off': pair<{ title: string; at: string }>(
+      'Called off: {title}',
+      'The session “{title}” on {at} has been called off.',
+    ),
+    alarm: pair<{ at: string; alarm: string }>(
+      'Alarm: {alarm}',
+      'The alarm was raised on {at}. Open the incident to see what to do.',
+    ),
+    'call-for-help': pair<{ title: string; at: string }>(
+      'Help needed: {title}',
+      'Help is needed until {at}. See what is missing, and say what you can do.',
+    ),
+    token: pair<{ at: string }>(
+      'A new token for you',
+      'On {at} a token was issued that lets its holder act in your name. If you did not ask for it, tell whoever runs the service.',
+    ),
+  } satisfies Record<NoticeKind, unknown>,
+  /** Replaces `vote-opens` for a vote by show of hands. */
+  showOfHands: pair<{ title: string; at: string }>(
+    'To be decided at a session: {title}',
+    '“{title}” will be decided by a show of hands at the session on {at}. There is no online vote, so come if you want a say.',
+  ),
+  alarms: {
+    hurt: 'Somebody is hurt',
+    heat: 'Too hot',
+    leak: 'Leak',
+    'break-in': 'Break-in',
+    other: 'Something is wrong',
+    sabotage: 'Sabotage',
+  } satisfies Record<IncidentKind, string>,
+  more: 'More:',
+  /** The next four are footers, which say why the reader got the email and how to stop getting more. */
+  binding: 'We have to tell you about decisions that affect your rights. These notices cannot be switched off.',
+  optional: 'You are receiving this because you gave us this address. To unsubscribe:',
+  choose: 'To choose which notices you get, or to remove your address:',
+  unasked: 'If you did not ask for this, you can ignore it. We will not write again.',
+  /** Introduces the link that confirms an address without typing the code. */
+  orOpen: 'Or open this link on a device where you are signed in:',
+});

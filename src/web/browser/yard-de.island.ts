@@ -1,5 +1,0 @@
-// The yard in German. Each language has its own script, so that a phone loads only one.
-import { intake } from '../words/de/custody/intake.ts';
-import { startYardApp } from './yard/start.tsx';
-
-void startYardApp(intake);

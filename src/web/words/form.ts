@@ -1,0 +1,35 @@
+// Texts that all forms share.
+import { message } from '#messages';
+
+export const form = {
+  choose: 'Choose …',
+  none: 'None',
+  optional: message<{ label: string }>('{label} (optional)'),
+  unit: 'Unit',
+  search: 'Not in the list? Search by name',
+  find: 'Search',
+  cancel: 'Cancel',
+  dropRow: 'Remove this one',
+  min: message<{ limit: string }>('Enter {limit} or more.'),
+  max: message<{ limit: string }>('Enter {limit} or less.'),
+  longest: message<{ limit: string }>('This can be at most {limit} characters long.'),
+  shorten: message<{ excess: string }>('Shorten it by {excess}.'),
+  meanwhile: {
+    title: 'Saved in the meantime',
+    next: 'Your version is below. Add what you want to keep from this one, because saving replaces it.',
+  },
+  file: {
+    largest: message<{ size: string }>('At most {size}.'),
+    tooLarge: message<{ size: string }>('This file is too large. Choose one of at most {size}.'),
+    sending: 'Sending the file …',
+    waiting: 'The form will be sent as soon as the file has arrived.',
+    added: 'The file is attached.',
+    failed: 'The file could not be sent. Choose it again, or go on without it.',
+    without: 'The file is not attached. Go on without it?',
+    needsScript: 'Attaching a file needs JavaScript.',
+    remove: 'Remove the file',
+    sentAtOnce:
+      'The file is sent as soon as you choose it. Pages show photos without their GPS position, but every member can fetch the unchanged original, which may reveal where it was taken.',
+    original: 'Every member can fetch the unchanged file. A photo may reveal where it was taken.',
+  },
+};

@@ -1,0 +1,162 @@
+// Texts for the page frame, and texts that all pages share.
+import { message, pair } from '#messages';
+
+export const frame = {
+  skip: 'Skip to the page',
+  pages: 'Pages',
+  today: 'Today',
+  decisions: 'Decisions',
+  materials: 'Materials',
+  defence: 'Defence',
+  people: 'People',
+  more: 'More',
+  signIn: 'Sign in',
+  me: 'My page',
+  now: 'Now',
+  live: message<{ entry: string }>('live, entry {entry}'),
+  history: 'History',
+  readPast: 'Read the past',
+  anyMoment: 'Or read any moment',
+  read: 'Read it',
+  close: 'Close',
+  reading: 'You are reading',
+  before: message<{ title: string }>('Before: {title}'),
+  after: message<{ title: string }>('After: {title}'),
+  backToNow: 'Back to now',
+  news: message<{ count: string }>('New: {count}. Show'),
+  layer: { community: 'People', governance: 'Votes', custody: 'Material', defence: 'Defence' },
+};
+
+export const time = {
+  today: message<{ clock: string }>('today, {clock}'),
+  tomorrow: message<{ clock: string }>('tomorrow, {clock}'),
+  yesterday: message<{ clock: string }>('yesterday, {clock}'),
+  /** Splits a countdown into its leading number and the text after it, such as `6` and `days, 3 h`. */
+  clock: pair<{ days: number; hours: number; minutes: number }>(
+    '{days, plural, =0 {{hours, plural, =0 {{minutes}} other {{hours}}}} other {{days}}}',
+    '{days, plural, =0 {{hours, plural, =0 {{minutes, plural, =1 {minute} other {minutes}}} =1 {hour{minutes, plural, =0 {} other {, {minutes} min}}} other {hours{minutes, plural, =0 {} other {, {minutes} min}}}}} =1 {day{hours, plural, =0 {} other {, {hours} h}}} other {days{hours, plural, =0 {} other {, {hours} h}}}}',
+  ),
+  left: message<{ count: number; unit: 'days' | 'hours' | 'minutes' }>(
+    '{unit, select, days {{count} days} hours {{count, plural, =1 {1 hour} other {{count} hours}}} other {{count, plural, =1 {1 minute} other {{count} minutes}}}} left',
+  ),
+  /** `6 hours`, `1 day and 12 hours`. */
+  lasting: message<{ count: number; unit: 'days' | 'hours' | 'minutes' | 'seconds' }>(
+    '{count} {unit, select, days {{count, plural, =1 {day} other {days}}} hours {{count, plural, =1 {hour} other {hours}}} minutes {{count, plural, =1 {minute} other {minutes}}} other {{count, plural, =1 {second} other {seconds}}}}',
+  ),
+  and: message<{ longer: string; shorter: string }>('{longer} and {shorter}'),
+  none: 'no time',
+};
+
+export const units = {
+  KGM: message<{ amount: string }>('{amount} kg'),
+  TNE: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {tonnes} other {tonne}}'),
+  GRM: message<{ amount: string }>('{amount} g'),
+  LTR: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {litres} other {litre}}'),
+  MTQ: message<{ amount: string }>('{amount} m³'),
+  H87: message<{ amount: string; isPlural: boolean }>('{amount} {isPlural, select, true {pieces} other {piece}}'),
+};
+
+export const people = {
+  /** Puts quotation marks around somebody's words. */
+  said: message<{ text: string }>('“{text}”'),
+  somebody: 'somebody',
+  member: 'a member',
+  allOfUs: 'all of us',
+  you: 'you',
+};
+
+export const refused = {
+  title: message<{ status: number; isOurFault: boolean }>(
+    '{status, plural, =404 {There is nothing here} other {{isOurFault, select, true {That did not work} other {That is not possible}}}}',
+  ),
+  earliestLastDay: message<{ day: string }>(
+    'If the vote is called today, the earliest last day that works is {day}. Allow a few days more.',
+  ),
+  nothingHere: 'The address may be mistyped, or you may not have access to this page.',
+  members: 'Only members can read this',
+  signInFirst: 'Sign in to continue',
+  ended: 'You are not signed in any more',
+  kept: 'What you typed is kept below. Sign in in another tab, then send it again.',
+  again: 'Send it again',
+  typed: 'What you typed',
+  toToday: 'Go to today’s page',
+  mend: message<{ count: number }>('{count, plural, =1 {One thing to correct} other {{count} things to correct}}'),
+  failed: 'It was our fault, not yours. Nothing was recorded. Try again in a moment.',
+  onRecord: 'This refusal is on record.',
+};
+
+/** Validation messages for form fields, by error code. */
+export const faults: Readonly<Record<string, string>> = {
+  amount: 'Enter a number, such as 12.5.',
+  missing: 'Fill this in.',
+  isLength: 'This is too short or too long.',
+  catalogued: 'The catalogue already has this name. Choose that material, or use another name.',
+  hazardIsMarked:
+    'This code stands for hazardous waste. Add the * after it, or choose the code for the non-hazardous kind.',
+  maxLength: 'This is too long.',
+  agendaItems: 'Enter at most 100 items, each on its own line and at most 500 characters long.',
+  matches: 'This is not in the right format.',
+  isIn: 'Choose one of these.',
+  arrayMinSize: 'Choose more of these.',
+  arrayMaxSize: 'Choose fewer of these.',
+  ticked: 'Tick at least one.',
+  sharesGiven: 'Give at least one district or purpose a share.',
+  sharesInPercent: 'Enter each share as a percentage with at most two decimals, such as 12.5.',
+  sharesNamed: 'Name each purpose that has a share, using Latin letters or digits.',
+  sharesShort: 'The name of a purpose can be at most 50 characters long.',
+  sharesDistinct: 'A purpose is listed twice. Keep one line for it.',
+  sharesFit: 'The shares add up to more than 100%. Lower at least one.',
+  isInt: 'Enter a whole number.',
+  isInOrder: 'Choose a date and a time.',
+  isDay: 'Choose a day.',
+  noMaterial: 'Name at least one material. Without one, nothing would be enforced.',
+  noRule: 'Add a rule. Without one, nothing would be enforced.',
+  noResponse: 'Enter a number of refusals, tick a role, or do both.',
+  candidateTwice: 'This person is already a candidate. Choose somebody else, or remove this option.',
+  isLasting: 'Choose a time between one minute and 366 days.',
+  isPhoneNumber: 'Enter a phone number in digits, such as 112 or +44 20 7946 0123.',
+  isEmail: 'Write it like name@example.org.',
+  share: 'Enter a share, such as 1/3 or 40%.',
+  shareAboveZero: 'Enter more than 0%.',
+  halfAtMost: 'Enter 50% or less.',
+  halfAtLeast: 'Enter 50% or more, so that a minority cannot outvote the majority.',
+  moreThanAll: 'Nothing gets more than 100%. Choose “at least”.',
+  topics: 'Write each topic with Latin letters or digits.',
+  privacyClash:
+    'If ballots are usually sealed or secret, a late swing cannot extend a vote, and secret votes cannot be delegated. Turn those rules off first, or keep ballots open.',
+  emergencyClash:
+    'An emergency session needs a higher majority than an ordinary vote. Raise that one first, or keep the ordinary one lower.',
+  admissionClash:
+    'Admitting a member cannot take more stewards than the minimum number in office. Change the other rule first.',
+  ratifyingClash:
+    'An emergency decision would end before an ordinary vote could ratify it. Keep ordinary votes shorter, or let emergency decisions last longer.',
+  other: 'This is not right yet.',
+};
+
+export const readable = {
+  data: 'Recorded data',
+  from: message<{ entry: string }>('As of entry {entry} of the log.'),
+  nothing: 'There is nothing here yet.',
+  next: 'More',
+  yes: 'yes',
+  no: 'no',
+  api: 'The API reference says what can be done here.',
+  spreadsheet: 'Download as a spreadsheet',
+};
+
+/** Texts for the bar above the example community's pages. */
+export const example = {
+  title: 'This is an example.',
+  be: 'Everybody here is made up. Choose a person and try things out:',
+  skip: 'Skip to the next deadline',
+  parts: {
+    steward: 'steward',
+    member: 'member',
+    keeper: 'keeper',
+    guardian: 'guardian',
+    arbiter: 'arbiter',
+    chronicler: 'chronicler',
+    outsider: 'from outside',
+    visitor: 'A visitor',
+  },
+};

@@ -1,0 +1,36 @@
+// English rejection messages are written once, where they are declared, so pages and the API say the same thing.
+import { declaredRejections } from '#kernel';
+import { readCatalogue, type Catalogue, type Language } from '#messages';
+
+/** Gives the text of a rejection by its name. */
+export type Refusals = (name: string) => string | undefined;
+
+/** Overrides for rejections whose API message mentions HTTP headers, which users of the pages never see. */
+const ON_PAGES: Readonly<Record<string, string>> = {
+  IdempotencyKeyReused:
+    'You have already sent this form with other details. Is this another one? Then send the form again. The first one stays as it is.',
+  IdempotencyKeyRequired: 'Part of this form did not arrive. Reload the page and try again.',
+  InvalidIdempotencyKey: 'This form arrived damaged. Reload the page and try again.',
+  OutcomeUnknown:
+    'The service cannot tell yet whether this was saved. Send the same form again. It will not be done twice.',
+  StreamChanged:
+    'This was changed after you opened the form, by somebody else or in another tab. Your version has not been saved yet.',
+};
+
+function inEnglish(name: string): string | undefined {
+  const declaration = declaredRejections().get(name);
+  if (!declaration) return undefined;
+  const [, reason, rule] = declaration;
+  return ON_PAGES[name] ?? `${reason.charAt(0).toUpperCase()}${reason.slice(1)}. ${rule.replaceAll('`', '')}`;
+}
+
+const keyOf = (name: string): string => `refusals.${name}`;
+
+export function refusalsIn(language: Language): Refusals {
+  let catalogue: Catalogue | undefined;
+  return (name) => (catalogue ??= readCatalogue(language))[keyOf(name)] ?? inEnglish(name);
+}
+
+/** The English of every rejection that the loaded modules have declared, by its key in the catalogues. */
+export const declaredRefusals = (): Catalogue =>
+  Object.fromEntries([...declaredRejections().keys()].map((name) => [keyOf(name), inEnglish(name) ?? '']));

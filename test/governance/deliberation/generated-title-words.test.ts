@@ -1,0 +1,39 @@
+// Titles in the log are recognised by their words, so no translator may change these.
+import { expect, test } from '@jest/globals';
+import type { OrderOnPerson } from '#community';
+import { generatedTitle } from '#governance';
+
+const OFFICES = ['steward', 'keeper', 'guardian', 'chronicler', 'auditor', 'arbiter'];
+
+test.each([
+  [
+    'en',
+    'A member',
+    'becomes %',
+    'is no longer %',
+    'is expelled',
+    'a steward,a keeper,a guardian,a chronicler,an auditor,an arbiter',
+  ],
+  [
+    'de',
+    'Ein Mitglied',
+    'soll künftig % sein',
+    'soll nicht mehr % sein',
+    'soll nicht mehr dazugehören',
+    'in der Verwaltung,im Lager,Wächter,in der Chronik,in der Prüfung,Schiedsperson',
+  ],
+  [
+    'pt',
+    'Uma pessoa',
+    'assume o cargo de %',
+    'deixa o cargo de %',
+    'deixa de ser membro',
+    'administrador,fiel de armazém,guardião,cronista,auditor,árbitro',
+  ],
+] as const)('generated titles keep their words in %s', (language, unnamed, grant, recall, expel, offices) => {
+  const title = (kind: string, role?: string) => generatedTitle({ kind, role } as OrderOnPerson, language);
+  const expected = (words: string) => offices.split(',').map((office) => `${unnamed} ${words.replace('%', office)}`);
+  expect(OFFICES.map((role) => title('grant-role', role))).toEqual(expected(grant));
+  expect(OFFICES.map((role) => title('recall-role', role))).toEqual(expected(recall));
+  expect(title('expel-member')).toBe(`${unnamed} ${expel}`);
+});
