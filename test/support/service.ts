@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import { readConfig } from '#app/config.ts';
+import type { Logger } from '#engine/http/opening';
 import { SigningIssuer } from '#engine/http/signing';
 import { instantOf, msOf, type Clock } from '#kernel';
 import * as registry from '#registry.ts';
@@ -24,6 +25,7 @@ export interface TestServiceOptions {
 export interface ServiceHereOptions extends TestServiceOptions {
   /** Default: the one that the flags name. */
   readonly clock?: Clock;
+  readonly logger?: Logger;
 }
 
 /** What tests ask of a service, wherever it runs. */
@@ -78,9 +80,10 @@ export async function startTestService({
   argv = [],
   data: given,
   clock,
+  logger,
 }: ServiceHereOptions = {}): Promise<ServiceHere> {
   const data = given ?? newDirectory();
-  const started = await startService(readConfig(flagsOf(data, argv), {}), undefined, clock);
+  const started = await startService(readConfig(flagsOf(data, argv), {}), logger, clock);
   await started.ready;
   return handleOf(started, data, given === undefined);
 }

@@ -17,6 +17,11 @@ export interface Listening {
   close(): void;
 }
 
+export type Followed = Pick<Listening, 'close' | 'events'>;
+
+export const bearer = ({ token }: { readonly token: string | undefined }): Record<string, string> =>
+  token === undefined ? {} : { authorization: `Bearer ${token}` };
+
 /** Settles when the answer's head has arrived. */
 export async function listen(url: string, headers: Record<string, string> = {}): Promise<Listening> {
   const leaving = new AbortController();
@@ -63,10 +68,7 @@ export async function listen(url: string, headers: Record<string, string> = {}):
 }
 
 /** As programs do it that follow for long: opens the stream anew, from where it was, when the service ends it. Gives the events of all. */
-export async function follow(
-  url: string,
-  headers: Record<string, string> = {},
-): Promise<Pick<Listening, 'close'> & { readonly events: SentEvent[] }> {
+export async function follow(url: string, headers: Record<string, string> = {}): Promise<Followed> {
   const feeds = [await listen(url, headers)];
   let closed = false;
   const goOn = async (feed: Listening): Promise<void> => {

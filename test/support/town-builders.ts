@@ -8,17 +8,22 @@ import { TestTown } from './town.ts';
 export interface TownOptions extends ServiceHereOptions {
   /** Where the charter differs from the default rules. */
   readonly rules?: object;
-  readonly founderNames?: readonly string[];
 }
 
 export const kg = (amount: number | string) => ({ amount: String(amount), unit: 'KGM' as const });
 
-/** Only the three founders. Close votes have no contest period, because the founders often decide alone. */
-export async function openTown({ rules = {}, founderNames, ...options }: TownOptions = {}): Promise<TestTown> {
-  const simulated = await SimulatedService.open(options);
+export async function foundTown(
+  simulated: SimulatedService,
+  rules: object,
+  names?: readonly string[],
+): Promise<TestTown> {
   const { url, token = '' } = await simulated.founder();
-  const host = { url, simulated, founderToken: () => Promise.resolve(token) };
-  return TestTown.found(host, { contest: { close: {} }, ...rules }, founderNames);
+  return TestTown.found({ url, simulated, founderToken: () => Promise.resolve(token) }, rules, names);
+}
+
+/** Only the three founders. Close votes have no contest period, because the founders often decide alone. */
+export async function openTown({ rules = {}, ...options }: TownOptions = {}): Promise<TestTown> {
+  return foundTown(await SimulatedService.open(options), { contest: { close: {} }, ...rules });
 }
 
 export type TownWithYard = Awaited<ReturnType<typeof openTownWithYard>>;

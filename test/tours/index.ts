@@ -1,45 +1,94 @@
-// Every tour.
-import type { Tour } from './tour.ts';
-import { intake } from '../custody/intake/tour.ts';
-import { corrections } from '../custody/corrections/tour.ts';
-import { handovers } from '../custody/handovers/tour.ts';
-import { sales } from '../custody/sales/tour.ts';
-import { names } from '../custody/names/tour.ts';
-import { tickets } from '../custody/tickets/tour.ts';
-import { heaps } from '../custody/heaps/tour.ts';
-import { counts } from '../custody/counts/tour.ts';
+// Every tour, in the order in which they are walked.
+import { adoption } from '../chronicle/adoption/tour.ts';
+import { documentaries } from '../chronicle/documentaries/tour.ts';
+import { live } from '../chronicle/live/tour.ts';
+import { media } from '../chronicle/media/tour.ts';
+import { neighbours } from '../chronicle/neighbours/tour.ts';
+import { stories } from '../chronicle/stories/tour.ts';
+import { charter } from '../community/charter/tour.ts';
+import { evidence } from '../community/evidence/tour.ts';
+import { membership } from '../community/membership/tour.ts';
+import { parties } from '../community/parties/tour.ts';
+import { people } from '../community/people/tour.ts';
+import { register } from '../community/register/tour.ts';
 import { containers } from '../custody/containers/tour.ts';
+import { corrections } from '../custody/corrections/tour.ts';
+import { counts } from '../custody/counts/tour.ts';
+import { enforcement } from '../custody/enforcement/tour.ts';
+import { handovers } from '../custody/handovers/tour.ts';
+import { heaps } from '../custody/heaps/tour.ts';
+import { holds } from '../custody/holds/tour.ts';
+import { intake } from '../custody/intake/tour.ts';
+import { ledger } from '../custody/ledger/tour.ts';
+import { limits } from '../custody/limits/tour.ts';
+import { lots } from '../custody/lots/tour.ts';
+import { movements } from '../custody/movements/tour.ts';
+import { names } from '../custody/names/tour.ts';
 import { runs } from '../custody/runs/tour.ts';
-import { record } from '../history/record/tour.ts';
-import { cases } from '../history/cases/tour.ts';
-import { proofs } from '../history/proofs/tour.ts';
-import { incidents } from '../defence/incidents/tour.ts';
+import { sales } from '../custody/sales/tour.ts';
+import { tickets } from '../custody/tickets/tour.ts';
+import { trust } from '../custody/trust/tour.ts';
 import { callsForHelp } from '../defence/calls-for-help/tour.ts';
 import { gatherings } from '../defence/gatherings/tour.ts';
-import { siphoning } from '../defence/siphoning/tour.ts';
+import { incidents } from '../defence/incidents/tour.ts';
 import { network } from '../defence/network/tour.ts';
-import { alerts } from '../personal/alerts/tour.ts';
 import { response } from '../defence/response/tour.ts';
-import { holds } from '../custody/holds/tour.ts';
-import { media } from '../chronicle/media/tour.ts';
-import { stories } from '../chronicle/stories/tour.ts';
-import { live } from '../chronicle/live/tour.ts';
-import { documentaries } from '../chronicle/documentaries/tour.ts';
-import { adoption } from '../chronicle/adoption/tour.ts';
-import { neighbours } from '../chronicle/neighbours/tour.ts';
+import { sabotage } from '../defence/sabotage/tour.ts';
+import { siphoning } from '../defence/siphoning/tour.ts';
+import { operations } from '../engine/http/tour.ts';
+import { delegation } from '../governance/delegation/tour.ts';
+import { deliberation } from '../governance/deliberation/tour.ts';
+import { departure } from '../governance/departure/tour.ts';
+import { disputes } from '../governance/disputes/tour.ts';
+import { enactment } from '../governance/enactment/tour.ts';
+import { polling } from '../governance/polling/tour.ts';
+import { privacy } from '../governance/privacy/tour.ts';
+import { proposals } from '../governance/proposals/tour.ts';
+import { sessions } from '../governance/sessions/tour.ts';
+import { showOfHands } from '../governance/show-of-hands/tour.ts';
+import { suspensions } from '../governance/suspensions/tour.ts';
+import { voting } from '../governance/voting/tour.ts';
+import { cases } from '../history/cases/tour.ts';
+import { proofs } from '../history/proofs/tour.ts';
+import { record } from '../history/record/tour.ts';
+import { alerts } from '../personal/alerts/tour.ts';
 import { erasure } from '../personal/erasure/tour.ts';
-import { ledger } from '../custody/ledger/tour.ts';
+import { myPage } from '../personal/my-page/tour.ts';
+import { notices } from '../personal/notices/tour.ts';
+import type { Sight } from './sight.ts';
+import type { CastTour, YardTour } from './tour.ts';
 
-const places: Tour = {
-  sight: { PlaceRegistered: ['party'] },
-  async walk({ does, reads, rana, meridian }) {
-    await does(rana, 'POST /places', { name: 'Depot', party: meridian });
-    await reads(rana, '/places');
-  },
+export const CAST_TOURS: Readonly<Record<string, CastTour>> = {
+  charter,
+  people,
+  parties,
+  membership,
+  register,
+  evidence,
+  proposals,
+  deliberation,
+  voting,
+  delegation,
+  privacy,
+  sessions,
+  showOfHands,
+  suspensions,
+  departure,
+  enactment,
+  disputes,
+  polling,
+  lots,
+  enforcement,
+  limits,
+  trust,
+  sabotage,
+  notices,
+  myPage,
+  operations,
 };
 
-export const TOURS = {
-  places,
+export const YARD_TOURS: Readonly<Record<string, YardTour>> = {
+  movements,
   intake,
   corrections,
   handovers,
@@ -71,8 +120,7 @@ export const TOURS = {
   erasure,
 };
 
-/** Types of events whose visibility a tour checks, or its capability's own tests. */
-export const TOURED = Object.values(TOURS).flatMap(({ sight, checkedElsewhere = [] }) => [
-  ...Object.keys(sight),
-  ...checkedElsewhere,
-]);
+export const TOURS = [...Object.values(CAST_TOURS), ...Object.values(YARD_TOURS)];
+
+/** Who may see each event, according to the tours. */
+export const SIGHT: Sight = Object.fromEntries(TOURS.flatMap(({ sight }) => Object.entries(sight)));

@@ -4,10 +4,9 @@ import { afterAll, beforeAll, describe, expect, test } from '@jest/globals';
 import { newPrivateKey, publicKeyOf, sealBallot, type Sealing } from '#governance';
 import { catalogue } from '#registry.ts';
 import { routesOf, type ApiDescription } from '../support/openapi.ts';
-import { startTestService, type ServiceHere } from '../support/service.ts';
 import { call } from '../support/requests.ts';
-import { History, type Teller } from './history.ts';
-import { KINDS, type Kind } from './sight.ts';
+import { openTownWithCast, type TownWithCast } from '../support/town-with-cast.ts';
+import { KINDS, type Kind } from '../tours/sight.ts';
 
 /** One of each kind. */
 const READERS: Readonly<Record<Kind, string>> = {
@@ -70,8 +69,7 @@ interface Seen {
   readonly events: ReadonlyMap<string, string>;
 }
 
-let service: ServiceHere;
-let history: History;
+let town: TownWithCast;
 let routes: readonly string[];
 let began: number;
 const twins = new Map<Vote, readonly [string, string]>();
@@ -83,7 +81,7 @@ const place = (phase: Phase, proposal: string, reader: string): string => `${pha
 
 /** What is said, without what two votes never have in common: ids, places, moments, hashes, keys; of what is encrypted, its length. */
 function plain(told: unknown, proposal: string): string {
-  const persons = new Set(Object.values(history.people).map(({ person }) => person));
+  const persons = new Set(Object.values(town.people).map(({ id }) => id));
   return JSON.stringify(told)
     .replaceAll(proposal, 'PROPOSAL')
     .replaceAll(/(sealed|secret)\.(\d\.[0-9a-f-]{36}\.)?[\w-]{20,}/g, ({ length }) => `CIPHERTEXT ${length}`)
@@ -118,14 +116,15 @@ function byType(events: readonly Published[], proposal: string): Map<string, str
   return types;
 }
 
-async function look(phase: Phase, { name, token }: Teller): Promise<void> {
-  const position = service.service.stores.log.head().position;
-  const exported = await fetch(`${service.url}/events?after=${began}&limit=10000`, {
+async function look(phase: Phase, name: string): Promise<void> {
+  const { token } = name === READERS.public ? town.anybody : town.who(name);
+  const position = town.service.service.stores.log.head().position;
+  const exported = await fetch(`${town.url}/events?after=${began}&limit=10000`, {
     headers: token === undefined ? {} : { authorization: `Bearer ${token}` },
   });
   const [board, own] = [
-    await call(service.url, 'GET', `/proposals?waitFor=${position}`, { token }),
-    await call(service.url, 'GET', `/my-page?waitFor=${position}`, { token }),
+    await call(town.url, 'GET', `/proposals?waitFor=${position}`, { token }),
+    await call(town.url, 'GET', `/my-page?waitFor=${position}`, { token }),
   ];
   const lines = (await exported.text())
     .split('\n')
@@ -137,7 +136,7 @@ async function look(phase: Phase, { name, token }: Teller): Promise<void> {
       answers.set(page, plain(saidOf(all, proposal), proposal));
     for (const route of routes) {
       const { status, body } = await call(
-        service.url,
+        town.url,
         'GET',
         `${route.replace('{proposal}', proposal)}?waitFor=${position}`,
         { token },
@@ -148,10 +147,7 @@ async function look(phase: Phase, { name, token }: Teller): Promise<void> {
   }
 }
 
-const lookAll = (phase: Phase): Promise<void[]> => {
-  const readers = new Set(Object.values(READERS));
-  return Promise.all(history.readers.filter(({ name }) => readers.has(name)).map((reader) => look(phase, reader)));
-};
+const lookAll = (phase: Phase): Promise<void[]> => Promise.all(Object.values(READERS).map((name) => look(phase, name)));
 
 /** In which routes and events somebody can read that the twins differ. */
 function told(vote: Vote, phase: Phase, reader: string): { readonly routes: string[]; readonly events: string[] } {
@@ -163,34 +159,33 @@ function told(vote: Vote, phase: Phase, reader: string): { readonly routes: stri
 }
 
 async function frozen(vote: Vote, keys: readonly (readonly [string, string])[]): Promise<string> {
-  const proposal = await history.makes('mira', '/proposals', {
+  const proposal = await town.makes(town.mira, 'POST /proposals', {
     title: vote,
     prose: 'As told.',
     measure: { kind: 'resolution' },
     privacy: VOTES[vote].privacy,
   });
-  await history.does('mira', 'POST', `/proposals/${proposal}/submission`);
-  await history.does('zara', 'POST', `/proposals/${proposal}/admission`);
+  await town.does(town.mira, `POST /proposals/${proposal}/submission`);
+  await town.does(town.zara, `POST /proposals/${proposal}/admission`);
   for (const [trustee, key] of keys)
-    await history.does(trustee, 'POST', `/proposals/${proposal}/trustee-keys`, { key: publicKeyOf(key) });
-  await history.does(
-    'zara',
-    'POST',
-    `/proposals/${proposal}/freeze`,
+    await town.does(town.who(trustee), `POST /proposals/${proposal}/trustee-keys`, { key: publicKeyOf(key) });
+  await town.does(
+    town.zara,
+    `POST /proposals/${proposal}/freeze`,
     VOTES[vote].privacy === 'sealed' ? { trusteeKeys: keys.map(([, key]) => publicKeyOf(key)) } : {},
   );
   return proposal;
 }
 
 async function casts(vote: Vote, proposal: string, who: string, choice: string | null): Promise<void> {
-  if (choice === null) return void (await history.does(who, 'DELETE', `/proposals/${proposal}/ballot`));
-  const { body } = await call(service.url, 'GET', `/proposals/${proposal}/sealing`);
+  if (choice === null) return void (await town.does(town.who(who), `DELETE /proposals/${proposal}/ballot`));
+  const { body } = await call(town.url, 'GET', `/proposals/${proposal}/sealing`);
   const { vote: named, sealing } = body as unknown as { readonly vote: string; readonly sealing: Sealing };
   const said =
     VOTES[vote].privacy === 'sealed'
-      ? await sealBallot(sealing, { vote: named, voter: history.who(who).person }, choice)
+      ? await sealBallot(sealing, { vote: named, voter: town.who(who).id }, choice)
       : choice;
-  await history.does(who, 'PUT', `/proposals/${proposal}/ballot`, { choice: said });
+  await town.does(town.who(who), `PUT /proposals/${proposal}/ballot`, { choice: said });
 }
 
 /** Sealed votes take no provisional ballots. */
@@ -200,14 +195,13 @@ const claimedIn = (vote: Vote) => (VOTES[vote].privacy === 'sealed' ? [] : CLAIM
 async function polls(vote: Vote, proposal: string, n: 0 | 1): Promise<void> {
   const station = `/proposals/${proposal}/stations/hall`;
   for (const steward of ['oren', 'zara'])
-    await history.does(steward, 'PUT', station, {
+    await town.does(town.who(steward), `PUT ${station}`, {
       name: 'Town hall',
-      officers: OFFICERS.map((name) => history.who(name).person),
+      officers: OFFICERS.map((name) => town.who(name).id),
     });
-  for (const officer of OFFICERS)
-    await history.does(officer, 'PUT', `${station}/voters/${history.who('goro').person}`, {});
+  for (const officer of OFFICERS) await town.does(town.who(officer), `PUT ${station}/voters/${town.goro.id}`, {});
   for (const [who, ...said] of claimedIn(vote))
-    await history.does(who, 'PUT', `/proposals/${proposal}/provisional-ballot`, {
+    await town.does(town.who(who), `PUT /proposals/${proposal}/provisional-ballot`, {
       choice: said[n],
       grounds: 'Always here.',
     });
@@ -215,33 +209,29 @@ async function polls(vote: Vote, proposal: string, n: 0 | 1): Promise<void> {
 
 async function canvasses(vote: Vote, proposal: string, scan: string): Promise<void> {
   for (const officer of OFFICERS)
-    await history.does(officer, 'PUT', `/proposals/${proposal}/stations/hall/batches/one`, {
+    await town.does(town.who(officer), `PUT /proposals/${proposal}/stations/hall/batches/one`, {
       papers: [{ choice: 'yes', papers: 1 }],
       scan,
     });
   for (const [who] of claimedIn(vote)) {
     for (const steward of ['zara', 'oren'])
-      await history.does(steward, 'POST', `/proposals/${proposal}/claims/${history.who(who).person}/findings`, {
+      await town.does(town.who(steward), `POST /proposals/${proposal}/claims/${town.who(who).id}/findings`, {
         finding: 'upheld',
         reason: 'So it is.',
       });
   }
-  await history.does('zara', 'POST', `/proposals/${proposal}/canvass/closure`);
+  await town.does(town.zara, `POST /proposals/${proposal}/canvass/closure`);
 }
 
 beforeAll(async () => {
-  service = await startTestService({ argv: ['--clock', 'simulated'] });
-  const document = (await (await fetch(`${service.url}/openapi.json`)).json()) as ApiDescription;
+  town = await openTownWithCast();
+  const document = (await (await fetch(`${town.url}/openapi.json`)).json()) as ApiDescription;
   routes = routesOf(document).flatMap(({ method, path }) =>
     method === 'get' && path.startsWith('/proposals/{proposal}') && path.split('{').length === 2 ? [path] : [],
   );
-  history = await History.begin(service.service);
-  const rules = await history.frozen('on paper, too', {}, { kind: 'change-rules', rules: { canvass: { days: 1 } } });
-  for (const voter of ['zara', 'oren', 'iva', 'goro', 'kaito', 'mira'])
-    await history.does(voter, 'PUT', `/proposals/${rules}/ballot`, { choice: 'yes' });
-  await history.pass({ days: 2 });
-  const scan = await history.filed('a paper');
-  began = service.service.stores.log.head().position;
+  await town.approves({ kind: 'change-rules', rules: { canvass: { days: 1 } } });
+  const scan = (await town.uploads(town.mira, '/evidence', 'text/plain', 'a paper')).body['hash'] as string;
+  began = town.service.service.stores.log.head().position;
   for (const vote of Object.keys(VOTES) as Vote[]) {
     const pair: string[] = [];
     for (const _ of ['one', 'other']) {
@@ -253,7 +243,7 @@ beforeAll(async () => {
     }
     twins.set(vote, pair as [string, string]);
   }
-  await history.pass();
+  await town.passes({});
   for (const [vote, pair] of twins)
     for (const [who, ...said] of BALLOTS)
       for (const [n, proposal] of pair.entries()) await casts(vote, proposal, who, said[n] ?? null);
@@ -264,23 +254,23 @@ beforeAll(async () => {
     ] as const)
       await polls(vote, proposal, n);
   await lookAll('voting');
-  await history.pass({ days: 1 });
+  await town.passes({ days: 1 });
   for (const [vote, pair] of twins) for (const proposal of pair) await canvasses(vote, proposal, scan);
-  await history.pass();
+  await town.passes({});
   await lookAll('closed');
   for (const [trustee, proposal, privateKey] of released)
-    await history.does(trustee, 'POST', `/proposals/${proposal}/trustee-keys/release`, { privateKey });
-  await history.pass({ days: 1 });
+    await town.does(town.who(trustee), `POST /proposals/${proposal}/trustee-keys/release`, { privateKey });
+  await town.passes({ days: 1 });
   await lookAll('opened');
 });
-afterAll(() => service.close());
+afterAll(() => town.close());
 
 test('the twin votes have the same result, and there are many routes to read', async () => {
   expect(routes.length).toBeGreaterThan(10);
   for (const [vote, pair] of twins)
     for (const proposal of pair) {
       const counts = claimedIn(vote).length > 0 ? { yes: 4, no: 2, abstain: 1 } : { yes: 3, no: 1, abstain: 1 };
-      expect((await call(service.url, 'GET', `/proposals/${proposal}`)).body).toMatchObject({
+      expect((await call(town.url, 'GET', `/proposals/${proposal}`)).body).toMatchObject({
         state: 'enacted',
         certificate: counts,
       });
@@ -302,8 +292,8 @@ describe.each(Object.keys(VOTES) as Vote[])('in a vote that is %s', (vote) => {
 });
 
 test('nobody sees a released key, not even auditors, since it would reveal replaced or withdrawn ballots', async () => {
-  const exported = await fetch(`${service.url}/events?after=${began}&limit=10000`, {
-    headers: { authorization: `Bearer ${history.who(READERS.auditor).token}` },
+  const exported = await fetch(`${town.url}/events?after=${began}&limit=10000`, {
+    headers: { authorization: `Bearer ${town.who(READERS.auditor).token}` },
   });
   const text = await exported.text();
   expect(text).toContain('governance.trustee-key-released.v1');
@@ -312,7 +302,7 @@ test('nobody sees a released key, not even auditors, since it would reveal repla
 });
 
 test('the log and its metadata reveal nothing more about a secret vote, and no two request bodies look alike', () => {
-  const stored = service.service.stores.log.readAll(began);
+  const stored = town.service.service.stores.log.readAll(began);
   const [one, other] = (twins.get('secret') ?? []).map((proposal) =>
     stored
       .filter(({ data }) => (data as { proposal?: string }).proposal === proposal)

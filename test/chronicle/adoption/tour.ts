@@ -1,7 +1,7 @@
 // A tour of the routes for adopting protocols. A protocol's file needs a vote: test/chronicle/adoption/pages/adoption.test.ts reads it.
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const adoption: Tour = {
+export const adoption: YardTour = {
   sight: {},
   async walk({ mara, does, material }) {
     const [model] = (await does(mara, 'GET /adoption/models?language=pt')).body as unknown as readonly object[];

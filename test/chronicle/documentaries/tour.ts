@@ -1,8 +1,13 @@
 // A tour of every route and event for documentaries.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const documentaries: Tour = {
-  sight: { DocumentaryPublished: [], DocumentaryChanged: [], DocumentaryWithdrawn: [] },
+export const documentaries: YardTour = {
+  sight: {
+    DocumentaryPublished: MEMBERS,
+    DocumentaryChanged: MEMBERS,
+    DocumentaryWithdrawn: MEMBERS,
+  },
   async walk({ zara, does, makes, reads }) {
     const report = { title: 'Our year', from: '2147-01-01', to: '2147-12-31' };
     const path = `/documentaries/${await makes(zara, 'POST /documentaries', report)}`;

@@ -1,7 +1,7 @@
 // A tour of every route and event for live pages. Only writers see the events, which test/chronicle/live/pages/live.test.ts checks.
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const live: Tour = {
+export const live: YardTour = {
   sight: {},
   checkedElsewhere: ['LivePageOpened', 'LivePageChanged', 'LivePageEnded', 'LiveLinePosted', 'LiveLineTakenDown'],
   async walk(town) {

@@ -1,9 +1,14 @@
 // A tour of every route and event for published pictures, sound and film.
 import { addPicture } from './pictures.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const media: Tour = {
-  sight: { MediumAdded: [], MediumDescribed: [], MediumWithdrawn: [] },
+export const media: YardTour = {
+  sight: {
+    MediumAdded: MEMBERS,
+    MediumDescribed: MEMBERS,
+    MediumWithdrawn: MEMBERS,
+  },
   // Stories and live pages cause it.
   checkedElsewhere: ['MediaPlaced'],
   async walk({ service, zara, does, reads }) {

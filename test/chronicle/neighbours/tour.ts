@@ -1,8 +1,8 @@
 // A tour of every route for neighbours. The events are public, which test/chronicle/neighbours/pages/neighbours.test.ts checks.
 import { openOtherTown } from './other-town.ts';
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const neighbours: Tour = {
+export const neighbours: YardTour = {
   sight: {},
   checkedElsewhere: [
     'NeighbourAdded',

@@ -1,8 +1,8 @@
 // A tour of every route and event for stories. Drafts are for writers only, which test/chronicle/stories/pages/stories.test.ts checks.
 import { addPicture } from '../media/pictures.ts';
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const stories: Tour = {
+export const stories: YardTour = {
   sight: {},
   checkedElsewhere: [
     'StoryDrafted',

@@ -1,13 +1,14 @@
 // A tour of every route and event for packing lots.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const containers: Tour = {
+export const containers: YardTour = {
   sight: {
-    ContainerRegistered: ['custodian'],
-    ContainerMoved: ['custodian'],
-    ContainerOffered: ['from', 'to'],
-    ContainerAccepted: ['from', 'to'],
-    LotPacked: ['owner', 'custodian'],
+    ContainerRegistered: { ...MEMBERS, parties: ['custodian'] },
+    ContainerMoved: { ...MEMBERS, parties: ['custodian'] },
+    ContainerOffered: { ...MEMBERS, parties: ['from', 'to'] },
+    ContainerAccepted: { ...MEMBERS, parties: ['from', 'to'] },
+    LotPacked: { ...MEMBERS, parties: ['owner', 'custodian'] },
   },
   async walk({ kim, mara, community, material, lot, makes, does, reads }) {
     const glass = await material();

@@ -1,14 +1,15 @@
 // A tour of every route and event for correcting entries.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const corrections: Tour = {
+export const corrections: YardTour = {
   sight: {
-    CorrectionProposed: ['custodian'],
-    CorrectionMade: ['custodian', 'told'],
-    CorrectionDropped: ['custodian'],
-    CorrectionAcknowledged: ['party'],
-    YieldsRevised: [],
+    CorrectionProposed: { ...MEMBERS, parties: ['custodian'] },
+    CorrectionMade: { ...MEMBERS, parties: ['custodian', 'told'] },
+    CorrectionDropped: { ...MEMBERS, parties: ['custodian'] },
+    CorrectionAcknowledged: { ...MEMBERS, parties: ['party'] },
+    YieldsRevised: MEMBERS,
   },
   async walk(town) {
     const { kim, lee, mara, does, makes, reads } = town;

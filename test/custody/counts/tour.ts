@@ -1,12 +1,13 @@
 // A tour of every route and event for counting stock.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const counts: Tour = {
+export const counts: YardTour = {
   sight: {
-    PlaceCounted: ['countedBy'],
-    LotCounted: ['owner', 'custodian'],
-    CountedLotReviewed: ['owner', 'custodian'],
+    PlaceCounted: { ...MEMBERS, persons: ['countedBy'] },
+    LotCounted: { ...MEMBERS, parties: ['owner', 'custodian'] },
+    CountedLotReviewed: { ...MEMBERS, parties: ['owner', 'custodian'] },
   },
   async walk({ kim, lee, community, material, lot, makes, does, reads }) {
     const [glass, location] = [await material(), 'Counted shed'];

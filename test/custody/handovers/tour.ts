@@ -1,12 +1,13 @@
 // A tour of every route and event for handing over loads.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const handovers: Tour = {
+export const handovers: YardTour = {
   sight: {
-    RequestAnswered: ['party', 'holder'],
-    DifferenceExplained: ['from', 'owner', 'to'],
-    ArrivalPhotosAdded: ['from', 'owner', 'to'],
+    RequestAnswered: { ...MEMBERS, parties: ['party', 'holder'] },
+    DifferenceExplained: { ...MEMBERS, parties: ['from', 'owner', 'to'] },
+    ArrivalPhotosAdded: { ...MEMBERS, parties: ['from', 'owner', 'to'] },
   },
   async walk(town) {
     const { kim, rana, meridian, does, makes, reads } = town;

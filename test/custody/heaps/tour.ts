@@ -1,11 +1,15 @@
 // A tour of every route and event for splitting, merging and writing off lots.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const ENDS = ['owner', 'custodian'];
-
-export const heaps: Tour = {
-  sight: { LotSplit: ENDS, LotMerged: ENDS, QuantityBooked: ENDS, LotMoved: ENDS },
+export const heaps: YardTour = {
+  sight: {
+    LotSplit: { ...MEMBERS, parties: ['owner', 'custodian'] },
+    LotMerged: { ...MEMBERS, parties: ['owner', 'custodian'] },
+    QuantityBooked: { ...MEMBERS, parties: ['owner', 'custodian'] },
+    LotMoved: { ...MEMBERS, parties: ['owner', 'custodian'] },
+  },
   async walk(town) {
     const { does, makes, kim, loom } = town;
     const heap = await town.lot(await town.material(), 100, { custodian: loom });

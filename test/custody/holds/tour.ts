@@ -1,8 +1,12 @@
 // A tour of the routes for holds. Repeating one takes a vote: see test/defence/response/pages/response.test.ts.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const holds: Tour = {
-  sight: { HoldOrdered: [], HoldLifted: [] },
+export const holds: YardTour = {
+  sight: {
+    HoldOrdered: MEMBERS,
+    HoldLifted: MEMBERS,
+  },
   checkedElsewhere: ['HoldRepeated'],
   async walk(town) {
     const { community, kim, zara, does, makes, reads } = town;

@@ -1,14 +1,15 @@
 // A tour of every route and event for taking loads in.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const intake: Tour = {
+export const intake: YardTour = {
   sight: {
-    LoadTakenIn: ['owner', 'custodian'],
-    TareRecorded: [],
-    TareRemoved: [],
-    MatterOpened: [],
-    MatterResolved: [],
+    LoadTakenIn: { ...MEMBERS, parties: ['owner', 'custodian'] },
+    TareRecorded: MEMBERS,
+    TareRemoved: MEMBERS,
+    MatterOpened: MEMBERS,
+    MatterResolved: MEMBERS,
   },
   async walk(town) {
     const { kim, lee, community, meridian, place, does, makes, reads } = town;

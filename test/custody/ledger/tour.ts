@@ -1,8 +1,8 @@
 // A tour of every route and event for tracing and adding up.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const ledger: Tour = {
+export const ledger: YardTour = {
   sight: {},
   async walk(town) {
     const { kim, community } = town;

@@ -1,8 +1,12 @@
 // A tour of the routes that correct names and sources.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const names: Tour = {
-  sight: { PlaceRenamed: ['party'], SourceCorrected: ['owner', 'custodian'] },
+export const names: YardTour = {
+  sight: {
+    PlaceRenamed: { ...MEMBERS, parties: ['party'] },
+    SourceCorrected: { ...MEMBERS, parties: ['owner', 'custodian'] },
+  },
   async walk(town) {
     const { kim, community, does, makes } = town;
     const material = await town.material('Tine');

@@ -1,19 +1,18 @@
 // A tour of every route and event for facilities, runs and yields.
 import { kg } from '../../support/town-builders.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const [FACILITY, RUN] = [['facility'], ['facility', 'owner']];
-
-export const runs: Tour = {
+export const runs: YardTour = {
   sight: {
-    FacilityDescribed: FACILITY,
-    RecipeAdded: FACILITY,
-    RecipeRetired: FACILITY,
-    RunRecorded: RUN,
-    RunReviewed: RUN,
-    RunCorrectionProposed: RUN,
-    RunCorrectionDropped: RUN,
-    RunCorrected: RUN,
+    FacilityDescribed: { ...MEMBERS, parties: ['facility'] },
+    RecipeAdded: { ...MEMBERS, parties: ['facility'] },
+    RecipeRetired: { ...MEMBERS, parties: ['facility'] },
+    RunRecorded: { ...MEMBERS, parties: ['facility', 'owner'] },
+    RunReviewed: { ...MEMBERS, parties: ['facility', 'owner'] },
+    RunCorrectionProposed: { ...MEMBERS, parties: ['facility', 'owner'] },
+    RunCorrectionDropped: { ...MEMBERS, parties: ['facility', 'owner'] },
+    RunCorrected: { ...MEMBERS, parties: ['facility', 'owner'] },
   },
   async walk(town) {
     const { does, makes, reads, kim, lee, mara, loom } = town;

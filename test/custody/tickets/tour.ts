@@ -1,9 +1,14 @@
 // A tour of every route and event for taking in files of tickets.
 import { uploadTickets } from '../../support/ticket-file.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const tickets: Tour = {
-  sight: { TicketsStaged: [], TicketFileAccepted: [], TicketsRecorded: [] },
+export const tickets: YardTour = {
+  sight: {
+    TicketsStaged: MEMBERS,
+    TicketFileAccepted: MEMBERS,
+    TicketsRecorded: MEMBERS,
+  },
   async walk({ service, kim, place, material, reads }) {
     const lines = ['Ticket;Date;Source;Material;Net kg', '70;2024-03-04;Mill Lane;Jars;420', 'Total;;;;420'];
     const query = `place=${place}&material=Jars=${await material()}`;

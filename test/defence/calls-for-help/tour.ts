@@ -1,18 +1,17 @@
 // A tour of every route and event for calls for help.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const EVENTS = [
-  'CallForHelpOpened',
-  'CallForHelpChanged',
-  'CallForHelpEnded',
-  'HelpPledged',
-  'PledgeArrived',
-  'PledgeWithdrawn',
-  'PledgeRemoved',
-];
-
-export const callsForHelp: Tour = {
-  sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
+export const callsForHelp: YardTour = {
+  sight: {
+    CallForHelpOpened: MEMBERS,
+    CallForHelpChanged: MEMBERS,
+    CallForHelpEnded: MEMBERS,
+    HelpPledged: MEMBERS,
+    PledgeArrived: MEMBERS,
+    PledgeWithdrawn: MEMBERS,
+    PledgeRemoved: MEMBERS,
+  },
   async walk(town) {
     const { mara, does, makes, reads } = town;
     const stranger = { id: '', token: undefined };

@@ -1,15 +1,15 @@
-// A tour of every route and event for gatherings. The events are public, which test/defence/gatherings/pages/gatherings.test.ts checks.
-import type { Tour } from '../../tours/tour.ts';
+// A tour of every route and event for gatherings.
+import { EVERYBODY } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const gatherings: Tour = {
-  sight: {},
-  checkedElsewhere: [
-    'GatheringPlanned',
-    'GatheringChanged',
-    'GatheringCancelled',
-    'AnnouncementPosted',
-    'AnnouncementTakenDown',
-  ],
+export const gatherings: YardTour = {
+  sight: {
+    GatheringPlanned: EVERYBODY,
+    GatheringChanged: EVERYBODY,
+    GatheringCancelled: EVERYBODY,
+    AnnouncementPosted: EVERYBODY,
+    AnnouncementTakenDown: EVERYBODY,
+  },
   async walk(town) {
     const { mara, does, makes, reads } = town;
     const [startsAt, endsAt] = [town.in({}), town.in({ days: 1 })];

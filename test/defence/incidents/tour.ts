@@ -1,12 +1,16 @@
 // A tour of every route and event for incidents.
-import type { Tour } from '../../tours/tour.ts';
+import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const EVENTS = ['IncidentOpened', 'AlarmJoined', 'IncidentNoteAdded', 'IncidentClosed', 'AlarmPlanSaved'];
-
-export const incidents: Tour = {
-  sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
-  // It is public.
-  checkedElsewhere: ['EmergencyNumberSet'],
+export const incidents: YardTour = {
+  sight: {
+    IncidentOpened: MEMBERS,
+    AlarmJoined: MEMBERS,
+    IncidentNoteAdded: MEMBERS,
+    IncidentClosed: MEMBERS,
+    AlarmPlanSaved: MEMBERS,
+    EmergencyNumberSet: EVERYBODY,
+  },
   async walk(town) {
     const { kim, zara, does, makes, reads } = town;
     const site = await makes(kim, 'POST /places', { name: 'Boiler room', party: town.community });

@@ -1,8 +1,9 @@
 // A tour of every route and event for the network of places.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const network: Tour = {
-  sight: { GateMarked: [] },
+export const network: YardTour = {
+  sight: { GateMarked: MEMBERS },
   async walk(town) {
     const { kim, mara, community, does, makes, reads } = town;
     const gate = await makes(kim, 'POST /places', { name: 'River gate', party: community });

@@ -1,18 +1,17 @@
 // A tour of the routes for countdowns and tasks. An overdue task needs the clock: see test/defence/response/pages/response.test.ts.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const EVENTS = [
-  'CountdownSet',
-  'CountdownStopped',
-  'IncidentTaskAdded',
-  'IncidentTaskTaken',
-  'IncidentTaskReported',
-  'IncidentTaskGivenBack',
-  'IncidentTaskFinished',
-];
-
-export const response: Tour = {
-  sight: Object.fromEntries(EVENTS.map((type) => [type, []])),
+export const response: YardTour = {
+  sight: {
+    CountdownSet: MEMBERS,
+    CountdownStopped: MEMBERS,
+    IncidentTaskAdded: MEMBERS,
+    IncidentTaskTaken: MEMBERS,
+    IncidentTaskReported: MEMBERS,
+    IncidentTaskGivenBack: MEMBERS,
+    IncidentTaskFinished: MEMBERS,
+  },
   checkedElsewhere: ['IncidentTaskOverdue'],
   async walk(town) {
     const { community, kim, mara, does, makes, reads } = town;

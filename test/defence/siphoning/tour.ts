@@ -1,8 +1,12 @@
 // A tour of every route and event for watching outside parties.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const siphoning: Tour = {
-  sight: { AttemptReported: [], AttemptReportWithdrawn: [] },
+export const siphoning: YardTour = {
+  sight: {
+    AttemptReported: MEMBERS,
+    AttemptReportWithdrawn: MEMBERS,
+  },
   async walk(town) {
     const { mara, meridian, does, reads } = town;
     const material = await town.material();

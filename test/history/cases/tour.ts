@@ -1,17 +1,16 @@
 // A tour of the routes for cases. A lapse needs the clock, so test/history/cases/pages/cases.test.ts checks who sees that.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-const EVENTS = [
-  'CaseOpened',
-  'CaseStatementAdded',
-  'CaseJudgesDrawn',
-  'CaseOpinionGiven',
-  'CaseRuled',
-  'CaseWithdrawn',
-];
-
-export const cases: Tour = {
-  sight: Object.fromEntries(EVENTS.map((type) => [type, ['parties']])),
+export const cases: YardTour = {
+  sight: {
+    CaseOpened: { ...MEMBERS, parties: ['parties'] },
+    CaseStatementAdded: { ...MEMBERS, parties: ['parties'] },
+    CaseJudgesDrawn: { ...MEMBERS, parties: ['parties'] },
+    CaseOpinionGiven: { ...MEMBERS, parties: ['parties'] },
+    CaseRuled: { ...MEMBERS, parties: ['parties'] },
+    CaseWithdrawn: { ...MEMBERS, parties: ['parties'] },
+  },
   checkedElsewhere: ['CaseLapsed'],
   async walk(town) {
     const { kim, zara, rana, meridian, does, makes, reads } = town;

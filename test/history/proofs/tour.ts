@@ -1,7 +1,7 @@
 // A tour of the routes for the community's key, checkpoints and proofs.
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const proofs: Tour = {
+export const proofs: YardTour = {
   sight: {},
   async walk({ kim, mara, does, reads }) {
     const { body } = await does(kim, 'POST /materials', {

@@ -1,8 +1,8 @@
 // A tour of the record's route. It has no events of its own.
 import { expect } from '@jest/globals';
-import type { Tour } from '../../tours/tour.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const record: Tour = {
+export const record: YardTour = {
   sight: {},
   async walk(town) {
     const lot = await town.lot(await town.material('Slate'), 5);

@@ -1,11 +1,15 @@
 // A tour of every route and event for push messages and webhooks.
 import { randomBytes } from 'node:crypto';
 import { createPushKeyPair } from '#personal/alerts/dispatch/web-push.ts';
-import type { Tour } from '../../tours/tour.ts';
+import { AUDITORS, MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const alerts: Tour = {
-  sight: {},
-  checkedElsewhere: ['PushSwitchedOn', 'PushSwitchedOff', 'AlertRoundTaken', 'AlertSent'],
+export const alerts: YardTour = {
+  sight: {
+    AlertRoundTaken: AUDITORS,
+    AlertSent: MEMBERS,
+  },
+  checkedElsewhere: ['PushSwitchedOn', 'PushSwitchedOff'],
   async walk({ does, makes, reads, mara, kim, rana }) {
     const incident = await makes(mara, 'POST /incidents', { kind: 'other' });
     await reads(mara, `/alerts?subject=${incident}`);

@@ -1,8 +1,9 @@
 // A tour of every route and event for erasing a person. test/personal/erasure/pages/erasure.test.ts checks who sees a request.
-import type { Tour } from '../../tours/tour.ts';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { YardTour } from '../../tours/tour.ts';
 
-export const erasure: Tour = {
-  sight: { PersonErased: [] },
+export const erasure: YardTour = {
+  sight: { PersonErased: MEMBERS },
   checkedElsewhere: ['ErasureRequested', 'ErasureRequestDropped'],
   async walk(town) {
     const { zara, does, reads } = town;

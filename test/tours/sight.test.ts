@@ -1,8 +1,8 @@
-// Visibility as declared beside each event type, against the table of who sees what.
-import { describe, expect, test } from '@jest/globals';
+// Every event has a tour that says who may see it. The examples here add cases that the tours' own events lack.
+// A new event needs one only if no tour can cause it.
+import { expect, test } from '@jest/globals';
 import {
   FOUNDING_RULES,
-  PUBLIC,
   type CharterEvent,
   type ContactEvent,
   type DisclosureEvent,
@@ -16,7 +16,6 @@ import {
   type RegisterEvent,
   type SignInEvent,
 } from '#community';
-import { maySee, type Role, type Viewer } from '#kernel';
 import type {
   AccountEvent,
   AttemptEvent,
@@ -55,8 +54,9 @@ import type { CalendarAddressEvent } from '#personal/my-page';
 import type { NoticeEvent, PostEvent } from '#personal/notices';
 import { catalogue } from '#registry.ts';
 import { NOON } from '../support/given.ts';
-import { TOURED } from '../tours/index.ts';
-import { KINDS, sees, SIGHT, type Kind, type Reader } from './sight.ts';
+import { visibilityFaults } from './audience.ts';
+import { SIGHT, TOURS } from './index.ts';
+import { audienceIn } from './sight.ts';
 
 const ends = {
   lot: 'lot',
@@ -120,8 +120,8 @@ const batch = {
   scan: 'h',
 };
 
-/** One of each type; every id in it is another. */
-const EVENTS: readonly (
+/** The ids within an example all differ, so a field that is mistaken for another shows. */
+const EXAMPLES: readonly (
   | ImportEvent
   | RegisterEvent
   | ProvisionalEvent
@@ -664,75 +664,18 @@ const EVENTS: readonly (
   { type: 'PostHeld', data: { by: 'replica', until: NOON } },
 ];
 
-const viewerFor: Readonly<Record<Kind, Viewer>> = {
-  public: PUBLIC,
-  linked: { person: 'some applicant', linked: true, member: false, roles: [], parties: [] },
-  ...(Object.fromEntries(
-    KINDS.slice(2).map((kind): [string, Viewer] => {
-      const roles = (kind === 'member' ? ['member'] : ['member', kind]) as readonly Role[];
-      return [
-        kind,
-        {
-          person: `some ${kind}`,
-          linked: true,
-          member: true,
-          roles,
-          parties: kind === 'keeper' ? ['the community'] : [],
-        },
-      ];
-    }),
-  ) as Record<Exclude<Kind, 'public' | 'linked'>, Viewer>),
-};
-
-/** Every text in an event's data, wherever: all that could be taken for somebody's id. */
-function textsIn(value: unknown): string[] {
-  if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
-}
-
-test('every type of event of the service has a line in the table, and an example, unless a tour checks it', () => {
-  const types = catalogue
-    .types()
-    .filter((type) => !TOURED.includes(type))
-    .toSorted();
-  expect([...SIGHT.keys()].filter((type) => !TOURED.includes(type)).toSorted()).toEqual(types);
-  expect(EVENTS.map(({ type }) => type).toSorted()).toEqual(types);
-  for (const event of EVENTS) {
-    const { parties, persons } = SIGHT.get(event.type) ?? { parties: [], persons: [] };
-    for (const field of [...parties, ...persons]) expect(Object.keys(event.data)).toContain(field);
-  }
+test('exactly one tour says who may see each type of event', () => {
+  const stated = TOURS.flatMap(({ sight, checkedElsewhere = [] }) => [...Object.keys(sight), ...checkedElsewhere]);
+  expect(stated.toSorted()).toEqual(catalogue.types().toSorted());
 });
 
-describe.each(EVENTS.map((event): [string, (typeof EVENTS)[number]] => [event.type, event]))('%s', (_, event) => {
-  const audience = catalogue.audienceOf(event);
+test('every event that its tour cannot cause has an example', () => {
+  const notCaused = TOURS.flatMap((tour) => tour.notCaused ?? []);
+  expect(notCaused.filter((type) => !EXAMPLES.some((example) => example.type === type))).toEqual([]);
+});
 
-  test('is shown to each kind of reader as the table says', () => {
-    const by = (may: (kind: Kind) => boolean) => Object.fromEntries(KINDS.map((kind) => [kind, may(kind)]));
-    expect(by((kind) => maySee(viewerFor[kind], audience))).toEqual(
-      by((kind) => sees({ name: kind, kinds: [kind], parties: [] }, event)),
-    );
-  });
-
-  test('is shown to the people and party representatives it concerns, and to nobody else it names', () => {
-    const linked: Viewer = { person: 'somebody', linked: true, member: false, roles: [], parties: ['another party'] };
-    const asReader = ({ person, parties }: Viewer): Reader => ({
-      name: '',
-      kinds: ['linked'],
-      ...(person === undefined ? {} : { person }),
-      parties,
-    });
-    expect(maySee(linked, audience)).toBe(sees(asReader(linked), event));
-    for (const id of new Set(textsIn(event.data))) {
-      for (const viewer of [
-        { ...linked, parties: ['another party', id] },
-        { ...linked, person: id },
-      ]) {
-        expect({ id, viewer, may: maySee(viewer, audience) }).toEqual({
-          id,
-          viewer,
-          may: sees(asReader(viewer), event),
-        });
-      }
-    }
-  });
+test.each(EXAMPLES)('$type is shown to the readers that its tour names, and to nobody else', (event) => {
+  const { parties = [], persons = [] } = audienceIn(SIGHT, event);
+  expect(Object.keys(event.data)).toEqual(expect.arrayContaining([...parties, ...persons]));
+  expect(visibilityFaults(event)).toEqual([]);
 });

@@ -1,0 +1,62 @@
+// A tour of outside parties: their representatives, affiliates, names and standing.
+import { randomUUID } from 'node:crypto';
+import { EVERYBODY, MEMBERS } from '../../tours/sight.ts';
+import type { CastTour } from '../../tours/tour.ts';
+
+export const parties: CastTour = {
+  sight: {
+    PartyRegistered: EVERYBODY,
+    PartyAllied: EVERYBODY,
+    PartyExpelled: EVERYBODY,
+    PartyRenamed: EVERYBODY,
+    PartyRetired: EVERYBODY,
+    PartyNameProposed: MEMBERS,
+    PartyNameKept: MEMBERS,
+    AffiliateDeclared: EVERYBODY,
+    AffiliateStruckOff: EVERYBODY,
+    RepresentativeAppointed: { ...MEMBERS, parties: ['party'], persons: ['person'] },
+    RepresentativeRemoved: { ...MEMBERS, parties: ['party'], persons: ['person'] },
+  },
+
+  async walk(town) {
+    const { zara, oren, mira, anybody, does, refuses, refusesEach, readsAll, approves } = town;
+    const party = await town.party('external', 'Chipworks');
+    const path = `/parties/${party}`;
+    const vern = await town.representative(party, 'Vern');
+    await refuses('InvalidTerm', zara, `POST ${path}/invitations`, { scope: ['requests'], until: town.in({}) });
+    await readsAll(zara, '/parties?kind=external', path);
+    await readsAll(anybody, '/parties', path);
+    await readsAll(vern, '/members');
+    await does(zara, `DELETE ${path}/representatives/${vern.id}`);
+    await refuses('NotRepresented', zara, `DELETE ${path}/representatives/${vern.id}`);
+
+    const affiliate = await town.party('external', 'Chipyard');
+    await refuses('StewardRequired', mira, `POST ${path}/affiliates`, { affiliate });
+    await refusesEach(zara, `POST ${path}/affiliates`, {
+      OwnAffiliate: { affiliate: party },
+      PartyNotRegistered: { affiliate: randomUUID() },
+    });
+    await does(zara, `POST ${path}/affiliates`, { affiliate });
+    await refuses('AffiliatedAlready', zara, `POST ${path}/affiliates`, { affiliate });
+    await does(zara, `DELETE ${path}/affiliates/${affiliate}`);
+    await refuses('NotAffiliated', zara, `DELETE ${path}/affiliates/${affiliate}`);
+
+    await does(zara, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
+    await refuses('NameUnchanged', zara, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
+    const mistaken = await town.party('external', 'Chipwroks');
+    await does(zara, `POST /parties/${mistaken}/retirement`);
+    await refuses('PartyRetired', zara, `POST /parties/${mistaken}/retirement`);
+
+    await town.addsMaterial('chips');
+    const clauses = [{ kind: 'untouchable', id: 'chips', materials: ['chips'], parties: [party] }];
+    await approves(
+      { kind: 'register-party', partyKind: 'carrier', name: 'barges' },
+      { kind: 'ally-party', party: await town.party('carrier', 'ferries') },
+      { kind: 'expel-party', party: affiliate },
+      { kind: 'adopt-protocol', protocol: 'no-chips', clauses },
+    );
+    // A protocol names the party, so a new name waits for a second steward, who prefers the old one.
+    await does(zara, `PUT ${path}/name`, { name: 'Something else' });
+    await does(oren, `PUT ${path}/name`, { name: 'Chipworks Ltd' });
+  },
+};

@@ -1,0 +1,57 @@
+// A tour of reporting sabotage and corroborating it.
+import { expect } from '@jest/globals';
+import { MEMBERS } from '../../tours/sight.ts';
+import type { CastTour } from '../../tours/tour.ts';
+
+export const sabotage: CastTour = {
+  sight: {
+    SabotageReported: { ...MEMBERS, parties: ['facility'] },
+    SabotageEvidenceAdded: { ...MEMBERS, parties: ['facility'] },
+    SabotageCorroborated: { ...MEMBERS, parties: ['facility'] },
+    SabotageConfirmed: { ...MEMBERS, parties: ['facility'] },
+  },
+
+  async walk(town) {
+    const {
+      zara,
+      oren,
+      goro,
+      mira,
+      wilma,
+      works: facility,
+      does,
+      makes,
+      refuses,
+      refusesEach,
+      readsAll,
+      personal,
+    } = town;
+    const file = async (text: string) => [(await town.uploads(mira, '/evidence', 'text/plain', text)).body['hash']];
+    const [statement, evidence] = [personal('At dusk the valve was sawn clean through.'), await file('the valve')];
+    const report = { facility, statement, evidence, occurredAt: town.in({}) };
+    const path = `/sabotage/${await makes(mira, 'POST /sabotage', report)}`;
+    await refusesEach(mira, 'POST /sabotage', {
+      EvidenceNotFiled: { ...report, evidence: ['0'.repeat(64)] },
+      NotAFacility: { ...report, facility: zara.id },
+      NotYetHappened: { ...report, occurredAt: town.in({ minutes: 1 }) },
+    });
+    await does(mira, `POST ${path}/evidence`, { evidence: await file('the saw') });
+    await refuses('NotAWitness', oren, `POST ${path}/evidence`, { evidence });
+
+    await refuses('OwnReport', mira, `POST ${path}/corroborations`, {});
+    await readsAll(oren, '/my-page');
+    await does(oren, `POST ${path}/corroborations`, { statement: personal('I heard the saw from the weir.') });
+    await refuses('CorroboratedAlready', oren, `POST ${path}/corroborations`, {});
+    await does(goro, `POST ${path}/corroborations`, {});
+    await refuses('SabotageConfirmedAlready', zara, `POST ${path}/corroborations`, {});
+    await readsAll(
+      zara,
+      '/sabotage',
+      `/sabotage?facility=${facility}&state=confirmed`,
+      `${path}?limit=1`,
+      '/defence-log',
+    );
+    // The statement is stored, although no file holds it unencrypted.
+    expect(await town.reads(wilma, '/sabotage')).toMatchObject({ rows: [{ statement }] });
+  },
+};

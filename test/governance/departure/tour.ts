@@ -1,0 +1,21 @@
+// A tour of what happens to a proposal when its proposer leaves.
+import { AUDITORS, EVERYBODY } from '../../tours/sight.ts';
+import type { CastTour } from '../../tours/tour.ts';
+
+export const departure: CastTour = {
+  sight: {
+    ProposalTakenOver: EVERYBODY,
+    UndertakingsListed: AUDITORS,
+  },
+
+  async walk(town) {
+    const { mira, goro, does, refuses, readsAll } = town;
+    const leaver = await town.member('Leaver');
+    const path = `/proposals/${await town.admitted('Benches', undefined, leaver)}`;
+    await refuses('ProposerIsMember', goro, `POST ${path}/takeover`);
+    await town.drafted('Never submitted', undefined, leaver);
+    await does(leaver, 'POST /membership/resignation');
+    await readsAll(mira, '/my-page');
+    await does(goro, `POST ${path}/takeover`);
+  },
+};

@@ -1,0 +1,56 @@
+// A tour of what holds back a proposal that has passed: the contest period, the timelock and the guardian's veto.
+import { LASTING_EMERGENCY } from '../../support/town-with-cast.ts';
+import { AUDITORS, EVERYBODY } from '../../tours/sight.ts';
+import type { CastTour } from '../../tours/tour.ts';
+
+export const enactment: CastTour = {
+  sight: {
+    ProposalContestable: EVERYBODY,
+    ProposalTimelocked: EVERYBODY,
+    ProposalReleased: EVERYBODY,
+    VetoCast: EVERYBODY,
+    ProposalVetoed: EVERYBODY,
+    OverrideVotingOpened: EVERYBODY,
+    VetoUpheld: EVERYBODY,
+    UndertakingSettled: AUDITORS,
+  },
+
+  rules: {
+    emergency: LASTING_EMERGENCY,
+    contest: { ordinary: { days: 1 } },
+    veto: {
+      guardians: 1,
+      grounds: ['unlawful'],
+      window: { days: 1 },
+      override: { quorum: { n: 1, d: 3 }, threshold: { n: 2, d: 3, strict: false }, floor: { n: 0, d: 1 } },
+    },
+  },
+
+  async walk(town) {
+    const { zara, iva, goro, does, refuses, readsAll, votes, expectState } = town;
+    const vetoed = async (): Promise<string> => {
+      const proposal = await town.frozen('Against the law');
+      const path = `/proposals/${proposal}`;
+      await votes(proposal);
+      await town.passes({ days: 1 });
+      await expectState(proposal, 'contestable');
+      await town.passes({ days: 1 });
+      await expectState(proposal, 'timelocked');
+      await refuses('GuardianRequired', zara, `POST ${path}/veto`, { ground: 'unlawful', reasons: 'None.' });
+      await refuses('GroundNotListed', goro, `POST ${path}/veto`, { ground: 'breaks-charter', reasons: 'None.' });
+      await does(goro, `POST ${path}/veto`, { ground: 'unlawful', reasons: 'It is not for us to say.' });
+      await readsAll(iva, path, `${path}/outlook`, `${path}/roll-entry`, `${path}/recount`, '/my-page');
+      return proposal;
+    };
+
+    const overridden = await vetoed();
+    await votes(overridden, 'yes');
+    await town.passes({ days: 1 });
+    await expectState(overridden, 'contestable');
+    await town.passes({ days: 1 });
+    await expectState(overridden, 'enacted');
+
+    await votes(await vetoed(), 'no');
+    await town.passes({ days: 2 });
+  },
+};
